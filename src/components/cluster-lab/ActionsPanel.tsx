@@ -5,15 +5,15 @@ import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
 import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
 import {
   serverFaultActions,
-  messageActions,
+  messageFaultActions,
   serverAdminActions,
-  toggleNetworkLink,
+  linkToggleIntervention,
 } from '../../features/cluster-lab/actions.ts';
 import { ClientCommandForm, ScenarioCommandForm } from './CommandForms.tsx';
 import type { ResolvedSelection } from './selection.ts';
-import { Button, ButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
+import { Button, JoinedButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
-import { ActionList } from '../figures/Timeline/FaultMenu.tsx';
+import { FaultActionButtons } from '../figures/Timeline/FaultMenu.tsx';
 import { useInView, useIsBelowViewport } from '../ui/useInView.ts';
 import styles from './Lab.module.css';
 
@@ -102,7 +102,7 @@ function SelectionActions({
     return (
       <>
         <p className={styles.title}>{selection.words}</p>
-        <ActionList actions={messageActions(selection.message)} onAct={act} hasKeys />
+        <FaultActionButtons actions={messageFaultActions(selection.message)} onAct={act} hasKeys />
       </>
     );
   return (
@@ -110,10 +110,10 @@ function SelectionActions({
       <p className={styles.title}>
         <b>{selection.server.node}</b> {selection.words}
       </p>
-      <ActionList actions={serverFaultActions(selection.server)} onAct={act} hasKeys />
+      <FaultActionButtons actions={serverFaultActions(selection.server)} onAct={act} hasKeys />
       <details>
         <summary>Links, disk, snapshots and membership</summary>
-        <ActionList actions={serverAdminActions(selection.server)} onAct={act} hasKeys />
+        <FaultActionButtons actions={serverAdminActions(selection.server)} onAct={act} hasKeys />
         <LinkToggles node={selection.server.node} {...{ nodes, cuts, act }} />
         <ButtonRow>
           <SettingMenu label="Set disk latency" lines={diskLatenciesOf(selection.server.node)} act={act} />
@@ -137,7 +137,7 @@ function LinkToggles({
       <Button
         aria-pressed={!isCut}
         aria-label={`Link from ${from} to ${to}`}
-        onClick={() => act([toggleNetworkLink(from, to, isCut)])}
+        onClick={() => act([linkToggleIntervention(from, to, isCut)])}
       >
         {from === node ? `to ${to}` : `from ${from}`}
       </Button>
@@ -148,10 +148,10 @@ function LinkToggles({
       {nodes
         .filter((other) => other !== node)
         .map((other) => (
-          <ButtonPair key={other}>
+          <JoinedButtonPair key={other}>
             {toggle(node, other)}
             {toggle(other, node)}
-          </ButtonPair>
+          </JoinedButtonPair>
         ))}
     </div>
   );

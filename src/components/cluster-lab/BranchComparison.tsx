@@ -1,10 +1,10 @@
 import { useMemo } from 'react';
-import { findDivergence } from '../../features/cluster-lab/divergence.ts';
+import { findDivergence } from '../../features/cluster-lab/run-divergence.ts';
 import type { ForkedBranches } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { branchNames } from './LabTimeline.tsx';
+import { branchLabels } from './LabTimeline.tsx';
 import type { LabController } from './useLabController.ts';
-import { Button, ButtonPair } from '../ui/Button.tsx';
+import { Button, JoinedButtonPair } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
 interface BranchComparisonProps {
@@ -32,13 +32,13 @@ export function BranchComparison({
   }, [indexedTrace, other, shown, from.event]);
   return (
     <div className={styles.futures}>
-      <ButtonPair role="group" aria-label="Compared runs">
+      <JoinedButtonPair role="group" aria-label="Compared runs">
         {(['first', 'second'] as const).map((which) => (
           <Button key={which} aria-pressed={shown === which} onClick={() => controller.show(which)}>
-            {branchNames[which]}
+            {branchLabels[which]}
           </Button>
         ))}
-      </ButtonPair>
+      </JoinedButtonPair>
       <Button onClick={controller.keep}>Keep only this run</Button>
       <p>
         {divergence ? (

@@ -3,8 +3,8 @@ import {
   standardVariant,
   minServers,
   maxServers,
-  readSystemName,
-  withVariant,
+  parseVariantName,
+  scenarioFieldsForVariant,
   type ReadMode,
   type RaftVariant,
 } from '../../systems/raft/variant.ts';
@@ -44,13 +44,13 @@ const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) =>
 
 /** The seed, the number of servers and the protocol options. Each change reruns the same script. */
 export function ClusterSettingsPanel({ scenario, retry, own: usesLearnerCode }: ClusterSettingsPanelProps) {
-  const setup = readSystemName(scenario.system) ?? standardVariant;
+  const setup = parseVariantName(scenario.system) ?? standardVariant;
   const servers = scenario.nodes.length || minServers;
   const [size, members, read] = [useId(), useId(), useId()];
   const change = (to: Partial<RaftVariant>, count = servers) => {
     const next = { ...setup, ...to };
     const some = next.members !== null && next.members < count ? next.members : null;
-    retry(withVariant({ ...next, members: some }, count));
+    retry(scenarioFieldsForVariant({ ...next, members: some }, count));
   };
   return (
     <Panel className={styles.controls} role="group" aria-label="Cluster">

@@ -2,7 +2,7 @@ import { useId, useState, type FormEvent } from 'react';
 import { systemFor } from '../../systems/raft/systems.ts';
 import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
 import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
-import { clientRequest } from '../../features/cluster-lab/actions.ts';
+import { clientRequestIntervention } from '../../features/cluster-lab/actions.ts';
 import { Button, Select } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
 import styles from './Lab.module.css';
@@ -31,7 +31,7 @@ export function ClientCommandForm({ nodes, act, to, system, client }: ClientComm
     try {
       systemFor(system).readCommand?.(command);
       setProblem('');
-      act([clientRequest(client, command, receiver)]);
+      act([clientRequestIntervention(client, command, receiver)]);
     } catch (error) {
       setProblem((error as Error).message);
     }

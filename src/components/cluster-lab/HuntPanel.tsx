@@ -10,9 +10,9 @@ import {
   type ActiveHunt,
 } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import { useExerciseTitle } from '../progress/useCourseOverview.ts';
-import { Button, ButtonPair, ButtonRow } from '../ui/Button.tsx';
+import { Button, JoinedButtonPair, ButtonRow } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
-import type { LabHandoff } from '../exercise/useOpenHuntInLab.ts';
+import type { HuntAnswerRouterState } from '../exercise/useOpenHuntInLab.ts';
 import { SeedField } from './SeedField.tsx';
 import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
@@ -38,7 +38,7 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
   const submitAsSolution = () =>
     history.push(path, {
       answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
-    } satisfies LabHandoff);
+    } satisfies HuntAnswerRouterState);
   const { retry, rewrite } = controller;
   const choose = (repaired: boolean) => rewrite({ ...scenario, system: huntSystemName(hunt, repaired) });
   return (
@@ -54,14 +54,14 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
       <p className={styles.aside}>
         Without the bug, the same run must satisfy every invariant. Compare the two:
       </p>
-      <ButtonPair role="group" aria-label="Servers">
+      <JoinedButtonPair role="group" aria-label="Servers">
         <Button aria-pressed={!isRepaired} onClick={() => choose(false)}>
           With the bug
         </Button>
         <Button aria-pressed={isRepaired} onClick={() => choose(true)}>
           Without the bug
         </Button>
-      </ButtonPair>
+      </JoinedButtonPair>
       <div className={styles.fields}>
         <SeedField seed={scenario.seed} retry={retry} />
       </div>

@@ -1,20 +1,20 @@
 import { useCallback } from 'react';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { labShortcuts } from '../../features/cluster-lab/shortcuts.ts';
-import { ClusterList } from './ClusterList.tsx';
+import { ClusterStateTables } from './ClusterStateTables.tsx';
 import { SelectionDetails } from '../figures/inspector/SelectionDetails.tsx';
 import { EventList } from '../figures/inspector/EventList.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
-import { ServerCodePanel } from './ServerCodePanel.tsx';
+import { ServerCodeSwitcher } from './ServerCodeSwitcher.tsx';
 import { ScriptPanel } from './ScriptPanel.tsx';
-import type { LabView } from './useLabView.ts';
+import type { LabViewState } from './useLabViewState.ts';
 import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface InspectorTabsProps {
   readonly controller: LabController;
-  readonly view: LabView;
+  readonly view: LabViewState;
   readonly indexedTrace: IndexedTrace;
   readonly page: boolean;
 }
@@ -48,10 +48,12 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
           },
           {
             name: 'State',
-            show: () => <ClusterList {...{ indexedTrace, selected }} playhead={moment} onSelect={select} />,
+            show: () => (
+              <ClusterStateTables {...{ indexedTrace, selected }} playhead={moment} onSelect={select} />
+            ),
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
-          { name: 'My server', show: () => <ServerCodePanel controller={controller} /> },
+          { name: 'My server', show: () => <ServerCodeSwitcher controller={controller} /> },
           { name: 'Shortcuts', show: () => <ShortcutsPanel /> },
         ]}
       />

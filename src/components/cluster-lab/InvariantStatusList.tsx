@@ -1,6 +1,6 @@
 import type { Trace } from '../../sim/index.ts';
 import { formatList } from '../../lib/text/format-list.ts';
-import type { EngineRun } from '../../features/cluster-lab/simulation-engine.ts';
+import type { EngineRunProgress } from '../../features/cluster-lab/simulation-engine.ts';
 import { violationsIn, type InvariantStatus } from '../../features/cluster-lab/invariant-monitor.ts';
 import { Button } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
@@ -10,7 +10,7 @@ interface InvariantStatusListProps {
   readonly judged: readonly InvariantStatus[];
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
-  readonly run: EngineRun | undefined;
+  readonly run: EngineRunProgress | undefined;
 }
 
 const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; readonly path: string }>> = {
@@ -71,5 +71,5 @@ export function InvariantStatusList({ judged: statuses, trace, goTo, run }: Inva
 }
 
 /** Whether the run stopped at the limit on events, rather than at a violation. */
-const reachedEventLimit = (run: EngineRun | undefined): boolean =>
+const reachedEventLimit = (run: EngineRunProgress | undefined): boolean =>
   run?.recording.halted === true && run.recording.trace.events.at(-1)?.kind !== 'broke';

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Trace } from '../../sim/index.ts';
 import type { ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
-import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
 import { useSaveLabToUrl } from './useSaveLabToUrl.ts';
@@ -39,7 +39,9 @@ export function Lab({ opening, own = false, page = false, focused = false }: Lab
             The last run of your server on this page didn’t finish, so the lab is running the course’s code
             instead.
           </span>
-          <Button onClick={() => controller.runAnswer(savedRaftNode() ?? null)}>Run my server anyway</Button>
+          <Button onClick={() => controller.runAnswer(savedRaftNodeSolutions() ?? null)}>
+            Run my server anyway
+          </Button>
         </Notice>
       )}
       {problem !== undefined && (

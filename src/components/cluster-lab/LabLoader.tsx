@@ -7,25 +7,25 @@ import {
   shownScenarioOf,
   type ClusterLabState as State,
 } from '../../features/cluster-lab/lab-state.ts';
-import { readLabHash } from '../../features/cluster-lab/link.ts';
+import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { labStateFromLink } from '../../features/cluster-lab/link-state-conversion.ts';
-import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { Lab } from './Lab.tsx';
-import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Notice } from '../ui/Notice.tsx';
 
-export type LabSource =
+export type LabPresetOrLink =
   | { readonly kind: 'preset'; readonly id: string }
   | { readonly kind: 'link'; readonly hash: string };
 
 export interface LabLoaderProps {
-  readonly source: LabSource;
-  readonly onOpen: (about: OpenedRunInfo) => void;
+  readonly source: LabPresetOrLink;
+  readonly onOpen: (about: LinkedRunOrigin) => void;
 }
 
 /** What the page needs in order to introduce a run from a link. */
-export interface OpenedRunInfo {
+export interface LinkedRunOrigin {
   /** Whether the servers run the learner's code. */
   readonly own: boolean;
   /** The bug hunt that the cluster belongs to, if any. */
@@ -33,7 +33,7 @@ export interface OpenedRunInfo {
 }
 
 interface Opened {
-  readonly source: LabSource;
+  readonly source: LabPresetOrLink;
   readonly opening: () => State;
   readonly own: boolean;
   /** Why the lab doesn't show the run in the link. */
@@ -72,12 +72,12 @@ export function LabLoader({ source, onOpen }: LabLoaderProps) {
   );
 }
 
-async function openSource(source: LabSource): Promise<Opened> {
+async function openSource(source: LabPresetOrLink): Promise<Opened> {
   if (source.kind === 'preset') return { source, ...preset(source.id) };
   try {
     const link = await readLabHash(source.hash);
     const lab = labStateFromLink(link);
-    const own = link.own === true && savedRaftNode() !== undefined;
+    const own = link.own === true && savedRaftNodeSolutions() !== undefined;
     const notice = link.own === true && !own ? notStored : undefined;
     return { source, opening: () => lab, own, ...(notice !== undefined && { notice }) };
   } catch (error) {
@@ -94,5 +94,5 @@ const notStored =
 
 function preset(id: string): Pick<Opened, 'opening' | 'own'> {
   const { text, at } = presets.find((each) => each.id === id)!;
-  return { opening: () => createLabStateAt(readScenario(text), at), own: false };
+  return { opening: () => createLabStateAt(parseLabScenario(text), at), own: false };
 }

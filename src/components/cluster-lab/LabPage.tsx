@@ -1,4 +1,4 @@
-import type { LabSource } from './LabLoader.tsx';
+import type { LabPresetOrLink } from './LabLoader.tsx';
 import presets from '@generated/lockstep-lab/default/presets.json';
 import { Suspense, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
@@ -8,7 +8,7 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useExerciseTitle } from '../progress/useCourseOverview.ts';
-import type { OpenedRunInfo } from './LabLoader.tsx';
+import type { LinkedRunOrigin } from './LabLoader.tsx';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
@@ -20,8 +20,8 @@ const LabLoader = lazyComponent(
 /** The lab's own page, which opens a preset or a run from a link. The lab itself is loaded lazily. */
 export function LabPage() {
   const { hash } = useLocation();
-  const [source, setSource] = useState<LabSource>({ kind: 'preset', id: presets[0]!.id });
-  const [run, setRun] = useState<OpenedRunInfo>({ own: false });
+  const [source, setSource] = useState<LabPresetOrLink>({ kind: 'preset', id: presets[0]!.id });
+  const [run, setRun] = useState<LinkedRunOrigin>({ own: false });
   const watch = useRef<HTMLParagraphElement>(null);
   const [isMounted, setIsMounted] = useState(false);
   useEffect(() => setIsMounted(true), []);
@@ -64,7 +64,7 @@ export function LabPage() {
   );
 }
 
-const aboutLink = ({ own }: OpenedRunInfo) =>
+const aboutLink = ({ own }: LinkedRunOrigin) =>
   `${own ? 'Every server runs your code. ' : ''}You opened this run from a link, which contains its seed, its script and a point in time.`;
 
 const AboutHunt = ({ id }: { readonly id: ExerciseId }) => (

@@ -8,13 +8,13 @@ import type { FaultTarget } from '../figures/Timeline/FaultMenu.tsx';
 import { TimelineView } from '../figures/Timeline/TimelineView.tsx';
 import { Button } from '../ui/Button.tsx';
 import { Field } from '../ui/Field.tsx';
-import type { LabView } from './useLabView.ts';
+import type { LabViewState } from './useLabViewState.ts';
 import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface LabTimelineProps {
   readonly controller: LabController;
-  readonly view: LabView;
+  readonly view: LabViewState;
   /** The trace of the other branch, which is drawn behind the one that is shown. */
   readonly other: IndexedTrace | null;
 }
@@ -45,7 +45,7 @@ export function LabTimeline({ controller, view, other }: LabTimelineProps) {
         {...{ model, clock, target }}
         behind={
           behind
-            ? { name: branchNames[shownBranchOf(lab) === 'first' ? 'second' : 'first'], model: behind }
+            ? { name: branchLabels[shownBranchOf(lab) === 'first' ? 'second' : 'first'], model: behind }
             : undefined
         }
         isEndless
@@ -73,7 +73,7 @@ export function LabTimeline({ controller, view, other }: LabTimelineProps) {
   );
 }
 
-export const branchNames: Readonly<Record<BranchName, string>> = {
+export const branchLabels: Readonly<Record<BranchName, string>> = {
   first: 'Original run',
   second: 'Changed run',
 };

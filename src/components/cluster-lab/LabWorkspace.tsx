@@ -2,18 +2,18 @@ import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { nextIdleClientName } from '../../features/cluster-lab/actions.ts';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
-import { wouldFork } from '../../features/cluster-lab/lab-state.ts';
+import { wouldActionForkRun } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { resolveSelection, waitingClients } from './selection.ts';
 import { ActionsPanel } from './ActionsPanel.tsx';
-import { ClusterView } from './ClusterView.tsx';
+import { ClusterDiagramPanel } from './ClusterDiagramPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
 import { InvariantStatusList } from './InvariantStatusList.tsx';
 import { HuntPanel } from './HuntPanel.tsx';
 import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
 import { LabTimeline } from './LabTimeline.tsx';
-import { useLabView } from './useLabView.ts';
+import { useLabViewState } from './useLabViewState.ts';
 import { useLabShortcuts } from './useLabShortcuts.ts';
 import type { LabController } from './useLabController.ts';
 import { Button } from '../ui/Button.tsx';
@@ -34,7 +34,7 @@ const initialResults = createInvariantMonitor().statuses();
 
 /** The lab's layout: the timeline, the cluster diagram, the actions and the details of the run. */
 export function LabWorkspace({ controller, indexedTrace, other, page, focused }: LabWorkspaceProps) {
-  const view = useLabView(controller, indexedTrace, other);
+  const view = useLabViewState(controller, indexedTrace, other);
   const { element, frame, selected, select, goTo, act, done } = view;
   const { lab, run, scenario } = controller;
   const { branches: futures } = lab;
@@ -68,7 +68,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
         )}
         <div className={styles.views}>
           <LabTimeline {...{ controller, view, other }} />
-          {isSecondPass && <ClusterView {...{ controller, view }} />}
+          {isSecondPass && <ClusterDiagramPanel {...{ controller, view }} />}
         </div>
         {isSecondPass && <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />}
       </Panel>
@@ -81,7 +81,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
               onClose={() => select(null)}
               nodes={indexedTrace.trace.nodes}
               cuts={frame.cuts}
-              forks={wouldFork(lab)}
+              forks={wouldActionForkRun(lab)}
               system={scenario}
               client={nextIdleClientName('c', waitingClients(frame))}
               onUndo={controller.canUndo ? controller.undo : undefined}

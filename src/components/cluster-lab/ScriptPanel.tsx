@@ -1,9 +1,9 @@
 import { useEffect, useId, useState } from 'react';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { printScenario, ScenarioError } from '../../sim/index.ts';
-import { writeLabHash } from '../../features/cluster-lab/link.ts';
+import { encodeLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { labStateToLink } from '../../features/cluster-lab/link-state-conversion.ts';
-import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import type { LabController } from './useLabController.ts';
 import { ScenarioErrors } from '../lessons/ScenarioFigure/ScenarioPanel.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
@@ -32,14 +32,14 @@ export function ScriptPanel({
 
   function run() {
     try {
-      controller.rewrite(readScenario(typed));
+      controller.rewrite(parseLabScenario(typed));
       setProblems([]);
     } catch (error) {
       setProblems(messagesOf(error));
     }
   }
   const link = async () =>
-    labUrl + (await writeLabHash(labStateToLink(controller.lab, controller.own !== null)));
+    labUrl + (await encodeLabHash(labStateToLink(controller.lab, controller.own !== null)));
   return (
     <div className={styles.script}>
       <label htmlFor={id}>

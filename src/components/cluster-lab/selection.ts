@@ -1,6 +1,6 @@
 import { leaderOf, findNode, type ClusterFrame } from '../../figures/cluster/frame.ts';
 import { formatFlight, formatRole } from '../../figures/cluster/format.ts';
-import type { Flight } from '../../figures/cluster-state.ts';
+import type { MessageFlight } from '../../figures/cluster-state.ts';
 import {
   findElectionTimerName,
   nextIdleClientName,
@@ -10,7 +10,7 @@ import type { InspectorSelection } from '../figures/inspector/SelectionDetails.t
 
 export type ResolvedSelection =
   | { readonly kind: 'server'; readonly server: SelectedServer; readonly words: string }
-  | { readonly kind: 'message'; readonly message: Flight; readonly words: string }
+  | { readonly kind: 'message'; readonly message: MessageFlight; readonly words: string }
   | null;
 
 /**

@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import type { Intervention, Scenario, Time } from '../../sim/index.ts';
-import type { EngineFailure, EngineRun } from '../../features/cluster-lab/simulation-engine.ts';
+import type { EngineFailure, EngineRunProgress } from '../../features/cluster-lab/simulation-engine.ts';
 import * as labs from '../../features/cluster-lab/lab-state.ts';
 import type { ClusterLabState, BranchName } from '../../features/cluster-lab/lab-state.ts';
 import type { Playhead } from '../../figures/playhead.ts';
@@ -13,7 +13,7 @@ import {
 } from '../figures/inspector/animated-store.ts';
 import { hasUnfinishedRun } from '../../grading/sandbox/crash-marker.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
-import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
 import { useScenarioRuns, type RunsByScenario } from './useScenarioRuns.ts';
 
 /**
@@ -31,10 +31,10 @@ export function useLabController(opening: () => ClusterLabState, startsWithLearn
   const lab = useSettledState(store);
   // Code that froze the page last time must not run again just because the URL requests it.
   const [isPaused, setIsPaused] = useState(
-    () => startsWithLearnerCode && savedRaftNode() !== undefined && hasUnfinishedRun(),
+    () => startsWithLearnerCode && savedRaftNodeSolutions() !== undefined && hasUnfinishedRun(),
   );
   const [learnerCode, setLearnerCode] = useState<SolutionSources | null>(
-    () => (startsWithLearnerCode && !isPaused && savedRaftNode()) || null,
+    () => (startsWithLearnerCode && !isPaused && savedRaftNodeSolutions()) || null,
   );
   const [requestedUntil, setRequestedUntil] = useState<Time>(
     () => labs.shownScenarioOf(lab).until ?? defaultDurationMs,
@@ -59,7 +59,7 @@ export function useLabController(opening: () => ClusterLabState, startsWithLearn
     if (pendingSeek === null || !shown.fresh) return;
     const { recording, running } = shown.fresh;
     if (labs.hasReachedSeekTarget(recording, pendingSeek, moment))
-      store.settle(labs.completeSeek(store.now(), recording));
+      store.settle(labs.applyPendingSeek(store.now(), recording));
     else if (!running) setRequestedUntil((requestedUntil) => requestedUntil + extensionMs);
   }, [store, pendingSeek, moment, shown.fresh]);
 
@@ -77,15 +77,16 @@ export function useLabController(opening: () => ClusterLabState, startsWithLearn
 
   const actions = useMemo(
     () => ({
-      look: (moment: Playhead) => store.settle(labs.showMoment(store.now(), moment)),
+      look: (moment: Playhead) => store.settle(labs.withPlayhead(store.now(), moment)),
       act(what: readonly Intervention[]) {
         const now = recording.current;
         if (now) change((lab) => labs.applyAction(lab, now, what));
       },
       rewrite: (scenario: Scenario) => change((lab) => labs.replaceScenario(lab, scenario)),
-      retry: (to: Partial<Omit<Scenario, 'script'>>) => change((lab) => labs.rerunWith(lab, to)),
+      retry: (to: Partial<Omit<Scenario, 'script'>>) =>
+        change((lab) => labs.rerunWithScenarioSettings(lab, to)),
       show: (which: BranchName) => store.settle(labs.showBranch(store.now(), which)),
-      keep: () => change(labs.keepShownBranch),
+      keep: () => change(labs.discardHiddenBranch),
       undo() {
         const before = undoStack.current.pop();
         if (before) store.settle(before);
@@ -134,9 +135,9 @@ function playheadStoreOf({
   return {
     now: () => now().moment,
     settled: () => settled().moment,
-    animateTo: (to) => canMove() && animateTo(labs.showMoment(now(), to)),
-    settle: (to) => canMove() && settle(to && labs.showMoment(now(), to)),
-    setSilently: (to) => setSilently(labs.showMoment(now(), to)),
+    animateTo: (to) => canMove() && animateTo(labs.withPlayhead(now(), to)),
+    settle: (to) => canMove() && settle(to && labs.withPlayhead(now(), to)),
+    setSilently: (to) => setSilently(labs.withPlayhead(now(), to)),
     subscribe,
   };
 }
@@ -145,7 +146,7 @@ function playheadStoreOf({
  * After a change, returns the previous run until the new one is ready. Both are the same up to the playhead.
  */
 function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
-  const last = useRef<EngineRun>(undefined);
+  const last = useRef<EngineRunProgress>(undefined);
   const found = runs.get(labs.shownScenarioOf(lab));
   const fresh = isRun(found) ? found : undefined;
   const isReady =
@@ -164,5 +165,5 @@ function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
   };
 }
 
-const isRun = (run: EngineRun | EngineFailure | undefined): run is EngineRun =>
+const isRun = (run: EngineRunProgress | EngineFailure | undefined): run is EngineRunProgress =>
   run !== undefined && 'recording' in run;

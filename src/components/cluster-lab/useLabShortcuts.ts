@@ -1,21 +1,21 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
-import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import { playheadAfterKey } from '../../figures/timeline/keyboard-navigation.ts';
 import {
   serverFaultActions,
-  messageActions,
+  messageFaultActions,
   serverAdminActions,
   type LabAction,
 } from '../../features/cluster-lab/actions.ts';
 import type { MonitoredViolation } from '../../features/cluster-lab/invariant-monitor.ts';
-import { areSingleKeysEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
+import { areSingleKeyShortcutsEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
 import type { ResolvedSelection } from './selection.ts';
-import type { LabView } from './useLabView.ts';
+import type { LabViewState } from './useLabViewState.ts';
 import type { LabController } from './useLabController.ts';
 
 interface ShortcutContext {
   readonly controller: LabController;
-  readonly view: LabView;
+  readonly view: LabViewState;
   readonly chosen: ResolvedSelection;
   readonly violations: readonly MonitoredViolation[];
   /** Whether keys also work when nothing has the focus. */
@@ -42,12 +42,12 @@ export function useLabShortcuts(lab: ShortcutContext): (event: ReactKeyboardEven
 
 function handleKeyDown(event: KeyboardEvent, lab: ShortcutContext): void {
   const { target, ctrlKey, metaKey, altKey } = event;
-  const key = shortcutKey(event);
+  const key = normalizeShortcutKey(event);
   if (event.defaultPrevented || event.isComposing || altKey || isField(target)) return;
   if (ctrlKey || metaKey) {
     if (key !== 'z') return;
     lab.controller.undo();
-  } else if (key.length === 1 && key !== ' ' && !areSingleKeysEnabled()) return;
+  } else if (key.length === 1 && key !== ' ' && !areSingleKeyShortcutsEnabled()) return;
   else if (!mayHandleKey(target, key) || !runShortcut(key, lab)) return;
   event.preventDefault();
 }
@@ -114,7 +114,7 @@ function runLetterShortcut(letter: string, lab: ShortcutContext): boolean {
 function actionsOn(chosen: ResolvedSelection): readonly LabAction[] {
   if (chosen === null) return [];
   return chosen.kind === 'message'
-    ? messageActions(chosen.message)
+    ? messageFaultActions(chosen.message)
     : [...serverFaultActions(chosen.server), ...serverAdminActions(chosen.server)];
 }
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import type { ClusterLabState } from '../../features/cluster-lab/lab-state.ts';
-import { writeLabHash } from '../../features/cluster-lab/link.ts';
+import { encodeLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { labStateToLink } from '../../features/cluster-lab/link-state-conversion.ts';
 
 /** How long the playhead must stay still before the URL is updated. */
@@ -13,7 +13,7 @@ export function useSaveLabToUrl(lab: ClusterLabState, usesLearnerCode: boolean, 
     if (!isEnabled || pendingSeek !== null) return;
     let isCanceled = false;
     const timer = setTimeout(() => {
-      writeLabHash(labStateToLink(lab, usesLearnerCode)).then(
+      encodeLabHash(labStateToLink(lab, usesLearnerCode)).then(
         (hash) => !isCanceled && history.replaceState(history.state, '', hash),
         () => {},
       );

@@ -3,11 +3,11 @@ import type { Scenario, Time } from '../../sim/index.ts';
 import type {
   SimulationEngine,
   EngineFailure,
-  EngineRun,
+  EngineRunProgress,
   EngineListener,
 } from '../../features/cluster-lab/simulation-engine.ts';
 
-export type RunsByScenario = ReadonlyMap<Scenario, EngineRun | EngineFailure>;
+export type RunsByScenario = ReadonlyMap<Scenario, EngineRunProgress | EngineFailure>;
 
 /**
  * Simulates scenarios up to at least `until`. The results arrive asynchronously. A new `engineOf` means a

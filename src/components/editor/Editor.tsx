@@ -10,13 +10,13 @@ import {
 } from '@codesandbox/sandpack-react';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { isComposing } from './code/editablePlaceholder.ts';
-import type { FoldFinder } from './foldPlaceholder.ts';
-import { folding } from './folding.ts';
-import { lineExtensions, highlightLineToEdit } from './lineExtensions.ts';
+import type { InitialFoldFinder } from './foldPlaceholder.ts';
+import { initialFoldExtension } from './folding.ts';
+import { indentAndCursorExtensions, highlightLineToEdit } from './indentAndCursorExtensions.ts';
 import { createFileSwitcher } from './fileSwitcher.ts';
 import { scenarioLanguage } from './scenarioLanguage.ts';
-import { takeOverPlaceholder } from './takeOverPlaceholder.ts';
-import type { CheckProblems, EditorLocation, TypecheckResult } from './languageContext.ts';
+import { transferPlaceholderToEditor } from './transferPlaceholderToEditor.ts';
+import type { FailedTestLocations, EditorLocation, TypecheckResult } from './languageSupportContext.ts';
 import { lazyLanguageSupport } from './lazyLanguageSupport.ts';
 import { otherFilesChangedEffect } from './otherFilesChanged.ts';
 
@@ -28,13 +28,13 @@ export interface EditorProps {
   /** Incrementing this replaces the editor's text with `files`. Undo restores the old text. */
   readonly version: number;
   readonly active: string;
-  readonly folds?: FoldFinder;
+  readonly folds?: InitialFoldFinder;
   /** Finds the 1-based line that the reader should edit, which is highlighted. */
   readonly findLineToEdit?: (text: string) => number | undefined;
   /** Wrap long lines instead of scrolling. */
   readonly wraps?: boolean;
   /** The problems found by a check, and the text that was checked. */
-  readonly checkProblems?: CheckProblems;
+  readonly checkProblems?: FailedTestLocations;
   /** Files that aren't shown, but that the visible ones can import. */
   readonly hiddenFiles?: () => SourceFiles;
   readonly onChange: (path: string, code: string) => void;
@@ -98,8 +98,8 @@ function SandpackEditor(props: EditorProps) {
   );
   const [extensions] = useState(() => [
     fileSwitcher.extension,
-    lineExtensions,
-    props.folds ? folding(props.folds) : [],
+    indentAndCursorExtensions,
+    props.folds ? initialFoldExtension(props.folds) : [],
     props.findLineToEdit ? highlightLineToEdit(props.findLineToEdit) : [],
     lazyLanguageSupport({
       get path() {
@@ -170,7 +170,7 @@ function SandpackEditor(props: EditorProps) {
       if ((measuredFor > 2 || frames > 60) && !(code && isComposing(code))) {
         // CodeMirror parses a long file incrementally, and would show the end without highlighting.
         if (view) forceParsing(view, view.viewport.to, 500);
-        onReady(() => view && code && takeOverPlaceholder(view, code));
+        onReady(() => view && code && transferPlaceholderToEditor(view, code));
       } else frame = requestAnimationFrame(waitForLayout);
     });
     return () => cancelAnimationFrame(frame);

@@ -2,10 +2,10 @@ import { StateEffect } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
 
 /** Dispatch this effect to announce a message to screen readers. */
-export const announce = StateEffect.define<string>();
+export const announceEffect = StateEffect.define<string>();
 
 /**
- * A live region for `announce`. CodeMirror clears its own after 200 ms, which is too soon for a braille
+ * A live region for `announceEffect`. CodeMirror clears its own after 200 ms, which is too soon for a braille
  * display. This one keeps its text until the next message.
  */
 export const liveRegion = ViewPlugin.define((view) => {
@@ -16,7 +16,7 @@ export const liveRegion = ViewPlugin.define((view) => {
   return {
     update({ transactions }) {
       const messages = transactions.flatMap(({ effects }) =>
-        effects.flatMap((effect) => (effect.is(announce) ? [effect.value] : [])),
+        effects.flatMap((effect) => (effect.is(announceEffect) ? [effect.value] : [])),
       );
       if (messages.length === 0) return;
       // Create a new element each time, so that a repeated message is announced again.

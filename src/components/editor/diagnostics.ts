@@ -21,8 +21,8 @@ import {
   type DecorationSet,
 } from '@codemirror/view';
 import { afterComposition } from './imeComposition.ts';
-import { announce } from './announce.ts';
-import type { LanguageContext } from './languageContext.ts';
+import { announceEffect } from './announce.ts';
+import type { LanguageSupportContext } from './languageSupportContext.ts';
 import { didOtherFilesChange } from './otherFilesChanged.ts';
 
 /** The delay after the last keystroke before linting, so that a half-typed word isn't flagged. */
@@ -63,7 +63,7 @@ export function diagnosticsExtension({ noun, find, whyNone }: DiagnosticSource):
       go(view);
       const { state } = view;
       const message = problemAtCursor(state) ?? whyNone?.(state.doc) ?? describeProblemCount([], noun);
-      view.dispatch({ effects: announce.of(message) });
+      view.dispatch({ effects: announceEffect.of(message) });
       return true;
     };
 
@@ -92,12 +92,12 @@ interface CheckDiagnostic extends Diagnostic {
 }
 
 /** The diagnostics from the last check, or none if the text has changed since. */
-export function failedTestDiagnostics({ found }: LanguageContext, doc: Text): CheckDiagnostic[] {
+export function failedTestDiagnostics({ found }: LanguageSupportContext, doc: Text): CheckDiagnostic[] {
   const { text, places = [] } = found?.() ?? {};
   return text !== doc.toString()
     ? []
     : places.map(({ line, message, note }) => ({
-        ...lineRange(doc, line),
+        ...lineRangeWithoutIndent(doc, line),
         note,
         severity: 'warning',
         message,
@@ -106,7 +106,7 @@ export function failedTestDiagnostics({ found }: LanguageContext, doc: Text): Ch
 }
 
 /** The range of a 1-based line, without its indentation. */
-export function lineRange(doc: Text, line: number): Pick<Diagnostic, 'from' | 'to'> {
+export function lineRangeWithoutIndent(doc: Text, line: number): Pick<Diagnostic, 'from' | 'to'> {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   return { from: from + text.search(/\S|$/), to };
 }
@@ -155,7 +155,7 @@ const announceProblemCount = (noun: string) =>
       const message = describeProblemCount(found, noun);
       if (message === announced || !view.hasFocus) return;
       announced = message;
-      view.dispatch({ effects: announce.of(message) });
+      view.dispatch({ effects: announceEffect.of(message) });
     }
   });
 

@@ -1,8 +1,8 @@
 import { Transaction, type EditorState, type Extension, type StateEffect } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { mergeEdits, minimalChange } from './minimalChange.ts';
+import { threeWayMerge, minimalChange } from './minimalChange.ts';
 import { docBeforeComposition, afterComposition } from './imeComposition.ts';
-import { isExternalChange, replaceText } from './replaceText.ts';
+import { isExternalChange, replaceTextTransaction } from './replaceText.ts';
 
 interface BackgroundFile {
   readonly state: EditorState;
@@ -52,8 +52,12 @@ export function createFileSwitcher(onChange: (path: string, text: string) => voi
     const { text, before, reported } = pending;
     pending = undefined;
     const typed = view.state.doc.toString();
-    const merged = mergeEdits(containsComposedText(before, reported, text) ? reported : before, typed, text);
-    view.dispatch(replaceText(view.state, merged));
+    const merged = threeWayMerge(
+      containsComposedText(before, reported, text) ? reported : before,
+      typed,
+      text,
+    );
+    view.dispatch(replaceTextTransaction(view.state, merged));
     if (merged !== text) onChange(shown, merged);
   }
 
@@ -94,9 +98,10 @@ export function createFileSwitcher(onChange: (path: string, text: string) => voi
     replace(path, text) {
       if (path !== shown) {
         const saved = backgroundFiles.get(path);
-        if (saved) backgroundFiles.set(path, { ...saved, state: replaceText(saved.state, text).state });
+        if (saved)
+          backgroundFiles.set(path, { ...saved, state: replaceTextTransaction(saved.state, text).state });
       } else if (pending) pending = { ...pending, text };
-      else if (!view.composing) view.dispatch(replaceText(view.state, text));
+      else if (!view.composing) view.dispatch(replaceTextTransaction(view.state, text));
       else {
         const before = view.state.field(docBeforeComposition).toString();
         pending = { text, before, reported: view.state.doc.toString() };

@@ -5,7 +5,7 @@ export interface FoldedRange {
 }
 
 /** Decides which lines of a text start out folded, if any. */
-export type FoldFinder = (text: string) => FoldedRange | undefined;
+export type InitialFoldFinder = (text: string) => FoldedRange | undefined;
 
 /** The label that replaces folded lines, in the editor and in its static placeholder. */
 export const foldLabel = ({ from, to }: FoldedRange) =>

@@ -8,14 +8,14 @@ import {
 } from '@codemirror/language';
 import type { EditorState, Extension, StateEffect, Text } from '@codemirror/state';
 import { Decoration, EditorView, keymap, ViewPlugin, WidgetType } from '@codemirror/view';
-import { foldLabel, type FoldedRange, type FoldFinder } from './foldPlaceholder.ts';
+import { foldLabel, type FoldedRange, type InitialFoldFinder } from './foldPlaceholder.ts';
 import { isExternalChange } from './replaceText.ts';
 
 /**
  * Folds part of the text, and selects the first blank to fill in, so that typing replaces it. The fold is
  * recomputed when the text is replaced externally.
  */
-export const folding = (folds: FoldFinder): Extension => [
+export const initialFoldExtension = (folds: InitialFoldFinder): Extension => [
   codeFolding({
     preparePlaceholder: ({ doc }, { from, to }) => ({
       from: doc.lineAt(from).number,
@@ -54,7 +54,7 @@ export const folding = (folds: FoldFinder): Extension => [
 
 const offsetsOf = (doc: Text, { from, to }: FoldedRange) => [doc.line(from).from, doc.line(to).to] as const;
 
-function refoldEffects({ state }: EditorView, folds: FoldFinder): StateEffect<unknown>[] {
+function refoldEffects({ state }: EditorView, folds: InitialFoldFinder): StateEffect<unknown>[] {
   const effects = unfoldEffects(state);
   const folded = folds(state.doc.toString());
   if (folded) {

@@ -1,23 +1,23 @@
 import { EditorSelection, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
-import { language } from '../../grading/typecheck/client.ts';
-import { announce } from './announce.ts';
-import { currentFiles, type LanguageContext } from './languageContext.ts';
+import { sharedLanguageClient } from '../../grading/typecheck/shared-language-client.ts';
+import { announceEffect } from './announce.ts';
+import { filesWithEditorText, type LanguageSupportContext } from './languageSupportContext.ts';
 
 /**
  * Go to definition, in this file or another of the example's files: F12, or Ctrl-click (Cmd-click on a Mac).
  */
-export function goToDefinition(context: LanguageContext): Extension {
+export function goToDefinition(context: LanguageSupportContext): Extension {
   async function go(view: EditorView, offset: number) {
     const { doc } = view.state;
-    const place = { files: currentFiles(context, view), path: context.path, offset };
-    const found = await language.request('definition', place).catch(() => undefined);
+    const place = { files: filesWithEditorText(context, view), path: context.path, offset };
+    const found = await sharedLanguageClient.request('definition', place).catch(() => undefined);
     if (view.state.doc !== doc) return;
     if (found?.in !== 'files') {
       const why = found
         ? 'This name is declared outside these files.'
         : 'No declaration found at the cursor.';
-      return view.dispatch({ effects: announce.of(why) });
+      return view.dispatch({ effects: announceEffect.of(why) });
     }
     const { path, line, column } = found;
     if (path !== context.path) return context.onOpen({ path, line, column });
@@ -26,7 +26,7 @@ export function goToDefinition(context: LanguageContext): Extension {
       selection: EditorSelection.cursor(target),
       effects: [
         EditorView.scrollIntoView(target, { y: 'center' }),
-        announce.of(`Line ${line}: ${doc.line(line).text.trim()}`),
+        announceEffect.of(`Line ${line}: ${doc.line(line).text.trim()}`),
       ],
     });
     view.focus();

@@ -2,9 +2,9 @@ import { Compartment, EditorState, Prec, type Extension } from '@codemirror/stat
 import { ViewPlugin, type EditorView } from '@codemirror/view';
 import { afterComposition } from './imeComposition.ts';
 import { isScenarioFile } from './code/scenarioTokens.ts';
-import type { LanguageContext } from './languageContext.ts';
+import type { LanguageSupportContext } from './languageSupportContext.ts';
 
-type LanguageSupportFactory = (context: LanguageContext) => Extension;
+type LanguageSupportFactory = (context: LanguageSupportContext) => Extension;
 
 /**
  * Set when the reader first enters any editor. From then on, other editors add the same support immediately.
@@ -14,8 +14,10 @@ const loading: { types?: Promise<LanguageSupportFactory>; scenario?: Promise<Lan
 const load: Readonly<Record<keyof typeof loading, () => Promise<LanguageSupportFactory>>> = {
   types() {
     // Fetch the worker's script in parallel with the editor extensions.
-    void import(/* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/client.ts').then(
-      ({ language }) => language.warmUp(),
+    void import(
+      /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/shared-language-client.ts'
+    ).then(
+      ({ sharedLanguageClient: language }) => language.warmUp(),
       () => {},
     );
     return import(/* webpackChunkName: "lockstep-types" */ './typescriptSupport.ts').then(
@@ -32,7 +34,7 @@ const load: Readonly<Record<keyof typeof loading, () => Promise<LanguageSupportF
  * Lazily adds language support (TypeScript or scenario) when the reader first focuses, hovers over or touches
  * the editor. The reader can type while it loads.
  */
-export function lazyLanguageSupport(context: LanguageContext): Extension {
+export function lazyLanguageSupport(context: LanguageSupportContext): Extension {
   const kind = isScenarioFile(context.path) ? 'scenario' : 'types';
   const slot = new Compartment();
   /** Shared by all files of the editor. */

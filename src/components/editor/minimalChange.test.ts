@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { mergeEdits, minimalChange } from './minimalChange.ts';
+import { threeWayMerge, minimalChange } from './minimalChange.ts';
 
 const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n') });
 
@@ -16,9 +16,9 @@ it('finds a change that turns any text into any other', () => {
 it('keeps a text as it is when only one side has changed', () => {
   fc.assert(
     fc.property(text, text, (base, changed) => {
-      expect(mergeEdits(base, changed, base)).toBe(changed);
-      expect(mergeEdits(base, base, changed)).toBe(changed);
-      expect(mergeEdits(base, changed, changed)).toBe(changed);
+      expect(threeWayMerge(base, changed, base)).toBe(changed);
+      expect(threeWayMerge(base, base, changed)).toBe(changed);
+      expect(threeWayMerge(base, changed, changed)).toBe(changed);
     }),
   );
 });
@@ -28,7 +28,7 @@ it('never loses a typed word, whatever text replaced the old one', () => {
     fc.property(text, fc.nat(), text, (base, at, theirs) => {
       const offset = at % (base.length + 1);
       const typed = `${base.slice(0, offset)}word${base.slice(offset)}`;
-      const merged = mergeEdits(base, typed, theirs);
+      const merged = threeWayMerge(base, typed, theirs);
       expect(merged.split('word')).toHaveLength(2);
       expect(merged.replace('word', '')).toBe(theirs);
     }),
@@ -36,6 +36,6 @@ it('never loses a typed word, whatever text replaced the old one', () => {
 });
 
 it('puts a typed word where it was typed', () => {
-  expect(mergeEdits('one\ntwo\n', 'one\ntwo words\n', 'zero\none\ntwo\n')).toBe('zero\none\ntwo words\n');
-  expect(mergeEdits('one\ntwo\n', 'one more\ntwo\n', 'one\ntwo\nthree\n')).toBe('one more\ntwo\nthree\n');
+  expect(threeWayMerge('one\ntwo\n', 'one\ntwo words\n', 'zero\none\ntwo\n')).toBe('zero\none\ntwo words\n');
+  expect(threeWayMerge('one\ntwo\n', 'one more\ntwo\n', 'one\ntwo\nthree\n')).toBe('one more\ntwo\nthree\n');
 });

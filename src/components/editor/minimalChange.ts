@@ -20,7 +20,7 @@ export function minimalChange(before: string, after: string): TextChange {
  *
  * @param inside the result for an offset within the replaced range. Defaults to the end of the inserted text.
  */
-export function mapOffset(
+export function mapOffsetThroughChange(
   offset: number,
   { from, to, insert }: TextChange,
   inside = from + insert.length,
@@ -30,11 +30,11 @@ export function mapOffset(
 }
 
 /** A three-way merge: applies the change from `base` to `mine` on top of `theirs`. */
-export function mergeEdits(base: string, mine: string, theirs: string): string {
+export function threeWayMerge(base: string, mine: string, theirs: string): string {
   if (mine === theirs) return theirs;
   const myChange = minimalChange(base, mine);
   const theirChange = minimalChange(base, theirs);
-  const from = mapOffset(myChange.from, theirChange);
-  const to = Math.max(from, mapOffset(myChange.to, theirChange, theirChange.from));
+  const from = mapOffsetThroughChange(myChange.from, theirChange);
+  const to = Math.max(from, mapOffsetThroughChange(myChange.to, theirChange, theirChange.from));
   return theirs.slice(0, from) + myChange.insert + theirs.slice(to);
 }

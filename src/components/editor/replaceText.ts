@@ -8,5 +8,5 @@ export const isExternalChange = (transaction: Transaction) => transaction.isUser
  * A transaction that replaces the text with a minimal change, so that the cursor keeps its place where
  * possible. Its own event name keeps it from merging with recent typing in the undo history.
  */
-export const replaceText = (state: EditorState, text: string): Transaction =>
+export const replaceTextTransaction = (state: EditorState, text: string): Transaction =>
   state.update({ changes: minimalChange(state.doc.toString(), text), userEvent: 'replace' });

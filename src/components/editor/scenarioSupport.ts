@@ -1,19 +1,19 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
-import { commandExamples } from '../../sim/scenario/parse-intervention.ts';
+import { interventionSyntaxExamples } from '../../sim/scenario/parse-intervention.ts';
 import { findHuntScenarioProblems } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
-import { commandOffset } from './code/scenarioTokens.ts';
+import { commandStartInLine } from './code/scenarioTokens.ts';
 import { autocomplete } from './autocomplete.ts';
 import { popupExtensions } from './popups.ts';
-import { failedTestDiagnostics, diagnosticsExtension, lineRange } from './diagnostics.ts';
-import type { LanguageContext } from './languageContext.ts';
+import { failedTestDiagnostics, diagnosticsExtension, lineRangeWithoutIndent } from './diagnostics.ts';
+import type { LanguageSupportContext } from './languageSupportContext.ts';
 
 /**
  * Diagnostics and completion for a bug hunt's scenario. lazyLanguageSupport.ts loads this as a separate
  * chunk.
  */
-export const scenarioSupport = (context: LanguageContext): Extension => [
+export const scenarioSupport = (context: LanguageSupportContext): Extension => [
   popupExtensions,
   diagnosticsExtension({
     noun: 'problem',
@@ -22,10 +22,10 @@ export const scenarioSupport = (context: LanguageContext): Extension => [
   autocomplete(commandsFor),
 ];
 
-const problemsOf = (doc: Text, { path }: LanguageContext): readonly Diagnostic[] =>
+const problemsOf = (doc: Text, { path }: LanguageSupportContext): readonly Diagnostic[] =>
   findHuntScenarioProblems(path.replace(/^\/|\.scenario$/g, ''), doc.toString()).map(
     ({ line, sentence }) => ({
-      ...lineRange(doc, line),
+      ...lineRangeWithoutIndent(doc, line),
       severity: 'error',
       message: sentence,
     }),
@@ -34,7 +34,7 @@ const problemsOf = (doc: Text, { path }: LanguageContext): readonly Diagnostic[]
 /** Completes the command after a line's time, with an example of each command. */
 function commandsFor({ state, pos, explicit }: CompletionContext): CompletionResult | null {
   const { from, text } = state.doc.lineAt(pos);
-  const begin = from + commandOffset(text);
+  const begin = from + commandStartInLine(text);
   if (pos < begin || /^\s*#/.test(text) || (pos === begin && !explicit)) return null;
-  return { from: begin, options: commandExamples.map((label) => ({ label })) };
+  return { from: begin, options: interventionSyntaxExamples.map((label) => ({ label })) };
 }

@@ -1,13 +1,13 @@
 import type { CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { Extension } from '@codemirror/state';
-import { language } from '../../grading/typecheck/client.ts';
+import { sharedLanguageClient } from '../../grading/typecheck/shared-language-client.ts';
 import { autocomplete } from './autocomplete.ts';
-import { currentFiles, type LanguageContext } from './languageContext.ts';
+import { filesWithEditorText, type LanguageSupportContext } from './languageSupportContext.ts';
 import { renderTypeInfo } from './typeTooltips.ts';
 
 /** Completion from the type checker. */
-export function typeCompletion(context: LanguageContext): Extension {
-  const complete = language.latestOnly('complete');
+export function typeCompletion(context: LanguageSupportContext): Extension {
+  const complete = sharedLanguageClient.latestOnly('complete');
 
   async function source(at: CompletionContext): Promise<CompletionResult | null> {
     const previousCharacter = at.matchBefore(/[\w$.'"`]$/);
@@ -15,7 +15,7 @@ export function typeCompletion(context: LanguageContext): Extension {
     // Abort on every edit. Otherwise, an empty result that arrives after the next keystroke leaves the list
     // pending forever.
     at.addEventListener('abort', () => {}, { onDocChange: true });
-    const place = { files: currentFiles(context, at.view), path: context.path, offset: at.pos };
+    const place = { files: filesWithEditorText(context, at.view), path: context.path, offset: at.pos };
     const typed = at.explicit ? undefined : previousCharacter?.text;
     const found = await complete({ ...place, typed }).catch(() => undefined);
     if (!found || found.options.length === 0) return null;
@@ -27,7 +27,9 @@ export function typeCompletion(context: LanguageContext): Extension {
         detail: kind,
         boost: -Math.min(rank, 99),
         info: async () => {
-          const details = await language.request('describe', { ...place, label }).catch(() => undefined);
+          const details = await sharedLanguageClient
+            .request('describe', { ...place, label })
+            .catch(() => undefined);
           return details ? renderTypeInfo(details) : null;
         },
       })),

@@ -2,13 +2,13 @@ import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
-import { language } from '../../grading/typecheck/client.ts';
+import { sharedLanguageClient } from '../../grading/typecheck/shared-language-client.ts';
 import { failedTestDiagnostics, diagnosticsExtension } from './diagnostics.ts';
-import { currentFiles, type LanguageContext } from './languageContext.ts';
+import { filesWithEditorText, type LanguageSupportContext } from './languageSupportContext.ts';
 
 /** Underlines type errors, moves to them by key, and announces them. */
-export function typeDiagnostics(context: LanguageContext): Extension {
-  const diagnose = language.latestOnly('diagnose');
+export function typeDiagnostics(context: LanguageSupportContext): Extension {
+  const diagnose = sharedLanguageClient.latestOnly('diagnose');
   /**
    * The text that was checked last. While the editor shows another one, a missing underline may mean that it was not
    * checked yet.
@@ -19,7 +19,7 @@ export function typeDiagnostics(context: LanguageContext): Extension {
   async function find(view: EditorView): Promise<readonly Diagnostic[]> {
     const { doc } = view.state;
     try {
-      const found = await diagnose({ files: currentFiles(context, view) });
+      const found = await diagnose({ files: filesWithEditorText(context, view) });
       if (!found || view.state.doc !== doc) return []; // the text has changed since
       checkedDoc = doc;
       failure = undefined;

@@ -9,16 +9,16 @@ import {
   type EditorView,
   type Tooltip,
 } from '@codemirror/view';
-import type { HoverInfo } from '../../grading/typecheck/checker.ts';
-import { language } from '../../grading/typecheck/client.ts';
-import { announce } from './announce.ts';
-import { currentFiles, type LanguageContext } from './languageContext.ts';
+import type { HoverInfo } from '../../grading/typecheck/language-service.ts';
+import { sharedLanguageClient } from '../../grading/typecheck/shared-language-client.ts';
+import { announceEffect } from './announce.ts';
+import { filesWithEditorText, type LanguageSupportContext } from './languageSupportContext.ts';
 
 /** Shows the type of what is under the pointer or, when F2 is pressed, at the cursor. */
-export function typeTooltips(context: LanguageContext): Extension {
+export function typeTooltips(context: LanguageSupportContext): Extension {
   const requestHover = (view: EditorView, offset: number) =>
-    language
-      .request('hover', { files: currentFiles(context, view), path: context.path, offset })
+    sharedLanguageClient
+      .request('hover', { files: filesWithEditorText(context, view), path: context.path, offset })
       .catch(() => undefined);
 
   const showAtCursor: Command = (view) => {
@@ -27,7 +27,7 @@ export function typeTooltips(context: LanguageContext): Extension {
       if (view.state.doc !== doc || view.state.selection !== selection) return;
       const text = hover ? asPlainText(hover) : 'No type information at the cursor.';
       view.dispatch({
-        effects: [setTip.of(hover ? tip(hover) : null), announce.of(text)],
+        effects: [setTip.of(hover ? tip(hover) : null), announceEffect.of(text)],
       });
     });
     return true;

@@ -4,10 +4,10 @@ import { goToDefinition } from './goToDefinition.ts';
 import { popupExtensions } from './popups.ts';
 import { typeDiagnostics } from './typeDiagnostics.ts';
 import { typeTooltips } from './typeTooltips.ts';
-import type { LanguageContext } from './languageContext.ts';
+import type { LanguageSupportContext } from './languageSupportContext.ts';
 
 /** All of the editor's TypeScript features. lazyLanguageSupport.ts loads this as a separate chunk. */
-export const typescriptSupport = (context: LanguageContext): Extension => [
+export const typescriptSupport = (context: LanguageSupportContext): Extension => [
   popupExtensions,
   typeDiagnostics(context),
   typeTooltips(context),

@@ -1,4 +1,4 @@
-import type { ChangedFunction, AlternativeSolution } from '../../features/exercise/load-exercise.ts';
+import type { FunctionWithChangedLines, AlternativeSolution } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './AlternativeSolutions.module.css';
@@ -38,5 +38,5 @@ export function AlternativeSolutions({ others }: AlternativeSolutionsProps) {
 }
 
 /** Screen readers don't announce the highlights, so the label lists the lines. */
-const labelOf = ({ name, changed }: ChangedFunction): string =>
+const labelOf = ({ name, changed }: FunctionWithChangedLines): string =>
   `${name}, which differs from the reference solution on ${changed.length === 1 ? 'line' : 'lines'} ${changed.join(', ')}`;

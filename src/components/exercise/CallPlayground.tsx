@@ -3,14 +3,14 @@ import { run } from '../../grading/sandbox/client.ts';
 import type { DrawnCall } from '../../figures/failed-call-figure.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { evaluateCall } from '../../features/exercise/evaluate-call.ts';
 import { Field } from '../ui/Field.tsx';
-import { CallComparison } from './CallComparison.tsx';
+import { ExpectedVsActualTable } from './ExpectedVsActualTable.tsx';
 import styles from './FeedbackPanel.module.css';
 
 interface CallPlaygroundProps {
-  readonly exercise: ExerciseSource;
+  readonly exercise: ExercisePageData;
   /** The learner's code as of the last pause in typing. */
   readonly text: string;
 }
@@ -28,7 +28,7 @@ export function CallPlayground({ exercise: { id, example = '' }, text }: CallPla
   return (
     <>
       {typeof result === 'object' ? (
-        <CallComparison drawn={result} />
+        <ExpectedVsActualTable drawn={result} />
       ) : (
         <p className={styles.whole}>{result}</p>
       )}

@@ -1,11 +1,11 @@
 import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
-import { learnerFile, isScenario } from '../../grading/verdict/solution-paths.ts';
+import { learnerSolutionPath, isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
-import type { ExerciseCardSource } from '../../features/exercise/page-data-types.ts';
-import { ExerciseStatus } from '../progress/ChapterProgressBar.tsx';
+import type { ExerciseCardData } from '../../features/exercise/page-data-types.ts';
+import { ExerciseStatusLabel } from '../progress/ChapterProgressBar.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './Exercise.module.css';
@@ -15,11 +15,11 @@ import styles from './Exercise.module.css';
  * `source`.
  */
 export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
-  const { title, summary, task, minutes } = useMemo(() => JSON.parse(source) as ExerciseCardSource, [source]);
+  const { title, summary, task, minutes } = useMemo(() => JSON.parse(source) as ExerciseCardData, [source]);
   const exercise = useCourseOverview()
     .flatMap((chapter) => chapter.exercises)
     .find((each) => each.id === id);
-  const isHunt = isScenario(id);
+  const isHunt = isScenarioExercise(id);
   const anchor = exerciseAnchor(id);
   useBrokenLinks().collectAnchor(anchor);
   return (
@@ -29,7 +29,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
           <span className={styles.kicker}>Exercise</span> {title}
           <Link className="hash-link" to={`#${anchor}`} aria-label={`Direct link to the exercise ${title}`} />
         </h3>
-        {exercise && <ExerciseStatus exercise={exercise} />}
+        {exercise && <ExerciseStatusLabel exercise={exercise} />}
       </header>
       <p className={styles.goal}>
         <TextWithCode text={summary} />
@@ -45,7 +45,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
         <summary>{isHunt ? 'Briefing' : 'Full specification'}</summary>
         <div className={styles.task} dangerouslySetInnerHTML={{ __html: task }} />
         <p className={styles.file}>
-          To work in your own editor, open <code>exercises/{learnerFile(id)}</code>.
+          To work in your own editor, open <code>exercises/{learnerSolutionPath(id)}</code>.
         </p>
       </details>
     </section>

@@ -13,21 +13,21 @@ import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import * as client from '../../grading/sandbox/client.ts';
-import { isScenario } from '../../grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import { runHashPrefix } from '../../grading/verdict/run-link.ts';
 import { verdictSentence } from '../../grading/verdict/format-verdict.ts';
-import type { Feedback } from '../../features/exercise/feedback.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { ExerciseFeedback } from '../../features/exercise/feedback.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import {
   initialWorkspaceState,
-  selectResultKind,
-  selectResults,
+  selectResultPaneView,
+  selectShownTestResults,
   workspaceReducer,
   type WorkspaceColumn,
 } from '../../features/exercise/workspace-state.ts';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
 import {
-  unfinishedCallOf,
+  stubPlaceholderLine,
   findFunctionLine,
   countLinesBeforeFirstBlank,
 } from '../../features/course/stub-blanks.ts';
@@ -41,20 +41,20 @@ import { AutoRunPausedNotice, resumeAutoRun, useIsAutoRunPaused } from '../ui/Au
 import { ShortcutsNavbarItem } from '../ui/Shortcuts/ShortcutsNavbarItem.tsx';
 import { WorkspaceToolbar } from './WorkspaceToolbar.tsx';
 import { HuntSolution } from './HuntSolution.tsx';
-import { LessonFrame } from './LessonFrame.tsx';
+import { LessonIframe } from './LessonIframe.tsx';
 import { TaskPanel } from './TaskPanel.tsx';
 import { ReferenceSolution } from './ReferenceSolution.tsx';
 import { Splitter } from './Splitter.tsx';
 import { FeedbackPanel } from './FeedbackPanel.tsx';
 import { useEditableSolution } from './useEditableSolution.ts';
-import { useSolutionCheck, type SolutionCheck } from './useSolutionCheck.ts';
+import { useSolutionCheck, type SolutionCheckState } from './useSolutionCheck.ts';
 import { workspaceTabs, useWorkspaceShortcuts } from './useWorkspaceShortcuts.ts';
 import { useExerciseFiles } from './useExerciseFiles.ts';
 import { useHintsAndSolution } from './useHintsAndSolution.ts';
 import { useOpenHuntInLab } from './useOpenHuntInLab.ts';
 import { useImportableFiles } from './useImportableFiles.ts';
 import { useLiveVerdict } from './useLiveVerdict.ts';
-import { useFeedback } from './useFeedback.ts';
+import { useDebouncedTestFeedback } from './useDebouncedTestFeedback.ts';
 import { ErrorLineConnector } from './ErrorLineConnector.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
@@ -90,10 +90,10 @@ const FileSyncStatus =
  * The exercise page: the task and the result on the left, the editor on the right. A bug hunt's scenario is short, so
  * its result is below the editor. A narrow window shows one column at a time.
  */
-export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
+export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) {
   const { id, title, blanks, lesson, place, next, parts } = exercise;
   const lessonLink = `${lesson.to}#${exerciseAnchor(id)}`;
-  const isHunt = isScenario(id);
+  const isHunt = isScenarioExercise(id);
   const [isHydrated, setIsHydrated] = useState(false);
   useLayoutEffect(() => {
     setIsHydrated(true);
@@ -105,7 +105,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const show = useCallback((column: WorkspaceColumn) => dispatch({ type: 'columnSelected', column }), []);
   const setNotice = useCallback((notice?: string) => dispatch({ type: 'noticeChanged', notice }), []);
   const onRunFeedback = useCallback(
-    (feedback?: Feedback) => dispatch({ type: 'runFeedbackChanged', feedback }),
+    (feedback?: ExerciseFeedback) => dispatch({ type: 'runFeedbackChanged', feedback }),
     [],
   );
 
@@ -121,7 +121,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   const live = useLiveVerdict(exercise, text, runsLive && !isChecking && !isVerdictCurrent);
   const results = useMemo(
     () =>
-      selectResults({
+      selectShownTestResults({
         text,
         isTyping,
         runsLive,
@@ -139,7 +139,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
     dispatch({ type: 'solutionLoaded' }),
   );
   useEffect(() => dispatch({ type: 'verdictChanged' }), [currentVerdict]);
-  const feedback = useFeedback({
+  const feedback = useDebouncedTestFeedback({
     exercise,
     text,
     verdict: currentVerdict,
@@ -205,7 +205,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
   }, [isVerdictCurrent, line]);
   const [sharedCodeSlot, setSharedCodeSlot] = useState<HTMLDivElement | null>(null);
   const hasRunLink = useLocation().hash.startsWith(runHashPrefix);
-  const resultKind = selectResultKind(state, exercise, { isHunt, hasRunLink });
+  const resultKind = selectResultPaneView(state, exercise, { isHunt, hasRunLink });
   const showsRun = resultKind !== 'text';
   const lessonUrl = useBaseUrl(lesson.to);
   const solutionProps = { code, onGoTo: goToLine, onClose: close };
@@ -249,7 +249,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
         data-result={leftColumn === 'lesson' ? undefined : resultKind}
       >
         {state.isLessonMounted && (
-          <LessonFrame
+          <LessonIframe
             hidden={leftColumn !== 'lesson'}
             url={lessonUrl}
             {...(hasContinuedReading
@@ -298,7 +298,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
               onNext={stepFailure}
               onStop={isChecking ? checker.stop : undefined}
               onGoToBlank={(blank) =>
-                goToLine(findFunctionLine(code(), blank.name) ?? 1, unfinishedCallOf(blank))
+                goToLine(findFunctionLine(code(), blank.name) ?? 1, stubPlaceholderLine(blank))
               }
             >
               {canRun && exercise.example !== undefined && !showsRun && (
@@ -383,7 +383,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExerciseSource }) {
 }
 
 /** Explains a verdict that's affected by a change to the tests. */
-function describeSuiteChange({ graded, isOfEarlierSuite }: SolutionCheck['last']): string | undefined {
+function describeSuiteChange({ graded, isOfEarlierSuite }: SolutionCheckState['last']): string | undefined {
   if (isOfEarlierSuite) return 'This result is from an earlier version of the tests.';
   if (graded?.solvedBefore === 'an earlier suite')
     return 'This solution passed an earlier version of the tests, so the exercise stays solved. The failing test is a new requirement.';

@@ -4,7 +4,7 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { Button } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import styles from './SolutionSimulation.module.css';
-import { withSeed } from './useSharedRun.ts';
+import { replaceScenarioSeed } from './useSharedRun.ts';
 
 interface ExtraFaultsPickerProps {
   readonly exercise: ExerciseId;
@@ -19,7 +19,7 @@ export function ExtraFaultsPicker({ exercise, onChange }: ExtraFaultsPickerProps
   const change = (on: readonly boolean[], seed: number) => {
     setEnabled([...on]);
     setSeed(seed);
-    onChange(withSeed(scenarioOf(system, on), seed));
+    onChange(replaceScenarioSeed(scenarioOf(system, on), seed));
   };
   return (
     <details className={styles.harder}>

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'react';
 import { labHashPrefix } from '../../systems/raft/lab-link.ts';
 import type { Time, Trace } from '../../sim/index.ts';
-import { readLabHash } from '../../features/cluster-lab/link.ts';
-import { readScenario } from '../../features/cluster-lab/read-scenario.ts';
+import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
+import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
-import { savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import styles from './FeedbackPanel.module.css';
@@ -38,13 +38,13 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
   let isCanceled = false;
   const begin = async () => {
     const link = await readLabHash(hash);
-    const solutions = link.own ? savedRaftNode() : null;
+    const solutions = link.own ? savedRaftNodeSolutions() : null;
     if (isCanceled) return;
     if (solutions === undefined)
       return onResult(
         'This run needs your Raft server, but this browser has no saved solution for that exercise.',
       );
-    const scenario = readScenario(link.scenario);
+    const scenario = parseLabScenario(link.scenario);
     // A link without a time shows the end of the run.
     const { time = scenario.until ?? 0 } = link;
     const engine = selectEngineFactory(solutions)((run) => {

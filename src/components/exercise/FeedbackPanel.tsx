@@ -1,15 +1,15 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
-import { buildFailureFigure } from '../../figures/failed-call-figure.ts';
+import { buildFailedTestFigure } from '../../figures/failed-call-figure.ts';
 import { explainFailure } from '../../grading/verdict/explain-failure.ts';
 import type { Failure } from '../../grading/verdict/verdict.ts';
-import { extractLink } from '../../grading/verdict/format-verdict.ts';
-import type { Feedback } from '../../features/exercise/feedback.ts';
+import { splitTrailingLink } from '../../grading/verdict/format-verdict.ts';
+import type { ExerciseFeedback } from '../../features/exercise/feedback.ts';
 import type { StubBlank } from '../../features/course/stub-blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
-import { CallComparison } from './CallComparison.tsx';
+import { ExpectedVsActualTable } from './ExpectedVsActualTable.tsx';
 import { useFitPaneToFigure } from './useFitPaneToFigure.ts';
 import styles from './FeedbackPanel.module.css';
 
@@ -22,7 +22,7 @@ const FailedClusterReplay = lazyComponent(() =>
 
 interface FeedbackPanelProps {
   readonly id: string;
-  readonly feedback: Feedback;
+  readonly feedback: ExerciseFeedback;
   /** Whether the code has changed since this feedback. The panel is then grayed out. */
   readonly isStale: boolean;
   /** A one-sentence summary of the verdict. */
@@ -125,8 +125,8 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
 /** A figure of the failure, followed by its full explanation. */
 function FailureDetails({ failure }: { readonly failure: Failure }) {
   const { kind, frame } = failure;
-  const { link } = extractLink(failure);
-  const drawn = buildFailureFigure(failure);
+  const { link } = splitTrailingLink(failure);
+  const drawn = buildFailedTestFigure(failure);
   if (kind === 'does-not-compile') return frame !== undefined && <pre className={styles.frame}>{frame}</pre>;
   return (
     <>
@@ -135,7 +135,7 @@ function FailureDetails({ failure }: { readonly failure: Failure }) {
           <FailedClusterReplay to={link.to} />
         </Suspense>
       ) : (
-        drawn && <CallComparison drawn={drawn} />
+        drawn && <ExpectedVsActualTable drawn={drawn} />
       )}
       <p className={styles.whole}>
         <TextWithCode text={explainFailure(failure)} /> {link && <Link to={link.to}>{link.label}</Link>}

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'react';
-import { learnerFile } from '../../grading/verdict/solution-paths.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { findDevServer } from '../../features/progress/dev-server-info.ts';
 import { runFileSyncSession } from '../../features/progress/file-sync-session.ts';
 import type { FileSyncState } from '../../features/progress/file-sync.ts';
 
 /** Under `npm start`, syncs the editor with the exercise's file and shows the status. */
-export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExerciseSource }) {
+export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExercisePageData }) {
   const [state, setState] = useState<FileSyncState>();
   useEffect(() => {
     const server = findDevServer();
@@ -16,7 +16,7 @@ export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: 
     return () => closed.abort();
   }, [id, stub]);
 
-  const sentence = describeStatus(`exercises/${learnerFile(id)}`, state);
+  const sentence = describeStatus(`exercises/${learnerSolutionPath(id)}`, state);
   // Every pause in typing saves; announcing each save would interrupt the learner.
   const isQuiet = !state || state.kind === 'saving' || state.kind === 'saved';
   return (

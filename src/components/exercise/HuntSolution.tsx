@@ -1,12 +1,12 @@
 import { useEffect, useRef } from 'react';
-import type { HuntBug, ExerciseFiles } from '../../features/exercise/load-exercise.ts';
-import { countCommands } from '../editor/code/scenarioTokens.ts';
+import type { HuntBug, LazyExerciseData } from '../../features/exercise/load-exercise.ts';
+import { countScenarioCommands } from '../editor/code/scenarioTokens.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
 export interface BugExplanationProps {
-  readonly solution: ExerciseFiles['solution'];
+  readonly solution: LazyExerciseData['solution'];
   readonly bug: HuntBug;
   /** Returns the learner's current scenario. */
   readonly code: () => string;
@@ -32,7 +32,7 @@ export function HuntSolution({ onClose, ...props }: BugExplanationProps & { read
 /** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
 export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationProps) {
   const [shortest] = solution;
-  const learnerCommands = countCommands(code());
+  const learnerCommands = countScenarioCommands(code());
   return (
     <>
       <p>Each of these servers {bug.does}. The bug is in these lines:</p>
@@ -41,7 +41,7 @@ export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationPr
         <>
           <h2>The shortest known scenario</h2>
           <p>
-            It has {commands(countCommands(shortest.code))}.{' '}
+            It has {commands(countScenarioCommands(shortest.code))}.{' '}
             {learnerCommands > 0 && (
               <Button look="link" onClick={() => onGoTo(1)}>
                 Yours has {commands(learnerCommands)}.

@@ -1,12 +1,12 @@
 import { Suspense, useEffect, useMemo, useRef } from 'react';
 import type { ScenarioTextRun as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runRegisteredScenario } from '../../systems/registry.ts';
-import type { Feedback } from '../../features/exercise/feedback.ts';
+import type { ExerciseFeedback } from '../../features/exercise/feedback.ts';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 
 interface HuntTimelineProps {
   readonly text: string;
-  readonly onFeedback: (feedback: Feedback) => void;
+  readonly onFeedback: (feedback: ExerciseFeedback) => void;
 }
 
 /**

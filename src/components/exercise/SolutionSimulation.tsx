@@ -2,7 +2,7 @@ import { Suspense, useEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import type { Feedback } from '../../features/exercise/feedback.ts';
+import type { ExerciseFeedback } from '../../features/exercise/feedback.ts';
 import { modelCheckFeedback, simulationFeedback } from '../../features/exercise/simulation-feedback.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
 import {
@@ -12,7 +12,7 @@ import {
   type ShownSimulation,
   type ModelCheckCoverage,
 } from '../../features/exercise/simulate.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Timeline } from '../figures/Timeline/Timeline.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
@@ -20,7 +20,7 @@ import { SharedCodePreview } from './SharedCodePreview.tsx';
 import { useSharedRun } from './useSharedRun.ts';
 
 interface SolutionSimulationProps {
-  readonly exercise: ExerciseSource;
+  readonly exercise: ExercisePageData;
   /** The learner's code as of the last pause in typing, and the latest known test results. */
   readonly text: string;
   readonly tests: readonly TestVerdict[];
@@ -35,7 +35,7 @@ interface SolutionSimulationProps {
   /** Replaces the learner's code. The previous version is kept in the history. */
   readonly onAdopt: (text: string) => void;
   /** Called with the feedback for the run, or undefined if it has none. */
-  readonly onFeedback: (feedback: Feedback | undefined) => void;
+  readonly onFeedback: (feedback: ExerciseFeedback | undefined) => void;
 }
 
 /**
@@ -110,7 +110,7 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
   );
 
   const isSolved = verdict?.outcome === 'solved';
-  const feedback = useMemo((): Feedback | undefined => {
+  const feedback = useMemo((): ExerciseFeedback | undefined => {
     const error = runError === undefined ? undefined : `There’s no run to show. ${runError}`;
     if (error) return { status: 'open', title: 'This code doesn’t run.', detail: error };
     const fromRun = shown && simulationFeedback(shown, tests, sharedSolutions !== undefined);

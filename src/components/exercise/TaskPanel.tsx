@@ -1,10 +1,10 @@
 import { Suspense, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
-import { formatFallback } from '../../grading/verdict/reference-fallback.ts';
+import { formatReferenceFallback } from '../../grading/verdict/reference-fallback.ts';
 import type { ReferenceFallback, TestVerdict } from '../../grading/verdict/verdict.ts';
-import { bankExercise } from '../../features/exercise/run-capstone-bank.ts';
-import type { ExerciseFiles } from '../../features/exercise/load-exercise.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { capstoneBankExerciseId } from '../../features/exercise/run-capstone-bank.ts';
+import type { LazyExerciseData } from '../../features/exercise/load-exercise.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { ExportReminder } from '../progress/History/ExportReminder.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -12,8 +12,8 @@ import { lazyComponent } from '../ui/lazyComponent.ts';
 import { AlternativeSolutions } from './AlternativeSolutions.tsx';
 import { TaskRequirements } from './TaskRequirements.tsx';
 import type { EditableSolution } from './useEditableSolution.ts';
-import type { SolutionCheck } from './useSolutionCheck.ts';
-import type { ExerciseHelp } from './useHintsAndSolution.ts';
+import type { SolutionCheckState } from './useSolutionCheck.ts';
+import type { HintsAndSolutionState } from './useHintsAndSolution.ts';
 import { BugLineQuiz } from './BugLineQuiz.tsx';
 import styles from './TaskPanel.module.css';
 
@@ -30,11 +30,11 @@ const ShorterScenarioNotice = lazyComponent(() =>
 );
 
 interface TaskPanelProps {
-  readonly exercise: ExerciseSource;
+  readonly exercise: ExercisePageData;
   readonly solution: EditableSolution;
-  readonly check: SolutionCheck;
-  readonly help: ExerciseHelp;
-  readonly files: ExerciseFiles | undefined;
+  readonly check: SolutionCheckState;
+  readonly help: HintsAndSolutionState;
+  readonly files: LazyExerciseData | undefined;
   /** The latest known results. */
   readonly tests: readonly TestVerdict[];
   /** The name of the test whose failure the feedback panel shows. */
@@ -89,7 +89,9 @@ export function TaskPanel(props: TaskPanelProps) {
             <Button look="link" onClick={help.show}>
               {isHunt ? 'See the bug' : 'Compare with the reference solution'}
             </Button>
-            {exercise.id === bankExercise && <Link to="/your-run/">See your bank under fault injection</Link>}
+            {exercise.id === capstoneBankExerciseId && (
+              <Link to="/your-run/">See your bank under fault injection</Link>
+            )}
           </p>
           {exercise.hasSystem && <ExtraFaultsPicker exercise={exercise.id} onChange={onFaultScenario} />}
           {files && <AlternativeSolutions others={files.others} />}
@@ -118,7 +120,7 @@ const FallbackList = ({ lent }: { readonly lent: readonly ReferenceFallback[] })
     {lent.map((each) => (
       <li key={each.part}>
         <Link to={exercisePath(each.part)}>{each.part}</Link>
-        {formatFallback(each).slice(each.part.length)}
+        {formatReferenceFallback(each).slice(each.part.length)}
       </li>
     ))}
   </ul>

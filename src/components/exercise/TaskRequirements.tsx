@@ -1,14 +1,14 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import { testStateLabels } from '../../grading/verdict/format-verdict.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
-import { splitTask } from '../../features/course/task-requirements.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
+import { splitTaskAtRequirements } from '../../features/course/task-requirements.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
 import styles from './TaskRequirements.module.css';
 
 interface TaskRequirementsProps {
-  readonly exercise: ExerciseSource;
+  readonly exercise: ExercisePageData;
   /** The latest known results. Empty before the first run. */
   readonly tests: readonly TestVerdict[];
   /** The names of all tests, once they are loaded. */
@@ -27,7 +27,7 @@ export function TaskRequirements({
   tests: known,
 }: TaskRequirementsProps) {
   const { task, rules, tests: total } = exercise;
-  const { before, points, after } = useMemo(() => splitTask(task), [task]);
+  const { before, points, after } = useMemo(() => splitTaskAtRequirements(task), [task]);
   const list = useScrollToFailure(shownTest);
   const tests =
     known.length === total

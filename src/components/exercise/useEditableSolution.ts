@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { editorPath } from '../../grading/verdict/solution-paths.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { useSavedCode } from '../progress/History/useSavedCode.ts';
 
 /** Tests run only after typing pauses for this long, so that a half-typed line isn't reported as an error. */
@@ -11,8 +11,8 @@ const debounceMs = 150;
  *
  * @param isHydrated true once the page is interactive
  */
-export function useEditableSolution({ id, stub }: ExerciseSource, isHydrated: boolean) {
-  const file = editorPath(id);
+export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: boolean) {
+  const file = solutionPathInEditor(id);
   const original = useMemo(() => ({ [file]: stub }), [file, stub]);
   const saved = useSavedCode(`exercise:${id}`, original, isHydrated);
   const { files, open, draft, edition } = saved;

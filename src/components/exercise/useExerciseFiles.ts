@@ -1,8 +1,8 @@
 import { useCallback, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import { loadExercise, type LazyExerciseData } from '../../features/exercise/load-exercise.ts';
 
-export const loadFailedMessage =
+export const testsLoadFailedMessage =
   'The tests failed to load. Your code is saved. Check your connection and reload the page.';
 
 /**
@@ -10,14 +10,14 @@ export const loadFailedMessage =
  * resolves to undefined.
  */
 export function useExerciseFiles(id: ExerciseId, setNotice: (notice: string) => void) {
-  const [files, setFiles] = useState<ExerciseFiles>();
+  const [files, setFiles] = useState<LazyExerciseData>();
   const load = useCallback(async () => {
     try {
       const files = await loadExercise(id);
       setFiles(files);
       return files;
     } catch {
-      setNotice(loadFailedMessage);
+      setNotice(testsLoadFailedMessage);
       return undefined;
     }
   }, [id, setNotice]);

@@ -1,8 +1,8 @@
 import { useCallback, useState } from 'react';
 import type { Hint } from '../../grading/verdict/hint.ts';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { hintsShown, nextHint } from '../../features/course/hints.ts';
-import type { ExerciseFiles } from '../../features/exercise/load-exercise.ts';
+import { revealedHintsForTest, testNameForNextHint } from '../../features/course/hints.ts';
+import type { LazyExerciseData } from '../../features/exercise/load-exercise.ts';
 import type { LoadExerciseFiles } from './useExerciseFiles.ts';
 
 const none: Readonly<Record<string, Hint>> = {};
@@ -16,7 +16,7 @@ const none: Readonly<Record<string, Hint>> = {};
 export function useHintsAndSolution(
   verdict: Verdict | undefined,
   tests: readonly TestVerdict[],
-  files: ExerciseFiles | undefined,
+  files: LazyExerciseData | undefined,
   load: LoadExerciseFiles,
   setNotice: (notice: string) => void,
   onSolution: () => void,
@@ -36,14 +36,16 @@ export function useHintsAndSolution(
       const last = shown.at(-1);
       return last === undefined || (test ?? last) !== last
         ? undefined
-        : hintsShown(hints, last, shown).at(-1);
+        : revealedHintsForTest(hints, last, shown).at(-1);
     },
     /** Reveals the next hint, preferably for `test`. */
     hint: useCallback(
       async (test?: string) => {
         const files = await load();
         if (!files) return;
-        const next = nextHint(files.hints, tests, shown, test) ?? nextHint(files.hints, tests, shown);
+        const next =
+          testNameForNextHint(files.hints, tests, shown, test) ??
+          testNameForNextHint(files.hints, tests, shown);
         if (next === undefined)
           setNotice('There are no more hints. To see the reference solution, click More, then Solution.');
         else setShown([...shown, next]);
@@ -59,4 +61,4 @@ export function useHintsAndSolution(
   };
 }
 
-export type ExerciseHelp = ReturnType<typeof useHintsAndSolution>;
+export type HintsAndSolutionState = ReturnType<typeof useHintsAndSolution>;

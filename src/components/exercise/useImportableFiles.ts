@@ -1,5 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
-import { dependencyFiles, type DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
+import {
+  dependencySourcesByPath,
+  type DependencySources,
+} from '../../grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
@@ -29,7 +32,7 @@ export function useImportableFiles(
     const fromReference = fallbacks.flatMap(({ part }) =>
       references[part] === undefined ? [] : [[part, references[part]]],
     );
-    return dependencyFiles({ ...savedDependencies(stubs), ...Object.fromEntries(fromReference) });
+    return dependencySourcesByPath({ ...savedDependencies(stubs), ...Object.fromEntries(fromReference) });
   }, [stubs, references, fallbacks]);
 }
 

@@ -3,10 +3,10 @@ import * as client from '../../grading/sandbox/client.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
-import type { LiveVerdict } from '../../features/exercise/workspace-state.ts';
+import type { AsYouTypeVerdict } from '../../features/exercise/workspace-state.ts';
 
 /** A live run is stopped after this long. Slower suites, such as whole clusters, need an explicit check. */
 const timeoutMs = 8_000;
@@ -17,11 +17,11 @@ const timeoutMs = 8_000;
  * @param isEnabled false while the verdict is already known, or while a check runs
  */
 export function useLiveVerdict(
-  { id, stub }: ExerciseSource,
+  { id, stub }: ExercisePageData,
   text: string,
   isEnabled: boolean,
-): LiveVerdict | undefined {
-  const [live, setLive] = useState<LiveVerdict>();
+): AsYouTypeVerdict | undefined {
+  const [live, setLive] = useState<AsYouTypeVerdict>();
   useEffect(() => {
     if (!isEnabled) return;
     let end = () => {};

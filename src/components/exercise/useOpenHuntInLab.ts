@@ -5,7 +5,7 @@ import { labPath } from '../../systems/raft/lab-link.ts';
 import type { EditableSolution } from './useEditableSolution.ts';
 
 /** The router state that the cluster lab passes when the learner uses a run as their solution. */
-export interface LabHandoff {
+export interface HuntAnswerRouterState {
   readonly answer: string;
 }
 
@@ -23,7 +23,7 @@ export function useOpenHuntInLab(
   show: (column: 'code' | 'task') => void,
 ): (() => void) | undefined {
   const history = useHistory();
-  const location = useLocation<LabHandoff | undefined>();
+  const location = useLocation<HuntAnswerRouterState | undefined>();
   useEffect(() => {
     if (name === undefined || !location.state?.answer) return;
     // The lab's scenario lacks the task, which is the file's leading comment.

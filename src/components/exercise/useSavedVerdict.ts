@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { hashOfText, type StoredVerdict } from '../../features/progress/stored-verdict.ts';
-import { createLineMapper } from '../../features/course/line-mapper.ts';
+import { createEditedLineMapper } from '../../features/course/line-mapper.ts';
 import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
 import { isCodeVersion } from '../../features/progress/progress-file.ts';
 import { sharedVersionedStore, progressReader } from '../../features/progress/read-progress.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 
 /**
  * The saved verdict, and whether the code or the suite has changed since.
  *
  * @param code returns the learner's current text in `file`
  */
-export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: string, code: () => string) {
+export function useSavedVerdict({ id, stub, suite }: ExercisePageData, file: string, code: () => string) {
   const [graded, setGraded] = useState<StoredVerdict>();
   useEffect(() => {
     const read = () => setGraded(progressReader().readGraded(id));
@@ -32,7 +32,7 @@ export function useSavedVerdict({ id, stub, suite }: ExerciseSource, file: strin
     let to: string | undefined;
     let now = (line: number) => line;
     return (line: number) => {
-      if (to !== code()) now = createLineMapper(checked ?? code(), (to = code()));
+      if (to !== code()) now = createEditedLineMapper(checked ?? code(), (to = code()));
       return now(line);
     };
   }, [checked, code]);

@@ -54,9 +54,9 @@ export function useSharedRun(
 
 function scenarioIn({ scenario, on = [], seed = 0 }: SharedSolutionRun, system: RegisteredSystem): string {
   const switches = system.faults.map((fault, index) => on[index] ?? fault.on === true);
-  return withSeed(scenario ?? scenarioOf(system, switches), seed);
+  return replaceScenarioSeed(scenario ?? scenarioOf(system, switches), seed);
 }
 
 /** Replaces a scenario's seed. A seed of 0 leaves it unchanged. */
-export const withSeed = (scenario: string, seed: number): string =>
+export const replaceScenarioSeed = (scenario: string, seed: number): string =>
   seed === 0 ? scenario : scenario.replace(/^seed \d+/m, `seed ${seed}`);

@@ -3,12 +3,12 @@ import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeHandle } from '../../grading/sandbox/runner-types.ts';
 import { gradeWithDependencies } from '../../features/exercise/grade-with-dependencies.ts';
 import { hashOfText } from '../../features/progress/stored-verdict.ts';
-import { loadExercise, type ExerciseFiles } from '../../features/exercise/load-exercise.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import { loadExercise, type LazyExerciseData } from '../../features/exercise/load-exercise.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import type { VersionMark } from '../../features/progress/code-versions.ts';
 import { createBrowserGrader } from '../../features/exercise/grade-with-types.ts';
 import type { EditableSolution } from './useEditableSolution.ts';
-import { loadFailedMessage, type LoadExerciseFiles } from './useExerciseFiles.ts';
+import { testsLoadFailedMessage, type LoadExerciseFiles } from './useExerciseFiles.ts';
 import { useSavedVerdict } from './useSavedVerdict.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
 
@@ -18,7 +18,7 @@ import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
  * @param setNotice receives errors in the check itself, such as a failure to load the tests
  */
 export function useSolutionCheck(
-  exercise: ExerciseSource,
+  exercise: ExercisePageData,
   { file, saved, code, settle }: EditableSolution,
   isHydrated: boolean,
   load: LoadExerciseFiles,
@@ -52,7 +52,7 @@ export function useSolutionCheck(
   );
 
   const grade = useCallback(
-    async (files: ExerciseFiles) => {
+    async (files: LazyExerciseData) => {
       handle.current?.stop();
       save(); // Adds the code to the history.
       const source = code();
@@ -68,7 +68,7 @@ export function useSolutionCheck(
       const result = await grading.verdict.catch(() => undefined);
       if (handle.current !== grading) return;
       setIsChecking(false);
-      if (!result) return setNotice(loadFailedMessage);
+      if (!result) return setNotice(testsLoadFailedMessage);
       await saveResult(result, source, startedAt);
       try {
         const typed = await grading.typed;
@@ -105,4 +105,4 @@ export function useSolutionCheck(
   };
 }
 
-export type SolutionCheck = ReturnType<typeof useSolutionCheck>;
+export type SolutionCheckState = ReturnType<typeof useSolutionCheck>;

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useRef, type KeyboardEvent } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { flushSync } from 'react-dom';
-import { registerShortcutActions } from '../ui/Shortcuts/registry.ts';
+import { registerShortcutActions } from '../ui/Shortcuts/shortcut-target-registry.ts';
 import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts';
 
 export const workspaceTabs: readonly { readonly id: WorkspaceColumn; readonly name: string }[] = [

@@ -1,18 +1,18 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import {
-  completionsFor,
-  evaluateCondition,
-  normalizeCondition,
+  conditionAutocompletions,
+  evaluateDuplicateCheckSource,
+  normalizeConditionSource,
   withoutLastToken,
-  type SandboxOutput,
-  type ConditionResult,
+  type ConditionSandboxOutput,
+  type DuplicateCheckEvaluation,
 } from '../../puzzles/evaluate-condition.ts';
 import {
   modelCheckCondition,
   type PaymentCounterexample,
-  type ConditionCheck,
+  type ConditionModelCheckResult,
 } from '../../puzzles/model-check-condition.ts';
-import { paymentBounds } from '../../puzzles/payment-puzzle.ts';
+import { paymentModelBounds } from '../../puzzles/payment-puzzle.ts';
 import {
   paymentModel,
   noDuplicateCheck,
@@ -20,11 +20,11 @@ import {
   type DuplicateCheck,
   type PaymentMessage,
 } from '../../puzzles/payment-model.ts';
-import { formatCount } from '../../puzzles/describe-moves.ts';
+import { formatWithThousandsSeparators } from '../../puzzles/describe-moves.ts';
 import { run } from '../../grading/sandbox/lazy-client.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { createStateSpace } from '../../sim/model-check/state-space.ts';
-import { indexPaths } from '../../sim/model-check/count-paths.ts';
+import { createPathCounter } from '../../sim/model-check/count-paths.ts';
 import { EmphasizedText } from '../lessons/Puzzle/EmphasizedText.tsx';
 import { PassFailGrid } from '../lessons/Puzzle/PassFailGrid.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
@@ -61,7 +61,9 @@ export function DedupConditionEditor({
     () => ({ condition: noDuplicateCheck, ...modelCheckCondition(noDuplicateCheck, counterexample) }),
     [counterexample],
   );
-  const [judged, setJudged] = useState<ConditionCheck & { condition: DuplicateCheck; says?: string }>(start);
+  const [judged, setJudged] = useState<
+    ConditionModelCheckResult & { condition: DuplicateCheck; says?: string }
+  >(start);
   const [feedback, setFeedback] = useState('Type a condition, or click the suggestions.');
   const [failureCount, setFailureCount] = useState(0);
   const failedAttempts = useRef(new Set<string>());
@@ -69,7 +71,9 @@ export function DedupConditionEditor({
   const input = useRef<HTMLInputElement>(null);
   const readerRuns = useMemo(
     () => [
-      indexPaths(createStateSpace(paymentModel(duplicateCheckById, paymentBounds))).numberOf(counterexample),
+      createPathCounter(createStateSpace(paymentModel(duplicateCheckById, paymentModelBounds))).numberOf(
+        counterexample,
+      ),
     ],
     [counterexample],
   );
@@ -78,13 +82,13 @@ export function DedupConditionEditor({
 
   // Preload the sandbox while the reader reads.
   useEffect(() => {
-    void evaluateCondition('true', runInSandbox);
+    void evaluateDuplicateCheckSource('true', runInSandbox);
     if (matchMedia('(hover: hover)').matches) input.current!.focus({ preventScroll: true });
   }, []);
 
   useEffect(() => {
     let isStale = false;
-    const onParsed = (reading: ConditionResult) => {
+    const onParsed = (reading: DuplicateCheckEvaluation) => {
       if (isStale) return;
       if (reading.kind !== 'condition')
         return setFeedback(reading.says || 'Type a condition, or click the suggestions.');
@@ -99,14 +103,17 @@ export function DedupConditionEditor({
       });
       setFeedback(game ? feedbackFor(game, failedAttempts.current.size) : '');
     };
-    const timer = setTimeout(() => void evaluateCondition(line, runInSandbox).then(onParsed), debounceMs);
+    const timer = setTimeout(
+      () => void evaluateDuplicateCheckSource(line, runInSandbox).then(onParsed),
+      debounceMs,
+    );
     return () => {
       isStale = true;
       clearTimeout(timer);
     };
   }, [line, counterexample]);
 
-  const { replaces, words } = completionsFor(line);
+  const { replaces, words } = conditionAutocompletions(line);
   return (
     <div className={styles.write} data-done={isDone || undefined}>
       <h1>
@@ -131,7 +138,7 @@ export function DedupConditionEditor({
             <input
               ref={input}
               data-next={!isDone || undefined}
-              value={isDone ? normalizeCondition(line) : line}
+              value={isDone ? normalizeConditionSource(line) : line}
               readOnly={isDone}
               aria-label="Condition for skipping the payment"
               autoComplete="off"
@@ -184,7 +191,7 @@ export function DedupConditionEditor({
       </div>
       <PassFailGrid
         failures={showsFailures ? judged.violations : allPassing}
-        label={`${formatCount(failureCount)} of ${formatCount(judged.violations.length)} runs fail.`}
+        label={`${formatWithThousandsSeparators(failureCount)} of ${formatWithThousandsSeparators(judged.violations.length)} runs fail.`}
         outlined={readerRuns}
         maxHeight={120}
         onProgress={(_, red) => setFailureCount(red)}
@@ -192,12 +199,13 @@ export function DedupConditionEditor({
       <p className={styles.reds}>
         {failureCount === 0 ? (
           <>
-            <b>All {formatCount(judged.violations.length)} runs pass</b>, with two payments, three attempts
-            each and one duplicated message.
+            <b>All {formatWithThousandsSeparators(judged.violations.length)} runs pass</b>, with two payments,
+            three attempts each and one duplicated message.
           </>
         ) : (
           <>
-            <b data-red>{formatCount(failureCount)}</b> of {formatCount(judged.violations.length)} runs fail.
+            <b data-red>{formatWithThousandsSeparators(failureCount)}</b> of{' '}
+            {formatWithThousandsSeparators(judged.violations.length)} runs fail.
           </>
         )}
       </p>
@@ -211,7 +219,7 @@ function Code({
   isDone,
   children,
 }: {
-  readonly judged: ConditionCheck & { says?: string };
+  readonly judged: ConditionModelCheckResult & { says?: string };
   readonly isDone: boolean;
   readonly children: ReactNode;
 }) {
@@ -268,7 +276,10 @@ function FailingRun({ game, condition, onWatch }: FailingRunProps) {
   );
 }
 
-function tryCheckCondition(condition: DuplicateCheck, counterexample: Moves): ConditionCheck | string {
+function tryCheckCondition(
+  condition: DuplicateCheck,
+  counterexample: Moves,
+): ConditionModelCheckResult | string {
   try {
     return modelCheckCondition(condition, counterexample);
   } catch (error) {
@@ -297,7 +308,7 @@ function useRevealDelay(): boolean {
 }
 
 /** Runs the condition like all other learner code: in a worker without network access. */
-const runInSandbox = (program: string): Promise<SandboxOutput> =>
+const runInSandbox = (program: string): Promise<ConditionSandboxOutput> =>
   new Promise((resolve) => {
     let printed = '';
     run({ files: { '/line.ts': program }, entry: '/line.ts' }, (event) => {

@@ -1,6 +1,10 @@
 import { useMemo, useRef, useState } from 'react';
 import type { DuplicateCheck, PaymentMessage } from '../../puzzles/payment-model.ts';
-import { puzzleWithCondition, puzzleWithCrash, paymentPuzzle } from '../../puzzles/payment-puzzle.ts';
+import {
+  paymentPuzzleWithDuplicateCheck,
+  paymentPuzzleWithBankCrash,
+  paymentPuzzle,
+} from '../../puzzles/payment-puzzle.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { ShareablePuzzle } from '../lessons/Puzzle/ShareablePuzzle.tsx';
 import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';
@@ -52,8 +56,8 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
   const [counterexample, setCounterexample] = useState<Moves>([]);
   const [line, setLine] = useState('');
   const readerPuzzle = useMemo(() => {
-    if (part.is === 'watch') return puzzleWithCondition(part.condition);
-    return part.is === 'plug' ? puzzleWithCrash(part.condition) : undefined;
+    if (part.is === 'watch') return paymentPuzzleWithDuplicateCheck(part.condition);
+    return part.is === 'plug' ? paymentPuzzleWithBankCrash(part.condition) : undefined;
   }, [part]);
   const back = (
     <Button look="primary" data-next onClick={() => setPart({ is: 'line' })}>

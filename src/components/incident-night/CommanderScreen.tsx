@@ -1,11 +1,11 @@
 import { countPayments, countFailedPayments, roundSeconds } from '../../systems/incident/incident-sample.ts';
 import { roleNames, roles, describeDecisions } from '../../systems/incident/incident.ts';
 import { formatTimeOfDay } from '../../systems/incident/role-dashboards.ts';
-import { maxDecisions } from '../../features/incident-night/url-state.ts';
+import { maxDrillDecisions } from '../../features/incident-night/url-state.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { useCountdown } from '../ui/useCountdown.ts';
 import { DecisionButtons, DecisionList, UndoDecisionButton } from './DecisionButtons.tsx';
-import { goToPosition, type DrillViewProps } from './drillContext.ts';
+import { navigateToDrillPosition, type DrillViewProps } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 import { JoinDrillInvitation } from './JoinDrillInvitation.tsx';
 import { PaymentsChart } from './PaymentsChart.tsx';
@@ -19,7 +19,7 @@ export function CommanderScreen({ position, run, context }: DrillViewProps) {
   const lost = countFailedPayments(latest);
   const attempted = latest.flatMap(({ payments }) => payments).length;
   const waiting = countPayments('waits', latest);
-  const decisionsLeft = maxDecisions - decided.length;
+  const decisionsLeft = maxDrillDecisions - decided.length;
   return (
     <div className={styles.screen}>
       <div>
@@ -57,7 +57,7 @@ export function CommanderScreen({ position, run, context }: DrillViewProps) {
           <UndoDecisionButton position={position} />
           <Button
             onClick={() =>
-              goToPosition({
+              navigateToDrillPosition({
                 ...position,
                 decided: [...decided, ...Array.from({ length: decisionsLeft }, () => 'wait' as const)],
               })

@@ -2,8 +2,8 @@ import { useEffect, useState } from 'react';
 import { incidents } from '../../systems/incident/index.ts';
 import { countFailedPayments, roundCount } from '../../systems/incident/incident-sample.ts';
 import {
-  allDecisions,
-  actionOf,
+  possibleDecisions,
+  actionOfDecision,
   roleNames,
   describeDecisions,
   type IncidentDecision,
@@ -57,7 +57,7 @@ export function Debrief({
       <h2>What if your first decision had been different?</h2>
       <p className={styles.soft} role="status">
         Failed payments for each possible first decision, with no further action after it. Simulated{' '}
-        {alternatives.flatMap(({ same }) => same).length} of {allDecisions.length} decisions.
+        {alternatives.flatMap(({ same }) => same).length} of {possibleDecisions.length} decisions.
       </p>
       <ol className={styles.others}>
         {alternatives.map(({ lost, same }) => (
@@ -116,7 +116,7 @@ function useAlternativeOutcomes(
     let isCanceled = false;
     const decisionsByLosses = new Map<number, readonly IncidentDecision[]>();
     void (async () => {
-      for (const decision of allDecisions) {
+      for (const decision of possibleDecisions) {
         const lost = countFailedPayments(
           (await simulator.simulate(incident, [decision], roundCount)).seconds,
         );
@@ -136,6 +136,6 @@ function useAlternativeOutcomes(
 
 /** For example, `transferred leadership to n2, n4 or n5; restarted n1`. */
 const describeGroup = (same: readonly IncidentDecision[]): string =>
-  [...new Set(same.map(actionOf))]
-    .map((action) => describeDecisions(...same.filter((decision) => actionOf(decision) === action)))
+  [...new Set(same.map(actionOfDecision))]
+    .map((action) => describeDecisions(...same.filter((decision) => actionOfDecision(decision) === action)))
     .join('; ');

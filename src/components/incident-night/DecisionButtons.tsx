@@ -7,9 +7,9 @@ import {
   type IncidentDecision,
   type IncidentAction,
 } from '../../systems/incident/incident.ts';
-import { maxDecisions, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import { maxDrillDecisions, type DrillUrlState } from '../../features/incident-night/url-state.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { goToPosition } from './drillContext.ts';
+import { navigateToDrillPosition } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 
 /**
@@ -20,12 +20,12 @@ export function DecisionButtons({
   position,
   question,
 }: {
-  readonly position: DrillPosition;
+  readonly position: DrillUrlState;
   readonly question: string;
 }) {
   const [open, setOpen] = useState<IncidentAction>();
   const decide = (decision: IncidentDecision) =>
-    goToPosition({ ...position, decided: [...position.decided, decision] });
+    navigateToDrillPosition({ ...position, decided: [...position.decided, decision] });
   return (
     <section className={styles.decide} aria-label={question}>
       <h2>{question}</h2>
@@ -60,17 +60,17 @@ export function DecisionButtons({
   );
 }
 
-export const UndoDecisionButton = ({ position }: { readonly position: DrillPosition }) =>
+export const UndoDecisionButton = ({ position }: { readonly position: DrillUrlState }) =>
   position.decided.length > 0 && (
-    <Button onClick={() => goToPosition({ ...position, decided: position.decided.slice(0, -1) })}>
+    <Button onClick={() => navigateToDrillPosition({ ...position, decided: position.decided.slice(0, -1) })}>
       Undo “{describeDecisions(position.decided.at(-1)!)}”
     </Button>
   );
 
 /** The decisions so far, for comparing devices whose sync codes differ. */
-export function DecisionList({ position: { decided } }: { readonly position: DrillPosition }) {
+export function DecisionList({ position: { decided } }: { readonly position: DrillUrlState }) {
   const last = decided.findLastIndex((decision) => decision !== 'wait');
-  const skippedToEnd = decided.length === maxDecisions && last < maxDecisions - 2;
+  const skippedToEnd = decided.length === maxDrillDecisions && last < maxDrillDecisions - 2;
   return (
     decided.length > 0 && (
       <ol className={styles.decided} aria-label="Your decisions">

@@ -1,9 +1,9 @@
 import { incidents } from '../../systems/incident/index.ts';
 import { drillHash } from '../../features/incident-night/url-state.ts';
-import type { DrillContext } from './drillContext.ts';
+import type { DrillHostConfig } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 
-export const DrillPicker = ({ standaloneUrl: file }: DrillContext) => (
+export const DrillPicker = ({ standaloneUrl: file }: DrillHostConfig) => (
   <>
     <h1 tabIndex={-1}>Incident drill</h1>
     <p className={styles.lead}>

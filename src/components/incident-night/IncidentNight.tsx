@@ -3,23 +3,23 @@ import { roundSeconds, type IncidentRun } from '../../systems/incident/incident-
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
 import {
   drillHash,
-  maxDecisions,
+  maxDrillDecisions,
   readDrillHash,
-  type DrillPosition,
+  type DrillUrlState,
 } from '../../features/incident-night/url-state.ts';
 import { Notice } from '../ui/Notice.tsx';
 import { Debrief } from './Debrief.tsx';
 import styles from './IncidentNight.module.css';
 import { ParticipantScreen, RolePicker } from './ParticipantScreen.tsx';
 import { CommanderScreen } from './CommanderScreen.tsx';
-import type { DrillContext, DrillViewProps } from './drillContext.ts';
+import type { DrillHostConfig, DrillViewProps } from './drillContext.ts';
 import { DrillPicker } from './DrillPicker.tsx';
 
 /**
  * The incident drill, in which a team responds to a failing cluster. The devices aren't connected: each runs
  * the same deterministic simulation from the same decisions.
  */
-export function IncidentNight(context: DrillContext) {
+export function IncidentNight(context: DrillHostConfig) {
   const { position, problem } = useDrillPosition();
   const { run, loadFailed } = useIncidentRun(context.simulator, position);
   const top = useRef<HTMLElement>(null);
@@ -57,11 +57,11 @@ export function IncidentNight(context: DrillContext) {
 function DrillView(props: DrillViewProps) {
   const { seat, decided } = props.position;
   if (seat !== 'screen') return <ParticipantScreen {...props} />;
-  return decided.length < maxDecisions ? <CommanderScreen {...props} /> : <Debrief {...props} />;
+  return decided.length < maxDrillDecisions ? <CommanderScreen {...props} /> : <Debrief {...props} />;
 }
 
 /** Reads the drill's state from the URL hash. Making a decision only changes the hash. */
-function useDrillPosition(): { readonly position?: DrillPosition | undefined; readonly problem?: string } {
+function useDrillPosition(): { readonly position?: DrillUrlState | undefined; readonly problem?: string } {
   // The server renders the start page.
   const hash = useSyncExternalStore(
     subscribeToHash,
@@ -85,7 +85,7 @@ function subscribeToHash(listener: () => void) {
  *
  * @returns the run, or `loadFailed` if the simulator's code didn't load
  */
-function useIncidentRun(simulator: IncidentSimulator, position: DrillPosition | undefined) {
+function useIncidentRun(simulator: IncidentSimulator, position: DrillUrlState | undefined) {
   const [result, setResult] = useState<{ readonly key: string; readonly run: IncidentRun | undefined }>();
   const key = position && drillHash({ ...position, seat: 'screen' });
   useEffect(() => {

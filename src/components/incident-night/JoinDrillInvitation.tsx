@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import encodeQR from 'qr';
-import { drillHash, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import { drillHash, type DrillUrlState } from '../../features/incident-night/url-state.ts';
 import { Button } from '../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
-import type { DrillContext } from './drillContext.ts';
+import type { DrillHostConfig } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
 
 interface JoinDrillInvitationProps {
-  readonly position: DrillPosition;
+  readonly position: DrillUrlState;
   readonly isFirst: boolean;
-  readonly context: DrillContext;
+  readonly context: DrillHostConfig;
 }
 
 /** A link and QR code for choosing a role. They include the decisions so far, so latecomers can join too. */
@@ -31,7 +31,7 @@ function RolesLink({
   position,
   file,
 }: {
-  readonly position: DrillPosition;
+  readonly position: DrillUrlState;
   readonly file: string | undefined;
 }) {
   const [copied, setCopied] = useState<CopyLinkResult>();

@@ -1,6 +1,6 @@
 import { roleNames, roles, type IncidentRole } from '../../systems/incident/incident.ts';
 import { formatTimeOfDay, roleDescriptions } from '../../systems/incident/role-dashboards.ts';
-import { drillHash, maxDecisions, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import { drillHash, maxDrillDecisions, type DrillUrlState } from '../../features/incident-night/url-state.ts';
 import { DecisionButtons, DecisionList, UndoDecisionButton } from './DecisionButtons.tsx';
 import type { DrillViewProps } from './drillContext.ts';
 import styles from './IncidentNight.module.css';
@@ -27,7 +27,7 @@ export function ParticipantScreen({ position, run }: DrillViewProps) {
           <RoleDashboard {...{ role, incident, decided }} seconds={run.seconds} />
         </section>
       ))}
-      {decided.length < maxDecisions ? (
+      {decided.length < maxDrillDecisions ? (
         <DecisionButtons position={position} question="What did the incident commander decide?" />
       ) : (
         <p className={styles.lead}>The drill is over. Look at the shared screen.</p>
@@ -55,7 +55,7 @@ export function ParticipantScreen({ position, run }: DrillViewProps) {
   );
 }
 
-export const RolePicker = ({ position }: { readonly position: DrillPosition }) => (
+export const RolePicker = ({ position }: { readonly position: DrillUrlState }) => (
   <div className={styles.phone}>
     <h1 tabIndex={-1}>Choose a role</h1>
     <p className={styles.lead}>Pick one that nobody else has taken.</p>

@@ -1,10 +1,10 @@
 import type { IncidentRun } from '../../systems/incident/incident-sample.ts';
 import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import type { IncidentSimulator } from '../../features/incident-night/worker-client.ts';
-import { drillHash, type DrillPosition } from '../../features/incident-night/url-state.ts';
+import { drillHash, type DrillUrlState } from '../../features/incident-night/url-state.ts';
 
 /** What the drill needs from its host, which is either the site or the standalone HTML file. */
-export interface DrillContext {
+export interface DrillHostConfig {
   readonly simulator: IncidentSimulator;
   /** The lessons that a debrief can link to. */
   readonly lessons: readonly LessonSummary[];
@@ -16,10 +16,11 @@ export interface DrillContext {
 
 /** The props of each drill view: the current position, and the simulated run up to it. */
 export interface DrillViewProps {
-  readonly position: DrillPosition;
+  readonly position: DrillUrlState;
   readonly run: IncidentRun;
-  readonly context: DrillContext;
+  readonly context: DrillHostConfig;
 }
 
 /** Navigates to a position by changing the URL hash. */
-export const goToPosition = (position: DrillPosition): void => void (location.hash = drillHash(position));
+export const navigateToDrillPosition = (position: DrillUrlState): void =>
+  void (location.hash = drillHash(position));

@@ -2,9 +2,9 @@ import Link from '@docusaurus/Link';
 import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
-import type { SiteServices } from '../figures/LiveDiagram/useSolutionRun.ts';
+import type { DiagramHostServices } from '../figures/LiveDiagram/useSolutionRun.ts';
 import { useLazyLoad } from '../ui/useLazyLoad.ts';
-import { StaticFigure } from './ScenarioFigure/StaticFigure.tsx';
+import { ServerRenderedFigure } from './ScenarioFigure/ServerRenderedFigure.tsx';
 
 /** Loads the view and only these diagrams, with the systems that they import. */
 const load = (names: readonly string[]) =>
@@ -17,9 +17,12 @@ const load = (names: readonly string[]) =>
           `../../diagrams/${name}.ts`
         ) as Promise<{ readonly default: Diagram }>,
     ),
-  ]).then(([{ Diagrams }, ...files]) => ({ Diagrams, diagrams: files.map((file) => file.default) }));
+  ]).then(([{ SideBySideDiagrams }, ...files]) => ({
+    SideBySideDiagrams,
+    diagrams: files.map((file) => file.default),
+  }));
 
-const site: SiteServices = {
+const site: DiagramHostServices = {
   Link,
   loadRunner: () =>
     import(
@@ -56,9 +59,9 @@ export function LiveDiagram({ name }: { readonly name: string }) {
   return (
     <div ref={container} data-live-diagram={name}>
       {loaded ? (
-        <loaded.Diagrams diagrams={loaded.diagrams} site={site} />
+        <loaded.SideBySideDiagrams diagrams={loaded.diagrams} site={site} />
       ) : (
-        <StaticFigure of={{ diagrams: names }} className={styles.loading} />
+        <ServerRenderedFigure of={{ diagrams: names }} className={styles.loading} />
       )}
     </div>
   );

@@ -11,7 +11,7 @@ import {
 import { useLocation } from '@docusaurus/router';
 import { lessonKeyFromPath } from '../../features/progress/read-progress.ts';
 import { TeamVote } from './Vote/TeamVote.tsx';
-import { preloadProgress, usePrediction } from './usePrediction.tsx';
+import { preloadProgressStore, usePrediction } from './usePrediction.tsx';
 import styles from './lesson.module.css';
 
 interface ChoiceProps {
@@ -46,8 +46,8 @@ export function Predict({ id, question, children }: { id: string; question: stri
     <fieldset
       className={styles.predict}
       aria-label={`Predict: ${question}`}
-      onFocus={preloadProgress}
-      onPointerEnter={preloadProgress}
+      onFocus={preloadProgressStore}
+      onPointerEnter={preloadProgressStore}
     >
       <legend className={styles.label}>Make a prediction</legend>
       <p className={styles.question}>{question}</p>

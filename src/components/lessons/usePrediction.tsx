@@ -2,7 +2,7 @@ import { Suspense, useEffect, useState } from 'react';
 import type { SaveStatus } from '../../features/progress/history-eviction.ts';
 import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
 import { progressReader } from '../../features/progress/read-progress.ts';
-import { questionNamesIn } from '../../features/team/vote-link.ts';
+import { questionNamesInVoteHash } from '../../features/team/vote-link.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
@@ -13,7 +13,7 @@ const StorageWarning = lazyComponent(() =>
 );
 
 /** Preloads the module that saves progress, so that it's ready when the reader answers. */
-export const preloadProgress = () => void loadProgressStore().catch(() => undefined);
+export const preloadProgressStore = () => void loadProgressStore().catch(() => undefined);
 
 /**
  * The learner's answer to a prediction in this lesson, which is stored with their progress.
@@ -28,7 +28,7 @@ export function usePrediction(lesson: string, id: string | undefined, hash = '')
   const [chosen, setChosen] = useState<string>();
   const [saved, setSaved] = useState<SaveStatus>('saved');
   const showsWarning = useStorageWarningOwner(saved);
-  const isTeamQuestion = questionNamesIn(hash)[0] === `${lesson}#${id}`;
+  const isTeamQuestion = questionNamesInVoteHash(hash)[0] === `${lesson}#${id}`;
   const [isTeam, setTeam] = useState(false);
   useEffect(() => {
     if (id === undefined) return;

@@ -1,10 +1,10 @@
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import {
-  describeStatus,
+  describeExerciseStatus,
   type ChapterOverview,
   type ExerciseOverview,
-  type ExerciseState,
+  type ExerciseCompletionStatus,
 } from '../../features/course/progress-overview.ts';
 import { RelativeTime } from '../ui/RelativeTime.tsx';
 import styles from './Progress.module.css';
@@ -21,7 +21,11 @@ export const ChapterExerciseList = ({ chapter, now }: { chapter: ChapterOverview
   </section>
 );
 
-const marks: Record<ExerciseState['kind'], string> = { 'not-started': '○', 'in-progress': '◐', solved: '✓' };
+const marks: Record<ExerciseCompletionStatus['kind'], string> = {
+  'not-started': '○',
+  'in-progress': '◐',
+  solved: '✓',
+};
 
 function Exercise({ exercise, now }: { exercise: ExerciseOverview; now: number }) {
   const { id, title, status, touchedAt } = exercise;
@@ -33,7 +37,7 @@ function Exercise({ exercise, now }: { exercise: ExerciseOverview; now: number }
       <Link className={styles.title} to={exercisePath(id)}>
         {title}
       </Link>
-      <span className={styles.standing}>{describeStatus(status)}</span>
+      <span className={styles.standing}>{describeExerciseStatus(status)}</span>
       <span className={styles.touched}>
         {touchedAt !== undefined && <RelativeTime at={touchedAt} now={now} />}
       </span>

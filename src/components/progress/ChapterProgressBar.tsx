@@ -32,7 +32,7 @@ export function ChapterProgressBar({ chapter }: { chapter: ChapterOverview }) {
 }
 
 /** How many tests of an exercise pass; before the first check, how many tests it has. */
-export function ExerciseStatus({ exercise: { status, tests } }: { exercise: ExerciseOverview }) {
+export function ExerciseStatusLabel({ exercise: { status, tests } }: { exercise: ExerciseOverview }) {
   return (
     <span className={styles.standing} data-solved={status.kind === 'solved' || undefined}>
       {status.kind === 'solved'

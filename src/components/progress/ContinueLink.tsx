@@ -1,5 +1,5 @@
 import Link from '@docusaurus/Link';
-import type { NextStep } from '../../features/course/progress-overview.ts';
+import type { SuggestedCourseStep } from '../../features/course/progress-overview.ts';
 import styles from './ContinueLink.module.css';
 
 const verbs = { begin: 'Begin', resume: 'Resume', next: 'Next' } as const;
@@ -8,7 +8,7 @@ const verbs = { begin: 'Begin', resume: 'Resume', next: 'Next' } as const;
  * A link to the learner's next step. Its size doesn't depend on its text, so the layout doesn't shift when
  * progress loads.
  */
-export function ContinueLink({ step }: { step: Exclude<NextStep, { kind: 'done' }> }) {
+export function ContinueLink({ step }: { step: Exclude<SuggestedCourseStep, { kind: 'done' }> }) {
   return (
     <Link className={styles.goOn} to={step.path}>
       <span className={styles.verb}>

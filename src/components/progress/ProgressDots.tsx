@@ -2,7 +2,7 @@ import Link from '@docusaurus/Link';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import {
   countSolved,
-  describeStatus,
+  describeExerciseStatus,
   type ChapterOverview,
 } from '../../features/course/progress-overview.ts';
 import { progressBarAttributes } from './ChapterProgressBar.tsx';
@@ -21,7 +21,7 @@ export const ProgressDots = ({ map }: { map: readonly ChapterOverview[] }) => (
             <li key={id}>
               <Link to={exercisePath(id)} data-standing={status.kind}>
                 <span>
-                  {title}, {describeStatus(status)}
+                  {title}, {describeExerciseStatus(status)}
                 </span>
               </Link>
             </li>

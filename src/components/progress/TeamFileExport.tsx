@@ -5,7 +5,7 @@ import type { ProgressStore } from '../../features/progress/progress-store.ts';
 import type { ProgressFile } from '../../features/progress/progress-file.ts';
 import {
   teamFileName,
-  maxNameLength,
+  maxMemberNameLength,
   teamMemberFromProgress,
   toTeamFile,
 } from '../../features/team/member.ts';
@@ -55,7 +55,7 @@ export function TeamFileExport() {
             <Field
               id={field}
               value={name}
-              maxLength={maxNameLength}
+              maxLength={maxMemberNameLength}
               onChange={({ target }) => setName(target.value)}
             />
             <Button

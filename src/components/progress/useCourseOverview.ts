@@ -9,9 +9,9 @@ import {
   buildProgressOverview,
   suggestNextStep,
   type ChapterOverview,
-  type NextStep,
+  type SuggestedCourseStep,
 } from '../../features/course/progress-overview.ts';
-import { currentLessonName } from '../../features/course/renamed-lessons.ts';
+import { resolveRenamedLesson } from '../../features/course/renamed-lessons.ts';
 import { progressReader, type ExerciseProgress } from '../../features/progress/read-progress.ts';
 
 /**
@@ -35,13 +35,16 @@ export const useExerciseTitle = (id: ExerciseId): string =>
  *
  * @param within a path prefix. The most recently opened lesson counts only if its path starts with it.
  */
-export function useNextStep(chapters: readonly ChapterOverview[], within = '/'): NextStep {
+export function useSuggestedCourseStep(
+  chapters: readonly ChapterOverview[],
+  within = '/',
+): SuggestedCourseStep {
   const { siteConfig } = useDocusaurusContext();
   const { versions } = useDocsData(undefined);
   const isLoaded = useSyncExternalStore(subscribe, read, readOnServer) !== noProgress;
   return useMemo(() => {
     const stored = isLoaded ? lastLessonStore().read() : undefined;
-    const opened = stored && { ...stored, path: `/${currentLessonName(stored.path.slice(1, -1))}/` };
+    const opened = stored && { ...stored, path: `/${resolveRenamedLesson(stored.path.slice(1, -1))}/` };
     const exists = versions[0]!.docs.some(({ path }) => path === siteConfig.baseUrl + opened?.path.slice(1));
     return suggestNextStep(chapters, exists && opened?.path.startsWith(within) ? opened : undefined);
   }, [isLoaded, chapters, versions, siteConfig.baseUrl, within]);

@@ -1,14 +1,14 @@
 import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { ReviewDeck } from '../../features/review/card.ts';
-import { areSingleKeysEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
+import { areSingleKeyShortcutsEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../ui/CopyLinkStatus.tsx';
 import styles from './Review.module.css';
 
-export interface CardResult {
+export interface CardAnswerResult {
   readonly isCorrect: boolean;
   readonly message: string;
 }
@@ -24,7 +24,7 @@ export interface ReviewCardProps {
 
 interface CardFeedbackProps extends Omit<ReviewCardProps, 'onAnswered'> {
   /** Undefined until the reader has answered. */
-  readonly result: CardResult | undefined;
+  readonly result: CardAnswerResult | undefined;
   /** The URL hash that links to this card. */
   readonly hash: string;
   /** The explanation. */
@@ -104,11 +104,11 @@ export function useButtonShortcuts(container: RefObject<HTMLElement | null>): vo
   useEffect(() => {
     function press(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, repeat } = event;
-      if (ctrlKey || metaKey || altKey || repeat || !areSingleKeysEnabled()) return;
+      if (ctrlKey || metaKey || altKey || repeat || !areSingleKeyShortcutsEnabled()) return;
       if (document.querySelector('dialog[open]') || (event.target as Element).closest('input, textarea'))
         return;
       const button = [...(container.current?.querySelectorAll<HTMLElement>('[data-key]') ?? [])].find(
-        ({ dataset }) => dataset['key'] === shortcutKey(event).toLowerCase(),
+        ({ dataset }) => dataset['key'] === normalizeShortcutKey(event).toLowerCase(),
       );
       if (!button) return;
       event.preventDefault();

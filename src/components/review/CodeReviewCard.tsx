@@ -10,7 +10,7 @@ import {
   CardFeedback,
   useButtonShortcuts,
   type ReviewCardProps,
-  type CardResult,
+  type CardAnswerResult,
 } from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
@@ -31,7 +31,7 @@ export function CodeReviewCard({
 }: ReviewCardProps & { readonly card: ReviewCard }) {
   const { breaks } = card;
   const [isRejected, setIsRejected] = useState(false);
-  const [result, setResult] = useState<CardResult>();
+  const [result, setResult] = useState<CardAnswerResult>();
   const container = useRef<HTMLDivElement>(null);
   useFocusRecovery(container);
   useButtonShortcuts(container);

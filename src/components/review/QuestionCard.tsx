@@ -8,7 +8,7 @@ import {
   CardFeedback,
   useButtonShortcuts,
   type ReviewCardProps,
-  type CardResult,
+  type CardAnswerResult,
 } from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
@@ -21,7 +21,7 @@ interface QuestionCardProps extends ReviewCardProps {
 /** A generated variation of a question from a lesson. */
 export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardProps) {
   const { facts, ask, answers, right, because } = useMemo(() => generateQuestion(kind, seed), [kind, seed]);
-  const [result, setResult] = useState<CardResult>();
+  const [result, setResult] = useState<CardAnswerResult>();
   const container = useRef<HTMLDivElement>(null);
   useFocusRecovery(container);
   useButtonShortcuts(container);

@@ -17,7 +17,7 @@ import { loadProgressStore } from '../../features/progress/load-progress-store.t
 import { readReviews, reviewKey, saveReview } from '../../features/progress/review-attempts.ts';
 import {
   isQuizHash,
-  predictionKeyOf,
+  quizAnswerStorageKey,
   quizQuestionIds,
   readQuizHash,
   type QuizRound,
@@ -63,7 +63,7 @@ const startRound = (cards: readonly string[], seed = Date.now() % 1_000_000): Ro
 /** Resumes a team quiz at its first unanswered question. Only the first answer to each question counts. */
 function resumeQuiz(time: QuizRound, seed: number): Round {
   const given = quizQuestionIds.map((question) =>
-    progressReader().readPrediction(...predictionKeyOf(time, question)),
+    progressReader().readPrediction(...quizAnswerStorageKey(time, question)),
   );
   const open = given.indexOf(undefined);
   const at = open < 0 ? given.length : open;
@@ -166,7 +166,7 @@ export function ReviewSession({ solved, visited }: ReviewSessionProps) {
 /** Quiz answers are stored as predictions, so that every progress file includes them. */
 const saveAnswer = (time: QuizRound, question: string, right: boolean) =>
   loadProgressStore().then(
-    (progress) => progress.savePrediction(...predictionKeyOf(time, question), right ? 'right' : 'wrong'),
+    (progress) => progress.savePrediction(...quizAnswerStorageKey(time, question), right ? 'right' : 'wrong'),
     () => {},
   );
 

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import styles from './Comparison.module.css';
+import styles from './ArchitectureComparison.module.css';
 
 interface CollapsibleSectionProps {
   readonly title: string;

@@ -1,12 +1,12 @@
 import { useMemo } from 'react';
-import { readShopHash } from '../../features/shop-comparison/link.ts';
+import { readShopHash } from '../../features/shop-comparison/settings-url-hash.ts';
 import {
   initialFault,
   defaultShopSettings,
   toggleFault,
   type ShopSettings,
 } from '../../features/shop-comparison/settings.ts';
-import { Comparison } from './Comparison.tsx';
+import { ArchitectureComparison } from './ArchitectureComparison.tsx';
 
 /**
  * The comparison with the settings from a link, or with the default settings if `hash` is empty or invalid.
@@ -14,7 +14,7 @@ import { Comparison } from './Comparison.tsx';
 export function ComparisonFromLink({ hash }: { readonly hash: string }) {
   const { setting, notice } = useMemo(() => read(hash), [hash]);
   return (
-    <Comparison
+    <ArchitectureComparison
       key={hash}
       initial={setting}
       isLinked={hash !== ''}

@@ -4,7 +4,7 @@ import { Button } from '../ui/Button.tsx';
 import { SeedInput } from '../figures/inspector/SeedInput.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { FaultSwitch } from './FaultSwitch.tsx';
-import styles from './Comparison.module.css';
+import styles from './ArchitectureComparison.module.css';
 
 interface FaultsPanelProps {
   readonly faults: readonly FaultId[];

@@ -8,7 +8,7 @@ import { Button, ButtonRow } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
-import { HistoryDiff } from './HistoryDiff.tsx';
+import { BeforeAfterTable } from './BeforeAfterTable.tsx';
 import styles from './LogReplayPanel.module.css';
 
 interface LogReplayPanelProps {
@@ -80,12 +80,12 @@ function DeployFix({ run, deployed, gate, onDeploy, onGate }: DeployFixProps) {
       </p>
       {deployed && replayed && (
         <>
-          <HistoryDiff
+          <BeforeAfterTable
             label="The history of the orders"
             rows={replayed.history}
             headings={['Original history, under release 1', 'Replayed under release 2']}
           />
-          <HistoryDiff
+          <BeforeAfterTable
             label="The final orders"
             rows={replayed.orders}
             headings={['Final orders', 'Orders after the replay']}

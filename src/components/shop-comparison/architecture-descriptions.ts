@@ -8,7 +8,7 @@ export const architectureTitles: Readonly<Record<ArchitectureName, string>> = {
   cqrs: 'CQRS',
 };
 
-export const midSentenceTitle = (name: ArchitectureName): string =>
+export const midSentenceArchitectureTitle = (name: ArchitectureName): string =>
   name === 'cqrs' ? architectureTitles.cqrs : architectureTitles[name].toLowerCase();
 
 /** What to look for in a run of each architecture. */

@@ -1,4 +1,4 @@
-import { createPageScheduler } from '../../features/cluster-lab/simulation-engine.ts';
+import { createMessageChannelScheduler } from '../../features/cluster-lab/simulation-engine.ts';
 import { forwardLoadErrors } from '../../grading/typecheck/worker-load-error.ts';
 import { architectureNamed, allShops } from '../../systems/shop/shops.ts';
 import {
@@ -64,7 +64,7 @@ function createMainThreadRunner(): ComparisonRunner {
   return {
     run(inputs, first, onResult) {
       close();
-      close = compareArchitectures(allShops, inputs, first, onResult, createPageScheduler());
+      close = compareArchitectures(allShops, inputs, first, onResult, createMessageChannelScheduler());
     },
     close: () => close(),
   };

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { ShopArchitecture } from '../../systems/shop/architecture.ts';
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
-import { requestsUpTo } from '../../features/shop-comparison/client-requests.ts';
+import { clientRequestsUpToEvent } from '../../features/shop-comparison/client-requests.ts';
 import { indexStoreHistory } from '../../features/shop-comparison/store-history.ts';
-import type { TimelinePanel } from '../figures/Timeline/Timeline.tsx';
+import type { TimelineDetailPanel } from '../figures/Timeline/Timeline.tsx';
 import { RequestList } from './RequestList.tsx';
 import { DataStoresPanel } from './DataStoresPanel.tsx';
 
@@ -14,7 +14,7 @@ import { DataStoresPanel } from './DataStoresPanel.tsx';
 export function useShopInspectorPanels(
   architecture: ShopArchitecture,
   trace: Trace,
-): readonly TimelinePanel[] {
+): readonly TimelineDetailPanel[] {
   return useMemo(() => {
     const storesAt = indexStoreHistory(architecture, trace);
     const stores = (event: number) => (
@@ -26,7 +26,7 @@ export function useShopInspectorPanels(
     );
     return [
       { name: 'Stores', isOpen: true, show: stores },
-      { name: 'Requests', show: (event) => <RequestList asked={requestsUpTo(trace, event)} /> },
+      { name: 'Requests', show: (event) => <RequestList asked={clientRequestsUpToEvent(trace, event)} /> },
     ];
   }, [architecture, trace]);
 }

@@ -15,7 +15,7 @@ import {
 } from '../../features/team/meeting-plan.ts';
 import type { TeamMember } from '../../features/team/member.ts';
 import { scoreQuizRound } from '../../features/team/pre-post-quiz.ts';
-import { voteUrlOf, lessonPathOf } from '../../features/team/vote-link.ts';
+import { voteUrlOf, lessonPathOfQuestion } from '../../features/team/vote-link.ts';
 import { Select } from '../ui/Button.tsx';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
@@ -40,13 +40,13 @@ export const SessionAgenda = ({ members, lessons }: SessionAgendaProps) =>
 
 function LessonAgenda({ lessons }: Pick<SessionAgendaProps, 'lessons'>) {
   const [path, setPath] = useState('');
-  const questions = course.questions.filter(({ name }) => lessonPathOf(name) === path);
+  const questions = course.questions.filter(({ name }) => lessonPathOfQuestion(name) === path);
   return (
     <p className={styles.row}>
       <Select aria-label="Lesson" value={path} onChange={({ target }) => setPath(target.value)}>
         <option value="">Choose a lesson</option>
         {lessons
-          .filter((lesson) => course.questions.some(({ name }) => lessonPathOf(name) === lesson.path))
+          .filter((lesson) => course.questions.some(({ name }) => lessonPathOfQuestion(name) === lesson.path))
           .map((lesson) => (
             <option key={lesson.path} value={lesson.path}>
               {lesson.title}
@@ -75,7 +75,9 @@ function TeamAgenda({ members, lessons }: SessionAgendaProps) {
   const discussionLesson = lessons.find(
     ({ path }) =>
       path ===
-      (stop ? exercises.get(stop.exercise)?.lesson : shown[0] && lessonPathOf(shown[0].question.name)),
+      (stop
+        ? exercises.get(stop.exercise)?.lesson
+        : shown[0] && lessonPathOfQuestion(shown[0].question.name)),
   );
   const toggle = ({ name }: PredictionQuestion, isOn: boolean) =>
     setSelection(isOn ? [...chosen, name] : chosen.filter((each) => each !== name));
@@ -127,7 +129,7 @@ function TeamAgenda({ members, lessons }: SessionAgendaProps) {
             </Checkbox>
             <AnswerCounts question={question} counts={counts} />
             <span className={styles.soft}>
-              {lessons.find(({ path }) => path === lessonPathOf(question.name))?.title}
+              {lessons.find(({ path }) => path === lessonPathOfQuestion(question.name))?.title}
             </span>
           </li>
         ))}

@@ -3,7 +3,7 @@ import BrowserOnly from '@docusaurus/BrowserOnly';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import type { LessonSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { addMember, type TeamMember } from '../../features/team/member.ts';
-import { readMemberFile } from '../../features/team/read-member.ts';
+import { readMemberFile } from '../../features/team/read-member-file.ts';
 import { readVoteResults, describeVoteResult } from '../../features/team/vote-storage.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';

@@ -25,6 +25,6 @@ export const ButtonRow = ({ className, ...props }: ComponentProps<'div'>) => (
 );
 
 /** Two buttons with one border between them. */
-export const ButtonPair = ({ className, ...props }: ComponentProps<'div'>) => (
+export const JoinedButtonPair = ({ className, ...props }: ComponentProps<'div'>) => (
   <div {...props} className={clsx(styles.joined, className)} />
 );

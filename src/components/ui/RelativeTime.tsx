@@ -1,5 +1,5 @@
 import { maxTimestamp } from '../../features/progress/progress-file.ts';
-import { relativeTime } from '../../features/course/relative-time.ts';
+import { formatTimeAgo } from '../../features/course/relative-time.ts';
 
 interface RelativeTimeProps {
   /**
@@ -18,7 +18,7 @@ export function RelativeTime({ at, now }: RelativeTimeProps) {
       dateTime={date.toISOString()}
       title={date.toLocaleString('en', { dateStyle: 'full', timeStyle: 'short' })}
     >
-      {relativeTime(at, now)}
+      {formatTimeAgo(at, now)}
     </time>
   );
 }

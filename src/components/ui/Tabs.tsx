@@ -1,6 +1,6 @@
 import clsx from 'clsx';
 import { useId, useState, type ReactNode } from 'react';
-import { nextIndexInRow, useRovingFocus } from './useRovingFocus.ts';
+import { indexAfterNavigationKey, useRovingFocus } from './useRovingFocus.ts';
 import styles from './Tabs.module.css';
 
 export interface TabPanel {
@@ -43,7 +43,7 @@ interface TabListProps {
 
 /** Only the tabs, for a panel elsewhere on the page. */
 export function TabList({ id, label, names, open, onOpen, className }: TabListProps) {
-  const roving = useRovingFocus((key) => nextIndexInRow(key, open, names.length), onOpen);
+  const roving = useRovingFocus((key) => indexAfterNavigationKey(key, open, names.length), onOpen);
   return (
     <div {...roving} className={clsx(styles.tabs, className)} role="tablist" aria-label={label}>
       {names.map((name, index) => (

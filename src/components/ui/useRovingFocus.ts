@@ -25,7 +25,7 @@ export function useRovingFocus<Position>(
 }
 
 /** The index that an arrow key, Home or End leads to from `at`. The row wraps around. */
-export function nextIndexInRow(key: string, at: number, length: number): number | undefined {
+export function indexAfterNavigationKey(key: string, at: number, length: number): number | undefined {
   const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: length - 1 }[key];
   return to === undefined ? undefined : (to + length) % length;
 }

@@ -1,6 +1,6 @@
 import { Fragment, Suspense, useCallback, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { shortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
 import type { EditorProps } from '../Editor.tsx';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { onPrint } from './onPrint.ts';
@@ -112,5 +112,5 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
 function isSave(event: KeyboardEvent): boolean {
   const { ctrlKey, metaKey, altKey, shiftKey } = event;
   if (!(ctrlKey || metaKey) || altKey || shiftKey) return false;
-  return shortcutKey(event).toLowerCase() === 's';
+  return normalizeShortcutKey(event).toLowerCase() === 's';
 }

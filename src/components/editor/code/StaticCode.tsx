@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState, type CSSProperties, type RefObject } from 'react';
 import { highlightNow } from '#highlight';
-import { mergeEdits } from '../minimalChange.ts';
-import { foldLabel, type FoldedRange, type FoldFinder } from '../foldPlaceholder.ts';
+import { threeWayMerge } from '../minimalChange.ts';
+import { foldLabel, type FoldedRange, type InitialFoldFinder } from '../foldPlaceholder.ts';
 import {
   isComposing,
   redrawKeepingCaret,
@@ -16,7 +16,7 @@ interface StaticCodeProps {
   readonly label: string;
   /** Present if an editor will replace this code; until then, the reader can type in it. */
   readonly editable?: EditablePlaceholder;
-  readonly folds?: FoldFinder;
+  readonly folds?: InitialFoldFinder;
   readonly wraps?: boolean;
   /** The 1-based line that the reader should edit. */
   readonly lineToEdit?: number;
@@ -91,7 +91,7 @@ function EditableLines({
   element,
   version,
   onType,
-}: EditablePlaceholder & { code: string; label: string; folds: FoldFinder | undefined }) {
+}: EditablePlaceholder & { code: string; label: string; folds: InitialFoldFinder | undefined }) {
   const [initialHtml] = useState(() => ({ __html: fold(highlightNow(code, label), folds?.(code)) }));
   /** The last text that this element and its parent agreed on: the base for merging. */
   const known = useRef(code);
@@ -100,7 +100,7 @@ function EditableLines({
     const show = () => {
       if (!lines.firstChild) return renderCode(lines, code, label, (html) => fold(html, folds?.(code)));
       const typed = readEditableText(lines, known.current);
-      const next = mergeEdits(known.current, typed, code);
+      const next = threeWayMerge(known.current, typed, code);
       known.current = code;
       if (next !== typed) renderCode(lines, next, label, (html) => fold(html, folds?.(next)));
     };

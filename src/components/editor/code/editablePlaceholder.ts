@@ -1,4 +1,4 @@
-import { minimalChange, mapOffset } from '../minimalChange.ts';
+import { minimalChange, mapOffsetThroughChange } from '../minimalChange.ts';
 
 /**
  * Helpers for the server-rendered `contenteditable` code, in which the reader can type before any script has
@@ -29,7 +29,7 @@ export const readEditableText = (code: HTMLElement, like: string): string =>
   textIn(code).replace(/\n$/, '') + (like.endsWith('\n') ? '\n' : '');
 
 /** The caret, if it is in this code. */
-export function caretIn(code: HTMLElement): Caret | undefined {
+export function readCaretOffsets(code: HTMLElement): Caret | undefined {
   const selection = getSelection();
   if (document.activeElement !== code || !selection?.anchorNode || !selection.focusNode) return undefined;
   const offset = (node: Node, at: number) => {
@@ -46,12 +46,12 @@ export function caretIn(code: HTMLElement): Caret | undefined {
 
 /** Calls `draw` to replace the element's content, and restores the caret next to the same text. */
 export function redrawKeepingCaret(code: HTMLElement, draw: () => void): void {
-  const caret = caretIn(code);
+  const caret = readCaretOffsets(code);
   const before = textIn(code);
   draw();
   if (!caret) return;
   const change = minimalChange(before, textIn(code));
-  const place = (offset: number) => domPositionOf(code, mapOffset(offset, change));
+  const place = (offset: number) => domPositionOf(code, mapOffsetThroughChange(offset, change));
   getSelection()?.setBaseAndExtent(...place(caret.anchor), ...place(caret.head));
 }
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countCommands, countLeadingCommentLines, tokenizeScenarioLine } from './scenarioTokens.ts';
+import { countScenarioCommands, countLeadingCommentLines, tokenizeScenarioLine } from './scenarioTokens.ts';
 
 const tokensOf = (line: string) =>
   tokenizeScenarioLine(line)
@@ -37,7 +37,7 @@ until 1s
 `;
 
 it('counts the commands of a scenario, and the lines of its task', () => {
-  expect(countCommands(solution)).toBe(2);
+  expect(countScenarioCommands(solution)).toBe(2);
   expect(countLeadingCommentLines(solution)).toBe(3);
   expect(countLeadingCommentLines('# One line.\ncrash n1'), 'folding it would save nothing').toBe(0);
 });

@@ -13,12 +13,12 @@ export const isScenarioFile = (file: string): boolean => file.endsWith('.scenari
 const timePrefix = /^\s*(?:(?:at|after)\s+\S+\s+(?:after\s+event\s+\d+\s+)?)?/;
 
 /** The offset at which a line's command starts, after its time. */
-export const commandOffset = (line: string): number => timePrefix.exec(line)![0].length;
+export const commandStartInLine = (line: string): number => timePrefix.exec(line)![0].length;
 
 /** Splits a line into the tokens that are highlighted. Other text is skipped. */
 export function tokenizeScenarioLine(line: string): readonly ScenarioToken[] {
   if (line.trimStart().startsWith('#')) return [{ kind: 'comment', from: 0, to: line.length }];
-  const command = commandOffset(line);
+  const command = commandStartInLine(line);
   return [...line.matchAll(/[a-z]\w*(?:-\w+)*|\d[\w.%]*|<?->|\|/gi)].flatMap(({ 0: word, index }) => {
     const kind = kindOf(word, index <= command);
     return kind ? [{ kind, from: index, to: index + word.length }] : [];
@@ -35,7 +35,7 @@ function kindOf(word: string, isCommand: boolean): ScenarioTokenKind | undefined
 const nonCommandLine = /^\s*(?:#|$|(?:scenario|system|seed|nodes|until)\b)/;
 
 /** Counts a scenario's commands: its lines other than comments, setup and `until`. */
-export const countCommands = (text: string): number =>
+export const countScenarioCommands = (text: string): number =>
   text.split('\n').filter((line) => !nonCommandLine.test(line)).length;
 
 /**

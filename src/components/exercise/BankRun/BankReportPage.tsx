@@ -2,7 +2,7 @@ import { useEffect, useRef, useState, type ReactNode } from 'react';
 import Link from '@docusaurus/Link';
 import type { StormRecord } from '../../../systems/bank/index.ts';
 import { run } from '../../../grading/sandbox/client.ts';
-import { bankExercise, startBankStorm } from '../../../features/exercise/run-capstone-bank.ts';
+import { capstoneBankExerciseId, runBankUnderFaults } from '../../../features/exercise/run-capstone-bank.ts';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
@@ -42,7 +42,7 @@ export function BankReportPage() {
   useEffect(() => {
     if (seed === undefined || !bank || isPaused) return;
     setError(undefined);
-    return startBankStorm(bank.solutions, seed, run, (result) => {
+    return runBankUnderFaults(bank.solutions, seed, run, (result) => {
       if (typeof result === 'string') setError(result);
       else setRecord(result);
     });
@@ -80,7 +80,7 @@ export function BankReportPage() {
       {bank && !bank.solutions && (
         <p className={styles.notYours}>
           This report is for the reference solution. To see it for your own bank, solve{' '}
-          <Link to={exercisePath(bankExercise)}>{bankExercise}</Link>.
+          <Link to={exercisePath(capstoneBankExerciseId)}>{capstoneBankExerciseId}</Link>.
         </p>
       )}
       {bank && record && error === undefined && (

@@ -1,9 +1,9 @@
-import { editorPath } from '../../../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
 import type { SolutionSources } from '../../../features/exercise/run-in-sandbox.ts';
-import { bankExercise } from '../../../features/exercise/run-capstone-bank.ts';
+import { capstoneBankExerciseId } from '../../../features/exercise/run-capstone-bank.ts';
 import { progressReader } from '../../../features/progress/read-progress.ts';
-import { currentDependencies } from '../../../features/exercise/resolve-solutions.ts';
+import { resolveSavedDependencies } from '../../../features/exercise/resolve-solutions.ts';
 
 /** The code that the capstone bank runs. */
 export interface BankSources {
@@ -22,9 +22,11 @@ export interface BankSources {
  * @throws Error if the exercise files fail to load
  */
 export async function loadBankSources(): Promise<BankSources> {
-  if (progressReader().readVerdict(bankExercise)?.outcome !== 'solved') return { fallbacks: [] };
-  const text = progressReader().newest(`exercise:${bankExercise}`)?.files[editorPath(bankExercise)];
+  if (progressReader().readVerdict(capstoneBankExerciseId)?.outcome !== 'solved') return { fallbacks: [] };
+  const text = progressReader().newest(`exercise:${capstoneBankExerciseId}`)?.files[
+    solutionPathInEditor(capstoneBankExerciseId)
+  ];
   if (text === undefined) return { fallbacks: [] };
-  const { parts, lent } = await currentDependencies(bankExercise, text);
-  return { solutions: { ...parts, [bankExercise]: text }, fallbacks: lent.map(({ part }) => part) };
+  const { parts, lent } = await resolveSavedDependencies(capstoneBankExerciseId, text);
+  return { solutions: { ...parts, [capstoneBankExerciseId]: text }, fallbacks: lent.map(({ part }) => part) };
 }

@@ -2,7 +2,7 @@ import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { Diagram } from '../../../figures/diagram/diagram.ts';
 import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import {
-  availableActions,
+  availableFaultActions,
   type DiagramAction,
   type InjectedFault,
 } from '../../../figures/diagram/fault-injection.ts';
@@ -12,17 +12,17 @@ import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { Caption } from './Caption.tsx';
 import { FrameView } from './FrameView.tsx';
 import { Legend } from './Legend.tsx';
-import { SolutionBar } from './SolutionBar.tsx';
-import { useSolutionRun, type SiteServices } from './useSolutionRun.ts';
+import { RunMySolutionToggle } from './RunMySolutionToggle.tsx';
+import { useSolutionRun, type DiagramHostServices } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
 
 /** One diagram, or two side by side. */
-export const Diagrams = ({
+export const SideBySideDiagrams = ({
   diagrams,
   site,
 }: {
   readonly diagrams: readonly Diagram[];
-  readonly site?: SiteServices;
+  readonly site?: DiagramHostServices;
 }) => (
   <div className={styles.diagrams}>
     {diagrams.map((diagram) => (
@@ -49,7 +49,7 @@ function DiagramView({
   site,
 }: {
   readonly diagram: Diagram;
-  readonly site: SiteServices | undefined;
+  readonly site: DiagramHostServices | undefined;
 }) {
   const [position, setPosition] = useState(startOf(0));
   const { caseIndex, faults, previous, choice } = position;
@@ -119,7 +119,7 @@ function DiagramView({
         <FrameView
           frame={step.frame}
           previous={ready && previous}
-          actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : availableActions(step.frame)}
+          actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : availableFaultActions(step.frame)}
           onAction={act}
         />
       </div>
@@ -178,7 +178,9 @@ function DiagramView({
           </Button>
         )}
       </div>
-      {diagram.solution && <SolutionBar slot={diagram.solution} solution={solution} Link={site?.Link} />}
+      {diagram.solution && (
+        <RunMySolutionToggle slot={diagram.solution} solution={solution} Link={site?.Link} />
+      )}
     </figure>
   );
 }

@@ -2,7 +2,7 @@ import clsx from 'clsx';
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
 import { describeFrame } from '../../../figures/diagram/describe.ts';
 import {
-  layouts,
+  diagramLayouts,
   type DiagramLayout,
   type DiagramPoint,
   type Rect,
@@ -10,7 +10,7 @@ import {
 import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import { pointAlong, centerOf } from '../../../figures/diagram/geometry.ts';
 import {
-  fontSizes,
+  fontSizesPx,
   layOutFrame,
   cylinderCapHeight,
   type DrawnBox,
@@ -41,7 +41,7 @@ interface FrameViewProps {
 export const FrameView = (props: FrameViewProps) => (
   <div className={styles.frame}>
     <VisuallyHidden>{describeFrame(props.frame).join(' ')}</VisuallyHidden>
-    {layouts.map((layout) => (
+    {diagramLayouts.map((layout) => (
       <FrameDrawing key={layout} layout={layout} {...props} />
     ))}
   </div>
@@ -136,13 +136,13 @@ function SvgText({
 }: DrawnText & { readonly className?: string | undefined }) {
   const x = rect[0] + { start: 0, middle: rect[2] / 2, end: rect[2] }[align];
   // `dominant-baseline` differs between browsers and fonts.
-  const y = centerOf(rect)[1] + 0.35 * fontSizes[font];
+  const y = centerOf(rect)[1] + 0.35 * fontSizesPx[font];
   return (
     <text
       x={round(x)}
       y={round(y)}
       textAnchor={align}
-      fontSize={fontSizes[font]}
+      fontSize={fontSizesPx[font]}
       className={clsx(styles[font], className)}
     >
       {text}
@@ -197,7 +197,7 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
       {box.runsSolution && (
         <g className={styles.solution}>
           <rect x={x + 8} y={y - 7} width={66} height={14} rx={7} />
-          <text x={x + 41} y={y + 3.5} textAnchor="middle" fontSize={fontSizes.small}>
+          <text x={x + 41} y={y + 3.5} textAnchor="middle" fontSize={fontSizesPx.small}>
             your code
           </text>
         </g>

@@ -5,7 +5,7 @@ import type * as Runner from '../../../features/exercise/run-saved-in-diagram.ts
 import type { DiagramRunResult, DiagramSolutionRun } from '../../../features/exercise/run-in-diagram.ts';
 
 /** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
-export interface SiteServices {
+export interface DiagramHostServices {
   readonly Link: ComponentType<{ readonly to: string; readonly children: string }>;
   loadRunner(): Promise<typeof Runner>;
 }
@@ -19,7 +19,7 @@ export function useSolutionRun(
   diagram: Diagram,
   of: DiagramCase,
   faults: readonly InjectedFault[],
-  site: SiteServices | undefined,
+  site: DiagramHostServices | undefined,
   restart: () => void,
 ) {
   const [isWanted, setWanted] = useState(false);

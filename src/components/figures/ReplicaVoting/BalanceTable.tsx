@@ -1,5 +1,5 @@
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
-import { log, type BalanceCell, type ReplicaRow, type VoterOpinion } from './model.ts';
+import { transactionAmounts, type BalanceCell, type ReplicaRow, type ReplicaVoteStatus } from './model.ts';
 import type { Cents } from './describe-decision.ts';
 import { formatEuros } from './describe-decision.ts';
 import styles from './BalanceTable.module.css';
@@ -21,7 +21,7 @@ export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
             <th scope="col" className={styles.who}>
               Log
             </th>
-            {log.map((amount, index) => (
+            {transactionAmounts.map((amount, index) => (
               <th
                 key={index}
                 scope="col"
@@ -57,7 +57,7 @@ export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
               Correct
               <span className={styles.standing}>balance</span>
             </th>
-            {log.map((_, index) => (
+            {transactionAmounts.map((_, index) => (
               <td key={index}>{truth[index] === undefined ? '' : formatEuros(truth[index])}</td>
             ))}
           </tr>
@@ -89,7 +89,7 @@ export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
   );
 }
 
-const opinionLabels: Readonly<Record<VoterOpinion, string>> = {
+const opinionLabels: Readonly<Record<ReplicaVoteStatus, string>> = {
   agrees: '✓ agrees',
   suspect: '✗ suspect',
   lagging: '… lagging',

@@ -1,5 +1,5 @@
 import { useState, type Dispatch, type SetStateAction } from 'react';
-import { PlayButtons, useStepper } from '../inspector/PlayButtons.tsx';
+import { PlayButtons, useStepPlayback } from '../inspector/PlayButtons.tsx';
 import stage from '../inspector/figure-panel.module.css';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { Panel } from '../../ui/Panel.tsx';
@@ -9,7 +9,7 @@ import {
   faultKinds,
   isLogDelivered,
   initialState,
-  deliverNext,
+  deliverNextLogEntry,
   toggleFaultKind,
   buildVotingView,
   type FaultKind,
@@ -22,8 +22,8 @@ const stepMs = 900;
 /** Replicas, the faults that the learner switches on, and what a voter concludes from the replicas' reports. */
 export function ReplicaVoting() {
   const [voting, setVoting] = useState(initialState);
-  const play = useStepper({
-    step: () => setVoting(deliverNext),
+  const play = useStepPlayback({
+    step: () => setVoting(deliverNextLogEntry),
     restart: () => setVoting((voting) => ({ ...voting, delivered: 0 })),
     isOver: isLogDelivered(voting),
     stepMs,

@@ -32,7 +32,7 @@ export function describeDecision(
 }
 
 /** Says whether the decision is correct, which the voter itself can't know. */
-export function describeCorrectness(decision: VoteDecision<Cents>, truth: readonly Cents[]): string {
+export function describeVoteCorrectness(decision: VoteDecision<Cents>, truth: readonly Cents[]): string {
   if (decision.outcome === 'undecidable') {
     return `The correct balance is ${formatEuros(truth.at(-1)!)}, but the voter only sees the reports.`;
   }

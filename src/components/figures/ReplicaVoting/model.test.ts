@@ -3,16 +3,16 @@ import {
   changeSettings,
   faultKinds,
   isLogDelivered,
-  log,
+  transactionAmounts,
   initialState,
-  deliverNext,
+  deliverNextLogEntry,
   toggleFaultKind,
   buildVotingView,
   type VotingState,
   type VotingSettings,
 } from './model.ts';
 
-const voting = (settings: Partial<VotingSettings>, delivered = log.length): VotingState => ({
+const voting = (settings: Partial<VotingSettings>, delivered = transactionAmounts.length): VotingState => ({
   settings: { replicas: 3, faulty: 0, kinds: [], commonBug: false, ...settings },
   delivered,
 });
@@ -29,7 +29,7 @@ describe('the initial state', () => {
 
 describe('the voter', () => {
   it('agrees with correct replicas at every entry', () => {
-    for (let delivered = 0; delivered <= log.length; delivered++) {
+    for (let delivered = 0; delivered <= transactionAmounts.length; delivered++) {
       expect(opinions(voting({}, delivered))).toEqual(['agrees', 'agrees', 'agrees']);
     }
   });
@@ -86,9 +86,9 @@ describe('the voter', () => {
 
 describe('the figure', () => {
   it('stops at the end of the log', () => {
-    const end = log.reduce(deliverNext, voting({}, 0));
+    const end = transactionAmounts.reduce(deliverNextLogEntry, voting({}, 0));
     expect(isLogDelivered(end)).toBe(true);
-    expect(deliverNext(end)).toBe(end);
+    expect(deliverNextLogEntry(end)).toBe(end);
   });
 
   it('switches every kind of fault on and off', () => {

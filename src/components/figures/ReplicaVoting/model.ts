@@ -6,7 +6,7 @@ import {
   type ReplicaGroup,
   type StateMachine,
 } from '../../../systems/voting/index.ts';
-import { describeDecision, describeCorrectness, type Cents } from './describe-decision.ts';
+import { describeDecision, describeVoteCorrectness, type Cents } from './describe-decision.ts';
 
 /** What the learner sets: how many replicas, how many of them are faulty, and what goes wrong. */
 export interface VotingSettings {
@@ -32,13 +32,13 @@ export const initialState: VotingState = {
 
 export interface ReplicaRow {
   readonly replica: number;
-  readonly opinion: VoterOpinion;
+  readonly opinion: ReplicaVoteStatus;
   /** One for each log entry; undefined where the replica has not applied it. */
   readonly cells: readonly (BalanceCell | undefined)[];
 }
 
 /** What the voter concludes about a replica. */
-export type VoterOpinion = 'agrees' | 'suspect' | 'lagging' | 'ahead' | 'undecided';
+export type ReplicaVoteStatus = 'agrees' | 'suspect' | 'lagging' | 'ahead' | 'undecided';
 
 export interface BalanceCell {
   readonly balance: Cents;
@@ -63,11 +63,14 @@ const account: StateMachine<Cents, Command, undefined> = {
   apply: (balance, amount) => ({ state: balance + amount, output: undefined }),
 };
 
-export const log: readonly Command[] = [100_00, 40_00, -25_00, 60_00, -80_00, 35_00, -10_00, 55_00];
+export const transactionAmounts: readonly Command[] = [
+  100_00, 40_00, -25_00, 60_00, -80_00, 35_00, -10_00, 55_00,
+];
 
-export const isLogDelivered = ({ delivered }: VotingState): boolean => delivered === log.length;
+export const isLogDelivered = ({ delivered }: VotingState): boolean =>
+  delivered === transactionAmounts.length;
 
-export const deliverNext = (voting: VotingState): VotingState =>
+export const deliverNextLogEntry = (voting: VotingState): VotingState =>
   isLogDelivered(voting) ? voting : { ...voting, delivered: voting.delivered + 1 };
 
 /** Limits the number of faulty replicas to the number of replicas. */
@@ -84,7 +87,7 @@ export function toggleFaultKind(voting: VotingState, kind: FaultKind): VotingSta
 
 export function buildVotingView({ settings, delivered }: VotingState): VotingView {
   const faults = faultsOf(settings);
-  const group: Group = { machine: account, log, replicas: settings.replicas, faults };
+  const group: Group = { machine: account, log: transactionAmounts, replicas: settings.replicas, faults };
   const truth = histories({ ...group, replicas: 1, faults: [] }, delivered)[0]!;
   const reports = reportsAfter(group, delivered);
   const decision = vote(reports);
@@ -94,7 +97,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
     return {
       replica,
       opinion: opinionOf(decision, replica, reports[index]!.position),
-      cells: log.map((_, entry) => {
+      cells: transactionAmounts.map((_, entry) => {
         const balance = balances[entry];
         if (balance === undefined) return undefined;
         return {
@@ -109,7 +112,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
     lanes,
     truth,
     sentence: describeDecision(reports, decision, delivered),
-    truthSentence: describeCorrectness(decision, [0, ...truth]),
+    truthSentence: describeVoteCorrectness(decision, [0, ...truth]),
   };
 }
 
@@ -126,7 +129,7 @@ function histories(group: Group, delivered: number): Cents[][] {
   return balances;
 }
 
-function opinionOf(decision: VoteDecision<Cents>, replica: number, position: number): VoterOpinion {
+function opinionOf(decision: VoteDecision<Cents>, replica: number, position: number): ReplicaVoteStatus {
   if (decision.lagging.includes(replica)) return 'lagging';
   if (decision.outcome === 'undecidable') return 'undecided';
   if (decision.suspects.includes(replica)) return 'suspect';

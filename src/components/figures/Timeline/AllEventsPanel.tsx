@@ -1,6 +1,6 @@
 import { useCallback, useState } from 'react';
-import { eventToDescribe, playheadAfter } from '../../../figures/playhead.ts';
-import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
+import { eventIndexToDescribe, playheadAfterEvents } from '../../../figures/playhead.ts';
+import { stepIndexOfEvent, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { SelectionDetails } from '../inspector/SelectionDetails.tsx';
 import { EventList } from '../inspector/EventList.tsx';
 import { useSettledState, type PlayheadStore } from '../inspector/animated-store.ts';
@@ -20,15 +20,22 @@ export function AllEventsPanel({
   const now = useSettledState(clock);
   const { steps } = indexedTrace;
   const [clicked, setClicked] = useState<number>();
-  const latest = eventToDescribe(indexedTrace, now.event);
+  const latest = eventIndexToDescribe(indexedTrace, now.event);
   // The selected event stays selected until the playhead leaves its step.
   const isWithin =
-    clicked !== undefined && latest !== null && stepOf(steps, clicked) === stepOf(steps, latest);
+    clicked !== undefined &&
+    latest !== null &&
+    stepIndexOfEvent(steps, clicked) === stepIndexOfEvent(steps, latest);
   const selected = isWithin ? clicked : latest;
   const select = useCallback(
     (event: number) => {
       setClicked(event);
-      clock.settle(playheadAfter(indexedTrace, indexedTrace.steps[stepOf(indexedTrace.steps, event)]!.end));
+      clock.settle(
+        playheadAfterEvents(
+          indexedTrace,
+          indexedTrace.steps[stepIndexOfEvent(indexedTrace.steps, event)]!.end,
+        ),
+      );
     },
     [clock, indexedTrace],
   );

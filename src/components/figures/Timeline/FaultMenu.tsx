@@ -2,12 +2,12 @@ import type { SelectedServer } from '../../../features/cluster-lab/actions.ts';
 import {
   findElectionTimerName,
   serverFaultActions,
-  messageActions,
+  messageFaultActions,
   type LabAction,
 } from '../../../features/cluster-lab/actions.ts';
 import { summarizeNode } from '../../../figures/timeline/node-summaries.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
-import { stateAfter } from '../../../figures/trace-index.ts';
+import { clusterStateAfterEvents } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './FaultMenu.module.css';
@@ -32,7 +32,7 @@ export function FaultMenu({ model, event, target, onAct, onClose }: FaultMenuPro
       <p>
         <b>{title}</b>
       </p>
-      <ActionList {...{ actions, onAct }} />
+      <FaultActionButtons {...{ actions, onAct }} />
       <Button look="link" onClick={onClose}>
         Close
       </Button>
@@ -40,13 +40,13 @@ export function FaultMenu({ model, event, target, onAct, onClose }: FaultMenuPro
   );
 }
 
-interface ActionListProps extends Pick<FaultMenuProps, 'onAct'> {
+interface FaultActionButtonsProps extends Pick<FaultMenuProps, 'onAct'> {
   readonly actions: readonly LabAction[];
   /** Whether the actions' keyboard shortcuts work here. */
   readonly hasKeys?: boolean;
 }
 
-export const ActionList = ({ actions, onAct, hasKeys = false }: ActionListProps) => (
+export const FaultActionButtons = ({ actions, onAct, hasKeys = false }: FaultActionButtonsProps) => (
   <ul className={styles.actions}>
     {actions.map(({ label, key, description, interventions }) => (
       <li key={label}>
@@ -64,7 +64,7 @@ function nodeMenu(
   event: number,
   node: NodeId,
 ): { title: string; actions: readonly LabAction[] } {
-  const { nodes, cuts } = stateAfter(indexedTrace, event);
+  const { nodes, cuts } = clusterStateAfterEvents(indexedTrace, event);
   const { status, timers, state } = nodes.get(node)!;
   const others = indexedTrace.trace.nodes.filter((other) => other !== node);
   const chosen: SelectedServer = {
@@ -90,5 +90,5 @@ function messageMenu(
 ): { title: string; actions: readonly LabAction[] } {
   const found = messages.find(({ flight }) => flight.number === number)!;
   const { from, to } = found.flight;
-  return { title: `“${found.words}” from ${from} to ${to}`, actions: messageActions(found.flight) };
+  return { title: `“${found.words}” from ${from} to ${to}`, actions: messageFaultActions(found.flight) };
 }

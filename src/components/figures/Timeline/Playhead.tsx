@@ -1,6 +1,10 @@
 import type { Playhead } from '../../../figures/playhead.ts';
-import { pointOn, rowsArea, type LineSegment as Way } from '../../../figures/timeline/drawing.ts';
-import { hueOf } from '../../../figures/timeline/colors.ts';
+import {
+  pointAlongLine,
+  rowsBoundingBox,
+  type LineSegment as Way,
+} from '../../../figures/timeline/drawing.ts';
+import { hueOfTermOrCommand } from '../../../figures/timeline/colors.ts';
 import { axisPosition, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineMessage, TimelineModel } from '../../../figures/timeline/segments.ts';
 import { linePath } from '../../../figures/timeline/svg-paths.ts';
@@ -23,7 +27,7 @@ export function PlayheadLine({ model, layout, clock, isMoved }: PlayheadProps) {
   usePlayheadTime(clock);
   const position = axisPosition(layout, model, clock.now());
   const { isVertical, breadth } = layout;
-  const { y, height } = rowsArea(layout);
+  const { y, height } = rowsBoundingBox(layout);
   return (
     <>
       <path
@@ -97,7 +101,7 @@ export function PlayheadOverlay({ model, layout, clock, isMoved, isHidden }: Pla
 
 const styleAttributes = ({ tone, hue, isLost }: TimelineMessage, { commands }: TimelineModel) => ({
   'data-tone': isLost ? 'no' : tone,
-  'data-hue': hueOf(commands, hue),
+  'data-hue': hueOfTermOrCommand(commands, hue),
 });
 
 /** The messages in flight, each with a line from its sender to its current position. */
@@ -117,6 +121,6 @@ function messagesInFlight(
       ? { from: { x: sender.at, y: start }, to: { x: receiver.at, y: end } }
       : { from: { x: start, y: sender.at }, to: { x: end, y: receiver.at } };
     const fraction = end <= start ? 0 : Math.min(1, Math.max(0, (position - start) / (end - start)));
-    return [{ arrow, line: { from: whole.from, to: pointOn(whole, fraction) } }];
+    return [{ arrow, line: { from: whole.from, to: pointAlongLine(whole, fraction) } }];
   });
 }

@@ -1,12 +1,12 @@
 import clsx from 'clsx';
 import { memo, type CSSProperties } from 'react';
 import type { NodeState } from '../../../figures/cluster-state.ts';
-import { summarizeNode, type DigestedSummary } from '../../../figures/timeline/node-summaries.ts';
-import { hueOf } from '../../../figures/timeline/colors.ts';
-import { textWidth, wrapText } from '../../../figures/timeline/text-metrics.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from '../../../figures/timeline/node-summaries.ts';
+import { hueOfTermOrCommand } from '../../../figures/timeline/colors.ts';
+import { estimateTextWidthPx, wrapText } from '../../../figures/timeline/text-metrics.ts';
 import type { TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineLane, TimelineModel } from '../../../figures/timeline/segments.ts';
-import { latestStep, stateAfter } from '../../../figures/trace-index.ts';
+import { latestStepIndex, clusterStateAfterEvents } from '../../../figures/trace-index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { formatList } from '../../../lib/text/format-list.ts';
 import type { SummaryRow } from '../../../sim/trace/node-summary.ts';
@@ -35,7 +35,7 @@ export const RowHeaders = memo(function RowHeaders({
   chosen,
   onChoose,
 }: RowHeadersProps) {
-  const { nodes } = stateAfter(model.indexedTrace, event);
+  const { nodes } = clusterStateAfterEvents(model.indexedTrace, event);
   const columns = columnsOf([...nodes.values()].map(({ state }) => summarizeNode(state)));
   const { isVertical } = layout;
   return (
@@ -59,7 +59,10 @@ export const RowHeaders = memo(function RowHeaders({
             key={lane.name}
             className={styles.head}
             style={style}
-            data-hue={hueOf(model.commands, summary.term === undefined ? undefined : `term ${summary.term}`)}
+            data-hue={hueOfTermOrCommand(
+              model.commands,
+              summary.term === undefined ? undefined : `term ${summary.term}`,
+            )}
             data-node={lane.name}
             data-status={isNew(node) ? 'new' : node.status}
             data-idle={!lane.isActive || undefined}
@@ -111,11 +114,11 @@ const columnSpace = (width: number): Space => ({ isColumn: true, width: width - 
 
 const rowSpace = (name: NodeId, width: number): Space => ({
   isColumn: false,
-  width: width - Math.max(38, textWidth(name, 14)) - 26,
+  width: width - Math.max(38, estimateTextWidthPx(name, 14)) - 26,
   size: 13,
 });
 
-const fits = (words: string, { width, size }: Space): boolean => textWidth(words, size) <= width;
+const fits = (words: string, { width, size }: Space): boolean => estimateTextWidthPx(words, size) <= width;
 
 /** In a column, the text can wrap to two lines. */
 const firstThatFits = (texts: readonly string[], space: Space): string | undefined =>
@@ -131,7 +134,7 @@ const firstThatFits = (texts: readonly string[], space: Space): string | undefin
 function columnHeaderStyle({ lanes }: TimelineModel, layout: TimelineLayout): CSSProperties {
   const names = lanes.flatMap(({ name }) => {
     const place = layout.lanes.get(name);
-    return place && isRotated(name, columnSpace(place.size)) ? [textWidth(name, 11) + 6] : [];
+    return place && isRotated(name, columnSpace(place.size)) ? [estimateTextWidthPx(name, 11) + 6] : [];
   });
   const name = Math.max(34, ...names);
   const heights = lanes.map(({ rows, cells }) => (rows > 1 ? rows : 0) + Math.min(maxCells, cells));
@@ -165,7 +168,7 @@ const Name = ({ name, space, ...rest }: NameProps) => (
 /** A node that hasn't started yet isn't shown as down. */
 const isNew = ({ status, state }: NodeState): boolean => status === 'down' && state === null;
 
-function formatStatus(node: NodeState, { says: statusText, role, leader }: DigestedSummary): string {
+function formatStatus(node: NodeState, { says: statusText, role, leader }: NodeSummaryWithDigest): string {
   const { status, isUnsynced, isSyncing } = node;
   if (isNew(node)) return '–';
   if (status !== 'up') return status === 'down' ? 'down' : 'paused';
@@ -178,7 +181,7 @@ function formatStatus(node: NodeState, { says: statusText, role, leader }: Diges
 const roleNames = { leads: 'leader', stands: 'candidate', follows: 'follower' };
 
 /** Shorter status texts, for when the full one doesn't fit. */
-const shortStatuses = (node: NodeState, summary: DigestedSummary): readonly string[] =>
+const shortStatuses = (node: NodeState, summary: NodeSummaryWithDigest): readonly string[] =>
   node.status === 'up'
     ? [summary.says, summary.role && roleNames[summary.role]].filter((words) => words !== undefined)
     : [formatStatus(node, summary)];
@@ -227,7 +230,7 @@ function Cells({ row: { name, cells }, commands, columns, space }: CellsProps) {
         <i
           key={first + index}
           data-unsure={cell.isUnsure || undefined}
-          data-hue={hueOf(commands, cell.hue)}
+          data-hue={hueOfTermOrCommand(commands, cell.hue)}
           style={{ minWidth: `${0.86 * (columns[first + index] ?? 2)}ch` }}
         >
           {fits(cell.words, inside) && cell.words}
@@ -238,7 +241,7 @@ function Cells({ row: { name, cells }, commands, columns, space }: CellsProps) {
 }
 
 /** The width of each log index, in characters, so that the entries of all logs line up. */
-function columnsOf(summaries: readonly DigestedSummary[]): readonly number[] {
+function columnsOf(summaries: readonly NodeSummaryWithDigest[]): readonly number[] {
   const logs = summaries.flatMap(({ term, rows }) =>
     term === undefined ? [] : rows.map(({ cells }) => cells),
   );
@@ -249,7 +252,7 @@ function columnsOf(summaries: readonly DigestedSummary[]): readonly number[] {
 }
 
 /** For a screen reader: a node's role, term and log, and which entries it could still lose. */
-function describeHeader(name: NodeId, node: NodeState, summary: DigestedSummary): string {
+function describeHeader(name: NodeId, node: NodeState, summary: NodeSummaryWithDigest): string {
   const statusText = formatStatus(node, summary);
   const words = (isUnsure: boolean) =>
     summary.rows.flatMap(({ cells }) =>
@@ -272,7 +275,7 @@ interface ClientProps {
 }
 
 function Client({ model: { requests, indexedTrace }, lane: { name }, event, style, space }: ClientProps) {
-  const step = latestStep(indexedTrace.steps, event);
+  const step = latestStepIndex(indexedTrace.steps, event);
   const last = requests.findLast((request) => request.client === name && request.step <= step);
   const isDone = last !== undefined && last.responseStep <= step;
   return (

@@ -1,11 +1,11 @@
 import type { Playhead } from '../../../figures/playhead.ts';
 import { drawTimeline } from '../../../figures/timeline/drawing.ts';
-import { initialSegment, computeLayout } from '../../../figures/timeline/layout.ts';
+import { initialSegmentIndex, layOutTimeline } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { describeStep } from '../../../figures/timeline/describe-step.ts';
 import { RowHeaders } from './RowHeaders.tsx';
 import { PlayheadLine, PlayheadOverlay } from './Playhead.tsx';
-import { rowHeaderWidth, latestRelevantStep } from './TimelineView.tsx';
+import { rowHeaderWidthPx, latestNonHeartbeatStep } from './TimelineView.tsx';
 import { TimelineShapes, TimelineLabels } from './TimelineShapes.tsx';
 import styles from './Timeline.module.css';
 
@@ -21,11 +21,11 @@ interface StaticTimelineProps {
 
 /** A server-rendered timeline, shown without JavaScript and until the interactive one has loaded. */
 export function StaticTimeline({ model, now, width, isVertical, isPaused, broken }: StaticTimelineProps) {
-  const headerWidth = isVertical ? 0 : rowHeaderWidth(width);
-  const layout = computeLayout(model, {
+  const headerWidth = isVertical ? 0 : rowHeaderWidthPx(width);
+  const layout = layOutTimeline(model, {
     width: width - headerWidth,
     isVertical,
-    open: initialSegment(model, now),
+    open: initialSegmentIndex(model, now),
   });
   const [across, down] = isVertical ? [layout.breadth, layout.length] : [layout.length, layout.breadth];
   const drawing = drawTimeline(model, layout);
@@ -42,7 +42,7 @@ export function StaticTimeline({ model, now, width, isVertical, isPaused, broken
         </svg>
       </div>
       <div className={styles.foot}>
-        <p>{describeStep(model, latestRelevantStep(model, now))}</p>
+        <p>{describeStep(model, latestNonHeartbeatStep(model, now))}</p>
       </div>
       {/* Reserves the space of the buttons. */}
       <div className={styles.panels}>&nbsp;</div>

@@ -1,9 +1,9 @@
 import { Suspense, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import {
-  eventToDescribe,
+  eventIndexToDescribe,
   isAtEndOfRun,
-  playheadAfter,
+  playheadAfterEvents,
   playheadAt,
   initialPlayhead,
   type Playhead,
@@ -17,7 +17,7 @@ import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { createAnimatedStore, useSettledState } from '../inspector/animated-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { FaultMenu, type FaultTarget } from './FaultMenu.tsx';
-import { latestRelevantStep, TimelineView } from './TimelineView.tsx';
+import { latestNonHeartbeatStep, TimelineView } from './TimelineView.tsx';
 import { StepList } from './StepList.tsx';
 import styles from './Timeline.module.css';
 
@@ -29,7 +29,7 @@ const AllEventsPanel = lazyComponent(() =>
 const allEventsPanelName = 'Everything';
 
 /** A panel with more about a run. A button opens it below the timeline. */
-export interface TimelinePanel {
+export interface TimelineDetailPanel {
   readonly name: string;
   /** Whether it is open from the start. */
   readonly isOpen?: boolean;
@@ -65,7 +65,7 @@ export interface TimelineProps {
   /** Injects faults at a time. Without it, the timeline is read-only. */
   readonly onAct?: (what: readonly Intervention[], at: Time) => void;
   readonly onUndo?: (() => void) | undefined;
-  readonly panels?: readonly TimelinePanel[];
+  readonly panels?: readonly TimelineDetailPanel[];
   /** Called when the playhead moves. */
   readonly onTime?: (time: Time) => void;
 }
@@ -163,15 +163,17 @@ export function Timeline(props: TimelineProps) {
       <Panels
         open={panel}
         onOpen={setPanel}
-        event={eventToDescribe(indexedTrace, now.event) ?? 0}
+        event={eventIndexToDescribe(indexedTrace, now.event) ?? 0}
         panels={[
           {
             name: 'What happened',
             show: () => (
               <StepList
                 model={model}
-                currentStep={latestRelevantStep(model, now)}
-                onStep={(step) => clock.settle(playheadAfter(indexedTrace, indexedTrace.steps[step]!.end))}
+                currentStep={latestNonHeartbeatStep(model, now)}
+                onStep={(step) =>
+                  clock.settle(playheadAfterEvents(indexedTrace, indexedTrace.steps[step]!.end))
+                }
               />
             ),
           },
@@ -195,7 +197,7 @@ const faultTime = ({ indexedTrace }: TimelineModel, target: FaultTarget, { time 
   'flight' in target ? indexedTrace.index.flights[target.flight]!.sentAt : Math.floor(time) + 1;
 
 interface PanelsProps {
-  readonly panels: readonly TimelinePanel[];
+  readonly panels: readonly TimelineDetailPanel[];
   readonly event: number;
   /** The name of the open panel. */
   readonly open: string | undefined;

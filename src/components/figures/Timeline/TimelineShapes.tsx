@@ -1,7 +1,7 @@
 import { memo } from 'react';
-import type { Overlay } from '../../../figures/timeline/overlay.ts';
+import type { ComparedRunOverlay } from '../../../figures/timeline/overlay.ts';
 import type { TimelineDrawing } from '../../../figures/timeline/drawing.ts';
-import { hueOf } from '../../../figures/timeline/colors.ts';
+import { hueOfTermOrCommand } from '../../../figures/timeline/colors.ts';
 import type { TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { timelinePaths } from '../../../figures/timeline/svg-paths.ts';
@@ -11,7 +11,7 @@ interface TimelineShapesProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
   readonly drawing: TimelineDrawing;
-  readonly behind: Overlay | undefined;
+  readonly behind: ComparedRunOverlay | undefined;
 }
 
 /** All shapes that don't depend on the playhead. */
@@ -37,7 +37,7 @@ export const TimelineLabels = memo(function TimelineLabels({
       className={styles.words}
       data-kind={kind}
       data-tone={tone}
-      data-hue={hueOf(model.commands, hue)}
+      data-hue={hueOfTermOrCommand(model.commands, hue)}
       x={Math.round(x + width / 2)}
       y={Math.round(y + height / 2 + size * 0.36)}
       fontSize={size}

@@ -13,7 +13,7 @@ import type { DrawnArrow } from '../../../figures/timeline/drawing.ts';
 import {
   faultPlayheads,
   playheadAfterKey,
-  nextFault,
+  nextFaultPlayhead,
 } from '../../../figures/timeline/keyboard-navigation.ts';
 import { axisPosition, playheadAtPosition, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { Point } from '../../../figures/geometry.ts';
@@ -93,7 +93,7 @@ export function TimelineSlider(props: TimelineSliderProps) {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
     const to =
       event.key === 'PageDown'
-        ? nextFault(faultPlayheads(model), clock.now())
+        ? nextFaultPlayhead(faultPlayheads(model), clock.now())
         : playheadAfterKey(event.key, model, clock.now());
     if (event.key === ' ') onSpace();
     else if (to) go(to);

@@ -1,9 +1,14 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { playheadAfter, type Playhead } from '../../../figures/playhead.ts';
+import { playheadAfterEvents, type Playhead } from '../../../figures/playhead.ts';
 import { drawWithOverlay, type OverlaidRun } from '../../../figures/timeline/overlay.ts';
 import { clipDrawing } from '../../../figures/timeline/drawing.ts';
-import { faultPlayheads, nextFault } from '../../../figures/timeline/keyboard-navigation.ts';
-import { axisPosition, initialSegment, computeLayout, segmentAt } from '../../../figures/timeline/layout.ts';
+import { faultPlayheads, nextFaultPlayhead } from '../../../figures/timeline/keyboard-navigation.ts';
+import {
+  axisPosition,
+  initialSegmentIndex,
+  layOutTimeline,
+  segmentIndexAt,
+} from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { describeStep } from '../../../figures/timeline/describe-step.ts';
 import type { Intervention, NodeId, Time } from '../../../sim/index.ts';
@@ -81,15 +86,15 @@ export function TimelineView(props: TimelineViewProps) {
   const container = useRef<HTMLDivElement>(null);
   const width = useElementSize(container)?.width ?? 758;
   const isVertical = model.showsAll || (width < narrowWidth && !isCompact);
-  const headerSize = isVertical ? 0 : isCompact ? Math.min(190, width * 0.36) : rowHeaderWidth(width);
+  const headerSize = isVertical ? 0 : isCompact ? Math.min(190, width * 0.36) : rowHeaderWidthPx(width);
   // A vertical timeline expands all segments.
   const open = isVertical
     ? 0
     : held?.moment === now
       ? held.segment
-      : (isMoved ? segmentAt : initialSegment)(model, now);
+      : (isMoved ? segmentIndexAt : initialSegmentIndex)(model, now);
   const layout = useMemo(
-    () => computeLayout(model, { width: width - headerSize, isVertical, isCompact, open }),
+    () => layOutTimeline(model, { width: width - headerSize, isVertical, isCompact, open }),
     [model, width, headerSize, isVertical, isCompact, open],
   );
   const { name, model: other } = behind ?? {};
@@ -112,7 +117,7 @@ export function TimelineView(props: TimelineViewProps) {
     // Once the reader has made a prediction, reveal the next step. On a narrow page, scrolling reveals it.
     if (wasPaused.current && !isPaused && !isVertical) {
       const next = indexedTrace.steps.find(({ end }) => end > clock.now().event);
-      clock.settle(playheadAfter(indexedTrace, next?.end ?? Infinity));
+      clock.settle(playheadAfterEvents(indexedTrace, next?.end ?? Infinity));
       setOpening(clock.now());
     }
     wasPaused.current = isPaused;
@@ -120,7 +125,10 @@ export function TimelineView(props: TimelineViewProps) {
   const { isPlaying, toggle } = useTimelinePlayback({ model, layout, clock, element: container, isEndless });
   // On a narrow page the reader scrolls in order to read, so don't dim what comes after the playhead.
   const showsPlayhead = isPaused || isPlaying || (isMoved && !isVertical);
-  const stepDescription = useMemo(() => describeStep(model, latestRelevantStep(model, now)), [model, now]);
+  const stepDescription = useMemo(
+    () => describeStep(model, latestNonHeartbeatStep(model, now)),
+    [model, now],
+  );
 
   return (
     <div data-down={isVertical || undefined} data-low={isCompact || undefined} className={styles.whole}>
@@ -160,7 +168,7 @@ export function TimelineView(props: TimelineViewProps) {
           {isPlaying ? 'Pause' : 'Play'}
         </Button>
         {faults.length > 0 && (
-          <Button aria-keyshortcuts="PageDown" onClick={() => seek(nextFault(faults, now)!)}>
+          <Button aria-keyshortcuts="PageDown" onClick={() => seek(nextFaultPlayhead(faults, now)!)}>
             Next fault
           </Button>
         )}
@@ -173,8 +181,8 @@ export function TimelineView(props: TimelineViewProps) {
 }
 
 /** The width of the row headers, in pixels, for a timeline's total width. */
-export const rowHeaderWidth = (width: number): number => (width < 900 ? 218 : 262);
+export const rowHeaderWidthPx = (width: number): number => (width < 900 ? 218 : 262);
 
 /** The index of the latest relevant step, which skips heartbeats, or -1 before the first. */
-export const latestRelevantStep = ({ steps, indexedTrace }: TimelineModel, { event }: Playhead): number =>
+export const latestNonHeartbeatStep = ({ steps, indexedTrace }: TimelineModel, { event }: Playhead): number =>
   steps[partitionPoint(steps, (step) => indexedTrace.steps[step]!.start < event) - 1] ?? -1;

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { startOfRun, isAtEndOfRun, playheadAfter } from '../../../figures/playhead.ts';
+import { startOfRun, isAtEndOfRun, playheadAfterEvents } from '../../../figures/playhead.ts';
 import { createPlayheadAnimator, type TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import type { PlayheadStore } from '../inspector/animated-store.ts';
@@ -42,7 +42,7 @@ export function useTimelinePlayback({ model, layout, clock, element, isEndless }
       const { indexedTrace, steps } = latestModel.current;
       const next = steps.find((step) => indexedTrace.steps[step]!.end > clock.now().event);
       clock.settle(
-        playheadAfter(indexedTrace, next === undefined ? Infinity : indexedTrace.steps[next]!.end),
+        playheadAfterEvents(indexedTrace, next === undefined ? Infinity : indexedTrace.steps[next]!.end),
       );
     }, stepMs);
     return () => clearInterval(timer);

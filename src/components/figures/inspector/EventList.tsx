@@ -1,6 +1,6 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
 import { describeEvent } from '../../../figures/describe-event.ts';
-import { latestStep, type IndexedTrace, type TraceStep } from '../../../figures/trace-index.ts';
+import { latestStepIndex, type IndexedTrace, type TraceStep } from '../../../figures/trace-index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './EventList.module.css';
 
@@ -26,7 +26,7 @@ export const EventList = memo(function EventList({
   onSelect,
 }: EventListProps) {
   const { steps, trace } = indexedTrace;
-  const latest = latestStep(steps, event);
+  const latest = latestStepIndex(steps, event);
   const playheadPage = Math.floor(Math.max(0, latest) / pageSize);
   const [selectedPage, setSelectedPage] = useState<{ readonly from: number; readonly to: number }>();
   const shown = selectedPage?.from === playheadPage ? selectedPage.to : playheadPage;

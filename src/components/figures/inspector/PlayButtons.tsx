@@ -11,7 +11,7 @@ interface StepperOptions {
 }
 
 /** Calls `step` at regular intervals during playback, until `isOver`. */
-export function useStepper({ step, restart, isOver, stepMs }: StepperOptions) {
+export function useStepPlayback({ step, restart, isOver, stepMs }: StepperOptions) {
   const [wanted, setWanted] = useState(false);
   const playing = wanted && !isOver;
   useEffect(() => {
@@ -35,7 +35,13 @@ export function useStepper({ step, restart, isOver, stepMs }: StepperOptions) {
   };
 }
 
-export const PlayButtons = ({ playing, isOver, step, restart, toggle }: ReturnType<typeof useStepper>) => (
+export const PlayButtons = ({
+  playing,
+  isOver,
+  step,
+  restart,
+  toggle,
+}: ReturnType<typeof useStepPlayback>) => (
   <ButtonRow className={styles.controls}>
     <Button onClick={step} aria-disabled={isOver}>
       Step

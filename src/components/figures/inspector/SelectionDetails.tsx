@@ -1,23 +1,23 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import {
-  changesBetween,
-  formatInline,
-  prettyPrint,
-  maxChanges,
-  truncate,
+  diffValues,
+  formatValueOnOneLine,
+  prettyPrintLines,
+  maxDiffChanges,
+  truncateWithEllipsis,
   countUnchangedFields,
   type ValueChange,
 } from '../../../lib/data/diff.ts';
 import { clusterFrameAt, findNode, type NodeFrame } from '../../../figures/cluster/frame.ts';
 import { formatRole } from '../../../figures/cluster/format.ts';
-import type { Flight } from '../../../figures/cluster-state.ts';
+import type { MessageFlight } from '../../../figures/cluster-state.ts';
 import { formatMessageSummary, summarizeMessage } from '../../../figures/message-summary.ts';
-import { eventToDescribe, type Playhead } from '../../../figures/playhead.ts';
+import { eventIndexToDescribe, type Playhead } from '../../../figures/playhead.ts';
 import { describeEvent } from '../../../figures/describe-event.ts';
 import type { RaftServerState } from '../../../figures/raft-state.ts';
-import { stepOf, type IndexedTrace } from '../../../figures/trace-index.ts';
+import { stepIndexOfEvent, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { formatEntry } from '../../../systems/raft/server-view.ts';
-import { describeValue } from '../../../lib/text/describe-value.ts';
+import { formatValueCompactly } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './SelectionDetails.module.css';
@@ -51,7 +51,7 @@ export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: 
   if (node) return <NodeDetails node={node} />;
   const flight = selected?.kind === 'message' ? indexedTrace.index.flights[selected.number] : undefined;
   if (flight) return <MessageDetails flight={flight} />;
-  const shown = selected?.kind === 'event' ? selected.event : eventToDescribe(indexedTrace, event);
+  const shown = selected?.kind === 'event' ? selected.event : eventIndexToDescribe(indexedTrace, event);
   if (shown === null)
     return (
       <p className={styles.aside} data-nothing>
@@ -78,7 +78,7 @@ const EventDetails = memo(function EventDetails({
 }: EventDetailsProps) {
   const { trace, steps, index } = indexedTrace;
   const event = trace.events[selected]!;
-  const { start, end } = steps[stepOf(steps, selected)] ?? { start: selected, end: selected + 1 };
+  const { start, end } = steps[stepIndexOfEvent(steps, selected)] ?? { start: selected, end: selected + 1 };
   const others = Array.from({ length: end - start }, (_, offset) => start + offset).filter(
     (each) => each !== selected,
   );
@@ -94,7 +94,7 @@ const EventDetails = memo(function EventDetails({
         {message !== undefined && (
           <section>
             <p className={styles.name}>Message</p>
-            <pre>{prettyPrint(message, 60).join('\n')}</pre>
+            <pre>{prettyPrintLines(message, 60).join('\n')}</pre>
           </section>
         )}
       </div>
@@ -127,7 +127,7 @@ function StateChange({ trace, selected, event }: { trace: Trace; selected: numbe
     const state = stateOf(trace, node, selected);
     return { before: state, after: state };
   }, [trace, selected, node, event]);
-  const changes = useMemo(() => changesBetween(before, after), [before, after]);
+  const changes = useMemo(() => diffValues(before, after), [before, after]);
   if (node === undefined) return null;
   return (
     <section>
@@ -137,7 +137,7 @@ function StateChange({ trace, selected, event }: { trace: Trace; selected: numbe
       )}
       {after !== null &&
         (before === null ? (
-          <pre>{prettyPrint(after).join('\n')}</pre>
+          <pre>{prettyPrintLines(after).join('\n')}</pre>
         ) : (
           <FullState name={`${node}’s full state`} state={after} />
         ))}
@@ -171,9 +171,9 @@ function Changes({ changes, unchanged }: { changes: readonly ValueChange[]; unch
         {changes.slice(0, maxShownChanges).map((change) => (
           <li key={change.path}>
             <span className={styles.path}>{change.path}</span>{' '}
-            {'before' in change && <del>{truncate(formatInline(change.before), 90)}</del>}
+            {'before' in change && <del>{truncateWithEllipsis(formatValueOnOneLine(change.before), 90)}</del>}
             {'before' in change && 'after' in change ? ' → ' : ' '}
-            {'after' in change && <ins>{truncate(formatInline(change.after), 240)}</ins>}
+            {'after' in change && <ins>{truncateWithEllipsis(formatValueOnOneLine(change.after), 240)}</ins>}
             {!('before' in change) && ' (new)'}
             {!('after' in change) && ' (removed)'}
           </li>
@@ -181,7 +181,7 @@ function Changes({ changes, unchanged }: { changes: readonly ValueChange[]; unch
       </ul>
       {changes.length > maxShownChanges && (
         <p className={styles.aside}>
-          And {changes.length === maxChanges && 'at least '}
+          And {changes.length === maxDiffChanges && 'at least '}
           {changes.length - maxShownChanges} more changes.
         </p>
       )}
@@ -198,12 +198,12 @@ function FullState({ name, state }: { name: string; state: unknown }) {
   return (
     <details>
       <summary>{name}</summary>
-      <pre>{prettyPrint(state).join('\n')}</pre>
+      <pre>{prettyPrintLines(state).join('\n')}</pre>
     </details>
   );
 }
 
-function MessageDetails({ flight }: { readonly flight: Flight }) {
+function MessageDetails({ flight }: { readonly flight: MessageFlight }) {
   const { id, from, to, message, role, request, sentAt, copy, end } = flight;
   const why = { loss: 'dropped at random or by the scenario', cut: 'the link is cut', down: `${to} is down` };
   const lost = end?.lost == null ? '' : `, lost: ${why[end.lost]}`;
@@ -227,8 +227,8 @@ function MessageDetails({ flight }: { readonly flight: Flight }) {
 
 const fieldsOf = (message: unknown): readonly (readonly [string, string])[] =>
   typeof message === 'object' && message !== null
-    ? Object.entries(message).map(([key, value]) => [key, describeValue(value, 240)] as const)
-    : [['says', describeValue(message, 240)]];
+    ? Object.entries(message).map(([key, value]) => [key, formatValueCompactly(value, 240)] as const)
+    : [['says', formatValueCompactly(message, 240)]];
 
 function NodeDetails({ node }: { readonly node: NodeFrame }) {
   const { name, server, state, timers, status } = node;
@@ -253,7 +253,7 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
               ),
               ...(server.machine === undefined
                 ? []
-                : [['machine', describeValue(server.machine, 240)] as const]),
+                : [['machine', formatValueCompactly(server.machine, 240)] as const]),
             ]}
           />
           <Log server={server} />

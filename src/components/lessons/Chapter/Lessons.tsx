@@ -3,7 +3,7 @@ import Link from '@docusaurus/Link';
 import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
 import type { ExerciseOverview } from '../../../features/course/progress-overview.ts';
-import { ChapterProgressBar, ExerciseStatus } from '../../progress/ChapterProgressBar.tsx';
+import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { useCourseOverview } from '../../progress/useCourseOverview.ts';
 import styles from './Lessons.module.css';
 
@@ -58,7 +58,7 @@ function Lesson({
         <p key={exercise.id} className={styles.exercise}>
           {!item.label.endsWith(exercise.title) && `Exercise: ${exercise.title}, `}
           {minutes[exercise.id]} min
-          <ExerciseStatus exercise={exercise} />
+          <ExerciseStatusLabel exercise={exercise} />
         </p>
       ))}
     </li>

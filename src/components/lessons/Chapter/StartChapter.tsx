@@ -1,12 +1,12 @@
 import { useCurrentSidebarCategory } from '@docusaurus/plugin-content-docs/client';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
-import { useCourseOverview, useNextStep } from '../../progress/useCourseOverview.ts';
+import { useCourseOverview, useSuggestedCourseStep } from '../../progress/useCourseOverview.ts';
 
 /** Links from a chapter's page to its first lesson, or to where the learner left off. */
 export function StartChapter() {
   const { items, href } = useCurrentSidebarCategory();
   const chapters = useCourseOverview().filter(({ id }) => href?.endsWith(`/${id}/`));
-  const step = useNextStep(chapters, `/${chapters[0]?.id}/`);
+  const step = useSuggestedCourseStep(chapters, `/${chapters[0]?.id}/`);
   const first = items.find((item) => item.type === 'link');
   if (step.kind === 'done' || !first) return null;
   return (

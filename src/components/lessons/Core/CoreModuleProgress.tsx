@@ -4,18 +4,18 @@ import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import coreMinutes from '@generated/lockstep-exercises/default/core-minutes.json';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons, coreSections } from '../../../features/course/core-module.ts';
-import { lessonsOf } from '../../../features/course/sidebar-lessons.ts';
-import { ChapterProgressBar, ExerciseStatus } from '../../progress/ChapterProgressBar.tsx';
+import { coreExercises, coreLessons, coreModuleOutline } from '../../../features/course/core-module.ts';
+import { lessonsInSidebar } from '../../../features/course/sidebar-lessons.ts';
+import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
 import { useCourseOverview } from '../../progress/useCourseOverview.ts';
-import { setFollowsCoreModule } from './useCourseOrder.ts';
+import { setFollowsCoreModule } from './useLessonNavigation.ts';
 import styles from './CoreModuleProgress.module.css';
 
 const minutes = coreMinutes as Readonly<Record<string, number>>;
 
 function useCore() {
-  const all = lessonsOf(useDocsSidebar()!.items);
+  const all = lessonsInSidebar(useDocsSidebar()!.items);
   return {
     exercises: useCourseOverview()
       .flatMap((chapter) => chapter.exercises)
@@ -44,7 +44,7 @@ export function CoreProgress() {
 }
 
 /** The lessons and exercises that go with one section of the core module's page. */
-export function CoreLessons({ section }: { readonly section: keyof typeof coreSections }) {
+export function CoreLessons({ section }: { readonly section: keyof typeof coreModuleOutline }) {
   const { exercises, lessonAt } = useCore();
   return (
     <div className={styles.core}>
@@ -52,7 +52,7 @@ export function CoreLessons({ section }: { readonly section: keyof typeof coreSe
         <b>Lessons and exercises</b>
       </p>
       <ul>
-        {Object.keys(coreSections[section]).map((name) => {
+        {Object.keys(coreModuleOutline[section]).map((name) => {
           const path = `/${name}/`;
           return (
             <li key={name}>
@@ -65,7 +65,7 @@ export function CoreLessons({ section }: { readonly section: keyof typeof coreSe
                       Exercise: <Link to={exercisePath(exercise.id)}>{exercise.title}</Link>{' '}
                       <small>{minutes[exercise.id]} min</small>
                     </span>
-                    <ExerciseStatus exercise={exercise} />
+                    <ExerciseStatusLabel exercise={exercise} />
                   </span>
                 ))}
             </li>

@@ -2,7 +2,7 @@ import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import type { PrecomputedDemoData, DraggableFault } from '../../../demos/demo.ts';
 import { fixAsDiff } from '../../../demos/describe-run.ts';
 import type { LanesLayout } from '../../../figures/lanes/layout.ts';
-import { textWidth } from '../../../figures/timeline/text-metrics.ts';
+import { estimateTextWidthPx } from '../../../figures/timeline/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Demo.module.css';
@@ -76,7 +76,7 @@ export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove
     clientX - currentTarget.parentElement!.getBoundingClientRect().left;
   const percent = (pixels: number) => `${(100 * pixels) / width}%`;
   // Near an edge, the label shifts so that it stays inside the frame.
-  const half = textWidth(label, 13) / 2 + 28;
+  const half = estimateTextWidthPx(label, 13) / 2 + 28;
   const shift = Math.max(half, Math.min(width - half, along(at))) - along(at);
   return (
     <>

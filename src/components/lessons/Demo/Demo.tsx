@@ -2,9 +2,9 @@ import { useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { Demo as AnyDemo } from '../../../demos/demo.ts';
 import { lessonKeyFromPath } from '../../../features/progress/read-progress.ts';
-import { questionNamesIn } from '../../../features/team/vote-link.ts';
+import { questionNamesInVoteHash } from '../../../features/team/vote-link.ts';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
-import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
+import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
 import styles from './Demo.module.css';
 
 /** Loads the view and only this demo, with the systems that it imports. */
@@ -27,7 +27,7 @@ export function Demo({ name }: { readonly name: string }) {
   const [loadDemo] = useState(() => load(name));
   const lesson = lessonKeyFromPath(pathname);
   // Load immediately if a team vote links to this lesson, so that its question scrolls into view.
-  const loaded = useLazyLoad(container, loadDemo, questionNamesIn(hash)[0]?.startsWith(`${lesson}#`));
+  const loaded = useLazyLoad(container, loadDemo, questionNamesInVoteHash(hash)[0]?.startsWith(`${lesson}#`));
   return (
     <div ref={container} data-scene>
       {loaded ? (
@@ -39,7 +39,7 @@ export function Demo({ name }: { readonly name: string }) {
           width={Math.min(maxWidth, container.current!.clientWidth) - 2}
         />
       ) : (
-        <StaticFigure of={{ demo: name }} className={styles.late} />
+        <ServerRenderedFigure of={{ demo: name }} className={styles.late} />
       )}
     </div>
   );

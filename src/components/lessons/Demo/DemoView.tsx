@@ -1,11 +1,11 @@
 import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
 import { flushSync } from 'react-dom';
 import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
-import { failingSeedsAt } from '../../../demos/failing-seeds.ts';
+import { seedFailureFlagsAt } from '../../../demos/failing-seeds.ts';
 import { withFinalPeriod, describeRun } from '../../../demos/describe-run.ts';
 import {
-  logsAt,
-  splitBranches,
+  logRowsAt,
+  splitComparedScenarios,
   describeLane,
   timeFormatter,
   truncateLanes,
@@ -20,7 +20,7 @@ import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { LogGrid } from '../LogGrid/LogGrid.tsx';
 import { PassFailGrid } from '../Puzzle/PassFailGrid.tsx';
 import { TeamVote } from '../Vote/TeamVote.tsx';
-import { preloadProgress, usePrediction } from '../usePrediction.tsx';
+import { preloadProgressStore, usePrediction } from '../usePrediction.tsx';
 import { DemoCode, FaultSlider, OptionButtons } from './Controls.tsx';
 import { LanesLegend, LanesDiagram } from './LanesDiagram.tsx';
 import { useIsPrinting } from './useIsPrinting.ts';
@@ -75,7 +75,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
     () => (isCompared ? demo.play({ ...input, isFixed: !isFixed }).draw() : undefined),
     [demo, input, isCompared, isFixed],
   );
-  const failingSeeds = useMemo(() => failingSeedsAt(demo, at, isFixed), [demo, at, isFixed]);
+  const failingSeeds = useMemo(() => seedFailureFlagsAt(demo, at, isFixed), [demo, at, isFixed]);
   const failureCount = failingSeeds.reduce((sum, each) => sum + each, 0);
   const outcome = describeRun(demo, run, isFixed, failureCount);
 
@@ -95,7 +95,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
           </p>
         )}
       </header>
-      <div className={styles.live} onPointerEnter={preloadProgress}>
+      <div className={styles.live} onPointerEnter={preloadProgressStore}>
         <div ref={frame} className={styles.frame}>
           {isOver ? (
             <Outcome {...run} />
@@ -256,10 +256,10 @@ function Timeline(props: TimelineProps) {
   const { demo, picture, other, isFixed, width, now, highlight, hidesTruth, hasTrack, handle } = props;
   const { fault, time, timeOf = timeFormatter(time), legend } = demo;
   const { branches } = picture;
-  const logs = logsAt(picture, now);
+  const logs = logRowsAt(picture, now);
   return (
     <>
-      {splitBranches(picture).map((part, index) => {
+      {splitComparedScenarios(picture).map((part, index) => {
         const places = layOutLanes(part, visibleTimeRange(time, now), width);
         const scenario = branches?.both[index];
         return (
@@ -285,7 +285,7 @@ function Timeline(props: TimelineProps) {
             <LanesDiagram
               {...{ places, now, timeOf, highlight }}
               picture={part}
-              other={other && splitBranches(other)[index]}
+              other={other && splitComparedScenarios(other)[index]}
               held={fault && handle && { ...fault, at: handle.at }}
               alikeUntil={branches?.indistinguishableUntil}
             />

@@ -1,18 +1,18 @@
-import type { DemoLegend, DraggableFault } from '../../../demos/demo.ts';
+import type { DemoLegendLabels, DraggableFault } from '../../../demos/demo.ts';
 import { placeLabels, axisTicks, type LaneLabel } from '../../../figures/lanes/label-placement.ts';
 import {
   differingBands,
   truncateLanes,
-  type Band,
+  type LaneStateBand,
   type Hue,
   type Lane,
   type Lanes,
 } from '../../../figures/lanes/lanes.ts';
 import type { Point } from '../../../figures/geometry.ts';
 import {
-  arrowsOf,
+  messageArrowsAt,
   bandBox,
-  cutLinesOf,
+  cutLinkLines,
   type LaneArrow,
   type LanesLayout,
 } from '../../../figures/lanes/layout.ts';
@@ -79,12 +79,12 @@ export function LanesDiagram({
         {picture.lanes.map((lane, index) => (
           <LaneShapes key={lane.name} {...{ lane, nth: index, places }} other={other?.lanes[index]} />
         ))}
-        {cutLinesOf(picture.lanes, places).map(({ from, to, y }, index) => (
+        {cutLinkLines(picture.lanes, places).map(({ from, to, y }, index) => (
           <path key={index} className={styles.cut} d={`M${formatPoint({ x: from, y })}H${to.toFixed(1)}`} />
         ))}
         {now < time[1] && <path className={styles.now} d={`M${along(now)} 4V${axis}`} />}
         {marker && <path className={styles.stem} d={`M${marker.x} 0V${marker.y + handleBox.height}`} />}
-        {arrowsOf(picture, places, now).map((arrow, index) => (
+        {messageArrowsAt(picture, places, now).map((arrow, index) => (
           <MessageArrow key={index} {...arrow} />
         ))}
         {labels.map((label, index) => (
@@ -150,7 +150,7 @@ function LaneShapes({
   const bottom = y + height;
   const outline = ({ at }: NonNullable<Lane['level']>) =>
     at.map(([time, share]) => formatPoint({ x: places.along(time), y: bottom - share * height })).join('L');
-  const rect = (band: Pick<Band, 'from' | 'to' | 'layer'>) => {
+  const rect = (band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>) => {
     const box = bandBox(places, index, band);
     return { ...box, x: box.x.toFixed(1), width: box.width.toFixed(1) };
   };
@@ -237,13 +237,13 @@ const formatPoint = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)
 const colored = (hue: Hue | undefined) =>
   typeof hue === 'number' ? { 'data-hue': hue } : { 'data-is': hue };
 
-const tinted = ({ hue, isUnsure }: Pick<Band, 'hue' | 'isUnsure'>) => ({
+const tinted = ({ hue, isUnsure }: Pick<LaneStateBand, 'hue' | 'isUnsure'>) => ({
   ...colored(hue),
   'data-tint': isUnsure ? 'pale' : 'solid',
 });
 
 interface LanesLegendProps extends Pick<LanesDiagramProps, 'picture' | 'now'> {
-  readonly legend: DemoLegend | undefined;
+  readonly legend: DemoLegendLabels | undefined;
   /** What the thin strips show, if there are any. */
   readonly otherName: string | undefined;
 }

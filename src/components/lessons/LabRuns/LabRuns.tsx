@@ -8,12 +8,12 @@ import type {
   LabReportClient as RunsOnDisk,
 } from '../../../features/progress/file-sync-client.ts';
 import lesson from '../lesson.module.css';
-import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
+import { LoggedTraceTimeline } from '../../figures/LoggedTraceTimeline.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { toResultColumn, toReferenceColumn, resultRowLabels, engineTitle } from './result-columns.ts';
-import { referenceResults } from './reference-results.ts';
+import { referenceEngineResults } from './reference-results.ts';
 import styles from './LabRuns.module.css';
 
 /**
@@ -26,7 +26,7 @@ export function LabRuns() {
   const timeline = useRef<HTMLElement>(null);
   const { hash } = useLocation();
   const isOwn = runs.length > 0;
-  const columns = isOwn ? runs.map(toResultColumn) : referenceResults.map(toReferenceColumn);
+  const columns = isOwn ? runs.map(toResultColumn) : referenceEngineResults.map(toReferenceColumn);
 
   const show = useCallback(
     (engine: string) => open(engine).then(setShown, ({ message }: Error) => setShown({ problem: message })),
@@ -97,7 +97,7 @@ export function LabRuns() {
       {shown && 'problem' in shown && <Notice role="alert">{shown.problem}</Notice>}
       {shown && 'trace' in shown && (
         <Panel ref={timeline} className={styles.picture}>
-          <ConsoleTimeline
+          <LoggedTraceTimeline
             key={shown.engine}
             trace={shown.trace}
             label={`The run on ${engineTitle(shown.engine)}`}

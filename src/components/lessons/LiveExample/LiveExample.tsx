@@ -1,14 +1,14 @@
 import { Suspense, useCallback, useEffect, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
 import { isTracePlaceholder } from '../../../grading/compiler/trace-placeholder.ts';
-import type { ExampleTask } from '../../../grading/cli/catalogue.ts';
+import type { LiveExampleTask } from '../../../grading/cli/catalogue.ts';
 import { run as runProgram } from '../../../grading/sandbox/lazy-client.ts';
 import type { SourceFiles, RunEvent, RunHandle, RunRequest } from '../../../grading/sandbox/runner-types.ts';
 import type { Trace } from '../../../sim/trace/trace.ts';
 import {
   reduceConsole,
-  emptyConsole,
-  expectedOutputRows,
+  emptyConsoleState,
+  consoleRowsFromOutFile,
   type ConsoleState,
 } from '../../../features/bootstrap/console-rows.ts';
 import { createTaskLineFinder } from '../../../features/course/find-task-line.ts';
@@ -16,9 +16,9 @@ import { storedEntryName } from '../../../features/progress/renamed-example-file
 import {
   lessonKeyFromPath,
   progressReader,
-  type HistorySubject,
+  type CodeHistoryKey,
 } from '../../../features/progress/read-progress.ts';
-import { foldedRange } from '../../../features/course/example-folding.ts';
+import { foldedLineRange } from '../../../features/course/example-folding.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 import type { LiveExampleSource } from '../../../features/exercise/page-data-types.ts';
 import { CodeArea } from '../../editor/code/CodeArea.tsx';
@@ -30,7 +30,7 @@ import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/His
 import { useSavedCode } from '../../progress/History/useSavedCode.ts';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
-import { ConsoleTimeline } from '../../figures/ConsoleTimeline.tsx';
+import { LoggedTraceTimeline } from '../../figures/LoggedTraceTimeline.tsx';
 import { useNearViewport } from '../../ui/useNearViewport.ts';
 import { useSharedCode } from './useSharedCode.ts';
 import { useTypeErrors } from './useTypeErrors.ts';
@@ -187,7 +187,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
 
   const paths = Object.keys(files);
   const main = files[entry]!;
-  const lines = foldedRange(main)?.from ?? main.trimEnd().split('\n').length;
+  const lines = foldedLineRange(main)?.from ?? main.trimEnd().split('\n').length;
   return (
     <Panel ref={region} className={styles.example} aria-label={`Live example: ${title}`} data-will="run">
       <header className={styles.header}>
@@ -221,7 +221,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
             version={saved.edition + shared.edition}
             files={code()}
             active={active}
-            folds={foldedRange}
+            folds={foldedLineRange}
             findLineToEdit={turn}
             onChange={onChange}
             onRun={runOnce}
@@ -285,7 +285,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
       </div>
       {(runner.draws || runner.trace) && (
         <AnswerCover answer={answer}>
-          <ConsoleTimeline trace={runner.trace} label={title} />
+          <LoggedTraceTimeline trace={runner.trace} label={title} />
         </AnswerCover>
       )}
     </Panel>
@@ -293,7 +293,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
 }
 
 /** The example's task. It's done when the output contains the expected line. */
-const Task = ({ goal, isDone }: ExampleTask & { readonly isDone: boolean }) => (
+const Task = ({ goal, isDone }: LiveExampleTask & { readonly isDone: boolean }) => (
   <p className={styles.task} role="status" data-done={isDone || undefined}>
     <strong>{isDone ? '✓ Done:' : 'Your turn:'}</strong> {goal}
   </p>
@@ -308,8 +308,8 @@ const errorDelayMs = 300;
 /** Runs the code and keeps its output. The previous output stays until the next run prints something. */
 function useRun(expected: readonly string[]) {
   const [state, setState] = useState<ConsoleState>(() => ({
-    ...emptyConsole,
-    rows: expectedOutputRows(expected),
+    ...emptyConsoleState,
+    rows: consoleRowsFromOutFile(expected),
   }));
   const [running, setRunning] = useState(false);
   const [isExpected, setIsExpected] = useState(true);
@@ -328,7 +328,7 @@ function useRun(expected: readonly string[]) {
       const from = isFirstEvent;
       isFirstEvent = false;
       setIsExpected(false);
-      setState((before) => reduceConsole(from ? emptyConsole : before, event));
+      setState((before) => reduceConsole(from ? emptyConsoleState : before, event));
       if (event.kind === 'trace') setTrace(event.trace);
       hasTrace = event.kind === 'trace' || (hasTrace && event.kind !== 'cleared');
       if (event.kind !== 'ended') return;
@@ -348,7 +348,7 @@ function useRun(expected: readonly string[]) {
     turn.current++;
     setRunning(false);
     setIsExpected(false);
-    setState(emptyConsole);
+    setState(emptyConsoleState);
     setTrace(undefined);
   }, []);
   useEffect(
@@ -377,7 +377,7 @@ function useIsLongRunning(isActive: boolean): boolean {
  * The key under which the reader's edits are stored. It doesn't depend on the base URL, and survives renamed
  * files.
  */
-function useStorageKey(entry: string): HistorySubject {
+function useStorageKey(entry: string): CodeHistoryKey {
   const { pathname } = useLocation();
   const lesson = lessonKeyFromPath(pathname);
   return `example:${lesson}#${storedEntryName(lesson, entry.slice(1))}`;

@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from 'fflate';
 import { useEffect, useRef, useState } from 'react';
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
-import { shareHash } from '../../../features/progress/share-example-link.ts';
+import { encodeExampleHash } from '../../../features/progress/share-example-link.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';
@@ -22,7 +22,7 @@ export function ShareCodeAction({ as, title, files }: ShareCodeActionProps) {
     const sharing =
       as === 'link'
         ? copyLink(
-            async () => location.pathname + (await shareHash({ example: title, files })),
+            async () => location.pathname + (await encodeExampleHash({ example: title, files })),
             'this code and can run it',
           )
         : save(title, files);

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import { isShareHash } from '../../../features/progress/share-prefix.ts';
+import { isShareHash } from '../../../features/progress/share-hash-prefix.ts';
 import { Button } from '../../ui/Button.tsx';
 import notice from '../../ui/Notice.module.css';
-import { setShareLink, examplesOnPage } from './share-link-store.ts';
+import { setShareLinkState, exampleFilesByTitle } from './share-link-store.ts';
 
 /**
  * Decodes a share link and passes its code to the matching example, or shows an error. It never runs the
@@ -16,20 +16,20 @@ export function SharedCodeLoader() {
   useEffect(() => {
     const { pathname, hash } = location;
     setErrorMessage(undefined);
-    if (!isShareHash(hash)) return setShareLink({ kind: 'none' });
-    setShareLink({ kind: 'opening' });
+    if (!isShareHash(hash)) return setShareLinkState({ kind: 'none' });
+    setShareLinkState({ kind: 'opening' });
     let isCanceled = false;
     open(hash).then(
-      (code) => !isCanceled && setShareLink({ kind: 'arrived', pathname, ...code }),
+      (code) => !isCanceled && setShareLinkState({ kind: 'arrived', pathname, ...code }),
       (error: Error) => {
         if (isCanceled) return;
-        setShareLink({ kind: 'none' });
+        setShareLinkState({ kind: 'none' });
         setErrorMessage(error.message);
       },
     );
     return () => {
       isCanceled = true;
-      setShareLink({ kind: 'none' }); // otherwise a reload would open the link again
+      setShareLinkState({ kind: 'none' }); // otherwise a reload would open the link again
     };
   }, [location]); // opening the same link again creates a new location
 
@@ -43,13 +43,13 @@ export function SharedCodeLoader() {
 }
 
 async function open(hash: string) {
-  const { readShareHash, applySharedCode: openIn } = await import(
+  const { decodeExampleHash, applySharedCode: openIn } = await import(
     /* webpackChunkName: "lockstep-share" */ '../../../features/progress/share-example-link.ts'
   ).catch(() => {
     throw new Error(
       'The code in this link was not opened: part of this page failed to load. Check your connection and reload.',
     );
   });
-  const code = await readShareHash(hash);
-  return { example: code.example, files: openIn(examplesOnPage, code) };
+  const code = await decodeExampleHash(hash);
+  return { example: code.example, files: openIn(exampleFilesByTitle, code) };
 }

@@ -1,5 +1,5 @@
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
-import { isShareHash } from '../../../features/progress/share-prefix.ts';
+import { isShareHash } from '../../../features/progress/share-hash-prefix.ts';
 
 /** The state of the share link in this page's URL. A small external store, for `useSyncExternalStore`. */
 export type ShareLinkState =
@@ -18,10 +18,10 @@ let state: ShareLinkState =
   typeof location !== 'undefined' && isShareHash(location.hash) ? { kind: 'opening' } : none;
 const listeners = new Set<() => void>();
 
-export const getShareLink = () => state;
-export const getShareLinkOnServer = () => none;
+export const getShareLinkState = () => state;
+export const getServerShareLinkState = () => none;
 
-export function setShareLink(next: ShareLinkState): void {
+export function setShareLinkState(next: ShareLinkState): void {
   state = next;
   listeners.forEach((listener) => listener());
 }
@@ -32,4 +32,4 @@ export function subscribeToShareLink(listener: () => void): () => void {
 }
 
 /** The live examples on the page, by title, with the files that the lesson gives them. */
-export const examplesOnPage = new Map<string, SourceFiles>();
+export const exampleFilesByTitle = new Map<string, SourceFiles>();

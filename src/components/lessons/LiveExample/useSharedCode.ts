@@ -2,9 +2,9 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExter
 import { useLocation } from '@docusaurus/router';
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
 import {
-  getShareLinkOnServer,
-  getShareLink,
-  examplesOnPage,
+  getServerShareLinkState,
+  getShareLinkState,
+  exampleFilesByTitle,
   subscribeToShareLink,
 } from './share-link-store.ts';
 
@@ -16,14 +16,14 @@ import {
  */
 export function useSharedCode(title: string, files: SourceFiles) {
   const { pathname } = useLocation();
-  const link = useSyncExternalStore(subscribeToShareLink, getShareLink, getShareLinkOnServer);
+  const link = useSyncExternalStore(subscribeToShareLink, getShareLinkState, getServerShareLinkState);
   const shownFiles = useRef<SourceFiles>(undefined);
   const isBlocked = useRef(false);
   const [{ arrived, left, ran }, setState] = useState({ arrived: 0, left: 0, ran: false });
 
   useEffect(() => {
-    examplesOnPage.set(title, files);
-    return () => void examplesOnPage.delete(title);
+    exampleFilesByTitle.set(title, files);
+    return () => void exampleFilesByTitle.delete(title);
   }, [title, files]);
 
   // A layout effect, so that it precedes this render's other effects, which can start a run.
@@ -56,7 +56,7 @@ export function useSharedCode(title: string, files: SourceFiles) {
     /**
      * Reads the store directly, because the first run is decided before React has rendered the link's state.
      */
-    mayRun: useCallback(() => !isBlocked.current && getShareLink().kind !== 'opening', []),
+    mayRun: useCallback(() => !isBlocked.current && getShareLinkState().kind !== 'opening', []),
 
     /** Allows the shared code to run. */
     release: useCallback(() => {

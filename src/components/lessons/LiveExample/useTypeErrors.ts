@@ -1,7 +1,7 @@
 import { useCallback, useState } from 'react';
 import { summarizeTypeErrors } from '../../../grading/verdict/type-problems.ts';
 import type { TypecheckStatus } from '../../editor/console/Console.tsx';
-import type { TypecheckResult } from '../../editor/languageContext.ts';
+import type { TypecheckResult } from '../../editor/languageSupportContext.ts';
 
 /** A summary of an example's type errors (undefined if there are none), and the listener that updates it. */
 export function useTypeErrors(): [TypecheckStatus | undefined, (now: TypecheckResult) => void] {

@@ -1,15 +1,15 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
+import { formatWithThousandsSeparators, describeMoves } from '../../../puzzles/describe-moves.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
-import { indexPaths } from '../../../sim/model-check/count-paths.ts';
+import { createPathCounter } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { PassFailGrid } from './PassFailGrid.tsx';
-import type { PuzzleGame } from './usePuzzle.ts';
+import type { PuzzleController } from './usePuzzle.ts';
 import styles from './Puzzle.module.css';
 
 interface ExhaustiveCheckProps {
-  readonly game: PuzzleGame;
+  readonly game: PuzzleController;
   readonly puzzle: Puzzle;
   readonly heading: 'h1' | 'h2';
   /** Buttons that appear when the check has finished. */
@@ -23,7 +23,7 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
   const [shown, setShown] = useState({ games: 0, red: 0, isDone: false });
   const [hasRule, setHasRule] = useState(true);
   const [picked, setPicked] = useState<number>();
-  const pathsWithoutRule = useMemo(() => without && indexPaths(createStateSpace(without)), [without]);
+  const pathsWithoutRule = useMemo(() => without && createPathCounter(createStateSpace(without)), [without]);
   const results = useMemo(
     () => ({ on: game.ways.field(), off: pathsWithoutRule?.field() }),
     [game.ways, pathsWithoutRule],
@@ -45,12 +45,12 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
         {shown.isDone ? 'It really can’t be done.' : 'Checking every possible run…'}
       </Heading>
       <p className={styles.lead}>
-        There are <b className={styles.number}>{formatCount(shown.games)}</b> possible runs {within}. Each
-        square is one run.
+        There are <b className={styles.number}>{formatWithThousandsSeparators(shown.games)}</b> possible runs{' '}
+        {within}. Each square is one run.
       </p>
       <PassFailGrid
         failures={hasRule ? results.on : results.off!}
-        label={`All ${formatCount(results.on.length)} runs. ${claim} ${shown.red === 0 ? 'none' : formatCount(shown.red)} of them.`}
+        label={`All ${formatWithThousandsSeparators(results.on.length)} runs. ${claim} ${shown.red === 0 ? 'none' : formatWithThousandsSeparators(shown.red)} of them.`}
         outlined={readerRuns}
         maxHeight={300}
         appearsGradually
@@ -62,7 +62,9 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
           <>
             {readerRuns.length > 0 && 'Your run is outlined. '}
             {claim}{' '}
-            <b data-red={shown.red > 0 || undefined}>{shown.red === 0 ? 'none' : formatCount(shown.red)}</b>{' '}
+            <b data-red={shown.red > 0 || undefined}>
+              {shown.red === 0 ? 'none' : formatWithThousandsSeparators(shown.red)}
+            </b>{' '}
             of them. {hasRule && why}
           </>
         )}
@@ -71,7 +73,7 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
         <p className={styles.one}>
           {description === undefined
             ? 'Select a square to see that run.'
-            : `Run ${formatCount(picked! + 1)}: ${description}.`}
+            : `Run ${formatWithThousandsSeparators(picked! + 1)}: ${description}.`}
         </p>
       )}
       <ButtonRow className={styles.tools} data-hidden={!shown.isDone || undefined}>

@@ -1,11 +1,11 @@
 import { useRef } from 'react';
 import { useLocation } from '@docusaurus/router';
 import type { PuzzleName } from '../../../puzzles/index.ts';
-import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
+import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Puzzle.module.css';
 
-const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './lazy-chunk.ts');
+const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './lazy-puzzle-exports.ts');
 
 /**
  * A puzzle from src/puzzles, in which the reader controls the network. The server renders its first frame.
@@ -19,7 +19,7 @@ export function Puzzle({ name }: { readonly name: PuzzleName }) {
       {loaded ? (
         <loaded.ShareablePuzzle puzzle={loaded.puzzles[name]} {...{ hash, pathname }} />
       ) : (
-        <StaticFigure of={{ puzzle: name }} className={styles.late} />
+        <ServerRenderedFigure of={{ puzzle: name }} className={styles.late} />
       )}
     </div>
   );

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { encodeGame } from '../../../puzzles/encode-game.ts';
-import { formatCount, describeMoves } from '../../../puzzles/describe-moves.ts';
+import { formatWithThousandsSeparators, describeMoves } from '../../../puzzles/describe-moves.ts';
 import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';
@@ -11,7 +11,7 @@ import { TextWithCode } from '../../ui/TextWithCode.tsx';
 import { EmphasizedText } from './EmphasizedText.tsx';
 import { ExhaustiveCheck } from './ExhaustiveCheck.tsx';
 import { PuzzleBoard } from './PuzzleBoard.tsx';
-import { usePuzzle, type PlayedGame, type PuzzleGame } from './usePuzzle.ts';
+import { usePuzzle, type FinishedPuzzleAttempt, type PuzzleController } from './usePuzzle.ts';
 import styles from './Puzzle.module.css';
 
 export interface PuzzleViewProps {
@@ -23,7 +23,7 @@ export interface PuzzleViewProps {
   /** Builds a link to a game of the first round. Without it, there is no share button. */
   readonly linkTo?: (code: string) => string;
   /** Rendered after the last round has been won or proved impossible. */
-  readonly renderEnd?: (games: readonly PlayedGame[]) => ReactNode;
+  readonly renderEnd?: (games: readonly FinishedPuzzleAttempt[]) => ReactNode;
   /** Extra buttons, always shown. */
   readonly children?: ReactNode;
 }
@@ -104,7 +104,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
 }
 
 interface HelpButtonsProps {
-  readonly game: PuzzleGame;
+  readonly game: PuzzleController;
   readonly round: Puzzle['rounds'][number];
   readonly onProof: () => void;
 }
@@ -117,7 +117,7 @@ function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
     if (round.proof) return onProof();
     const { all, broken } = game.ways.count(game.space.start);
     game.say(
-      `It can be done: ${formatCount(broken)} of the ${formatCount(all)} possible runs reach the goal.`,
+      `It can be done: ${formatWithThousandsSeparators(broken)} of the ${formatWithThousandsSeparators(all)} possible runs reach the goal.`,
     );
   };
   return (
@@ -138,7 +138,7 @@ function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
 }
 
 /** The reader's moves as a list. */
-const MoveList = ({ game, puzzle }: { readonly game: PuzzleGame; readonly puzzle: Puzzle }) => (
+const MoveList = ({ game, puzzle }: { readonly game: PuzzleController; readonly puzzle: Puzzle }) => (
   <div className={styles.story}>
     <b>You</b>
     <ol>
@@ -162,7 +162,7 @@ function Share({ code, linkTo }: { readonly code: string; readonly linkTo: (code
 }
 
 /** Replays moves one at a time, slowly enough to follow. */
-function useReplay(game: PuzzleGame, moves: readonly ModelAction[] = []) {
+function useReplay(game: PuzzleController, moves: readonly ModelAction[] = []) {
   const latest = useRef(game);
   latest.current = game;
   const done = useRef(0);

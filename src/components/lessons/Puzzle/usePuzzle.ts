@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import type { ModelAction, GlobalState } from '../../../sim/model-check/global-state.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
-import { isTerminal, indexPaths } from '../../../sim/model-check/count-paths.ts';
+import { isTerminalState, createPathCounter } from '../../../sim/model-check/count-paths.ts';
 
 /** One of the reader's moves, with the resulting state and a description. */
 interface PlayedMove {
@@ -12,7 +12,7 @@ interface PlayedMove {
 }
 
 /** A finished game. `broken` names the violated guarantee, or is null. */
-export interface PlayedGame {
+export interface FinishedPuzzleAttempt {
   readonly round: number;
   readonly moves: readonly ModelAction[];
   readonly broken: string | null;
@@ -22,14 +22,14 @@ export interface PlayedGame {
 export function usePuzzle(puzzle: Puzzle) {
   const [round, setRound] = useState(0);
   const [history, setHistory] = useState<readonly PlayedMove[]>([]);
-  const [games, setGames] = useState<readonly PlayedGame[]>([]);
+  const [games, setGames] = useState<readonly FinishedPuzzleAttempt[]>([]);
   const [hint, setHint] = useState<{ readonly says: string; readonly move?: ModelAction }>();
   const { rules, won } = puzzle.rounds[round]!;
   const space = useMemo(() => createStateSpace(rules), [rules]);
-  const ways = useMemo(() => indexPaths(space), [space]);
+  const ways = useMemo(() => createPathCounter(space), [space]);
   const at = history.at(-1)?.after ?? space.start;
   const broken = space.broken(at);
-  const isEnded = broken !== null || isTerminal(at);
+  const isEnded = broken !== null || isTerminalState(at);
 
   function make(move: ModelAction) {
     const after = space.after(at, move);
@@ -37,7 +37,7 @@ export function usePuzzle(puzzle: Puzzle) {
     setHint(undefined);
     setHistory(next);
     const end = space.broken(after);
-    if (end !== null || isTerminal(after))
+    if (end !== null || isTerminalState(after))
       setGames([...games, { round, moves: next.map(({ move }) => move), broken: end }]);
   }
 
@@ -86,4 +86,4 @@ export function usePuzzle(puzzle: Puzzle) {
   };
 }
 
-export type PuzzleGame = ReturnType<typeof usePuzzle>;
+export type PuzzleController = ReturnType<typeof usePuzzle>;

@@ -1,11 +1,11 @@
 import { useState, type KeyboardEvent } from 'react';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
-import { Button, ButtonPair } from '../../ui/Button.tsx';
+import { Button, JoinedButtonPair } from '../../ui/Button.tsx';
 import {
   maxServersPerSite,
   siteNames,
-  criticalSites,
-  describePlacement,
+  sitesWhoseLossBreaksQuorum,
+  describeSiteFailureOutcome,
   allPlacements,
   type SiteName,
   type ServerPlacement as Servers,
@@ -19,7 +19,7 @@ export function ReplicaPlacement() {
   const [failedSite, setFailedSite] = useState<SiteName>();
   /** The grid stays empty until the first failure, so that it doesn't give the result away. */
   const [isRevealed, setRevealed] = useState(false);
-  const { headline, why, next } = describePlacement(servers, failedSite);
+  const { headline, why, next } = describeSiteFailureOutcome(servers, failedSite);
   return (
     <div role="group" className={styles.places} aria-label="Place servers in data centers, and make one fail">
       <OutcomeCaption outcome={{ headline, sentence: why, next }} />
@@ -80,7 +80,7 @@ function Building({ name, count, hasFailed, onToggleFailure, onCountChange }: Bu
         ))}
       </button>
       <b>{name}</b>
-      <ButtonPair>
+      <JoinedButtonPair>
         <Button
           aria-label={`Remove a server from ${name}`}
           disabled={count === (isSmall ? 0 : 1)}
@@ -95,7 +95,7 @@ function Building({ name, count, hasFailed, onToggleFailure, onCountChange }: Bu
         >
           +
         </Button>
-      </ButtonPair>
+      </JoinedButtonPair>
     </div>
   );
 }
@@ -109,7 +109,7 @@ interface PlacementGridProps {
 /** A grid with one square per placement, labeled with the sites whose loss stops the cluster. */
 function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
   const placements = allPlacements(servers.C);
-  const safe = placements.filter((placement) => criticalSites(placement).length === 0).length;
+  const safe = placements.filter((placement) => sitesWhoseLossBreaksQuorum(placement).length === 0).length;
   const onKeyDown = (event: KeyboardEvent) => {
     const [right, down] = { ArrowRight: [1, 0], ArrowLeft: [-1, 0], ArrowDown: [0, 1], ArrowUp: [0, -1] }[
       event.key
@@ -134,7 +134,7 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
         {...{ onKeyDown }}
       >
         {placements.map((placement) => {
-          const critical = criticalSites(placement);
+          const critical = sitesWhoseLossBreaksQuorum(placement);
           return (
             <i
               key={`${placement.A} ${placement.B}`}
@@ -164,7 +164,7 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
 }
 
 function describeRisk(servers: Servers): string {
-  const critical = criticalSites(servers);
+  const critical = sitesWhoseLossBreaksQuorum(servers);
   return critical.length === 0
     ? 'survives the loss of any one site'
     : `losing ${critical.join(' or ')} stops the cluster`;

@@ -18,7 +18,7 @@ export const survivesSiteFailure = (placement: ServerPlacement, failedSite: Site
   ) === 1;
 
 /** The sites whose loss stops the cluster. */
-export const criticalSites = (placement: ServerPlacement): readonly SiteName[] =>
+export const sitesWhoseLossBreaksQuorum = (placement: ServerPlacement): readonly SiteName[] =>
   siteNames.filter((name) => placement[name] > 0 && !survivesSiteFailure(placement, name));
 
 /** Every placement of servers in A and B, row by row. */
@@ -36,7 +36,7 @@ export interface PlacementOutcome {
   readonly next: string;
 }
 
-export function describePlacement(
+export function describeSiteFailureOutcome(
   placement: ServerPlacement,
   failedSite: SiteName | undefined,
 ): PlacementOutcome {
@@ -48,7 +48,7 @@ export function describePlacement(
       next: 'Click a data center to set it on fire.',
     };
   const left = all - placement[failedSite];
-  const [other] = criticalSites(placement);
+  const [other] = sitesWhoseLossBreaksQuorum(placement);
   return survivesSiteFailure(placement, failedSite)
     ? {
         headline: `${failedSite} is down, and payments continue.`,

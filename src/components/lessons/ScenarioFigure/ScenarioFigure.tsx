@@ -1,19 +1,25 @@
 import type { ComponentType } from 'react';
-import { RunFigure, type RunFigureModules, type ScenarioFigureProps } from './RunFigure.tsx';
-import type { ScenarioRunProps } from '../../figures/Timeline/ScenarioRun.tsx';
+import {
+  LazyScenarioFigure,
+  type ScenarioFigureModules,
+  type ScenarioFigureProps,
+} from './LazyScenarioFigure.tsx';
+import type { FaultInjectionTimelineProps } from '../../figures/Timeline/FaultInjectionTimeline.tsx';
 
 /** An interactive timeline of a scenario's run. The simulator and the timeline load on demand. */
-export const ScenarioFigure = (props: ScenarioFigureProps) => <RunFigure {...props} load={load} />;
+export const ScenarioFigure = (props: ScenarioFigureProps) => <LazyScenarioFigure {...props} load={load} />;
 
 const load = () =>
   withSystems(
-    import(/* webpackChunkName: "lockstep-run" */ '../../figures/Timeline/ScenarioRun.tsx').then(
-      ({ ScenarioRun }) => ScenarioRun,
+    import(/* webpackChunkName: "lockstep-run" */ '../../figures/Timeline/FaultInjectionTimeline.tsx').then(
+      ({ FaultInjectionTimeline }) => FaultInjectionTimeline,
     ),
   );
 
 /** Loads the timeline together with every system that a lesson's scenario can name. */
-async function withSystems(picture: Promise<ComponentType<ScenarioRunProps>>): Promise<RunFigureModules> {
+async function withSystems(
+  picture: Promise<ComponentType<FaultInjectionTimelineProps>>,
+): Promise<ScenarioFigureModules> {
   const [Picture, { runRegisteredScenario: runText, errorMessages: sentencesOf }] = await Promise.all([
     picture,
     import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),

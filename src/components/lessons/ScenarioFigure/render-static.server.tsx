@@ -24,7 +24,7 @@ import { DemoView } from '../Demo/DemoView.tsx';
 import { SceneView } from '../Scene/SceneView.tsx';
 import { MetricsTable } from '../../shop-comparison/MetricsTable.tsx';
 import { ShippingDelayChart } from '../../shop-comparison/ShippingDelayChart.tsx';
-import { Diagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
+import { SideBySideDiagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
 import { StaticTimeline } from '../../figures/Timeline/StaticTimeline.tsx';
 
 export interface StaticRunOptions {
@@ -45,7 +45,7 @@ export function renderStaticFigure(
   if ('text' in options) return renderRun(options);
   if ('scene' in options) return renderScene(options);
   if ('diagrams' in options)
-    return renderToStaticMarkup(<Diagrams diagrams={options.diagrams.map(diagramNamed)} />);
+    return renderToStaticMarkup(<SideBySideDiagrams diagrams={options.diagrams.map(diagramNamed)} />);
   if ('demo' in options) return renderDemo(options);
   return 'puzzle' in options ? renderPuzzle(options.puzzle) : renderComparison();
 }

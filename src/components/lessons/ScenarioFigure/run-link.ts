@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { decodeUrlHash, encodeUrlHash, type HashFormat } from '../../../features/progress/url-hash.ts';
+import { decodeUrlHash, encodeUrlHash, type UrlHashFormat } from '../../../features/progress/url-hash.ts';
 import { runHashPrefix } from './run-link-prefix.ts';
 
 /**
@@ -11,7 +11,7 @@ export interface SharedFigureRun {
   readonly text: string;
 }
 
-const format: HashFormat<SharedFigureRun> = {
+const format: UrlHashFormat<SharedFigureRun> = {
   name: runHashPrefix,
   noun: 'run',
   schema: v.object({ figure: v.string(), text: v.string() }),

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import { StaticFigure } from '../ScenarioFigure/StaticFigure.tsx';
+import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
@@ -21,7 +21,7 @@ export function Scene({ name }: SceneProps) {
       {loaded ? (
         <loaded.SceneView scene={loaded.scenes[name]!} />
       ) : (
-        <StaticFigure of={{ scene: name }} className={styles.late} />
+        <ServerRenderedFigure of={{ scene: name }} className={styles.late} />
       )}
     </div>
   );

@@ -3,14 +3,14 @@ import type { SceneArrow, SceneEvent, SceneDiagram } from '../../../scenes/scene
 import styles from './Scene.module.css';
 
 /** The height of every scene, in pixels. */
-export const sceneHeight = 230;
+export const sceneHeightPx = 230;
 const verticalMargin = 8;
 const narrowWidth = 560;
 
 /** Maps actors to x coordinates and times to y coordinates, in pixels. */
 export function layOutScene({ actors, time: [from, to] }: SceneDiagram, width: number) {
   const names = actors.map(({ name }) => name);
-  const plotHeight = sceneHeight - 2 * verticalMargin;
+  const plotHeight = sceneHeightPx - 2 * verticalMargin;
   // Leave room for labels beside the outer actors.
   const sideMargin = Math.max(width / names.length / 2, width < narrowWidth ? 0 : 135);
   const spacing = (width - 2 * sideMargin) / Math.max(1, names.length - 1);
@@ -32,7 +32,7 @@ export function SequenceDiagram({
   const { actors, arrows = [], marks = [], time } = picture;
   const { x, y } = layOutScene(picture, width);
   return (
-    <svg width={width} height={sceneHeight} viewBox={`0 0 ${width} ${sceneHeight}`} aria-hidden="true">
+    <svg width={width} height={sceneHeightPx} viewBox={`0 0 ${width} ${sceneHeightPx}`} aria-hidden="true">
       {actors.map(({ name, off = [] }) => (
         <g key={name} className={styles.life}>
           <path d={`M${x(name)} ${y(time[0])}V${y(time[1])}`} />

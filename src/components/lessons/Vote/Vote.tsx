@@ -4,9 +4,9 @@ import course from '@generated/lockstep-team/default/course.lazy.json';
 import type { MeetingCourseData } from '../../../features/team/meeting-plan.ts';
 import {
   voteUrlOf,
-  toAnsweredHash,
+  toAnswerRevealedHash,
   isVotingHash,
-  questionNamesIn,
+  questionNamesInVoteHash,
   remainingQuestionNames,
 } from '../../../features/team/vote-link.ts';
 import {
@@ -53,7 +53,7 @@ const buttonLabels = {
 export default function Vote({ question, answers, onEnd }: VoteProps) {
   const history = useHistory();
   const { pathname, hash } = useLocation();
-  const [name] = useState(questionNamesIn(hash)[0]!);
+  const [name] = useState(questionNamesInVoteHash(hash)[0]!);
   const remaining = remainingQuestionNames(hash, (course as MeetingCourseData).questions);
   const [ballot, setBallot] = useState((): TeamBallot => {
     const saved = readBallot(name);
@@ -105,7 +105,7 @@ export default function Vote({ question, answers, onEnd }: VoteProps) {
     change({ step: next[step] });
     if (step !== 'second vote') return;
     saveVoteResult(voted);
-    history.replace({ pathname, hash: toAnsweredHash(hash) });
+    history.replace({ pathname, hash: toAnswerRevealedHash(hash) });
   }
   return (
     <div ref={container} className={styles.vote}>

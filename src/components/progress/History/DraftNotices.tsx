@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Draft, DraftState, DraftNotice } from '../../../features/progress/draft.ts';
+import type { Draft, DraftState, DraftNotice } from '../../../features/progress/editor-draft.ts';
 import type { SaveStatus } from '../../../features/progress/history-eviction.ts';
 import { progressStore } from '../../../features/progress/progress-store.ts';
 import { FilesDiff } from './FilesDiff.tsx';

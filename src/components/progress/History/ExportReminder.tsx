@@ -1,5 +1,5 @@
 import { useState, useSyncExternalStore } from 'react';
-import { isExportDue, stopReminding } from '../../../features/progress/export-reminder.ts';
+import { isExportDue, disableExportReminder } from '../../../features/progress/export-reminder.ts';
 import { subscribeToProgress } from '../../../features/progress/subscribe-to-progress.ts';
 import { loadProgressStore } from '../../../features/progress/load-progress-store.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
@@ -20,7 +20,7 @@ export function ExportReminder() {
     setIsDismissed(true);
   }
   function dismiss() {
-    stopReminding();
+    disableExportReminder();
     setIsDismissed(true);
   }
   return (

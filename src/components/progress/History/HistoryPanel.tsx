@@ -1,8 +1,8 @@
 import { useEffect, useId, useRef, useState } from 'react';
-import type { Draft } from '../../../features/progress/draft.ts';
+import type { Draft } from '../../../features/progress/editor-draft.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 import type { CodeVersion } from '../../../features/progress/code-versions.ts';
-import { relativeTime } from '../../../features/course/relative-time.ts';
+import { formatTimeAgo } from '../../../features/course/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { RelativeTime } from '../../ui/RelativeTime.tsx';
@@ -74,7 +74,7 @@ export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
           <div className={styles.beside}>
             <p className={styles.choice}>
               <span aria-live="polite">
-                {versionLabel(version, of)}, {relativeTime(version.at, now)}
+                {versionLabel(version, of)}, {formatTimeAgo(version.at, now)}
               </span>
               <Button onClick={() => restore(version)}>Restore</Button>
             </p>

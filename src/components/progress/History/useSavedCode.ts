@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
-import type { Draft, DraftState } from '../../../features/progress/draft.ts';
-import { progressReader, type HistorySubject } from '../../../features/progress/read-progress.ts';
+import type { Draft, DraftState } from '../../../features/progress/editor-draft.ts';
+import { progressReader, type CodeHistoryKey } from '../../../features/progress/read-progress.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 
 export interface SavedCode {
@@ -31,7 +31,7 @@ const noopSubscribe = () => () => {};
  *
  * @param near true once the editor may be needed
  */
-export function useSavedCode(subject: HistorySubject, original: SourceFiles, near: boolean): SavedCode {
+export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, near: boolean): SavedCode {
   const shown = useRef(original);
   const [reloadCount, setReloadCount] = useState(0);
   const [draft, setDraft] = useState<Draft>();
@@ -53,7 +53,7 @@ export function useSavedCode(subject: HistorySubject, original: SourceFiles, nea
   const open = useCallback(
     () =>
       (opened.current ??= import(
-        /* webpackChunkName: "lockstep-progress" */ '../../../features/progress/draft.ts'
+        /* webpackChunkName: "lockstep-progress" */ '../../../features/progress/editor-draft.ts'
       )
         .then(({ openDraft }) => {
           const draft = openDraft(subject, original);

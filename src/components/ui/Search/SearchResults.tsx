@@ -1,7 +1,7 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { excerptOf, highlightMatches } from '../../../features/course/search-excerpt.ts';
+import { excerptAroundMatch, highlightMatches } from '../../../features/course/search-excerpt.ts';
 import type { SearchResult, SearchHit } from '../../../features/course/search.ts';
 import { loadSearch } from './loadSearch.ts';
 import styles from './SearchResults.module.css';
@@ -118,7 +118,7 @@ export function SearchResults({ query, entered, open, list, keysRef, onPopup, on
                 </span>
               )}
               <span className={styles.excerpt}>
-                <Highlighted hit={hit} text={excerptOf(hit.text, hit.isMatch)} />
+                <Highlighted hit={hit} text={excerptAroundMatch(hit.text, hit.isMatch)} />
               </span>
             </li>
           ))}

@@ -1,8 +1,8 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { exerciseShortcuts, keyLabel, lessonShortcuts } from '../../../features/course/shortcuts.ts';
-import { registeredShortcutActions } from './registry.ts';
-import { areSingleKeysEnabled, setSingleKeysEnabled } from './useSiteShortcuts.ts';
+import { registeredShortcutActions } from './shortcut-target-registry.ts';
+import { areSingleKeyShortcutsEnabled, setSingleKeyShortcutsEnabled } from './useSiteShortcuts.ts';
 import { Button } from '../Button.tsx';
 import { Checkbox } from '../Checkbox.tsx';
 import styles from './Shortcuts.module.css';
@@ -30,7 +30,7 @@ const editorShortcuts = [
 export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
-  const [on, setOn] = useState(areSingleKeysEnabled);
+  const [on, setOn] = useState(areSingleKeyShortcutsEnabled);
   useEffect(() => dialog.current?.showModal(), []);
   const close = () => dialog.current?.close();
 
@@ -68,7 +68,7 @@ export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
           checked={on}
           onChange={(on) => {
             setOn(on);
-            setSingleKeysEnabled(on);
+            setSingleKeyShortcutsEnabled(on);
           }}
         >
           Enable single-key shortcuts

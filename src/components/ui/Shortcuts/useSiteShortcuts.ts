@@ -8,13 +8,17 @@ import {
   exerciseShortcuts,
   lessonShortcuts,
 } from '../../../features/course/shortcuts.ts';
-import { shortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
 import { createTypingGuard } from '../../../features/course/shortcut-typing-guard.ts';
-import { registeredShortcutActions, registeredLessons, type ShortcutActions } from './registry.ts';
+import {
+  registeredShortcutActions,
+  lessonsForShortcuts,
+  type ShortcutActions,
+} from './shortcut-target-registry.ts';
 
 const setting = 'single-key-shortcuts';
-export const areSingleKeysEnabled = () => progressReader().readSetting(setting) ?? true;
-export const setSingleKeysEnabled = (on: boolean) => progressReader().saveSetting(setting, on);
+export const areSingleKeyShortcutsEnabled = () => progressReader().readSetting(setting) ?? true;
+export const setSingleKeyShortcutsEnabled = (on: boolean) => progressReader().saveSetting(setting, on);
 
 /** Handles the site's keyboard shortcuts while the component is mounted. */
 export function useSiteShortcuts(onHelp: () => void): void {
@@ -23,7 +27,7 @@ export function useSiteShortcuts(onHelp: () => void): void {
   useEffect(() => {
     const go = (href: string | undefined) => href !== undefined && history.push(href);
     // Read the URL, which is ahead of the rendered page when the key is pressed twice quickly.
-    const place = () => findLessonWithNeighbors(registeredLessons(), history.location.pathname);
+    const place = () => findLessonWithNeighbors(lessonsForShortcuts(), history.location.pathname);
     const actions: ShortcutActions = {
       help: onHelp,
       next: () => go(place().next?.href),
@@ -37,7 +41,7 @@ export function useSiteShortcuts(onHelp: () => void): void {
     const guard = createTypingGuard();
     function onKeyDown(event: KeyboardEvent) {
       const { ctrlKey, metaKey, altKey, timeStamp: at } = event;
-      const key = shortcutKey(event);
+      const key = normalizeShortcutKey(event);
       const exerciseActions = registeredShortcutActions();
       const isShortcutKey = (exerciseActions ? exerciseShortcuts : lessonShortcuts).some(({ keys }) =>
         keys.includes(key),
@@ -47,7 +51,7 @@ export function useSiteShortcuts(onHelp: () => void): void {
       guard.press(isStray ? key : 'Control', at, isShortcutKey);
       if (event.defaultPrevented || event.isComposing || event.repeat) return;
       if (key === 'Enter' && (ctrlKey || metaKey)) return runEnclosingEditor(event);
-      if (!isStray || altKey || !areSingleKeysEnabled()) return;
+      if (!isStray || altKey || !areSingleKeyShortcutsEnabled()) return;
       const shortcut = (exerciseActions ? inExercise : inLesson)({ key, at });
       if (!shortcut) return;
       event.preventDefault();

@@ -3,7 +3,7 @@ import { architectureNames, type ArchitectureName } from '../../systems/shop/arc
 import type { ShopRun } from '../../systems/shop/run.ts';
 import type { Time } from '../../sim/index.ts';
 import type { MeasuredRun } from '../../features/shop-comparison/comparison.ts';
-import { shopHash } from '../../features/shop-comparison/link.ts';
+import { shopHash } from '../../features/shop-comparison/settings-url-hash.ts';
 import { shopMetrics } from '../../features/shop-comparison/metrics.ts';
 import {
   faultChoices,
@@ -18,7 +18,7 @@ import { Panel } from '../ui/Panel.tsx';
 import { TabList } from '../ui/Tabs.tsx';
 import {
   architectureDescriptions,
-  midSentenceTitle,
+  midSentenceArchitectureTitle,
   architectureTitles,
 } from './architecture-descriptions.ts';
 import { FaultSwitch } from './FaultSwitch.tsx';
@@ -30,7 +30,7 @@ import { LogReplayPanel } from './LogReplayPanel.tsx';
 import { useShopInspectorPanels } from './useShopInspectorPanels.tsx';
 import { useComparison } from './useComparison.ts';
 import { ShippingDelayChart } from './ShippingDelayChart.tsx';
-import styles from './Comparison.module.css';
+import styles from './ArchitectureComparison.module.css';
 
 interface ComparisonProps {
   readonly initial: ShopSettings;
@@ -44,7 +44,7 @@ interface ComparisonProps {
  * One workload with the same faults on five architectures: the run of one of them, and the measurements of
  * all.
  */
-export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
+export function ArchitectureComparison({ initial, isLinked, notice }: ComparisonProps) {
   const [setting, setSetting] = useState(initial);
   const [touched, setTouched] = useState(false);
   const { architecture, faults, seed } = setting;
@@ -68,7 +68,7 @@ export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
           <ShippingDelayChart {...{ runs, architecture, onChoose }} />
         </Panel>
         <CollapsibleSection
-          title={`Step through the run (${midSentenceTitle(architecture)})`}
+          title={`Step through the run (${midSentenceArchitectureTitle(architecture)})`}
           isOpen={isLinked}
         >
           <Panel aria-label="A run of the workload">
@@ -87,7 +87,10 @@ export function Comparison({ initial, isLinked, notice }: ComparisonProps) {
             </div>
           </Panel>
         </CollapsibleSection>
-        <CollapsibleSection title={`Replay the log (${midSentenceTitle(architecture)})`} isOpen={isLinked}>
+        <CollapsibleSection
+          title={`Replay the log (${midSentenceArchitectureTitle(architecture)})`}
+          isOpen={isLinked}
+        >
           {shown && <LogReplayPanel run={shown.run} at={setting.at} />}
         </CollapsibleSection>
         <CollapsibleSection title="More faults" isOpen={isLinked}>

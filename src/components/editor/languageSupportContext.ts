@@ -8,7 +8,7 @@ export type TypecheckResult =
   | { readonly trouble: string };
 
 /** The lines that a check flagged, and the exact text that they apply to. */
-export interface CheckProblems {
+export interface FailedTestLocations {
   readonly text: string;
   readonly places: readonly {
     readonly line: number;
@@ -25,19 +25,22 @@ export interface EditorLocation {
 }
 
 /** What the editor's language features need from their parent component. */
-export interface LanguageContext {
+export interface LanguageSupportContext {
   readonly path: string;
   /** The files of the example or exercise, as the parent component last saw them. */
   readonly files: () => SourceFiles;
   /** The problems found by the last check. */
-  readonly found?: () => CheckProblems | undefined;
+  readonly found?: () => FailedTestLocations | undefined;
   readonly onTypes: (now: TypecheckResult) => void;
   /** Shows another file. */
   readonly onOpen: (place: EditorLocation) => void;
 }
 
 /** The files as they are now, including this editor's current text. */
-export const currentFiles = ({ path, files }: LanguageContext, { state }: EditorView): SourceFiles => ({
+export const filesWithEditorText = (
+  { path, files }: LanguageSupportContext,
+  { state }: EditorView,
+): SourceFiles => ({
   ...files(),
   [path]: state.doc.toString(),
 });

@@ -1,14 +1,18 @@
 import { useEffect, useState } from 'react';
 import type { TestVerdict, Verdict } from '../../grading/verdict/verdict.ts';
-import { failureFeedback, nextStepFeedback, type Feedback } from '../../features/exercise/feedback.ts';
-import { unfinishedCallOf } from '../../features/course/stub-blanks.ts';
-import type { ExerciseSource } from '../../features/exercise/page-data-types.ts';
+import {
+  failureFeedback,
+  nextStepFeedback,
+  type ExerciseFeedback,
+} from '../../features/exercise/feedback.ts';
+import { stubPlaceholderLine } from '../../features/course/stub-blanks.ts';
+import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 
 /** How long typing must pause before a new test failure, or an error in the whole file, is shown. */
 const delayMs = { test: 900, file: 3_000 } as const;
 
 interface FeedbackInputs {
-  readonly exercise: ExerciseSource;
+  readonly exercise: ExercisePageData;
   /** The code as of the last pause in typing. */
   readonly text: string;
   /** The verdict for `text`, if it's known. */
@@ -22,17 +26,17 @@ interface FeedbackInputs {
   /** The failed test that the learner selected. */
   readonly selectedTest: string | undefined;
   /** The feedback from the simulation. */
-  readonly runFeedback: Feedback | undefined;
+  readonly runFeedback: ExerciseFeedback | undefined;
 }
 
 /**
  * The feedback to show now. A new failure is delayed until typing pauses, although the test circles update
  * immediately.
  */
-export function useFeedback(inputs: FeedbackInputs): Feedback {
+export function useDebouncedTestFeedback(inputs: FeedbackInputs): ExerciseFeedback {
   const { exercise, text, verdict, tests, isChecking, isChecked, hasTyped, selectedTest, runFeedback } =
     inputs;
-  const next = ((): Feedback => {
+  const next = ((): ExerciseFeedback => {
     if (isChecking)
       return {
         status: 'open',
@@ -46,7 +50,7 @@ export function useFeedback(inputs: FeedbackInputs): Feedback {
     if (failed) return failed;
     if (isChecked && verdict?.outcome === 'solved')
       return { status: 'holds', title: 'Solved.', detail: `All ${verdict.total} tests pass.` };
-    const remaining = exercise.blanks.filter((blank) => text.includes(unfinishedCallOf(blank)));
+    const remaining = exercise.blanks.filter((blank) => text.includes(stubPlaceholderLine(blank)));
     return nextStepFeedback(remaining, exercise.blanks, tests, !hasTyped);
   })();
   const [feedback, setFeedback] = useState(next);

@@ -2,17 +2,17 @@ import type { SolutionSlot } from '../../../figures/diagram/diagram.ts';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { Button } from '../../ui/Button.tsx';
 import { TextWithCode } from '../../ui/TextWithCode.tsx';
-import type { SiteServices, SolutionRunState } from './useSolutionRun.ts';
+import type { DiagramHostServices, SolutionRunState } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
 
-interface SolutionBarProps {
+interface RunMySolutionToggleProps {
   readonly slot: SolutionSlot;
   readonly solution: SolutionRunState;
-  readonly Link: SiteServices['Link'] | undefined;
+  readonly Link: DiagramHostServices['Link'] | undefined;
 }
 
 /** Switches between the course's code and the learner's, and says which one runs. */
-export function SolutionBar({ slot: { exercise }, solution, Link }: SolutionBarProps) {
+export function RunMySolutionToggle({ slot: { exercise }, solution, Link }: RunMySolutionToggleProps) {
   const { isAvailable, isOn, problem, toggle } = solution;
   const message = messageOf(solution, exercise);
   return (

@@ -1,13 +1,13 @@
 import type { EditorView } from '@codemirror/view';
-import { caretIn, readEditableText } from './code/editablePlaceholder.ts';
+import { readCaretOffsets, readEditableText } from './code/editablePlaceholder.ts';
 import { minimalChange } from './minimalChange.ts';
 
 /** Transfers the text, caret, focus and scroll position from the static placeholder to the editor. */
-export function takeOverPlaceholder(view: EditorView, code: HTMLElement): void {
+export function transferPlaceholderToEditor(view: EditorView, code: HTMLElement): void {
   const before = view.state.doc.toString();
   const text = readEditableText(code, before);
   if (text !== before) view.dispatch({ changes: minimalChange(before, text), userEvent: 'input' });
-  const caret = caretIn(code);
+  const caret = readCaretOffsets(code);
   if (caret) {
     const clamp = (offset: number) => Math.min(offset, view.state.doc.length);
     view.dispatch({ selection: { anchor: clamp(caret.anchor), head: clamp(caret.head) } });

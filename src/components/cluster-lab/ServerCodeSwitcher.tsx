@@ -2,22 +2,22 @@ import Link from '@docusaurus/Link';
 import { useEffect, useState } from 'react';
 import { sameFiles } from '../../features/progress/same-files.ts';
 import { progressReader } from '../../features/progress/read-progress.ts';
-import { raftNodeExercise, savedRaftNode } from '../../features/exercise/saved-solutions.ts';
+import { raftNodeExerciseId, savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
 import type { LabController } from './useLabController.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
 /** Lets the reader choose whether the servers run the course’s program or their own. */
-export function ServerCodePanel({ controller }: { readonly controller: LabController }) {
-  const [stored, setStored] = useState(savedRaftNode);
-  useEffect(() => progressReader().subscribe(() => setStored(savedRaftNode())), []);
+export function ServerCodeSwitcher({ controller }: { readonly controller: LabController }) {
+  const [stored, setStored] = useState(savedRaftNodeSolutions);
+  useEffect(() => progressReader().subscribe(() => setStored(savedRaftNodeSolutions())), []);
   const { own, runAnswer } = controller;
   if (stored === undefined && own === null)
     return (
       <p className={styles.aside}>
-        These servers run the course’s code. Once you’ve started the exercise <code>{raftNodeExercise}</code>{' '}
-        in this browser, you can run your own code here, with the same timeline and invariant checks.{' '}
-        <Link to="/progress/">Go to the exercises</Link>
+        These servers run the course’s code. Once you’ve started the exercise{' '}
+        <code>{raftNodeExerciseId}</code> in this browser, you can run your own code here, with the same
+        timeline and invariant checks. <Link to="/progress/">Go to the exercises</Link>
       </p>
     );
   return (

@@ -15,7 +15,7 @@ const Figure = lazyComponent(() =>
  * Shows the run from a link whose figure has since been removed from the lesson, so that old links keep
  * working.
  */
-export function OrphanedRunLink() {
+export function RemovedFigureFallback() {
   const { hash } = useLocation();
   const [found, setFound] = useState<SharedFigureRun | { readonly problem: string }>();
   useEffect(() => {

@@ -3,7 +3,7 @@ import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import { useLocation } from '@docusaurus/router';
 import { coreLessons } from '../../../features/course/core-module.ts';
 import { coreModuleSettingName } from '../../../features/course/core-module-constants.ts';
-import { lessonsOf, findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
+import { lessonsInSidebar, findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
 import { sharedVersionedStore, progressReader } from '../../../features/progress/read-progress.ts';
 
 const subscribe = (listener: () => void) => progressReader().subscribe(listener);
@@ -18,7 +18,7 @@ export function setFollowsCoreModule(isOn: boolean): void {
  * The current lesson, with the previous and next ones. `lessons` is the core module's list if the reader is
  * following that module and it includes this lesson. Otherwise, it's the whole course.
  */
-export function useCourseOrder() {
+export function useLessonNavigation() {
   const sidebar = useDocsSidebar();
   const { pathname } = useLocation();
   const followsCore = useSyncExternalStore(
@@ -27,7 +27,7 @@ export function useCourseOrder() {
     () => false,
   );
   return useMemo(() => {
-    const all = lessonsOf(sidebar?.items ?? []);
+    const all = lessonsInSidebar(sidebar?.items ?? []);
     const core = all.filter(({ href }) => coreLessons.some((name) => href.endsWith(`/${name}/`)));
     const isCore = followsCore && findLessonWithNeighbors(core, pathname).lesson !== undefined;
     const lessons = isCore ? core : all;

@@ -6,12 +6,12 @@ import { sharedVersionedStore } from '../../features/progress/read-progress.ts';
 import { readReviews } from '../../features/progress/review-attempts.ts';
 import Link from '@docusaurus/Link';
 import { ButtonLink } from '../ui/ButtonLink.tsx';
-import styles from './ReviewResults.module.css';
+import styles from './TopicRecallSummary.module.css';
 
 /**
  * Lists the topics that the learner remembers and those that need practice, based on their review results.
  */
-export function ReviewResults({ exercises }: { readonly exercises: readonly ExerciseOverview[] }) {
+export function TopicRecallSummary({ exercises }: { readonly exercises: readonly ExerciseOverview[] }) {
   const text = useSyncExternalStore(sharedVersionedStore().subscribe, () =>
     JSON.stringify(readReviews(sharedVersionedStore())),
   );

@@ -4,11 +4,11 @@ import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import lesson from '../lesson.module.css';
-import type { ScenarioRunProps } from '../../figures/Timeline/ScenarioRun.tsx';
+import type { FaultInjectionTimelineProps } from '../../figures/Timeline/FaultInjectionTimeline.tsx';
 import { PausedUntilAnswered, useAnswerVisibility } from '../Answer.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import { ScenarioPanel, ScenarioErrors } from './ScenarioPanel.tsx';
-import { StaticFigure } from './StaticFigure.tsx';
+import { ServerRenderedFigure } from './ServerRenderedFigure.tsx';
 import { useLinkedRun } from './useLinkedRun.ts';
 
 /** The props that a lesson gives `<ScenarioFigure>`. */
@@ -30,19 +30,28 @@ export interface ScenarioFigureProps {
   readonly answers?: string;
 }
 
-interface RunFigureProps extends ScenarioFigureProps {
-  readonly load: () => Promise<RunFigureModules>;
+interface LazyScenarioFigureProps extends ScenarioFigureProps {
+  readonly load: () => Promise<ScenarioFigureModules>;
 }
 
 /** The lazily loaded modules of a figure: the timeline component, and the function that runs a scenario. */
-export interface RunFigureModules {
-  readonly Picture: ComponentType<ScenarioRunProps>;
+export interface ScenarioFigureModules {
+  readonly Picture: ComponentType<FaultInjectionTimelineProps>;
   readonly runText: (text: string) => ScenarioTextRun;
   readonly sentencesOf: (error: unknown) => readonly string[];
 }
 
 /** A scenario that runs in the page and is drawn. The reader can change it, run it, and share it. */
-export function RunFigure({ load, title, alt, source, hide = '', at, find, answers }: RunFigureProps) {
+export function LazyScenarioFigure({
+  load,
+  title,
+  alt,
+  source,
+  hide = '',
+  at,
+  find,
+  answers,
+}: LazyScenarioFigureProps) {
   const hidden = useMemo(() => hide.split(/\s+/).filter(Boolean), [hide]);
   const start = at === undefined ? undefined : Number(at);
   const answer = useAnswerVisibility(answers);
@@ -106,7 +115,7 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
             />
           </ErrorBoundary>
         ) : (
-          <StaticFigure alt={alt} of={{ text: source, hidden, at: start, find, isPaused }} />
+          <ServerRenderedFigure alt={alt} of={{ text: source, hidden, at: start, find, isPaused }} />
         )}
       </PausedUntilAnswered>
       <figcaption>{title}</figcaption>
@@ -116,7 +125,7 @@ export function RunFigure({ load, title, alt, source, hide = '', at, find, answe
 
 type RunOrErrors = ScenarioTextRun | { readonly sentences: readonly string[] };
 
-function useRun(modules: RunFigureModules | undefined, text: string): RunOrErrors | undefined {
+function useRun(modules: ScenarioFigureModules | undefined, text: string): RunOrErrors | undefined {
   return useMemo(() => {
     if (!modules) return undefined;
     try {

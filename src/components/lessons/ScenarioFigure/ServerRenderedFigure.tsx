@@ -1,9 +1,9 @@
 import clsx from 'clsx';
 import { useState } from 'react';
 import { renderStaticFigure } from '#still';
-import styles from './StaticFigure.module.css';
+import styles from './ServerRenderedFigure.module.css';
 
-interface StaticFigureProps {
+interface ServerRenderedFigureProps {
   /** What to draw: see `render-static.server.tsx`. */
   readonly of: object;
   /** Describes the figure for readers who can't see it. Omit it if the figure contains its own text. */
@@ -14,7 +14,7 @@ interface StaticFigureProps {
 /**
  * A server-rendered figure, shown until the interactive one has loaded. React doesn't hydrate its contents.
  */
-export function StaticFigure({ alt, of, className }: StaticFigureProps) {
+export function ServerRenderedFigure({ alt, of, className }: ServerRenderedFigureProps) {
   const [html] = useState(() => ({ __html: renderStaticFigure(of) }));
   return (
     <div

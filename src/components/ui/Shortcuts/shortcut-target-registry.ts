@@ -8,14 +8,14 @@ let lessons: readonly SidebarLesson[] = [];
  *
  * @returns a function that unregisters them
  */
-export function registerLessons(registered: readonly SidebarLesson[]): () => void {
+export function registerLessonsForShortcuts(registered: readonly SidebarLesson[]): () => void {
   lessons = registered;
   return () => {
     if (lessons === registered) lessons = [];
   };
 }
 
-export const registeredLessons = () => lessons;
+export const lessonsForShortcuts = () => lessons;
 
 export type ShortcutActions = Readonly<Partial<Record<ShortcutId, () => void>>>;
 

@@ -10,7 +10,7 @@ import {
 } from '../../figures/diagram/cluster-lab-diagram.ts';
 import { layoutWidths, type DiagramLayout, type DiagramPoint } from '../../figures/diagram/diagram.ts';
 import { distance } from '../../figures/diagram/geometry.ts';
-import { availableActions } from '../../figures/diagram/fault-injection.ts';
+import { availableFaultActions } from '../../figures/diagram/fault-injection.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { findElectionTimerName, serverFaultActions } from '../../features/cluster-lab/actions.ts';
@@ -21,8 +21,8 @@ import { Button, Select } from '../ui/Button.tsx';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { resolveSelection } from './selection.ts';
 import type { LabController } from './useLabController.ts';
-import type { LabView } from './useLabView.ts';
-import styles from './ClusterView.module.css';
+import type { LabViewState } from './useLabViewState.ts';
+import styles from './ClusterDiagramPanel.module.css';
 
 const meanings = {
   settled: 'committed entry (shows its term)',
@@ -38,12 +38,12 @@ const trafficNames: Readonly<Record<TrafficKind, string>> = {
 const trafficKinds = Object.keys(trafficNames) as readonly TrafficKind[];
 
 /** The servers and their network at the playhead, with the most common faults. */
-export function ClusterView({
+export function ClusterDiagramPanel({
   controller,
   view,
 }: {
   readonly controller: LabController;
-  readonly view: LabView;
+  readonly view: LabViewState;
 }) {
   const { clock, lab } = controller;
   const { indexedTrace } = view.model;
@@ -57,7 +57,7 @@ export function ClusterView({
       <FaultControls view={view} />
       <FrameView
         frame={frame}
-        actions={availableActions(frame)}
+        actions={availableFaultActions(frame)}
         onAction={({ interventions }) => view.act(interventions)}
         overlay={(layout) => <Network {...{ indexedTrace, clock, cuts, layout }} />}
       />
@@ -82,7 +82,7 @@ export function ClusterView({
 /** The keyboard shortcuts of crash, restart, pause or resume, and isolate or reconnect. */
 const commonFaults = ['c', 'r', 'z', 'x'];
 
-function FaultControls({ view: { frame, selected, act } }: { readonly view: LabView }) {
+function FaultControls({ view: { frame, selected, act } }: { readonly view: LabViewState }) {
   const names = frame.nodes.map(({ name }) => name);
   const [picked, pick] = useState<NodeId>();
   useEffect(() => {

@@ -4,19 +4,19 @@ import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
 import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
-import { useCourseOrder } from './Core/useCourseOrder.ts';
+import { useLessonNavigation } from './Core/useLessonNavigation.ts';
 import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
 import { ReviewReminder } from '../progress/ReviewReminder.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
-import { registerLessons } from '../ui/Shortcuts/registry.ts';
+import { registerLessonsForShortcuts } from '../ui/Shortcuts/shortcut-target-registry.ts';
 
 /**
  * A lesson page's side effects: it records the lesson as the last one opened, registers its neighbors for the
  * keyboard shortcuts, marks exercises in the table of contents, and opens share links.
  */
-export function LessonEffects() {
+export function LessonPageSideEffects() {
   const { siteConfig } = useDocusaurusContext();
-  const { lessons, lesson } = useCourseOrder();
+  const { lessons, lesson } = useLessonNavigation();
 
   useEffect(() => {
     if (!lesson) return;
@@ -24,7 +24,7 @@ export function LessonEffects() {
     lastLessonStore().save({ title: lesson.title, path, openedAt: Date.now() });
   }, [lesson, siteConfig.baseUrl]);
 
-  useEffect(() => registerLessons(lessons), [lessons]);
+  useEffect(() => registerLessonsForShortcuts(lessons), [lessons]);
   const map = useCourseOverview();
   useMarkedContents(map);
   return (

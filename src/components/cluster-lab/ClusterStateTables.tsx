@@ -5,9 +5,9 @@ import type { Playhead } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
 import { Button } from '../ui/Button.tsx';
-import styles from './ClusterList.module.css';
+import styles from './ClusterStateTables.module.css';
 
-interface ClusterListProps {
+interface ClusterStateTablesProps {
   readonly indexedTrace: IndexedTrace;
   readonly playhead: Playhead;
   readonly selected?: InspectorSelection | null;
@@ -15,7 +15,12 @@ interface ClusterListProps {
 }
 
 /** The cluster at the playhead as tables and lists: a complete text alternative to the diagram. */
-export function ClusterList({ indexedTrace, playhead, selected = null, onSelect }: ClusterListProps) {
+export function ClusterStateTables({
+  indexedTrace,
+  playhead,
+  selected = null,
+  onSelect,
+}: ClusterStateTablesProps) {
   const { event, time } = playhead;
   const frame = useMemo(() => clusterFrameAt(indexedTrace, { event, time }), [indexedTrace, event, time]);
   return (
@@ -28,7 +33,7 @@ export function ClusterList({ indexedTrace, playhead, selected = null, onSelect 
   );
 }
 
-type PartProps = Pick<ClusterListProps, 'selected' | 'onSelect'> & { readonly frame: ClusterFrame };
+type PartProps = Pick<ClusterStateTablesProps, 'selected' | 'onSelect'> & { readonly frame: ClusterFrame };
 
 function Servers({ frame, selected, onSelect }: PartProps) {
   const leader = leaderOf(frame.nodes);

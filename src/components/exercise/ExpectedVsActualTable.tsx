@@ -1,11 +1,11 @@
-import type { CallValue, DrawnCall, DrawnOutcome } from '../../figures/failed-call-figure.ts';
-import styles from './CallComparison.module.css';
+import type { DrawnCallValue, DrawnCall, DrawnOutcome } from '../../figures/failed-call-figure.ts';
+import styles from './ExpectedVsActualTable.module.css';
 
 /**
  * Shows a function call as a table: the state before, the result and the state after, for the learner's code
  * and the reference. Differences are red.
  */
-export function CallComparison({ drawn }: { readonly drawn: DrawnCall }) {
+export function ExpectedVsActualTable({ drawn }: { readonly drawn: DrawnCall }) {
   const { asked, before, yours, right } = drawn;
   const rows = [
     ['received', yours],
@@ -51,7 +51,7 @@ const Cells = ({
   cells,
   isBare = false,
 }: {
-  readonly cells: readonly CallValue[];
+  readonly cells: readonly DrawnCallValue[];
   readonly isBare?: boolean;
 }) =>
   cells.length > 0 && (

@@ -2,13 +2,13 @@ import { Suspense } from 'react';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
-import styles from './ConsoleTimeline.module.css';
+import styles from './LoggedTraceTimeline.module.css';
 
 const Timeline = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-run" */ './Timeline/Timeline.tsx').then(({ Timeline }) => Timeline),
 );
 
-interface ConsoleTimelineProps {
+interface LoggedTraceTimelineProps {
   /** Undefined until the program has logged a trace. */
   readonly trace: Trace | undefined;
   /** The name of the program that produced the trace. */
@@ -24,7 +24,7 @@ interface ConsoleTimelineProps {
  * Shows the timeline of a trace that a program logged, below its console. The timeline's code is loaded
  * lazily.
  */
-export function ConsoleTimeline({ trace, label, find }: ConsoleTimelineProps) {
+export function LoggedTraceTimeline({ trace, label, find }: LoggedTraceTimelineProps) {
   return (
     <div className={styles.slot}>
       {trace === undefined ? (

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useColorMode } from '@docusaurus/theme-common';
 import styles from './ExerciseWorkspace.module.css';
 
-interface LessonFrameProps {
+interface LessonIframeProps {
   readonly url: string;
   /**
    * The ID of the element to scroll to. It isn't part of the URL, because the browser would then scroll the
@@ -22,7 +22,7 @@ interface LessonFrameProps {
  * loads quickly, and live examples become links. The dev server's pages are empty without scripts, so there
  * they're enabled.
  */
-export function LessonFrame({ url, anchor, alignsTop = false, hidden }: LessonFrameProps) {
+export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonIframeProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [ready, setReady] = useState(false);
   const { colorMode } = useColorMode();

@@ -8,10 +8,10 @@ import {
   type Trace,
 } from '../../../sim/index.ts';
 import { formatCheckResult, type CheckResult } from '../../../sim/check-result.ts';
-import { Timeline, type TimelinePanel } from './Timeline.tsx';
+import { Timeline, type TimelineDetailPanel } from './Timeline.tsx';
 import styles from './Timeline.module.css';
 
-export interface ScenarioRunProps {
+export interface FaultInjectionTimelineProps {
   readonly title: string;
   readonly alt: string;
   /** The scenario's text, and a callback that replaces it. */
@@ -27,7 +27,7 @@ export interface ScenarioRunProps {
   /** Whether the run stops before a step that the reader is asked to predict. */
   readonly isPaused: boolean;
   readonly judgement: CheckResult;
-  readonly panels: readonly TimelinePanel[];
+  readonly panels: readonly TimelineDetailPanel[];
 }
 
 /** An entry on the undo stack: the text and the trace before an injected fault, and the text after it. */
@@ -41,7 +41,7 @@ interface Edit {
  * The timeline of a scenario, in which the reader can inject faults. Each fault adds a line to the scenario
  * and can be undone.
  */
-export function ScenarioRun(props: ScenarioRunProps) {
+export function FaultInjectionTimeline(props: FaultInjectionTimelineProps) {
   const { text, scenario, trace, title, alt, hidden, at, find, isPaused, judgement, panels, onText } = props;
   const [edits, setEdits] = useState<readonly Edit[]>([]);
   const last = edits.at(-1)?.newText === text ? edits.at(-1) : undefined;

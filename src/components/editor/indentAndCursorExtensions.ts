@@ -5,7 +5,7 @@ import { BidiSpan, Decoration, Direction, EditorView, MatchDecorator, ViewPlugin
 /**
  * Indents the first line of a `switch` as a `case`. CodeMirror's JavaScript mode expects a statement there.
  */
-export const indentFirstCase = indentService.of((context: IndentContext, at: number) => {
+export const indentFirstSwitchCase = indentService.of((context: IndentContext, at: number) => {
   const above = context.state.sliceDoc(0, at).trimEnd().split('\n').at(-1)!;
   const [, indent] = /^(\s*)switch\b.*\{$/.exec(above) ?? [];
   return indent === undefined || /^\s*\}/.test(context.textAfterPos(at))
@@ -89,9 +89,9 @@ export const highlightLineToEdit = (lineIn: (text: string) => number | undefined
   });
 
 /** Indentation, wrapping and cursor movement that Sandpack's editor lacks. */
-export const lineExtensions: Extension = [
+export const indentAndCursorExtensions: Extension = [
   indentOnInput(),
-  indentFirstCase,
+  indentFirstSwitchCase,
   hangingIndent,
   logicalCursorMovement,
 ];

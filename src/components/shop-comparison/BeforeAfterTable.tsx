@@ -10,7 +10,7 @@ interface HistoryDiffProps {
 }
 
 /** Two histories, entry by entry. Where they differ, both sides are marked. */
-export function HistoryDiff({ label, rows, headings: [before, after] }: HistoryDiffProps) {
+export function BeforeAfterTable({ label, rows, headings: [before, after] }: HistoryDiffProps) {
   return (
     <table className={styles.histories} role="table" aria-label={label}>
       <thead role="rowgroup">

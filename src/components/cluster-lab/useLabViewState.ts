@@ -1,6 +1,6 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { clusterFrameAt } from '../../figures/cluster/frame.ts';
-import { playheadAfter } from '../../figures/playhead.ts';
+import { playheadAfterEvents } from '../../figures/playhead.ts';
 import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { describeIntervention, type Intervention } from '../../sim/index.ts';
@@ -8,7 +8,7 @@ import type { InspectorSelection } from '../figures/inspector/SelectionDetails.t
 import type { LabController } from './useLabController.ts';
 
 /** The reader’s position in a run, their selection, and their last action. */
-export function useLabView(
+export function useLabViewState(
   controller: LabController,
   indexedTrace: IndexedTrace,
   other: IndexedTrace | null,
@@ -25,7 +25,7 @@ export function useLabView(
   );
   const goTo = useCallback(
     (event: number) => {
-      if (run) look(playheadAfter(run.recording, event));
+      if (run) look(playheadAfterEvents(run.recording, event));
     },
     [run, look],
   );
@@ -39,4 +39,4 @@ export function useLabView(
   return { element, frame, model, selected, select, done, goTo, act };
 }
 
-export type LabView = ReturnType<typeof useLabView>;
+export type LabViewState = ReturnType<typeof useLabViewState>;
