@@ -21,8 +21,8 @@ export default async function createConfig(): Promise<Config> {
         mdx1CompatDisabledByDefault: true,
       },
     },
-    ssrTemplate: lockstep.pageTemplate,
-    staticDirectories: ['static', lockstep.fontFolder()],
+    ssrTemplate: lockstep.deferredScriptsHtmlTemplate,
+    staticDirectories: ['static', lockstep.ensureFontStaticFolder()],
     onBrokenLinks: 'throw',
     onBrokenAnchors: 'throw',
     markdown: {
@@ -31,7 +31,7 @@ export default async function createConfig(): Promise<Config> {
     },
     plugins: [
       ...lockstep.createPlugins(hash),
-      ['@docusaurus/plugin-client-redirects', { redirects: lockstep.redirects() }],
+      ['@docusaurus/plugin-client-redirects', { redirects: lockstep.movedPageRedirects() }],
     ],
     presets: [
       [
@@ -41,7 +41,7 @@ export default async function createConfig(): Promise<Config> {
           docs: {
             routeBasePath: '/',
             sidebarPath: './sidebars.ts',
-            sidebarItemsGenerator: lockstep.numberedSidebar,
+            sidebarItemsGenerator: lockstep.generateNumberedSidebar,
             remarkPlugins: lockstep.remarkPlugins,
           },
           theme: { customCss: './src/css/custom.css' },

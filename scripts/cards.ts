@@ -7,13 +7,13 @@ import {
   guessingRules,
   longestChoiceAccuracy,
   wordOverlapAccuracy,
-  ruleAccuracy,
+  guessingRuleAccuracy,
 } from '../src/features/review/guessing-baselines.ts';
 import { selectBalancedDeck } from '../src/features/review/select-balanced-deck.ts';
 import chosen from '../src/features/review/chosen.json' with { type: 'json' };
-import { readCandidates, readCardSolutions } from '../src/features/review/read-cards.ts';
+import { readCandidateCards, readSimulatableBuggySolutions } from '../src/features/review/read-cards.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { hasCounterexample } from '../test/course/has-counterexample.ts';
 import { parseCommandLine } from './command-line.ts';
@@ -27,10 +27,10 @@ const usage = {
 } as const;
 const { why } = parseCommandLine(usage, () => parseCliArguments(usage)).values;
 
-const { cards, leftOut } = readCandidates(root);
+const { cards, leftOut } = readCandidateCards(repoRoot);
 const next = selectBalancedDeck(cards, cardCount, chosen);
 writeFileSync(
-  `${root}/src/features/review/chosen.json`,
+  `${repoRoot}/src/features/review/chosen.json`,
   `${JSON.stringify(
     next.map(({ id }) => id),
     null,
@@ -43,14 +43,14 @@ writeFileSync(
  */
 const withCounterexample: string[] = [];
 for (const answer of Object.entries(
-  readCardSolutions(
-    root,
+  readSimulatableBuggySolutions(
+    repoRoot,
     next.map(({ id }) => id),
   ),
 ))
   if (await hasCounterexample(answer)) withCounterexample.push(answer[0]);
 writeFileSync(
-  `${root}/src/features/review/broken-by-run.json`,
+  `${repoRoot}/src/features/review/broken-by-run.json`,
   `${JSON.stringify(withCounterexample, null, 2)}\n`,
 );
 
@@ -62,7 +62,7 @@ printLine(
 
 const formatPercent = (share: number) => `${Math.round(share * 100)} %`;
 for (const rule of guessingRules)
-  printLine(`The heuristic “${rule.name}” gets ${formatPercent(ruleAccuracy(rule, next))} right.`);
+  printLine(`The heuristic “${rule.name}” gets ${formatPercent(guessingRuleAccuracy(rule, next))} right.`);
 printLine(
   `The violated guarantee is the longest option on ${formatPercent(longestChoiceAccuracy(next))} of the cards.`,
 );

@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { runUnitTests } from './unit-tests.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 
@@ -15,7 +15,7 @@ type CheckFailure = string | undefined;
 const cacheFolder = '.lockstep/check';
 const fresh = process.argv.includes('--fresh') || 'LOCKSTEP_FRESH' in process.env;
 if (fresh) {
-  rmSync(`${root}/${cacheFolder}`, { recursive: true, force: true });
+  rmSync(`${repoRoot}/${cacheFolder}`, { recursive: true, force: true });
   process.env['LOCKSTEP_FRESH'] = '1';
 }
 process.env['LOCKSTEP_AUTHOR'] = '1';
@@ -69,7 +69,10 @@ async function tool(
 }
 
 function run(script: string, options: readonly string[], stdio: 'inherit' | 'pipe') {
-  const child = spawn(process.execPath, [`${root}/node_modules/${script}`, ...options], { cwd: root, stdio });
+  const child = spawn(process.execPath, [`${repoRoot}/node_modules/${script}`, ...options], {
+    cwd: repoRoot,
+    stdio,
+  });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (text) => (output += text));
   return new Promise<{ readonly code: number; readonly output: string }>((resolve) =>

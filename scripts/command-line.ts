@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { formatHelp, type CliCommand } from '../src/lib/node/cli-arguments.ts';
 import { describeFsError } from '../src/lib/node/fs-error.ts';
-import { terminalWidth, warn } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printWarning } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 
 /**
@@ -25,7 +25,7 @@ export function parseCommandLine<Parsed>(command: CliCommand, parse: () => Parse
 
 /** Reports a mistake in the command or in one of the user's files, and exits with code 2. */
 export function exitWithUsageError(problem: string): never {
-  warn(problem);
+  printWarning(problem);
   process.exit(2);
 }
 

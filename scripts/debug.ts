@@ -2,9 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { url as inspectorUrl } from 'node:inspector';
 import { exerciseFilePaths } from '../src/grading/cli/catalogue.ts';
-import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
   // An editor that is debugging this process attaches to its child processes too.
   const isAttached = inspectorUrl() !== undefined;
   printLine(
-    `Debugging exercises/${learnerFile(exercise)}. This runs without the sandbox or time limits, and doesn’t record a result.`,
+    `Debugging exercises/${learnerSolutionPath(exercise)}. This runs without the sandbox or time limits, and doesn’t record a result.`,
   );
   if (!isAttached)
     printLine(
@@ -24,16 +24,16 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
   const vitest = spawn(
     process.execPath,
     [
-      `${root}/node_modules/vitest/vitest.mjs`,
+      `${repoRoot}/node_modules/vitest/vitest.mjs`,
       'run',
-      exerciseFilePaths(exercise, root).suite,
+      exerciseFilePaths(exercise, repoRoot).suite,
       '--testTimeout=0',
       '--hookTimeout=0',
       '--disableConsoleIntercept',
       '--reporter=tree',
     ],
     {
-      cwd: root,
+      cwd: repoRoot,
       stdio: 'inherit',
       env: {
         ...process.env,

@@ -6,16 +6,16 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { filesUnder } from '../src/grading/cli/catalogue.ts';
 import { readMermaidDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const all = readMermaidDiagrams();
 const outdated = all.filter(({ file, hash }) => readRenderedSvg(file, hash) === undefined);
-for (const file of filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`)) {
+for (const file of filesUnder(`${repoRoot}/docs`, '.svg').map((file) => `docs/${file}`)) {
   if (all.some((diagram) => diagram.file === file)) continue;
-  rmSync(`${root}/${file}`);
+  rmSync(`${repoRoot}/${file}`);
   console.log(`${file} was deleted because no figure uses it.`);
 }
 if (outdated.length > 0) await render();
@@ -87,8 +87,8 @@ async function render() {
       throw new Error(
         `"${title}" is ${width} pixels wide, too wide to read in a lesson: the limit is ${maxDiagramWidthPx}. Draw it from top to bottom, or use fewer words.`,
       );
-    mkdirSync(dirname(`${root}/${file}`), { recursive: true });
-    writeFileSync(`${root}/${file}`, `${svg.replace('<svg ', `<svg data-fence="${hash}" `)}\n`);
+    mkdirSync(dirname(`${repoRoot}/${file}`), { recursive: true });
+    writeFileSync(`${repoRoot}/${file}`, `${svg.replace('<svg ', `<svg data-fence="${hash}" `)}\n`);
     console.log(`${file}: drew "${title}".`);
   }
   await browser.close();

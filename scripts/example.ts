@@ -1,12 +1,12 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
-import { formatAsProse } from '../src/lib/text/value-in-prose.ts';
+import { formatValueAsProse } from '../src/lib/text/value-in-prose.ts';
 import { describeEvent } from '../src/figures/describe-event.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { terminalWidth } from '../src/lib/node/terminal.ts';
-import { openWorkers } from '../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { readExamples, type LessonExample } from '../test/course/examples.ts';
@@ -26,7 +26,7 @@ function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
   const frames = indexTrace(trace);
   return frames.steps.map(({ at, start, end }) => [
     `${at} ms`,
-    describeEvent(frames, start, end, formatAsProse),
+    describeEvent(frames, start, end, formatValueAsProse),
   ]);
 }
 
@@ -54,7 +54,7 @@ if (chosen.length === 0)
     ),
   );
 
-const workers = chosen.length > 0 ? await openWorkers() : undefined;
+const workers = chosen.length > 0 ? await openWorkerPool() : undefined;
 for (const name of chosen) {
   const { files, entry } = examples.get(name)!;
   const messages = await workers!.run(files, entry);

@@ -12,9 +12,9 @@ import { demoFiles } from '../test/course/demos.ts';
 import { readExamples } from '../test/course/examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
-import { openWorkers } from '../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
 import { lessonFiles } from '../src/grading/cli/catalogue.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 
 const filters = process.argv.slice(2);
@@ -29,8 +29,8 @@ for (const { name, source, json } of demoFiles()) {
   const { default: demo } = (await import(`../${source}`)) as { readonly default: Demo };
   write(json, precomputeDemoJson(demo, readText(source)), `The demo ${name}`);
 }
-const lessons = lessonFiles(root).filter(isSelected);
-const workers = await openWorkers();
+const lessons = lessonFiles(repoRoot).filter(isSelected);
+const workers = await openWorkerPool();
 for (const { lesson, title, files, entry, expectation } of readExamples(lessons)) {
   const printed = formatConsoleOutput(await workers.run(files, entry));
   write(expectation, printed, `${lesson}: "${title}" prints`);

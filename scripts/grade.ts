@@ -11,14 +11,14 @@ import {
   readStub,
   type CatalogueExercise,
 } from '../src/grading/cli/catalogue.ts';
-import { findExercises, exactMatchesOf } from '../src/grading/cli/match-exercise-names.ts';
+import { findExercises, exercisesMatchingExactly } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions, type GradedSubmission } from '../src/grading/cli/grade.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { devServerUrl } from '../src/grading/cli/dev-server-registration.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { terminalWidth, terminalLink, printLine, printStatus } from '../src/lib/node/terminal.ts';
+import { terminalWidth, terminalLink, printLine, showStatusLine } from '../src/lib/node/terminal.ts';
 import { pruneVerdictCache } from '../src/grading/cli/verdict-cache.ts';
-import { isScenario } from '../src/grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../src/grading/verdict/solution-paths.ts';
 import { didSolutionRun } from '../src/grading/verdict/hint.ts';
 import {
   formatScoreboard,
@@ -33,7 +33,7 @@ import {
   type Verdict,
 } from '../src/grading/verdict/verdict.ts';
 import { watchFiles } from '../src/plugins/file-sync/watch-files.ts';
-import { createExerciseFileStore } from '../src/plugins/file-sync/files.ts';
+import { createExerciseFileStore } from '../src/plugins/file-sync/exercise-file-store.ts';
 import { loadRevealedHints } from '../src/features/cli/revealed-hints.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
@@ -96,31 +96,33 @@ export async function grade({
   full,
   watch,
 }: GradeCommandOptions): Promise<GradeCommandResult> {
-  const chapters = readCatalogue(root);
+  const chapters = readCatalogue(repoRoot);
   const all = chapters.flatMap((chapter) => chapter.exercises);
   const chosen = all.filter(({ id }) => exercises?.includes(id) ?? true);
   const startedExercises = chosen.filter(({ id }) => !isStub(id));
   let started = 0;
   const graded = await gradeSubmissions(
-    startedExercises.map(({ id }) => ({ exercise: id, path: exerciseFilePaths(id, root).answer, seed })),
-    root,
+    startedExercises.map(({ id }) => ({ exercise: id, path: exerciseFilePaths(id, repoRoot).answer, seed })),
+    repoRoot,
     {
       fresh,
       onStart: ({ exercise }) =>
-        printStatus(`Grading ${exercise} (${++started} of ${startedExercises.length} that you have started)`),
+        showStatusLine(
+          `Grading ${exercise} (${++started} of ${startedExercises.length} that you have started)`,
+        ),
     },
   );
   const failedExercise =
     exercises && !core && !watch ? graded.find(hasFailedInSystem)?.submission.exercise : undefined;
   const run = failedExercise && (await findCounterexample(failedExercise));
-  printStatus('');
+  showStatusLine('');
   pruneVerdictCache();
   const found = new Map(graded.map((each) => [each.submission.exercise, each]));
   const testVerdicts = chosen.map(
     ({ id, hints }) => found.get(id)?.verdict ?? notStartedVerdict(id, Object.keys(hints)),
   );
   // Passing with one seed doesn't solve an exercise.
-  const solved = ignoringFsErrors(() => recordVerdicts(root, seed === undefined ? testVerdicts : []));
+  const solved = ignoringFsErrors(() => recordVerdicts(repoRoot, seed === undefined ? testVerdicts : []));
   const rows = chosen.map((exercise, index) => {
     const { id, hints } = exercise;
     const isOfEarlierSuite = seed === undefined && solved?.get(id)?.solvedBefore === 'an earlier suite';
@@ -128,7 +130,7 @@ export async function grade({
     return {
       exercise,
       verdict,
-      help: loadRevealedHints(root, verdict, hints, hint),
+      help: loadRevealedHints(repoRoot, verdict, hints, hint),
       ...(full && { isFull: true }),
       ...(run && id === failedExercise && { run }),
     };
@@ -164,18 +166,18 @@ export function printGrades({ scoreboard, report }: GradeCommandResult, json?: s
 
 /** An unmodified stub doesn't need to run, because every test is still to do. */
 function isStub(id: string): boolean {
-  const { answer } = exerciseFilePaths(id, root);
-  return existsSync(answer) && readText(answer) === readStub(id, root);
+  const { answer } = exerciseFilePaths(id, repoRoot);
+  return existsSync(answer) && readText(answer) === readStub(id, repoRoot);
 }
 
 /** Only the first such solution is simulated, because shrinking a counterexample takes seconds. */
 const hasFailedInSystem = ({ submission: { exercise }, verdict }: GradedSubmission): boolean =>
-  verdict.outcome === 'failed' && existsSync(exerciseFilePaths(exercise, root).system);
+  verdict.outcome === 'failed' && existsSync(exerciseFilePaths(exercise, repoRoot).system);
 
 /** Imports the simulated systems lazily, because loading them takes a second. */
 async function findCounterexample(exercise: ExerciseId): Promise<string | undefined> {
   const { findCounterexampleOnDisk } = await import('../src/features/cli/find-counterexample.ts');
-  return findCounterexampleOnDisk(exercise, root);
+  return findCounterexampleOnDisk(exercise, repoRoot);
 }
 
 interface Row {
@@ -197,7 +199,7 @@ const inChapters = (
     // List the scenario commands only for a scenario that isn't started yet, or that has a parse error.
     const needsScenarioHelp = mine.some(
       ({ verdict }) =>
-        isScenario(verdict.exercise) &&
+        isScenarioExercise(verdict.exercise) &&
         (verdict.outcome === 'not-started'
           ? areNamed
           : verdict.outcome === 'failed' && !didSolutionRun(verdict)),
@@ -219,8 +221,8 @@ const inChapters = (
 export async function watch(options: GradeCommandOptions): Promise<never> {
   const saved = new Set<string>();
   let wake = () => {};
-  const changes = watchFiles(createExerciseFileStore(`${root}/exercises`).signature);
-  for (const id of options.exercises ?? exerciseIds(root)) await changes.include(id);
+  const changes = watchFiles(createExerciseFileStore(`${repoRoot}/exercises`).signature);
+  for (const id of options.exercises ?? exerciseIds(repoRoot)) await changes.include(id);
   changes.subscribe((id) => {
     saved.add(id);
     wake();
@@ -229,7 +231,7 @@ export async function watch(options: GradeCommandOptions): Promise<never> {
     for (;;) {
       if (saved.size === 0) await new Promise<void>((resolve) => (wake = resolve));
       // Skip a missing file, which an editor or Git is probably replacing.
-      const exercises = [...saved].filter((id) => existsSync(exerciseFilePaths(id, root).answer));
+      const exercises = [...saved].filter((id) => existsSync(exerciseFilePaths(id, repoRoot).answer));
       saved.clear();
       if (exercises.length > 0) return exercises;
     }
@@ -250,14 +252,14 @@ async function watchInteractively(
   nextSaves: () => Promise<ExerciseId[]>,
 ): Promise<never> {
   const { runWatchMode } = await import('../src/features/cli/watch/watch-mode.ts');
-  const all = readCatalogue(root).flatMap(({ exercises }) => exercises);
+  const all = readCatalogue(repoRoot).flatMap(({ exercises }) => exercises);
   const selected = all.filter(({ id }) => options.exercises?.includes(id) ?? true);
   // The progress bar counts the whole course, even if the command names only a few exercises.
   const others = options.core
     ? []
     : all.filter((exercise) => !selected.includes(exercise)).map(({ id }) => id);
   return runWatchMode({
-    root,
+    root: repoRoot,
     exercises: selected,
     scope: options.core ? 'Core module' : 'Course',
     verdicts: [
@@ -301,7 +303,7 @@ const command = {
 /** Parses the command line, and checks that the report file is writable before anything is graded. */
 export const readOptions = (): GradeCommandOptions =>
   parseCommandLine(command, () => {
-    const ids = exerciseIds(root);
+    const ids = exerciseIds(repoRoot);
     const { values, positionals } = parseCliArguments(
       command,
       normalizeJsonOption(process.argv.slice(2), ids),
@@ -327,7 +329,7 @@ export const readOptions = (): GradeCommandOptions =>
 function checkDebugOptions(exercises: readonly ExerciseId[] | undefined, flags: readonly string[]): void {
   if (exercises?.length !== 1)
     throw new Error('--debug needs exactly one exercise. For example: npm test -- raft/grant-vote --debug');
-  if (isScenario(exercises[0]!))
+  if (isScenarioExercise(exercises[0]!))
     throw new Error(`${exercises[0]} is a scenario, so it has no code to debug. Run it without --debug.`);
   const other = flags.find((flag) => flag !== 'debug' && flag !== 'seed');
   if (other) throw new Error(`--debug doesn’t grade the exercise, so it can’t be combined with --${other}.`);
@@ -341,7 +343,7 @@ function normalizeJsonOption(args: readonly string[], ids: readonly ExerciseId[]
   const at = args.indexOf('--json');
   if (at < 0) return args;
   const next = args[at + 1] ?? '--';
-  const isFile = !next.startsWith('--') && exactMatchesOf(next, ids).length === 0;
+  const isFile = !next.startsWith('--') && exercisesMatchingExactly(next, ids).length === 0;
   const file = args.find((arg) => /^[^-].*\.json$/.test(arg)) ?? (isFile ? next : '-');
   return [`--json=${file}`, ...args.filter((arg, index) => index !== at && arg !== file)];
 }

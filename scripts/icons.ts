@@ -2,7 +2,7 @@
  * `npm run maintain -- icons`: renders static/img/mark.svg in Chromium as the icons for the web app manifest.
  */
 import { readFileSync } from 'node:fs';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const icons = [
@@ -12,14 +12,14 @@ const icons = [
   { file: 'icon-maskable.png', size: 512, corner: 0, mark: 0.54 },
 ];
 
-const mark = readFileSync(`${root}/static/img/mark.svg`).toString('base64');
+const mark = readFileSync(`${repoRoot}/static/img/mark.svg`).toString('base64');
 const browser = await launchChromium();
 for (const { file, size, corner, mark: logoScale } of icons) {
   const page = await browser.newPage({ viewport: { width: size, height: size }, colorScheme: 'light' });
   await page.setContent(
     `<body style="margin:0;background:none"><div style="display:grid;place-items:center;width:${size}px;height:${size}px;border-radius:${size * corner}px;background:#faf8f3"><img width="${size * logoScale}" src="data:image/svg+xml;base64,${mark}"></div>`,
   );
-  await page.screenshot({ path: `${root}/static/img/${file}`, omitBackground: true });
+  await page.screenshot({ path: `${repoRoot}/static/img/${file}`, omitBackground: true });
   await page.close();
 }
 await browser.close();

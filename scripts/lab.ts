@@ -11,10 +11,10 @@ import { installClientPackages } from '../src/labs/install-client-packages.ts';
 import { engines, formatEngineList, requirePrerequisites } from '../src/labs/engine-registry.ts';
 import { runLab } from '../src/labs/run-lab.ts';
 import { runServiceTesterCli } from '../src/labs/service-tester/cli.ts';
-import { labCommand, readLabOptions } from '../src/labs/options.ts';
+import { labCliSpec, parseLabArguments } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/prerequisites.ts';
 import { runSlowLeaderLab } from '../src/labs/slow-leader.ts';
-import { terminalWidth, printLine, warn } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printLine, printWarning } from '../src/lib/node/terminal.ts';
 import { parseCommandLine, resolveUserPath } from './command-line.ts';
 
 if (process.argv[2] === 'mine') {
@@ -30,7 +30,7 @@ const {
   keep,
   slowDisk,
   ...plan
-} = parseCommandLine(labCommand, () => readLabOptions(process.argv.slice(2), names));
+} = parseCommandLine(labCliSpec, () => parseLabArguments(process.argv.slice(2), names));
 const engine = engines.find((each) => each.name === name);
 if (!engine) {
   console.log(formatEngineList(terminalWidth()));
@@ -51,6 +51,6 @@ try {
   for (const sentence of workload.why) printLine(sentence);
   process.exit((await runLab({ engine, workload, plan, keep }, printLine)) ? 0 : 1);
 } catch (error) {
-  warn((error as Error).message);
+  printWarning((error as Error).message);
   process.exit(1);
 }

@@ -4,10 +4,10 @@
  * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import type { Verdict } from '../src/grading/verdict/verdict.ts';
 import { readVariants, isSameCode } from '../src/grading/cli/solution-patches.ts';
 import { mutantsOf, codeExercises } from '../test/course/mutants.ts';
@@ -36,9 +36,12 @@ let mutantCount = 0;
 let killedCount = 0;
 for (const exercise of ids) {
   const parts = Object.fromEntries(
-    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
+      part,
+      readReferenceSolution(part, repoRoot),
+    ]),
   );
-  const known = readVariants(exercise, root);
+  const known = readVariants(exercise, repoRoot);
   const all = mutantsOf(exercise).filter(
     ({ text }) => !known.some((variant) => isSameCode(variant.text, text)),
   );

@@ -1,15 +1,19 @@
 /** `npm run progress`: shows the learner's progress, or exports or imports it in the progress page's file format. */
 import { existsSync } from 'node:fs';
 import { readCatalogue } from '../src/grading/cli/catalogue.ts';
-import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { previewImportToDisk, exportFromDisk, importToDisk } from '../src/features/cli/disk-progress.ts';
+import {
+  exercisesChangedByImport,
+  exportProgressFromDisk,
+  importProgressToDisk,
+} from '../src/features/cli/disk-progress.ts';
 import { progressSummary } from '../src/features/cli/progress-summary.ts';
-import { replaceFiles } from '../src/features/cli/replace-files-atomically.ts';
+import { replaceFilesAtomically } from '../src/features/cli/replace-files-atomically.ts';
 import {
   parseCommandLine,
   confirm,
@@ -48,13 +52,13 @@ else exitWithUsageError(`There is no command “${command}”. Use npm run progr
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
   const { verdicts } = await grade({});
-  console.log(progressSummary(readCatalogue(root), verdicts, terminalWidth()));
+  console.log(progressSummary(readCatalogue(repoRoot), verdicts, terminalWidth()));
 }
 
 function exportTo(file: string): void {
-  const text = `${JSON.stringify(exportFromDisk(root), null, 2)}\n`;
+  const text = `${JSON.stringify(exportProgressFromDisk(repoRoot), null, 2)}\n`;
   if (file === '-') return void process.stdout.write(text);
-  replaceFiles([{ path: prepareOutputFile(file, 'format'), text }]);
+  replaceFilesAtomically([{ path: prepareOutputFile(file, 'format'), text }]);
   printLine(
     `Your progress is saved in ${file}. To load it in the browser, use “Import progress” on the progress page.`,
   );
@@ -63,22 +67,22 @@ function exportTo(file: string): void {
 async function importFrom(file: string): Promise<void> {
   if (!existsSync(resolveUserPath(file))) exitWithUsageError(`There is no file ${file}.`);
   const text = readText(resolveUserPath(file));
-  const changes = previewImportToDisk(root, text);
+  const changes = exercisesChangedByImport(repoRoot, text);
   if (changes.length > 0 && !values.yes && !(await confirmImport(changes, file)))
     return printLine('Nothing was changed.');
-  const { report, written, saved, older } = importToDisk(root, text);
+  const { report, written, saved, older } = importProgressToDisk(repoRoot, text);
   if (report.kind === 'refused') exitWithUsageError(report.sentence);
   printLine(report.sentence);
   for (const id of written)
-    printLine(`exercises/${learnerFile(id)} now has the imported code, which is newer.`);
+    printLine(`exercises/${learnerSolutionPath(id)} now has the imported code, which is newer.`);
   for (const path of older)
-    printLine(`The imported code is older than yours. It is saved as ${path.slice(root.length + 1)}.`);
-  for (const path of saved) printLine(`Your previous code is saved as ${path.slice(root.length + 1)}.`);
+    printLine(`The imported code is older than yours. It is saved as ${path.slice(repoRoot.length + 1)}.`);
+  for (const path of saved) printLine(`Your previous code is saved as ${path.slice(repoRoot.length + 1)}.`);
 }
 
 /** A progress file can contain someone else's code, which `npm test` would run. */
 async function confirmImport(changes: readonly ExerciseId[], file: string): Promise<boolean> {
-  const files = changes.map((id) => `  exercises/${learnerFile(id)}`).join('\n');
+  const files = changes.map((id) => `  exercises/${learnerSolutionPath(id)}`).join('\n');
   printLine(`${file} contains different code for:\n${files}`);
   if (!process.stdin.isTTY)
     exitWithUsageError(

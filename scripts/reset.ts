@@ -2,12 +2,12 @@
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { exerciseIds, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
 import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
-import { learnerFile } from '../src/grading/verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { replaceFiles } from '../src/features/cli/replace-files-atomically.ts';
-import { isEdited, resetExercise } from '../src/features/cli/reset-exercise.ts';
+import { replaceFilesAtomically } from '../src/features/cli/replace-files-atomically.ts';
+import { isExerciseFileEdited, resetExercise } from '../src/features/cli/reset-exercise.ts';
 import { parseCommandLine, confirm, exitWithUsageError } from './command-line.ts';
 
 const command = {
@@ -28,7 +28,7 @@ const command = {
 } as const;
 
 const { exercises, all, yes } = parseCommandLine(command, () => {
-  const ids = exerciseIds(root);
+  const ids = exerciseIds(repoRoot);
   const { values, positionals } = parseCliArguments(command);
   if (values.all && positionals.length > 0)
     throw new Error(
@@ -42,9 +42,9 @@ const { exercises, all, yes } = parseCommandLine(command, () => {
   };
 });
 
-const pathOf = (id: ExerciseId) => `exercises/${learnerFile(id)}`;
+const pathOf = (id: ExerciseId) => `exercises/${learnerSolutionPath(id)}`;
 
-const edited = exercises.filter((id) => isEdited(id, root));
+const edited = exercises.filter((id) => isExerciseFileEdited(id, repoRoot));
 if (edited.length > 1 && !yes) {
   printLine(`This replaces your code in ${edited.length} exercises with the starter code:`);
   for (const id of edited) printLine(`  ${pathOf(id)}`);
@@ -56,10 +56,10 @@ if (edited.length > 1 && !yes) {
   }
 }
 
-replaceFiles([generateExerciseRegistry(root)]);
+replaceFilesAtomically([generateExerciseRegistry(repoRoot)]);
 let changed = 0;
 for (const id of exercises) {
-  const result = resetExercise(id, root);
+  const result = resetExercise(id, repoRoot);
   if (result.kind === 'unchanged') {
     if (!all) printLine(`${pathOf(id)} already contains the starter code.`);
     continue;

@@ -7,14 +7,14 @@ import { questionGenerators } from '../src/features/review/question-generators.t
 import { readDecks } from '../src/features/review/read-cards.ts';
 import { pickSessionCards } from '../src/features/review/schedule.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { formatColumns, wordWrap } from '../src/lib/text/word-wrap.ts';
-import { exportFromDisk, recordReview } from '../src/features/cli/disk-progress.ts';
+import { exportProgressFromDisk, recordCardReview } from '../src/features/cli/disk-progress.ts';
 import { isSolved } from '../src/features/progress/stored-verdict.ts';
 import { parseCommandLine } from './command-line.ts';
 
@@ -33,8 +33,8 @@ parseCommandLine(usage, () => {
     throw new Error(`Unexpected argument “${arg}”. Cards are selected automatically. Run: npm run review`);
 });
 
-const { exercises, reviews = {} } = exportFromDisk(root);
-const decks = readDecks(root).filter(({ exercise }) => exercises[exercise]);
+const { exercises, reviews = {} } = exportProgressFromDisk(repoRoot);
+const decks = readDecks(repoRoot).filter(({ exercise }) => exercises[exercise]);
 // A card shows an exercise's solution, so it's locked until that exercise is solved. Questions reveal no
 // code.
 const unlocked = decks.flatMap(({ exercise, cards }) => [
@@ -73,7 +73,7 @@ for (const [index, id] of chosen.entries()) {
   const card = deck.cards.find((card) => card.id === id);
   printLine(`${colors.bold(`Card ${index + 1} of ${chosen.length}: ${deck.title}`)}\n`);
   const { isRight, why } = card ? await reviewCard(card) : await answer(id);
-  recordReview(root, id, { right: isRight, at: Date.now() });
+  recordCardReview(repoRoot, id, { right: isRight, at: Date.now() });
   if (isRight) right++;
   printLine(isRight ? colors.green('Correct.') : colors.red('Not quite.'));
   printLine(`${why}\n`);
@@ -116,9 +116,12 @@ function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string)
  */
 async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
   const exercise = exerciseIdOfCard(id);
-  const bug = readBuggySolutions(exercise, root).find(({ name }) => id === `${exercise}#${name}`)!;
+  const bug = readBuggySolutions(exercise, repoRoot).find(({ name }) => id === `${exercise}#${name}`)!;
   const parts = Object.fromEntries(
-    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
+      part,
+      readReferenceSolution(part, repoRoot),
+    ]),
   );
   const [graded] = await gradeSubmissions([{ exercise, text: bug.text, parts, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};

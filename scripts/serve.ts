@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { redirectToLocalhost } from '../src/plugins/canonical-origin.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { parseCommandLine, exitWithUsageError } from './command-line.ts';
 import { serveFolder } from './serve-folder.ts';
@@ -26,9 +26,10 @@ const { port, lan } = parseCommandLine(usage, () => {
   throw new Error('The port must be a whole number from 1 to 65535. For example: --port 3001');
 });
 
-if (!existsSync(`${root}/build/index.html`)) exitWithUsageError('There is no build yet. Run: npm run build');
+if (!existsSync(`${repoRoot}/build/index.html`))
+  exitWithUsageError('There is no build yet. Run: npm run build');
 const base = process.env['LOCKSTEP_BASE_URL'] ?? '/';
-await serveFolder(`${root}/build`, {
+await serveFolder(`${repoRoot}/build`, {
   base,
   port,
   first: redirectToLocalhost,

@@ -2,7 +2,7 @@
  * `npm test`: grades the learner's exercises and prints the results. Then, unless the command names an exercise, it runs
  * the course's own unit tests if the course's code has changed.
  */
-import { printLine, warn } from '../src/lib/node/terminal.ts';
+import { printLine, printWarning } from '../src/lib/node/terminal.ts';
 import { debugExercise } from './debug.ts';
 import { grade, readOptions, printGrades, watch } from './grade.ts';
 import { runUnitTests } from './unit-tests.ts';
@@ -15,7 +15,7 @@ printGrades(grades, options.json);
 let { code } = grades;
 if (options.exercises === undefined) {
   // Standard output has to stay valid JSON.
-  const print = options.json === '-' ? warn : printLine;
+  const print = options.json === '-' ? printWarning : printLine;
   print('');
   const { passed, sentence } = await runUnitTests({ fresh: options.fresh, print });
   print(sentence);

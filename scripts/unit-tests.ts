@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openBuildCache } from '../src/grading/cli/build-cache.ts';
 import { warmUpGrader } from '../src/grading/cli/grade.ts';
-import { root } from '../src/lib/node/repo-root.ts';
-import { printLine, printStatus } from '../src/lib/node/terminal.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { printLine, showStatusLine } from '../src/lib/node/terminal.ts';
 import type { TestFileProgress } from './progress-reporter.ts';
 import { tally } from './tally.ts';
 
@@ -65,7 +65,7 @@ function progressPrinter(print: (line: string) => void): (progress: TestFileProg
   return ({ done, total }) => {
     const count = `${done} of ${total} test files`;
     const filled = Math.floor((done / total) * 20);
-    if (process.stderr.isTTY) printStatus(`[${'#'.repeat(filled).padEnd(20, '-')}] ${count}`);
+    if (process.stderr.isTTY) showStatusLine(`[${'#'.repeat(filled).padEnd(20, '-')}] ${count}`);
     else if (Math.floor((done / total) * 5) > Math.floor(((done - 1) / total) * 5)) print(`  ${count}`);
   };
 }
@@ -100,7 +100,7 @@ async function runVitest(
   const vitest = spawn(
     process.execPath,
     [
-      `${root}/node_modules/vitest/vitest.mjs`,
+      `${repoRoot}/node_modules/vitest/vitest.mjs`,
       'run',
       ...['--config', 'vitest.course.config.ts'],
       '--project',
@@ -113,7 +113,7 @@ async function runVitest(
       file,
     ],
     {
-      cwd: root,
+      cwd: repoRoot,
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
       env: { ...process.env, ...(fresh && { LOCKSTEP_FRESH: '1' }) },
     },

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { dependenciesOf, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../src/grading/cli/solution-patches.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
-import { root } from '../src/lib/node/repo-root.ts';
+import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { explainFailure } from '../src/grading/verdict/explain-failure.ts';
 import { failureLabel } from '../src/grading/verdict/format-verdict.ts';
 import { codeExercises } from '../test/course/mutants.ts';
@@ -33,19 +33,22 @@ const { ids, files } = parseCommandLine(command, () => {
 
 for (const exercise of ids) {
   const parts = Object.fromEntries(
-    dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
+      part,
+      readReferenceSolution(part, repoRoot),
+    ]),
   );
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
       ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))
       : [
-          { name: 'the solution', text: readReferenceSolution(exercise, root) },
-          ...readVariants(exercise, root),
-          ...readBuggySolutions(exercise, root),
+          { name: 'the solution', text: readReferenceSolution(exercise, repoRoot) },
+          ...readVariants(exercise, repoRoot),
+          ...readBuggySolutions(exercise, repoRoot),
         ];
   const graded = await gradeSubmissions(
     answers.map(({ text }) => ({ exercise, text, parts, checkTypes: false })),
-    root,
+    repoRoot,
     { reuse: true },
   );
   for (const [index, { verdict }] of graded.entries()) {

@@ -12,8 +12,8 @@ declare module '#exercise/hunts/*' {
 }
 
 declare module '@generated/lockstep-exercises/default/loaders' {
-  import type { ExerciseFiles } from './features/exercise/load-exercise.ts';
-  export const loaders: Readonly<Record<string, () => Promise<{ default: ExerciseFiles }>>>;
+  import type { LazyExerciseData } from './features/exercise/load-exercise.ts';
+  export const loaders: Readonly<Record<string, () => Promise<{ default: LazyExerciseData }>>>;
 }
 
 declare module '@generated/lockstep-exercises/default/*.json' {
@@ -61,7 +61,7 @@ declare module '@generated/lockstep-language/default/service.json' {
 }
 
 declare module 'lockstep:library' {
-  import type { Library } from './grading/typecheck/checker.ts';
-  const library: Library;
+  import type { DeclarationLibrary } from './grading/typecheck/language-service.ts';
+  const library: DeclarationLibrary;
   export default library;
 }

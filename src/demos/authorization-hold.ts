@@ -1,5 +1,5 @@
 import { apply, available, type Account, type Outcome } from '#solution/payments/holds';
-import type { Band } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Program, type System, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
@@ -90,7 +90,7 @@ export default {
 /** Colors the rent's outcome, and labels the time during which the refund is in transit. */
 const labelBand =
   (lane: string, due: Time) =>
-  (band: Band): Band[] => {
+  (band: LaneStateBand): LaneStateBand[] => {
     if (lane === 'rent')
       return band.isUnsure ? [] : [{ ...band, from: due, hue: band.words === 'paid' ? 'good' : 'wrong' }];
     return band.isUnsure && band.to - band.from > day

@@ -1,4 +1,4 @@
-import type { Band, Lanes } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -112,7 +112,7 @@ function lanesOf(log: readonly Command[], history: readonly SeatState[], restart
     lanes: [
       {
         name: 'Requests',
-        bands: requests.map(({ who, words, at }, index): Band => ({
+        bands: requests.map(({ who, words, at }, index): LaneStateBand => ({
           from: at,
           to: Math.min(at + 7, requests[index + 1]?.at ?? end),
           words,
@@ -122,7 +122,7 @@ function lanesOf(log: readonly Command[], history: readonly SeatState[], restart
       {
         name: 'Seat A1',
         downtime: [[restart - 0.4, restart]],
-        bands: history.flatMap(({ at, hold }, index): Band[] => {
+        bands: history.flatMap(({ at, hold }, index): LaneStateBand[] => {
           const to = Math.min(hold?.until ?? at, history[index + 1]?.at ?? end);
           if (!hold || at >= to) return [];
           const hue = isLost && at >= restart ? 'wrong' : hold.who === 'Ana' ? 1 : 3;

@@ -1,5 +1,5 @@
 import { apply, emptyBank, type Bank, type Entry } from '#solution/payments/replay-without-names';
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import type { Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Demo } from './demo.ts';
@@ -99,14 +99,14 @@ const withoutKey = log.map((entry): Entry => {
 const replay = (entries: readonly Entry[]): Bank => entries.reduce(apply, emptyBank);
 const eurosOf = ({ accounts }: Bank, account: string): number => (accounts[account]?.cents ?? 0) / 100;
 
-type Interval = Pick<Band, 'from' | 'to'>;
+type Interval = Pick<LaneStateBand, 'from' | 'to'>;
 
 function intervalsOf(...cuts: readonly Time[]): readonly Interval[] {
   const times = [...new Set(cuts)].toSorted((one, other) => one - other);
   return times.slice(1).map((to, index) => ({ from: times[index]!, to }));
 }
 
-const logBands = (entries: readonly Entry[], part: Interval): readonly Band[] => {
+const logBands = (entries: readonly Entry[], part: Interval): readonly LaneStateBand[] => {
   const ana = replay(entries).accounts['ana']?.name ?? 'erased';
   return entries.map((entry, index) => ({
     ...part,
@@ -121,7 +121,7 @@ const logBands = (entries: readonly Entry[], part: Interval): readonly Band[] =>
   }));
 };
 
-const balanceBands = (bank: Bank, part: Interval): readonly Band[] =>
+const balanceBands = (bank: Bank, part: Interval): readonly LaneStateBand[] =>
   ['ana', 'ben'].flatMap((account, index) => {
     const owned = bank.accounts[account];
     if (!owned) return [];

@@ -1,4 +1,4 @@
-import type { Band, Lanes } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -85,7 +85,9 @@ function runBank(arrivals: readonly Arrival[]): readonly BankStep[] {
 function lanesOf(history: readonly BankStep[]): Lanes {
   const all: readonly BankStep[] = [{ at: startAt, says: '', balance: 30, isPaid: false }, ...history];
   /** One band for each change of the value. */
-  const bands = (bandOf: (history: BankStep) => Pick<Band, 'words' | 'hue'>): readonly Band[] =>
+  const bands = (
+    bandOf: (history: BankStep) => Pick<LaneStateBand, 'words' | 'hue'>,
+  ): readonly LaneStateBand[] =>
     all
       .filter((each, index) => index === 0 || bandOf(each).words !== bandOf(all[index - 1]!).words)
       .map((each, index, changes) => ({
@@ -103,7 +105,7 @@ function lanesOf(history: readonly BankStep[]): Lanes {
     lanes: [
       {
         name: 'Bank receives',
-        bands: inputs.map(({ from, to, says }): Band => ({
+        bands: inputs.map(({ from, to, says }): LaneStateBand => ({
           from,
           to,
           ...(says === 'salary' ? { words: 'salary', hue: 'soft' } : { words: 'payment 7', hue: 3 }),
@@ -113,7 +115,12 @@ function lanesOf(history: readonly BankStep[]): Lanes {
         name: 'Bank responds',
         bands: inputs
           .filter(({ says }) => says !== 'salary')
-          .map(({ from, to, says }): Band => ({ from, to, words: says, hue: says === 'Done' ? 'wrong' : 3 })),
+          .map(({ from, to, says }): LaneStateBand => ({
+            from,
+            to,
+            words: says,
+            hue: says === 'Done' ? 'wrong' : 3,
+          })),
       },
       { name: 'Ana’s balance', bands: bands(({ balance }) => ({ words: `€${balance}`, hue: 1 })) },
       {

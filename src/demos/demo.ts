@@ -16,7 +16,7 @@ export interface Demo {
   readonly time: TimeRange;
   /** Formats a time. By default `125 ms`, or `1.5 s` on an axis of several seconds. */
   readonly timeOf?: (at: Time) => string;
-  readonly legend?: DemoLegend;
+  readonly legend?: DemoLegendLabels;
   readonly prediction?: PredictionPrompt;
   readonly choice?: IndistinguishableScenarios;
   readonly fault?: DraggableFault;
@@ -29,7 +29,7 @@ export interface Demo {
 }
 
 /** Replaces the legend's general wording with what the marks mean in one demo. */
-export interface DemoLegend {
+export interface DemoLegendLabels {
   /** Pale, dashed bands (`isUnsure`). By default "pending". */
   readonly pending?: string;
   /** A check mark (`isNewlyDurable`). By default "committed". */
@@ -73,7 +73,7 @@ export interface PredictionPrompt {
 }
 
 export interface PredictionOption {
-  /** Stored in the learner's progress, so it never changes. See `answerId`. */
+  /** Stored in the learner's progress, so it never changes. See `normalizeAnswerId`. */
   readonly id: string;
   readonly answer: string;
   readonly reason: string;

@@ -1,4 +1,4 @@
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import { hash32 } from '../lib/data/fnv1a.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Demo } from './demo.ts';
@@ -178,7 +178,7 @@ function findDoubleBooking(
 const laneOf = (name: string, log: readonly Entry[], answers: readonly number[]): Lane => ({
   name,
   bands: [
-    ...answers.map((seat, index): Band => {
+    ...answers.map((seat, index): LaneStateBand => {
       const { who, cancels } = log[index]!;
       const at = { from: index + 1, to: index + 2 };
       return cancels

@@ -1,6 +1,6 @@
 import type { Lane } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
-import { leaderBands, timerLevel } from '../figures/lanes/timer-level.ts';
+import { leaderBands, sampleTimerRemaining } from '../figures/lanes/election-timer-and-leader.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { isUpToDate } from '../systems/raft/election.ts';
 import { raftSystem, type Candidacy, type Server } from '../systems/raft/index.ts';
@@ -100,7 +100,11 @@ export default {
         function withTimer(lane: Lane): Lane {
           const { name, bands } = lane;
           const roles = leaderBands(lane, time).map((band) => ({ ...band, layer: lower }));
-          const timerSamples = timerLevel(trace.events, { node: name, timer: 'election', maxMs: 300 }, time);
+          const timerSamples = sampleTimerRemaining(
+            trace.events,
+            { node: name, timer: 'election', maxMs: 300 },
+            time,
+          );
           return {
             ...lane,
             bands: [...bands.map((band) => ({ ...band, hue: 'good' as const, layer: upper })), ...roles],

@@ -1,6 +1,11 @@
 import { expect, it } from 'vitest';
 import type { Demo } from './demo.ts';
-import { extractDisplayedCode, failingSeedsAt, handlePositions, findFailingSeeds } from './failing-seeds.ts';
+import {
+  extractDisplayedCode,
+  seedFailureFlagsAt,
+  faultHandlePositions,
+  findFailingSeeds,
+} from './failing-seeds.ts';
 import { fixAsDiff } from './describe-run.ts';
 
 it('the code of a demo is shown without the condition that applies the fix', () => {
@@ -30,13 +35,13 @@ it('the other runs keep their order in the stored bits', () => {
     fault: { label: '', instruction: '', sign: 'crash', on: '', start: 1, from: 1, to: 9, step: 4 },
     play: ({ at, seed }) => ({ ...run, isBroken: seed % 10 === at }),
   };
-  expect(handlePositions(demo)).toEqual([1, 5, 9]);
+  expect(faultHandlePositions(demo)).toEqual([1, 5, 9]);
   const precomputed = { ...demo.precomputed, failingSeeds: findFailingSeeds(demo, false) };
-  const failing = [...failingSeedsAt({ precomputed }, 5, false)].flatMap((fails, index) =>
+  const failing = [...seedFailureFlagsAt({ precomputed }, 5, false)].flatMap((fails, index) =>
     fails ? [index + 1] : [],
   );
   expect(failing).toEqual([5, 15, 25, 35, 45, 55, 65, 75, 85, 95]);
-  expect(failingSeedsAt({ precomputed }, 5, true).some(Boolean)).toBe(false);
+  expect(seedFailureFlagsAt({ precomputed }, 5, true).some(Boolean)).toBe(false);
 });
 
 it.each([

@@ -4,29 +4,29 @@
  */
 import type { Demo, PrecomputedDemoData } from './demo.ts';
 
-export const seedCount = 100;
+export const seedsPerDemo = 100;
 
 /** Every position of the handle, or the index of every action if the demo offers a choice of actions. */
-export function handlePositions({ fault, choice }: Pick<Demo, 'fault' | 'choice'>): readonly number[] {
+export function faultHandlePositions({ fault, choice }: Pick<Demo, 'fault' | 'choice'>): readonly number[] {
   if (!fault) return choice ? [...choice.actions.keys()] : [0];
   const { from, to, step } = fault;
   return Array.from({ length: Math.floor((to - from) / step) + 1 }, (_, index) => from + index * step);
 }
 
 /**
- * Runs seeds 1 to `seedCount` at each position. @returns for each position, a hexadecimal bitmap in which 1
+ * Runs seeds 1 to `seedsPerDemo` at each position. @returns for each position, a hexadecimal bitmap in which 1
  * marks a failing seed
  */
 export const findFailingSeeds = (
   demo: Demo,
   isFixed: boolean,
-  positions = handlePositions(demo),
+  positions = faultHandlePositions(demo),
 ): PrecomputedDemoData['failingSeeds'] =>
   demo.seedVariation === undefined
     ? {}
     : Object.fromEntries(
         positions.map((at) => {
-          const fails = Array.from({ length: seedCount }, (_, index) =>
+          const fails = Array.from({ length: seedsPerDemo }, (_, index) =>
             Number(demo.play({ at, isFixed, seed: index + 1 }).isBroken),
           );
           return [at, fails.join('').replace(/.{4}/g, (four) => parseInt(four, 2).toString(16))];
@@ -38,14 +38,14 @@ export const findFailingSeeds = (
  *
  * @returns one element per seed, starting with seed 1: 1 if the run fails, otherwise 0
  */
-export function failingSeedsAt(
+export function seedFailureFlagsAt(
   { precomputed }: Pick<Demo, 'precomputed'>,
   at: number,
   isFixed: boolean,
 ): Uint8Array {
   const digits = (!isFixed && precomputed.failingSeeds[at]) || '';
   return Uint8Array.from(
-    { length: seedCount },
+    { length: seedsPerDemo },
     (_, index) => (parseInt(digits[index >> 2] ?? '0', 16) >> (3 - (index & 3))) & 1,
   );
 }

@@ -1,4 +1,4 @@
-import type { Band } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { balanceOf, reference } from '../systems/bank/reference.ts';
 import { feeRules } from '../systems/bank/commands-and-fees.ts';
 import { seededRandom } from '../sim/random.ts';
@@ -105,11 +105,11 @@ function bandsOf(
   states: readonly { readonly at: Time; readonly bank: Bank }[],
   label: (bank: Bank) => string,
   index: number,
-): readonly Band[] {
+): readonly LaneStateBand[] {
   const changes = states.filter(
     ({ bank }, each) => each === 0 || label(bank) !== label(states[each - 1]!.bank),
   );
-  return changes.flatMap(({ at: from, bank }, each): Band[] => {
+  return changes.flatMap(({ at: from, bank }, each): LaneStateBand[] => {
     const words = label(bank);
     const to = changes[each + 1]?.at ?? time[1];
     const isWrong = index === 0 ? each > 1 : words.endsWith('deleted');

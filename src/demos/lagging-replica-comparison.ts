@@ -1,4 +1,4 @@
-import type { Band, Lane, Lanes } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -101,7 +101,7 @@ function lanesOf(
     return {
       name: `Replica ${index + 1}`,
       downtime: index === stoppedIndex ? [[comparedAt, end]] : [],
-      bands: changes.map((at, change): Band => {
+      bands: changes.map((at, change): LaneStateBand => {
         const { balance, position } = report(at);
         const isWrong = index === 0 && at >= corruptedAt;
         return {

@@ -1,4 +1,4 @@
-import type { Band, Lane, Lanes, LaneMessage } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane, Lanes, LaneMessage } from '../figures/lanes/lanes.ts';
 import { formatList } from '../lib/text/format-list.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
@@ -170,14 +170,14 @@ function lanesOf(
 /** One band per change, merging consecutive changes with the same label. */
 function bands<Change extends { readonly at: Time }>(
   changes: readonly Change[],
-  styleOf: (change: Change) => Omit<Band, 'from' | 'to'>,
-): readonly Band[] {
+  styleOf: (change: Change) => Omit<LaneStateBand, 'from' | 'to'>,
+): readonly LaneStateBand[] {
   return changes
     .filter((each, index) => index === 0 || styleOf(each).words !== styleOf(changes[index - 1]!).words)
     .map((each, index, all) => ({ from: each.at, to: all[index + 1]?.at ?? end, ...styleOf(each) }));
 }
 
-const bandOf = ({ balance, isRejected, isWaiting }: ReplicaState): Omit<Band, 'from' | 'to'> =>
+const bandOf = ({ balance, isRejected, isWaiting }: ReplicaState): Omit<LaneStateBand, 'from' | 'to'> =>
   isRejected
     ? { words: '−80 rejected', hue: 'wrong' }
     : isWaiting

@@ -1,4 +1,4 @@
-import type { Band } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
@@ -62,14 +62,14 @@ export default {
           cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),
           usesAllMessages: true,
         }).lanes;
-        const rest = waiting.map((name, index): Band => {
+        const rest = waiting.map((name, index): LaneStateBand => {
           const layer = { nth: sold + index, of: customers.length };
           const after = { from: at, to: time[1], layer };
           return isBroken
             ? { ...after, words: `${name}’s sale is lost`, hue: 'wrong', isUnsure: true }
             : { ...after, words: name, hue: 1, isUnsure: true };
         });
-        const saved: Band = { from: at, to: time[1], words: `snapshot: ${sold} sold`, hue: 'good' };
+        const saved: LaneStateBand = { from: at, to: time[1], words: `snapshot: ${sold} sold`, hue: 'good' };
         const compacted = {
           at,
           terms: entries.slice(0, lastApplied + entriesToKeep().length).map(({ term }) => term),
@@ -103,7 +103,7 @@ const nameOf = (entry: Server<KeyValues, unknown>['log']['entries'][number]): st
   entry.kind === 'command' ? entry.client : '';
 
 /** Entry 1 is the leader's no-op, so it has no customer. */
-const withName = ({ layer, words, ...band }: Band): readonly Band[] => {
+const withName = ({ layer, words, ...band }: LaneStateBand): readonly LaneStateBand[] => {
   const index = (layer?.nth ?? 0) - 1;
   return index < 0
     ? []

@@ -1,4 +1,4 @@
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import { parseScenario, startScenario, type NodeId, type Time } from '../sim/index.ts';
 import { keyValues, raftServer, raftSystem, type Reply } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -39,7 +39,7 @@ export default {
     const seats = sell((name) => (isNew(name) ? newMembers() : before), at);
     const [mia, tom] = [seats.get('Mia'), seats.get('Tom')];
     const isTwice = mia !== undefined && mia === tom;
-    const bands = (name: NodeId): readonly Band[] => {
+    const bands = (name: NodeId): readonly LaneStateBand[] => {
       const started = restarts[name]!;
       const old = { from: time[0], to: started, words: before.join(' '), hue: 1 };
       const next = { from: started, to: time[1], words: newMembers().toSorted().join(' '), hue: 2 };

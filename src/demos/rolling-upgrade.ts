@@ -1,4 +1,4 @@
-import type { Band } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type NodeId, type System } from '../sim/index.ts';
 import { retryingClients, raftServer, type Server } from '../systems/raft/index.ts';
@@ -121,7 +121,7 @@ export default {
           cellsOfState: (state) => formatCents((state as Server<Ledger, string>).machine.fees),
         });
         const paidAt = (at: number) => receipts.findLast(({ from }) => from <= at)?.words;
-        const isRight = ({ from, to, words }: Band) => words === paidAt((from + to) / 2);
+        const isRight = ({ from, to, words }: LaneStateBand) => words === paidAt((from + to) / 2);
         return {
           lanes: [
             {

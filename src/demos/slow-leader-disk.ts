@@ -1,4 +1,4 @@
-import type { Band, Lane, Lanes, LaneMessage } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane, Lanes, LaneMessage } from '../figures/lanes/lanes.ts';
 import { nodeActivityOf } from '../figures/timeline/node-activity.ts';
 import { indexTrace } from '../figures/trace-index.ts';
 import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../sim/index.ts';
@@ -135,15 +135,15 @@ const scriptOf = (fsyncDuration: Time, seed: number): string => `
   at ${slowFrom}ms syncs take ${fsyncDuration}ms on n1`;
 
 /** What happens to most of the payments sent in each second. Equal neighbors are merged. */
-function outcomesOf(payments: readonly Payment[]): readonly Band[] {
-  const bands: Band[] = [];
+function outcomesOf(payments: readonly Payment[]): readonly LaneStateBand[] {
+  const bands: LaneStateBand[] = [];
   let wasLate = false;
   for (let from = 0; from < end; from += second) {
     const to = from + second;
     const sent = payments.filter(({ at }) => from <= at && at < to);
     const areLate = sent.filter(isLate).length > sent.length / 2;
     // The first timeout comes a second after the first late payment was sent.
-    const outcome: Omit<Band, 'from' | 'to'> = !areLate
+    const outcome: Omit<LaneStateBand, 'from' | 'to'> = !areLate
       ? { words: 'paid', hue: 'good' }
       : wasLate
         ? { words: 'timeouts', hue: 'wrong' }
@@ -180,7 +180,7 @@ function lanesOf(trace: Trace, payments: readonly Payment[], longestTimeout: Tim
       {
         name: 'n1',
         statuses: statusesOf('n1'),
-        bands: activity.syncs.flatMap(({ node, from, until }): Band[] =>
+        bands: activity.syncs.flatMap(({ node, from, until }): LaneStateBand[] =>
           node === 'n1' && timeOf(from) < timeOf(until)
             ? [{ from: timeOf(from), to: timeOf(until), words: 'fsync', hue: 2 }]
             : [],

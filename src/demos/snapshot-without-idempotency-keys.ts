@@ -1,4 +1,4 @@
-import type { Band, Lanes } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -110,8 +110,8 @@ function lanesOf(
   replicas: readonly (readonly number[])[],
   restart: Time,
 ): Lanes {
-  const bands = (bandOf: (index: number) => Pick<Band, 'words' | 'hue'>) =>
-    payments.map(({ at }, index): Band => ({
+  const bands = (bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'hue'>) =>
+    payments.map(({ at }, index): LaneStateBand => ({
       from: at,
       to: payments[index + 1]?.at ?? end,
       ...bandOf(index),

@@ -1,5 +1,5 @@
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
-import { leaderBands, timerLevel } from '../figures/lanes/timer-level.ts';
+import { leaderBands, sampleTimerRemaining } from '../figures/lanes/election-timer-and-leader.ts';
 import { parseScenario, startScenario } from '../sim/index.ts';
 import { raftSystem, type Server } from '../systems/raft/index.ts';
 import type { Demo } from './demo.ts';
@@ -80,7 +80,11 @@ export default {
             level: {
               name: 'time left on the election timer',
               hue: 1,
-              at: timerLevel(trace.events, { node: lane.name, timer: 'election', maxMs: 300 }, time),
+              at: sampleTimerRemaining(
+                trace.events,
+                { node: lane.name, timer: 'election', maxMs: 300 },
+                time,
+              ),
             },
           })),
         };

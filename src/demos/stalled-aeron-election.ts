@@ -1,5 +1,5 @@
 import { stackScenarios } from '../figures/lanes/stack-scenarios.ts';
-import type { Band } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { clusterSystem } from '../systems/aeron/cluster.ts';
@@ -136,7 +136,9 @@ interface Member {
 }
 
 /** One band for each status, until it changes. */
-const bandsOf = (statuses: readonly { readonly at: Time; readonly words: string }[]): readonly Band[] =>
+const bandsOf = (
+  statuses: readonly { readonly at: Time; readonly words: string }[],
+): readonly LaneStateBand[] =>
   statuses
     .filter(({ words }, index) => words !== statuses[index - 1]?.words)
     .map(({ at, words }, index, all) => ({

@@ -1,4 +1,4 @@
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import type { Demo } from './demo.ts';
 import precomputed from './temporal-query.json' with { type: 'json' };
 
@@ -100,7 +100,7 @@ const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
   name,
   bands: days
     .filter((day) => day === time[0] || cityOn(day) !== cityOn(day - 1))
-    .map((from, index, starts): Band => {
+    .map((from, index, starts): LaneStateBand => {
       const city = cityOn(from);
       return { from, to: starts[index + 1] ?? time[1], words: city, hue: hueOf(city) };
     }),

@@ -1,4 +1,4 @@
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, runScenario } from '../sim/index.ts';
 import { notification } from '../systems/shop/notification.ts';
@@ -97,7 +97,7 @@ export default {
 /** Adds a band for the time during which a service waits for a response. */
 function withWaiting(lane: Lane): Lane {
   const { bands: holds, statuses: says = [] } = lane;
-  const waits = says.flatMap(({ at, words }, index): Band[] =>
+  const waits = says.flatMap(({ at, words }, index): LaneStateBand[] =>
     words === 'has to ask' && at < time[1]
       ? [{ from: at, to: says[index + 1]?.at ?? time[1], words: 'waiting', isUnsure: true }]
       : [],

@@ -1,4 +1,4 @@
-import type { Band, Hue, Lanes } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Hue, Lanes } from '../figures/lanes/lanes.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
 import type { Demo } from './demo.ts';
@@ -126,7 +126,7 @@ interface StateAfterCommand {
 const hues: Readonly<Record<string, Hue>> = { ordered: 'soft', paid: 1, packed: 2, shipped: 3 };
 
 function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lanes {
-  const states = (stateIn: (history: StateAfterCommand) => string): readonly Band[] => {
+  const states = (stateIn: (history: StateAfterCommand) => string): readonly LaneStateBand[] => {
     const changes = history.filter(
       (each, index) => index === 0 || stateIn(each) !== stateIn(history[index - 1]!),
     );
@@ -137,13 +137,13 @@ function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lan
       hue: hues[stateIn(each)]!,
     }));
   };
-  const commands = history.slice(1).map(({ at, name }, index): Band => ({
+  const commands = history.slice(1).map(({ at, name }, index): LaneStateBand => ({
     from: at,
     to: history[index + 2]?.at ?? at + 3,
     words: name,
     hue: 'soft',
   }));
-  const check: Band = isStopped
+  const check: LaneStateBand = isStopped
     ? { from: history.at(-1)!.at, to: end, words: 'diverged: halt', hue: 'good' }
     : { from: midnight, to: end, words: 'equal', hue: 'soft' };
   return {

@@ -1,4 +1,4 @@
-import type { Band, Lane } from '../figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import {
   parseScenario,
   setTimer,
@@ -175,7 +175,7 @@ const layers = ['disk', 'cache', 'memory'] as const;
 /** When a server has the order in memory, in the page cache and on disk. */
 function layersOf(name: string, events: readonly TraceEvent[], cut: Time): Lane {
   const since: Partial<Record<(typeof layers)[number], Time>> = {};
-  const holds: Band[] = [];
+  const holds: LaneStateBand[] = [];
   const put = (layer: (typeof layers)[number], at: Time) => void (since[layer] ??= at);
   const take = (layer: (typeof layers)[number], to: Time) => {
     const from = since[layer];

@@ -1,17 +1,17 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
 import {
-  accountDiagram,
+  sharedAccountDiagramParts,
   describeBalanceRule,
-  accountScript,
-  accountScriptWithRestart,
-} from '../figures/diagram/account-sourcing.ts';
+  accountScenarioLines,
+  accountRestartScenarioLines,
+} from '../figures/diagram/shared-account-diagram.ts';
 import { accountService, commandSourcing } from '../systems/sourced-account.ts';
 
 const system = accountService(commandSourcing);
 
 const diagram: Diagram = {
   title: 'Command sourcing',
-  ...accountDiagram({
+  ...sharedAccountDiagramParts({
     sourcing: commandSourcing,
     logName: 'Command log',
     stateName: 'State machine',
@@ -29,7 +29,7 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script: accountScript,
+      script: accountScenarioLines,
       steps: [
         {
           at: 99,
@@ -84,7 +84,7 @@ const diagram: Diagram = {
     {
       name: 'Crash and replay',
       system,
-      script: accountScriptWithRestart,
+      script: accountRestartScenarioLines,
       steps: [
         {
           at: 215,
@@ -124,7 +124,7 @@ const diagram: Diagram = {
     {
       name: 'Rule changes',
       system: accountService(commandSourcing, 2),
-      script: accountScriptWithRestart,
+      script: accountRestartScenarioLines,
       steps: [
         {
           at: 199,

@@ -3,8 +3,8 @@ import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-s
 import type { Disk } from '../sim/index.ts';
 import type { Projected } from '../systems/events/projection.ts';
 import { createShopSystem } from '../systems/shop/build-architecture.ts';
-import { reader, type ReaderState } from '../systems/shop/cqrs/reader.ts';
-import { userList, type UserAddresses } from '../systems/shop/cqrs/read-models.ts';
+import { readModelService, type ReaderState } from '../systems/shop/cqrs/reader.ts';
+import { userListReadModel, type UserAddresses } from '../systems/shop/cqrs/read-models.ts';
 import { writeSide, type WriteSideTables, type CqrsMessage } from '../systems/shop/cqrs/write-side.ts';
 import { userTable, type UserRow } from '../systems/shop/domain/tables.ts';
 import type { ServiceNodeState } from '../systems/shop/service-runtime.ts';
@@ -13,7 +13,7 @@ import type { ShopReply, ShopRequest } from '../systems/shop/protocol.ts';
 const system = createShopSystem({
   services: {
     users: writeSide(userTable),
-    'user-list': reader({ model: userList, sourceNode: 'users', serves: 'list-users' }),
+    'user-list': readModelService({ model: userListReadModel, sourceNode: 'users', serves: 'list-users' }),
   },
 });
 

@@ -6,7 +6,7 @@ import {
   shopSetupScript,
   shippedToStaleAddress,
   shopSystem,
-} from '../figures/diagram/shop.ts';
+} from '../figures/diagram/shop-diagram-parts.ts';
 
 const system = shopSystem('fat');
 const movesAt = (time: number) => `at ${time}ms client ana sends move ana to Bonn to users`;

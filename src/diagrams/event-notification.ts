@@ -5,7 +5,7 @@ import {
   paymentScriptLine,
   shopSetupScript,
   shopSystem,
-} from '../figures/diagram/shop.ts';
+} from '../figures/diagram/shop-diagram-parts.ts';
 
 const system = shopSystem('thin');
 const script = [...shopSetupScript, paymentScriptLine(200)];

@@ -1,17 +1,17 @@
 import type { Diagram } from '../figures/diagram/diagram.ts';
 import {
-  accountDiagram,
+  sharedAccountDiagramParts,
   describeBalanceRule,
-  accountScript,
-  accountScriptWithRestart,
-} from '../figures/diagram/account-sourcing.ts';
+  accountScenarioLines,
+  accountRestartScenarioLines,
+} from '../figures/diagram/shared-account-diagram.ts';
 import { accountService, eventSourcing } from '../systems/sourced-account.ts';
 
 const system = accountService(eventSourcing);
 
 const diagram: Diagram = {
   title: 'Event sourcing',
-  ...accountDiagram({
+  ...sharedAccountDiagramParts({
     sourcing: eventSourcing,
     logName: 'Event store',
     stateName: 'Current state',
@@ -29,7 +29,7 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script: accountScript,
+      script: accountScenarioLines,
       steps: [
         {
           at: 99,
@@ -79,7 +79,7 @@ const diagram: Diagram = {
     {
       name: 'Crash and replay',
       system,
-      script: accountScriptWithRestart,
+      script: accountRestartScenarioLines,
       steps: [
         {
           at: 215,
@@ -113,7 +113,7 @@ const diagram: Diagram = {
     {
       name: 'Rule changes',
       system: accountService(eventSourcing, 2),
-      script: accountScriptWithRestart,
+      script: accountRestartScenarioLines,
       steps: [
         {
           at: 199,

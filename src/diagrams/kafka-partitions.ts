@@ -6,7 +6,7 @@ import {
   partitionsIn,
   type CoordinatorState,
   type GroupConsumerState,
-  type GroupMessage,
+  type ConsumerGroupMessage,
   type PartitionState,
 } from '../systems/ordering/kafka/consumer-group.ts';
 
@@ -117,7 +117,7 @@ const diagram: Diagram = {
         [id, 'coordinator', 'commits'],
       ]),
   ],
-  label(message: string | number | GroupMessage) {
+  label(message: string | number | ConsumerGroupMessage) {
     if (typeof message === 'string') return { kind: 'command', text: message };
     if (typeof message === 'number') return null;
     switch (message.kind) {

@@ -1,13 +1,13 @@
 import type { DiagramArrow, DiagramBox, BoxContent, Diagram, Rect } from '../figures/diagram/diagram.ts';
 import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
-  leaderOf,
+  highestTermLeader,
   describeRaftChanges,
   raftMessageLabel,
   runningServers,
-  serverName,
+  serverDisplayName,
   serverBoxContent,
-} from '../figures/diagram/raft.ts';
+} from '../figures/diagram/raft-diagram-parts.ts';
 import { readRaftState } from '../figures/raft-state.ts';
 import { raftSystem } from '../systems/raft/cluster.ts';
 import { slowTiming } from '../systems/raft/slow-timing.ts';
@@ -25,14 +25,18 @@ function showVotes(state: unknown): BoxContent {
     ...serverBoxContent(state),
     sections: [
       { storage: 'memory', label: 'Votes won', value: received },
-      { storage: 'disk', label: 'Voted for', value: votedFor === null ? 'nobody' : serverName(votedFor) },
+      {
+        storage: 'disk',
+        label: 'Voted for',
+        value: votedFor === null ? 'nobody' : serverDisplayName(votedFor),
+      },
     ],
   };
 }
 
 const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: serverName(id),
+  name: serverDisplayName(id),
   kind: 'service',
   wide,
   narrow,
@@ -59,7 +63,7 @@ const diagram: Diagram = {
     },
   ],
   arrows(now) {
-    const leader = leaderOf(now)?.id;
+    const leader = highestTermLeader(now)?.id;
     if (leader === undefined) return [];
     return servers.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, 'heartbeats']);
   },
@@ -75,17 +79,17 @@ const diagram: Diagram = {
     describeRaftChanges(before, after).filter((sentence) => !/\bentr(y|ies)\b/.test(sentence)),
   outcome(end) {
     const running = runningServers(end);
-    const leader = leaderOf(end);
+    const leader = highestTermLeader(end);
     if (running.length < 2)
       return {
         kind: 'stalled',
         text: 'Fewer than two of the three servers are running, so no candidate can win a **majority**. Restart a server to continue.',
       };
     if (!leader) return { kind: 'stalled', text: 'The servers haven’t settled on a leader yet.' };
-    const followers = running.filter(({ id }) => id !== leader.id).map(({ id }) => serverName(id));
+    const followers = running.filter(({ id }) => id !== leader.id).map(({ id }) => serverDisplayName(id));
     return {
       kind: 'ok',
-      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
+      text: `${serverDisplayName(leader.id)} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
     };
   },
 

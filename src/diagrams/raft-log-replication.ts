@@ -1,13 +1,13 @@
 import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../figures/diagram/diagram.ts';
 import { joinPhrases } from '../figures/diagram/describe.ts';
 import {
-  leaderOf,
+  highestTermLeader,
   describeRaftChanges,
   raftMessageLabel,
   runningServers,
-  serverName,
+  serverDisplayName,
   serverBoxContent,
-} from '../figures/diagram/raft.ts';
+} from '../figures/diagram/raft-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import { reply } from '../sim/index.ts';
 import { raftSystem, type Cluster } from '../systems/raft/cluster.ts';
@@ -17,7 +17,7 @@ import type { KeyValues } from '../systems/raft/key-value.ts';
 const servers = ['n1', 'n2', 'n3'];
 const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: serverName(id),
+  name: serverDisplayName(id),
   kind: 'service',
   wide,
   narrow,
@@ -56,7 +56,7 @@ const script = [
 const isAcknowledged = (now: SystemSnapshot) => now.client('c1').done.length > 0;
 const hasWrite = ({ machine }: { machine: unknown }) => (machine as KeyValues)['x'] === 1;
 function isWriteLost(end: SystemSnapshot): boolean {
-  const leader = leaderOf(end);
+  const leader = highestTermLeader(end);
   return isAcknowledged(end) && leader !== undefined && !hasWrite(leader);
 }
 
@@ -89,7 +89,7 @@ const diagram: Diagram = {
     },
   ],
   arrows(now) {
-    const leader = leaderOf(now)?.id;
+    const leader = highestTermLeader(now)?.id;
     if (leader === undefined) return [];
     const followers = servers.filter((id) => id !== leader);
     return [['c1', leader, 'commands'], ...followers.map((id): DiagramArrow => [leader, id, 'replicates'])];
@@ -110,11 +110,11 @@ const diagram: Diagram = {
   ],
   outcome(end) {
     const running = runningServers(end);
-    const leader = leaderOf(end);
+    const leader = highestTermLeader(end);
     if (isWriteLost(end))
       return {
         kind: 'failed',
-        text: `The client was told that \`x=1\` succeeded, but the new leader, ${serverName(leader!.id)}, doesn’t have it. An acknowledged write is **lost**.`,
+        text: `The client was told that \`x=1\` succeeded, but the new leader, ${serverDisplayName(leader!.id)}, doesn’t have it. An acknowledged write is **lost**.`,
       };
     if (running.length < 2)
       return {
@@ -131,10 +131,10 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: 'The servers haven’t settled on a leader yet, so writes have to wait.',
       };
-    const applied = running.filter(hasWrite).map(({ id }) => serverName(id));
+    const applied = running.filter(hasWrite).map(({ id }) => serverDisplayName(id));
     return {
       kind: 'ok',
-      text: `${serverName(leader.id)} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      text: `${serverDisplayName(leader.id)} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
     };
   },
 

@@ -4,14 +4,14 @@ import { joinPhrases, groupIntoSentences } from '../figures/diagram/describe.ts'
 import type { SystemSnapshot } from '../figures/diagram/system-snapshot.ts';
 import type { Disk, System } from '../sim/index.ts';
 import type { Answer } from '../systems/ordering/request.ts';
-import { counter, replicas, sequencedCounter } from '../systems/ordering/sequenced/counter.ts';
+import { counterMachine, replicaIds, sequencedCounterSystem } from '../systems/ordering/sequenced/counter.ts';
 import type { SequencerMessage } from '../systems/ordering/sequenced/messages.ts';
 import type { ReplicaState } from '../systems/ordering/sequenced/replica.ts';
 import type { SequencerState } from '../systems/ordering/sequenced/sequencer.ts';
 
 const nameOf = (id: string) => `Replica ${id.slice(1)}`;
 
-const system = sequencedCounter();
+const system = sequencedCounterSystem();
 
 /** The part of a replica's state that is shown. Without a sequencer, commands have no numbers. */
 interface Replica {
@@ -22,13 +22,13 @@ interface Replica {
 
 /** Replicas that apply commands in the order of their arrival. */
 const unordered: System<Replica, never, string> = {
-  nodes: replicas,
+  nodes: replicaIds,
   program: () => ({
-    init: () => ({ machine: counter.initial, applied: [] }),
+    init: () => ({ machine: counterMachine.initial, applied: [] }),
     step(state, input) {
       if (input.kind !== 'request') return { state, effects: [] };
       const { command } = input;
-      const machine = counter.apply(state.machine, command).state;
+      const machine = counterMachine.apply(state.machine, command).state;
       return { state: { machine, applied: [...state.applied, { command }] }, effects: [] };
     },
   }),
@@ -69,7 +69,7 @@ const clientsAndReplicas: readonly DiagramBox[] = [
 ];
 
 const running = (now: SystemSnapshot) =>
-  replicas.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
+  replicaIds.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
 
 const script = [
   'syncs take 10ms',
@@ -167,7 +167,7 @@ const diagram: Diagram = {
       : { kind: 'failed', text: `The replicas have **diverged**: ${values}.` };
   },
 
-  solution: { exercise: 'total-ordering/in-order-delivery', boxes: replicas, system },
+  solution: { exercise: 'total-ordering/in-order-delivery', boxes: replicaIds, system },
   cases: [
     {
       name: 'Normal case',
@@ -244,12 +244,12 @@ const diagram: Diagram = {
       system: unordered,
       architecture: {
         boxes: clientsAndReplicas,
-        arrows: ['A', 'B'].flatMap((client) => replicas.map((id): DiagramArrow => [client, id])),
+        arrows: ['A', 'B'].flatMap((client) => replicaIds.map((id): DiagramArrow => [client, id])),
       },
       script: [
         'latency 30ms on A -> r3',
-        ...replicas.map((id) => `at 10ms client A sends add 10 to ${id}`),
-        ...replicas.map((id) => `at 20ms client B sends double to ${id}`),
+        ...replicaIds.map((id) => `at 10ms client A sends add 10 to ${id}`),
+        ...replicaIds.map((id) => `at 20ms client B sends double to ${id}`),
       ],
       steps: [
         {

@@ -18,4 +18,4 @@ export const skipWaitingMessage = 'take-over';
  * The names of this site's caches begin with this. The scope at the end distinguishes them from the caches of another
  * site on the same origin.
  */
-export const cachePrefix = 'lockstep';
+export const cacheNamePrefix = 'lockstep';

@@ -1,6 +1,6 @@
 import siteConfig from '@generated/docusaurus.config';
 import { offerReload } from '../features/bootstrap/reload-notice.ts';
-import { cachePrefix, skipWaitingMessage } from './cache-manifest.ts';
+import { cacheNamePrefix, skipWaitingMessage } from './cache-manifest.ts';
 
 const scriptUrl = `${siteConfig.baseUrl}sw.js`;
 const hourMs = 3_600_000;
@@ -61,6 +61,6 @@ async function unregisterIfRemoved(registration: ServiceWorkerRegistration) {
   if (isScript || response.status >= 500) return;
   await registration.unregister();
   for (const name of await caches.keys()) {
-    if (name.startsWith(cachePrefix) && name.endsWith(registration.scope)) await caches.delete(name);
+    if (name.startsWith(cacheNamePrefix) && name.endsWith(registration.scope)) await caches.delete(name);
   }
 }

@@ -2,7 +2,7 @@ import { clientsClaim, setCacheNameDetails } from 'workbox-core';
 import { matchPrecache, precacheAndRoute } from 'workbox-precaching';
 import { registerRoute } from 'workbox-routing';
 import { CacheFirst } from 'workbox-strategies';
-import { cachePrefix, skipWaitingMessage, type CacheManifest } from './cache-manifest.ts';
+import { cacheNamePrefix, skipWaitingMessage, type CacheManifest } from './cache-manifest.ts';
 
 /**
  * The service worker. It caches one complete build of the site and serves requests from it. A new build
@@ -16,11 +16,11 @@ declare const self: {
 
 const { scope } = self.registration;
 const runtimeCache = {
-  name: `${cachePrefix}-late-${scope}`,
+  name: `${cacheNamePrefix}-late-${scope}`,
   urls: new Set(EDITION.cachedOnUse.map((path) => scope + path)),
 };
 
-setCacheNameDetails({ prefix: cachePrefix });
+setCacheNameDetails({ prefix: cacheNamePrefix });
 clientsClaim(); // The reader may go offline before the first reload.
 
 precacheAndRoute([...EDITION.precached], {

@@ -11,10 +11,10 @@ import { LiveExample } from '../components/lessons/LiveExample/LiveExample.tsx';
 import { ButtonLink } from '../components/ui/ButtonLink.tsx';
 import { ReviewReminder } from '../components/progress/ReviewReminder.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
-import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
+import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
 import type { CourseHours } from '../features/course/catalogue-types-and-paths.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
-import type { NextStep } from '../features/course/progress-overview.ts';
+import type { SuggestedCourseStep } from '../features/course/progress-overview.ts';
 import styles from './index.module.css';
 
 const hours = data as CourseHours;
@@ -22,7 +22,7 @@ const hours = data as CourseHours;
 export default function Home() {
   const { siteConfig } = useDocusaurusContext();
   const chapters = useCourseOverview();
-  const step = useNextStep(chapters);
+  const step = useSuggestedCourseStep(chapters);
   return (
     <Layout
       title={siteConfig.tagline}
@@ -89,7 +89,7 @@ export default function Home() {
 }
 
 /** The first line: the course's subject for a new reader, and where to continue for a returning one. */
-function Resume({ step }: { readonly step: NextStep }) {
+function Resume({ step }: { readonly step: SuggestedCourseStep }) {
   switch (step.kind) {
     case 'begin':
       return <span>An interactive course on replicated state machines and distributed consensus</span>;

@@ -8,15 +8,15 @@ import { lazyComponent } from '../components/ui/lazyComponent.ts';
 import { TeamFileExport } from '../components/progress/TeamFileExport.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { ProgressImportExport } from '../components/progress/ProgressImportExport.tsx';
-import { useCourseOverview, useNextStep } from '../components/progress/useCourseOverview.ts';
+import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
 import styles from '../components/progress/Progress.module.css';
 
 /** Loaded lazily, because it imports the review scheduler. */
-const ReviewResults = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/ReviewResults.tsx').then(
-    ({ ReviewResults }) => ReviewResults,
+const TopicRecallSummary = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/TopicRecallSummary.tsx').then(
+    ({ TopicRecallSummary }) => TopicRecallSummary,
   ),
 );
 
@@ -50,7 +50,7 @@ const errorFallback = ({ error }: { readonly error: Error }) => (
 
 function Overview() {
   const chapters = useCourseOverview();
-  const step = useNextStep(chapters);
+  const step = useSuggestedCourseStep(chapters);
   const exercises = chapters.flatMap((chapter) => chapter.exercises);
   const now = useNow();
   return (
@@ -78,7 +78,7 @@ function Overview() {
       <ProgressDots map={chapters} />
       <ErrorBoundary fallback={errorFallback}>
         <Suspense fallback={null}>
-          {countSolved(exercises) > 0 && <ReviewResults exercises={exercises} />}
+          {countSolved(exercises) > 0 && <TopicRecallSummary exercises={exercises} />}
         </Suspense>
       </ErrorBoundary>
       <details className={styles.names}>

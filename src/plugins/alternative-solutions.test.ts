@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { exerciseIds, readReferenceSolution } from '../grading/cli/catalogue.ts';
 import { readVariants } from '../grading/cli/solution-patches.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readAlternativeSolutions } from './alternative-solutions.ts';
 
-const shown = exerciseIds(root).map((id) => ({ id, others: readAlternativeSolutions(id, root) }));
+const shown = exerciseIds(repoRoot).map((id) => ({ id, others: readAlternativeSolutions(id, repoRoot) }));
 const linesOf = (code: string) => code.split('\n').map((line) => line.trim());
 
 describe('alternative solutions', () => {
@@ -31,9 +31,9 @@ describe('alternative solutions', () => {
   it.each(shown.filter(({ others }) => others.length > 0))(
     'of $id mark lines of a variant that the solution does not have there',
     ({ id, others }) => {
-      const solution = linesOf(withoutStubMarkers(readReferenceSolution(id, root))).join('\n');
+      const solution = linesOf(withoutStubMarkers(readReferenceSolution(id, repoRoot))).join('\n');
       for (const { because, functions } of others) {
-        const variant = readVariants(id, root).find((each) => `${each.because}.`.startsWith(because));
+        const variant = readVariants(id, repoRoot).find((each) => `${each.because}.`.startsWith(because));
         for (const { code, changed } of functions) {
           const lines = linesOf(code);
           expect(linesOf(withoutStubMarkers(variant!.text)).join('\n')).toContain(lines.join('\n'));

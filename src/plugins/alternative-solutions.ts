@@ -1,5 +1,9 @@
 import { readReferenceSolution, readStub, readStubSource } from '../grading/cli/catalogue.ts';
-import { isIncidentalVariant, readVariants, type SolutionVariant } from '../grading/cli/solution-patches.ts';
+import {
+  isTrivialSolutionVariant,
+  readVariants,
+  type SolutionVariant,
+} from '../grading/cli/solution-patches.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
@@ -29,7 +33,8 @@ export function readAlternativeSolutions(
     .filter((name) => extractFunctionSource(solution, name) === extractFunctionSource(stubSource, name));
   const others = readVariants(exercise, course)
     .filter(
-      (variant) => variant.because.split(' ').length >= minExplanationWords && !isIncidentalVariant(variant),
+      (variant) =>
+        variant.because.split(' ').length >= minExplanationWords && !isTrivialSolutionVariant(variant),
     )
     .filter(({ because }, at, all) => all.findIndex((each) => each.because === because) === at)
     .flatMap(

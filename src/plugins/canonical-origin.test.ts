@@ -2,7 +2,11 @@ import { createServer, request, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { importMigratedWork, migrationPath, itemsToMigrate } from '../features/progress/migrate-origin.ts';
+import {
+  importMigratedWork,
+  originMigrationEndpoint,
+  itemsToMigrate,
+} from '../features/progress/migrate-origin.ts';
 import { createVersionedStore } from '../features/progress/versioned-store.ts';
 import { createProgressStore } from '../features/progress/progress-store.ts';
 import { memoryStorage } from '../features/progress/storage.ts';
@@ -45,7 +49,7 @@ it('accepts a migration only from the same server, and escapes it', async () => 
   const migrateFrom = (origin: string | undefined, host = `localhost:${port}`) =>
     send(
       'POST',
-      migrationPath,
+      originMigrationEndpoint,
       { host, ...(origin !== undefined && { origin }) },
       'brought={"path":"</script>"}\r\n',
     );
@@ -66,12 +70,12 @@ it('accepts a migration only from the same server, and escapes it', async () => 
 
 it('rejects a body that is too large, before reading it', async () => {
   const headers = { host: `localhost:${port}`, origin: `http://127.0.0.1:${port}`, connection: 'close' };
-  expect((await send('POST', migrationPath, { ...headers, 'content-length': '4000000000' })).status).toBe(
-    413,
-  );
-  expect((await send('POST', migrationPath, { ...headers, 'transfer-encoding': 'chunked' })).status).toBe(
-    413,
-  );
+  expect(
+    (await send('POST', originMigrationEndpoint, { ...headers, 'content-length': '4000000000' })).status,
+  ).toBe(413);
+  expect(
+    (await send('POST', originMigrationEndpoint, { ...headers, 'transfer-encoding': 'chunked' })).status,
+  ).toBe(413);
 });
 
 it('migrates all work, and keeps the work already at localhost', () => {

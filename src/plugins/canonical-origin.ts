@@ -1,8 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { build } from 'esbuild';
-import { root } from '../lib/node/repo-root.ts';
-import { migrationPath } from '../features/progress/migrate-origin.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { originMigrationEndpoint } from '../features/progress/migrate-origin.ts';
 
 /** Matches a loopback IP address, and captures its port. */
 const loopbackHost = /^(?:127\.\d+\.\d+\.\d+|\[::1\])(:\d+)?$/;
@@ -23,7 +23,7 @@ async function handle(request: IncomingMessage, response: ServerResponse, next: 
   const { host = '', origin, 'sec-fetch-dest': destination } = request.headers;
   if (request.method === 'GET' && loopbackHost.test(host) && destination === 'document')
     return send(response, '');
-  if (request.method !== 'POST' || request.url !== migrationPath) return next();
+  if (request.method !== 'POST' || request.url !== originMigrationEndpoint) return next();
   const sender = loopbackHost.exec(origin?.replace('http://', '') ?? '');
   // Without this check, any site could post code here, and it would be stored as the learner's.
   if (!sender || host !== `localhost${sender[1] ?? ''}`) return void response.writeHead(403).end();
@@ -35,7 +35,7 @@ async function handle(request: IncomingMessage, response: ServerResponse, next: 
 
 async function send(response: ServerResponse, data: string): Promise<void> {
   script ??= build({
-    entryPoints: [`${root}/src/features/progress/migrate-origin.entry.ts`],
+    entryPoints: [`${repoRoot}/src/features/progress/migrate-origin.entry.ts`],
     bundle: true,
     minify: true,
     format: 'iife',

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { readLessonFiles } from './glossary.ts';
 
@@ -13,7 +13,7 @@ export function expandChapterSummaryTag(text: string, path: string): string {
     const recaps = readLessonFiles()
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
       .flatMap(({ file, title }) => {
-        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${root}/${file}`))?.[1];
+        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${repoRoot}/${file}`))?.[1];
         return recap ? [`### [${title}](./${basename(dirname(file))}/index.mdx)`, recap.trim()] : [];
       });
     return [

@@ -1,6 +1,6 @@
 import type { Plugin } from '@docusaurus/types';
-import { root } from '../lib/node/repo-root.ts';
-import { isDevServer, prependMiddleware, transformRule, type Middleware } from './lazy-assets.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { isDevServer, prependMiddleware, sourceTransformLoaderRule, type Middleware } from './lazy-assets.ts';
 
 interface LazyCompiler {
   readonly webpack: { lazyCompilationMiddleware(compiler: unknown): Middleware };
@@ -25,7 +25,7 @@ export default function devServerPlugin(): Plugin {
   };
   return {
     name,
-    getClientModules: () => [`${root}/src/theme/warmUpExercise.ts`],
+    getClientModules: () => [`${repoRoot}/src/theme/warmUpExercise.ts`],
     // Current browsers don't need prefixes or polyfills, and the project has no PostCSS configuration to search for.
     configurePostCss: (options) => Object.assign(options, { plugins: [], config: false }),
     configureWebpack: (config) => ({
@@ -48,7 +48,7 @@ export default function devServerPlugin(): Plugin {
       module: {
         rules: [
           // The route registry calls `require.resolveWeak` for every page, which would compile them all.
-          transformRule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
+          sourceTransformLoaderRule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
             transform: (source) => source.replaceAll('require.resolveWeak', ''),
           }),
         ],

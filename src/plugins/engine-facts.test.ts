@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { facts } from '../../docs/engines/facts.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { expandFactTags } from './engine-facts.ts';
 
@@ -32,7 +32,7 @@ it('every fact names the version that somebody has run or read about', () => {
 });
 
 it('every fact is used in a lesson', () => {
-  const lessons = lessonFiles(root).map((file) => expandFactTags(readText(`${root}/${file}`)));
+  const lessons = lessonFiles(repoRoot).map((file) => expandFactTags(readText(`${repoRoot}/${file}`)));
   const unused = Object.values(facts)
     .flatMap((column) => Object.values(column))
     .filter(({ says, source }) => {
@@ -45,8 +45,8 @@ it('every fact is used in a lesson', () => {
 });
 
 it('lessons state default settings only through sourced facts', () => {
-  const plain = lessonFiles(root).flatMap((file) =>
-    readText(`${root}/${file}`)
+  const plain = lessonFiles(repoRoot).flatMap((file) =>
+    readText(`${repoRoot}/${file}`)
       .replace(/<Sources>[\s\S]*|```[\s\S]*?```/g, '')
       .split(/(?<!:)\n\n/)
       .filter((paragraph) => /\bdefaults?\b/i.test(paragraph) && !paragraph.includes('<Fact'))

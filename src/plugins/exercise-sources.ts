@@ -4,7 +4,7 @@ import {
   exerciseFilePaths,
   allowedImportsOf,
   lessonFiles,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readExerciseMetadata,
   readCatalogue,
   readReferenceSolution,
@@ -13,43 +13,43 @@ import {
   readPageTitle,
 } from '../grading/cli/catalogue.ts';
 import { hashSources } from '../grading/cli/hash-sources.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readSuite } from '../grading/cli/read-suite.ts';
-import { renderTask } from '../grading/cli/render-task.ts';
+import { renderTaskHtml } from '../grading/cli/render-task.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { editorPath, isScenario } from '../grading/verdict/solution-paths.ts';
+import { solutionPathInEditor, isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
 import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
 import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
-import type { HuntBug, SuspectLine, ExerciseFiles } from '../features/exercise/load-exercise.ts';
-import type { ExerciseCardSource, ExerciseSource, PageLink } from '../features/exercise/page-data-types.ts';
+import type { HuntBug, SuspectLine, LazyExerciseData } from '../features/exercise/load-exercise.ts';
+import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
 import { minutesOfExercise } from './reading-time.ts';
 import { readAlternativeSolutions } from './alternative-solutions.ts';
 import { extractMarkedLines } from './extract-marked-lines.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
-export function readExerciseCard(id: ExerciseId): ExerciseCardSource {
-  const { title, summary, hints } = readExerciseMetadata(id, root);
+export function readExerciseCard(id: ExerciseId): ExerciseCardData {
+  const { title, summary, hints } = readExerciseMetadata(id, repoRoot);
   return {
     title,
     summary,
-    task: renderTask(readStub(id, root)),
+    task: renderTaskHtml(readStub(id, repoRoot)),
     tests: Object.keys(hints).length,
     minutes: minutesOfExercise(id),
   };
 }
 
 /** The content of every exercise's page, for all exercises that a lesson contains. */
-export function readExerciseSources(): readonly ExerciseSource[] {
+export function readExercisePageData(): readonly ExercisePageData[] {
   // A chapter's own page is not a lesson.
-  const lessons = lessonFiles(root).filter((path) => path.split('/').length === 4);
-  const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+  const lessons = lessonFiles(repoRoot).filter((path) => path.split('/').length === 4);
+  const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
-    title: readPageTitle(`${root}/${lesson}`),
+    title: readPageTitle(`${repoRoot}/${lesson}`),
     to: lessonPath(lesson),
   });
   return exercises.flatMap(({ id, lesson }) => {
@@ -58,8 +58,8 @@ export function readExerciseSources(): readonly ExerciseSource[] {
     const at = siblings.findIndex((each) => each.id === id);
     const sibling = siblings[at + 1];
     const nextLesson = lessons[lessons.indexOf(lesson) + 1];
-    const stub = readStub(id, root);
-    const { hints, parts = [], rules = [], try: example, runsOnRequest } = readExerciseMetadata(id, root);
+    const stub = readStub(id, repoRoot);
+    const { hints, parts = [], rules = [], try: example, runsOnRequest } = readExerciseMetadata(id, repoRoot);
     const next = sibling
       ? { title: sibling.title, to: exercisePath(sibling.id) }
       : nextLesson !== undefined && linkTo(nextLesson);
@@ -70,8 +70,8 @@ export function readExerciseSources(): readonly ExerciseSource[] {
       suite: suiteFingerprint(id),
       stub,
       blanks: findStubBlanks(stub),
-      hasSystem: existsSync(exerciseFilePaths(id, root).system),
-      hasOrders: existsSync(exerciseFilePaths(id, root).modelCheck),
+      hasSystem: existsSync(exerciseFilePaths(id, repoRoot).system),
+      hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
       parts,
@@ -84,8 +84,8 @@ export function readExerciseSources(): readonly ExerciseSource[] {
 }
 
 /** Finds the first heading after an exercise, where the reader resumes the lesson. */
-function headingAfter(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'readOn'> {
-  const [before, after = ''] = readText(`${root}/${lesson}`).split(`<Exercise id="${id}" />`);
+function headingAfter(lesson: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
+  const [before, after = ''] = readText(`${repoRoot}/${lesson}`).split(`<Exercise id="${id}" />`);
   const headings = (text: string) => [...text.matchAll(/^#{2,3} (.+)$/gm)].map(([, heading]) => heading!);
   const [title] = headings(after);
   if (title === undefined) return {};
@@ -96,7 +96,7 @@ function headingAfter(lesson: string, id: ExerciseId): Pick<ExerciseSource, 'rea
 
 function suiteFingerprint(id: ExerciseId): string {
   const { suite, play, solution } = exerciseFilePaths(id, '.');
-  const files = [suite, play, solution].filter((file) => existsSync(`${root}/${file}`));
+  const files = [suite, play, solution].filter((file) => existsSync(`${repoRoot}/${file}`));
   return hashSources(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 
@@ -105,22 +105,22 @@ function suiteFingerprint(id: ExerciseId): string {
  *
  * @param course the root folder of the course
  */
-export function readExerciseFiles(id: ExerciseId, course: string): ExerciseFiles {
+export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
   const { hints, lends, try: example } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readStubSource(id, course));
   const textsOfParts = (read: typeof readStub) =>
-    Object.fromEntries(dependenciesOf(id, course).map((part) => [part, read(part, course)]));
+    Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, read(part, course)]));
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
-    solution: isScenario(id)
-      ? [{ name: editorPath(id).slice(1), code: solution }]
+    solution: isScenarioExercise(id)
+      ? [{ name: solutionPathInEditor(id).slice(1), code: solution }]
       : findStubBlanks(readStub(id, course)).map(({ name }) => ({
           name,
           code: extractFunctionSource(solution, name),
         })),
     others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
-    ...(isScenario(id) && { bug: readHuntBug(id) }),
+    ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
     parts: textsOfParts(readStub),
     ...(lends && { references: textsOfParts(readReferenceSolution) }),
     hints,
@@ -132,7 +132,9 @@ export function readHuntBug(id: ExerciseId): HuntBug {
   const { name, bug } = huntNamed(id.split('/')[1]!);
   return {
     does: bug.name,
-    code: extractMarkedLines(readText(`${root}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
-    decisions: JSON.parse(readText(`${root}/test/exercises/${id}/decisions.json`)) as readonly SuspectLine[],
+    code: extractMarkedLines(readText(`${repoRoot}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
+    decisions: JSON.parse(
+      readText(`${repoRoot}/test/exercises/${id}/decisions.json`),
+    ) as readonly SuspectLine[],
   };
 }

@@ -1,6 +1,6 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
 import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 
@@ -46,10 +46,10 @@ export interface LessonFile {
 
 /** The lessons in their order, without the chapters' own pages. */
 export const readLessonFiles = (): readonly LessonFile[] =>
-  lessonFiles(root)
+  lessonFiles(repoRoot)
     .filter((file) => file.split('/').length === 4)
     .map((file) => {
-      const { title, term } = parseFrontMatter(readText(`${root}/${file}`));
+      const { title, term } = parseFrontMatter(readText(`${repoRoot}/${file}`));
       return { name: lessonPath(file).slice(1, -1), file, title, term };
     });
 

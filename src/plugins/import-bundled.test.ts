@@ -1,26 +1,26 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { afterAll, expect, it, vi } from 'vitest';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { importBundled } from './import-bundled.ts';
 
 vi.mock('../lib/node/repo-root.ts', async () => {
   const { realpathSync } = await import('node:fs');
   const { tmpdir } = await import('node:os');
-  return { root: realpathSync(mkdtempSync(`${tmpdir()}/lockstep-bundle-`)).replaceAll('\\', '/') };
+  return { repoRoot: realpathSync(mkdtempSync(`${tmpdir()}/lockstep-bundle-`)).replaceAll('\\', '/') };
 });
-afterAll(() => rmSync(root, { recursive: true }));
+afterAll(() => rmSync(repoRoot, { recursive: true }));
 
 it('keeps the URL of each module, and bundles again when an imported file changes', async () => {
-  mkdirSync(`${root}/lib`);
-  writeFileSync(`${root}/entry.ts`, "export * from './lib/value.ts';");
-  writeFileSync(`${root}/lib/value.ts`, 'export const value: string = import.meta.url;');
+  mkdirSync(`${repoRoot}/lib`);
+  writeFileSync(`${repoRoot}/entry.ts`, "export * from './lib/value.ts';");
+  writeFileSync(`${repoRoot}/lib/value.ts`, 'export const value: string = import.meta.url;');
   const load = () => importBundled<{ value: string }>('entry.ts');
   const first = await load();
-  expect(first.exports.value).toBe(pathToFileURL(`${root}/lib/value.ts`).href);
+  expect(first.exports.value).toBe(pathToFileURL(`${repoRoot}/lib/value.ts`).href);
   expect((await load()).hash).toBe(first.hash);
 
-  writeFileSync(`${root}/lib/value.ts`, "export const value = 'changed';");
+  writeFileSync(`${repoRoot}/lib/value.ts`, "export const value = 'changed';");
   const second = await load();
   expect(second.exports.value).toBe('changed');
   expect(second.hash).not.toBe(first.hash);

@@ -9,7 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { compileFunction } from 'node:vm';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { modificationStamp } from './modification-stamp.ts';
 
 interface CachedBundle {
@@ -27,7 +27,7 @@ interface CachedBundle {
  * @returns the module's exports, and a hash of its code and of everything that it imports
  */
 export async function importBundled<Exports>(entry: string): Promise<{ exports: Exports; hash: string }> {
-  const cacheFile = `${root}/.lockstep/built/bundle-${entry.replaceAll('/', '-')}.json`;
+  const cacheFile = `${repoRoot}/.lockstep/built/bundle-${entry.replaceAll('/', '-')}.json`;
   let bundle = JSON.parse(readCached(cacheFile) ?? 'null') as CachedBundle | null;
   if (!bundle || bundle.stamp !== modificationStamp(bundle.inputs)) {
     bundle = await buildBundle(entry);
@@ -35,14 +35,14 @@ export async function importBundled<Exports>(entry: string): Promise<{ exports: 
   }
   const module = { exports: {} as Exports };
   const evaluate = compileFunction(bundle.code, ['module', 'require'], { filename: `bundle of ${entry}` });
-  evaluate(module, createRequire(`${root}/${entry}`));
+  evaluate(module, createRequire(`${repoRoot}/${entry}`));
   return { exports: module.exports, hash: createHash('sha256').update(bundle.code).digest('hex') };
 }
 
 async function buildBundle(entry: string): Promise<CachedBundle> {
   const { build } = await import('esbuild');
   const { outputFiles, metafile } = await build({
-    absWorkingDir: root,
+    absWorkingDir: repoRoot,
     entryPoints: [entry],
     bundle: true,
     platform: 'node',

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
-import { root } from '../lib/node/repo-root.ts';
-import { isDevServer, generateOnRequest } from './lazy-assets.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { isDevServer, generateOnFirstRequestConfig } from './lazy-assets.ts';
 import { generatedStaticFolder } from './static-folder.ts';
-import { readLessonSummaries } from './durations.ts';
+import { readLessonSummaries } from './course-time-estimates.ts';
 
 /** Builds the incident drill as one self-contained HTML file, which works without a server. */
 export async function buildStandaloneDrill(): Promise<string> {
@@ -30,8 +30,8 @@ async function bundle(
   define: Record<string, string> = {},
 ): Promise<{ js: string; css: string }> {
   const { outputFiles } = await build({
-    entryPoints: [`${root}/${entry}`],
-    outdir: root,
+    entryPoints: [`${repoRoot}/${entry}`],
+    outdir: repoRoot,
     bundle: true,
     minify: true,
     format: 'iife',
@@ -55,7 +55,7 @@ export default function incidentNightBundlePlugin({ baseUrl }: LoadContext): Plu
   return {
     name: 'lockstep-one-file',
     ...(isDevServer
-      ? { configureWebpack: () => generateOnRequest(`${baseUrl}one-file/`, write) }
+      ? { configureWebpack: () => generateOnFirstRequestConfig(`${baseUrl}one-file/`, write) }
       : { loadContent: write }),
   };
 }

@@ -1,13 +1,13 @@
 /** Everything that docusaurus.config.ts needs. It loads this module as one bundle (see import-bundled.ts). */
 import type { PluginModule } from '@docusaurus/types';
-import bundlingPlugin from './bundling.ts';
+import bundlingPlugin from './bundler-config.ts';
 import { expandChapterSummaryTag } from './chapter-summary.ts';
 import clusterLabPresetsPlugin from './cluster-lab-presets.ts';
 import devServerPlugin from './dev-server.ts';
 import fileSyncPlugin from './file-sync/plugin.ts';
-import exercisesPlugin from './exercises.ts';
+import exercisesPlugin from './exercise-pages.ts';
 import { expandFactTags } from './engine-facts.ts';
-import fontsPlugin from './fonts.ts';
+import fontsPlugin from './font-subsets.ts';
 import { expandGlossaryTag } from './glossary.ts';
 import incidentNightBundlePlugin from './incident-night-bundle.ts';
 import offlinePlugin from './offline.ts';
@@ -21,10 +21,10 @@ import sandboxBundlesPlugin from './sandbox-bundles.ts';
 import teamPlugin from './team-page-data.ts';
 import typecheckWorkerPlugin from './typecheck-worker.ts';
 
-export { redirects } from '../features/course/renamed-lessons.ts';
-export { fontFolder } from './fonts.ts';
-export { pageTemplate } from './page-template.ts';
-export { numberedSidebar } from './sidebar.ts';
+export { movedPageRedirects } from '../features/course/renamed-lessons.ts';
+export { ensureFontStaticFolder } from './font-subsets.ts';
+export { deferredScriptsHtmlTemplate } from './page-template.ts';
+export { generateNumberedSidebar } from './sidebar.ts';
 
 /** @param codeHash changes whenever the code of a plugin does */
 export const createPlugins = (codeHash: string) =>

@@ -1,12 +1,12 @@
 import { expect, it, vi } from 'vitest';
-import { generateOnRequest } from './lazy-assets.ts';
+import { generateOnFirstRequestConfig } from './lazy-assets.ts';
 
 type Handler = (request: object, response: object, next: (error?: unknown) => void) => void;
 
 /** @returns a function that sends a request through the middleware, and resolves to the error that it passes on */
 function serve(generate: () => Promise<void>) {
   const middlewares: { middleware: Handler }[] = [];
-  const config = generateOnRequest('/search-index.json', generate) as {
+  const config = generateOnFirstRequestConfig('/search-index.json', generate) as {
     devServer: { setupMiddlewares(middlewares: object[]): void };
   };
   config.devServer.setupMiddlewares(middlewares);

@@ -1,7 +1,7 @@
 /** Helpers for generated files and data that take seconds to produce. `npm start` produces them on first use. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Plugin } from '@docusaurus/types';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { modificationStamp } from './modification-stamp.ts';
 
 /** Whether this is `docusaurus start`. NODE_ENV can't tell, because `docusaurus build --dev` sets it too. */
@@ -19,7 +19,7 @@ export type Middleware = (
  * @param urlPrefix the start of the file's URL path, including the base path
  * @param generate writes the file. If it fails, the next request calls it again.
  */
-export function generateOnRequest(urlPrefix: string, generate: () => Promise<unknown>): object {
+export function generateOnFirstRequestConfig(urlPrefix: string, generate: () => Promise<unknown>): object {
   let generated: Promise<unknown> | undefined;
   return {
     devServer: prependMiddleware((request, _response, next) => {
@@ -42,7 +42,7 @@ export function generateOnRequest(urlPrefix: string, generate: () => Promise<unk
  * @param watchedFolder relative to the repository root. A change in it makes the dev server generate the data again.
  * @param generate returns the JSON text for an ID
  */
-export const lazyDataHooks = (
+export const lazyJsonPluginHooks = (
   pluginName: string,
   watchedFolder: string,
   generate: (id: string) => string | Promise<string>,
@@ -50,10 +50,13 @@ export const lazyDataHooks = (
   configureWebpack: (_config, isServer) => ({
     module: {
       rules: [
-        transformRule(new RegExp(String.raw`[\\/]${pluginName}[\\/]default[\\/].*\.lazy\.json$`), {
-          transform: isServer ? () => 'null' : (source) => generate((JSON.parse(source) as Placeholder).id),
-          watchedFolder: `${root}/${watchedFolder}`,
-        }),
+        sourceTransformLoaderRule(
+          new RegExp(String.raw`[\\/]${pluginName}[\\/]default[\\/].*\.lazy\.json$`),
+          {
+            transform: isServer ? () => 'null' : (source) => generate((JSON.parse(source) as Placeholder).id),
+            watchedFolder: `${repoRoot}/${watchedFolder}`,
+          },
+        ),
       ],
     },
   }),
@@ -82,9 +85,9 @@ interface TransformOptions {
 }
 
 /** A bundler rule that passes the source of each matching file through a function. */
-export const transformRule = (test: RegExp, options: TransformOptions) => ({
+export const sourceTransformLoaderRule = (test: RegExp, options: TransformOptions) => ({
   test,
-  loader: `${root}/src/plugins/transform-loader.js`,
+  loader: `${repoRoot}/src/plugins/transform-loader.js`,
   options,
 });
 

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 
 /** A Mermaid code block in a lesson, and the location of its rendered SVG. */
@@ -26,7 +26,7 @@ export const maxDiagramWidthPx = (760 * 15) / 12;
 export const hashMermaidSource = (source: string) =>
   createHash('sha256').update(`${rendererVersion}\n${source.trim()}`).digest('hex').slice(0, 16);
 
-export function parseFenceAttributes(meta: string): { title: string; alt: string } {
+export function parseMermaidTitleAndAlt(meta: string): { title: string; alt: string } {
   const read = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(meta)?.[1] ?? '';
   return { title: read('title'), alt: read('alt') };
 }
@@ -43,10 +43,10 @@ export const slugify = (title: string) =>
  * @throws Error if one has no title or no alt text
  */
 export function readMermaidDiagrams(): MermaidDiagram[] {
-  return lessonFiles(root).flatMap((lesson) =>
-    [...readText(`${root}/${lesson}`).matchAll(/^```mermaid(.*)\n([\s\S]*?)^```/gm)].map(
+  return lessonFiles(repoRoot).flatMap((lesson) =>
+    [...readText(`${repoRoot}/${lesson}`).matchAll(/^```mermaid(.*)\n([\s\S]*?)^```/gm)].map(
       ([, meta, source]) => {
-        const { title, alt } = parseFenceAttributes(meta!);
+        const { title, alt } = parseMermaidTitleAndAlt(meta!);
         if (!title || !alt)
           throw new Error(`${lesson}: a figure needs a title and alt text: \`\`\`mermaid title="…" alt="…"`);
         const file = `${dirname(lesson)}/figures/${slugify(title)}.svg`;
@@ -58,7 +58,7 @@ export function readMermaidDiagrams(): MermaidDiagram[] {
 
 /** @returns the committed SVG, or undefined if it's missing or was rendered from a different source */
 export function readRenderedSvg(file: string, hash: string): string | undefined {
-  const path = `${root}/${file}`;
+  const path = `${repoRoot}/${file}`;
   const svg = existsSync(path) ? readText(path) : '';
   return svg.includes(`data-fence="${hash}"`) ? svg : undefined;
 }

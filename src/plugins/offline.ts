@@ -5,9 +5,9 @@ import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
 import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { CacheManifest } from '../offline/cache-manifest.ts';
-import { redirects } from '../features/course/renamed-lessons.ts';
+import { movedPageRedirects } from '../features/course/renamed-lessons.ts';
 import { searchIndexFileName } from '../features/course/search.ts';
-import { isDevServer, generateOnRequest } from './lazy-assets.ts';
+import { isDevServer, generateOnFirstRequestConfig } from './lazy-assets.ts';
 import { writeSearchIndex } from './search-index.ts';
 import { generatedStaticFolder } from './static-folder.ts';
 
@@ -24,7 +24,7 @@ const maxPrecachedBytes = 2.5 * 1024 * 1024;
  */
 export function readCacheManifest(folder: string): CacheManifest {
   // The redirect plugin may still be writing these. Offline, the 404 page redirects instead.
-  const redirected = new Set(redirects().map(({ from }) => `${from.slice(1)}index.html`));
+  const redirected = new Set(movedPageRedirects().map(({ from }) => `${from.slice(1)}index.html`));
   const files = filesUnder(folder, '').filter(
     (file) => !uncachedFiles.test(file) && !redirected.has(file) && statSync(`${folder}/${file}`).isFile(),
   );
@@ -91,7 +91,7 @@ export default function offlinePlugin(context: LoadContext): Plugin {
     name: 'lockstep-offline',
     configureWebpack: () =>
       isDevServer
-        ? generateOnRequest(context.baseUrl + searchIndexFileName, async () =>
+        ? generateOnFirstRequestConfig(context.baseUrl + searchIndexFileName, async () =>
             writeSearchIndex(generatedStaticFolder),
           )
         : {},

@@ -18,7 +18,7 @@ const isLesson = `it.htmlAttributes.includes('docs-doc-page')`;
  * src/features/bootstrap/deferred-hydration.ts decides when they run. A lesson doesn't fetch them until its
  * text and fonts have loaded.
  */
-export const pageTemplate = template.default
+export const deferredScriptsHtmlTemplate = template.default
   .replace(script, `<link <% if (!${isLesson}) { %>rel="preload"<% } %> as="script" href="$1" data-bundle>`)
   .replace(
     end,

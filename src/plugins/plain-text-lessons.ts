@@ -6,7 +6,7 @@ import {
   type ExerciseMetadata,
   type FrontMatter,
 } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { expandFactTags } from './engine-facts.ts';
@@ -27,10 +27,10 @@ export interface LessonSection {
 
 /** Converts every page in `docs` to plain text. `path` is relative to the site's base path. */
 export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
-  lessonFiles(root).map((file) => ({
+  lessonFiles(repoRoot).map((file) => ({
     path: lessonPath(file),
-    ...toPlainLesson(expandFactTags(expandGlossaryTag(readText(`${root}/${file}`))), (exercise) =>
-      readExerciseMetadata(exercise, root),
+    ...toPlainLesson(expandFactTags(expandGlossaryTag(readText(`${repoRoot}/${file}`))), (exercise) =>
+      readExerciseMetadata(exercise, repoRoot),
     ),
   }));
 

@@ -1,7 +1,7 @@
 import { build } from 'esbuild';
 import type { Demo } from '../demos/demo.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { lessonKeyFromPath } from '../features/progress/read-progress.ts';
@@ -10,9 +10,9 @@ import type { PredictionQuestion } from '../features/team/meeting-plan.ts';
 /** Reads every prediction question in the course, from `<Predict>` tags and from demos. */
 export async function readPredictionQuestions(): Promise<readonly PredictionQuestion[]> {
   const demos = await loadDemos();
-  return lessonFiles(root).flatMap((file) => {
+  return lessonFiles(repoRoot).flatMap((file) => {
     const lesson = lessonKeyFromPath(lessonPath(file));
-    const text = readText(`${root}/${file}`);
+    const text = readText(`${repoRoot}/${file}`);
     const inDemos = [...text.matchAll(/<Demo name="([^"]+)"/g)].flatMap(([, name]): PredictionQuestion[] => {
       const prediction = demos[name!]!.prediction;
       return prediction
@@ -49,7 +49,7 @@ export async function readPredictionQuestions(): Promise<readonly PredictionQues
  */
 async function loadDemos(): Promise<Readonly<Record<string, Demo>>> {
   const { outputFiles } = await build({
-    entryPoints: [`${root}/src/demos/index.ts`],
+    entryPoints: [`${repoRoot}/src/demos/index.ts`],
     bundle: true,
     platform: 'node',
     format: 'cjs',

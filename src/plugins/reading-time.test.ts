@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { minutesOfExercise, minutesOfLesson } from './reading-time.ts';
 
 it('no lesson takes longer than 20 minutes without its exercises', () => {
-  const long = lessonFiles(root).filter((file) => minutesOfLesson(file) > 20);
+  const long = lessonFiles(repoRoot).filter((file) => minutesOfLesson(file) > 20);
   expect(long.filter((file) => !file.startsWith('docs/glossary'))).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { isScenario } from '../grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import {
   exerciseIds,
@@ -8,7 +8,7 @@ import {
   readStub,
   readStubSource,
 } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons } from '../features/course/core-module.ts';
@@ -36,12 +36,12 @@ const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
  * @param file relative to the repository root
  */
 export function minutesOfLesson(file: string): number {
-  const text = readText(`${root}/${file}`).replace(/^<Exercise\s.*$/gm, '');
+  const text = readText(`${repoRoot}/${file}`).replace(/^<Exercise\s.*$/gm, '');
   const fences = text.match(/^```[\s\S]*?^```/gm) ?? [];
   const programs = [...text.matchAll(/<LiveExample\s[^>]*?files="([^\s,"]+)/g)].map(([, entry]) =>
-    readText(`${root}/${dirname(file)}/${entry}`),
+    readText(`${repoRoot}/${dirname(file)}/${entry}`),
   );
-  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, root));
+  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, repoRoot));
   return minutes({
     words: countWords(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
     linesToRead: [...fences, ...programs].reduce((lines, code) => lines + visibleLineCount(code), 0),
@@ -50,29 +50,29 @@ export function minutesOfLesson(file: string): number {
 }
 
 export function minutesOfExercise(id: ExerciseId): number {
-  const parts = [...readStubSource(id, root).matchAll(/BEGIN SOLUTION.*\n([\s\S]*?)\n.*END SOLUTION/g)];
+  const parts = [...readStubSource(id, repoRoot).matchAll(/BEGIN SOLUTION.*\n([\s\S]*?)\n.*END SOLUTION/g)];
   const written = parts.map(([, code]) => code!.replace(/^[\s\S]*\/\/ GIVEN.*/, ''));
   const lines = written.flatMap((code) => code.split('\n').filter((line) => line.trim() !== ''));
   // A bug hunt's solution is short, but each line takes much longer to find.
-  const linesToWrite = lines.length * (isScenario(id) ? 6 : 1);
-  return 5 * Math.ceil(minutes({ words: countWords(readStub(id, root)), linesToWrite }) / 5);
+  const linesToWrite = lines.length * (isScenarioExercise(id) ? 6 : 1);
+  return 5 * Math.ceil(minutes({ words: countWords(readStub(id, repoRoot)), linesToWrite }) / 5);
 }
 
 /** The estimated minutes for a chapter's lessons, keyed by path, and its exercises, keyed by ID. */
 export const chapterMinutesByItem = (chapter: string): Readonly<Record<string, number>> =>
   Object.fromEntries(
     [
-      ...lessonFiles(root)
+      ...lessonFiles(repoRoot)
         .filter((file) => !file.includes('-hunts/'))
         .map((file) => [lessonPath(file), () => minutesOfLesson(file)] as const),
-      ...exerciseIds(root).map((id) => [id, () => minutesOfExercise(id)] as const),
+      ...exerciseIds(repoRoot).map((id) => [id, () => minutesOfExercise(id)] as const),
     ].flatMap(([name, minutes]) => (name.replace(/^\//, '').startsWith(chapter) ? [[name, minutes()]] : [])),
   );
 
 /** The core module's page and lessons, by their paths, and its exercises, by their IDs. */
 export const coreModuleMinutesByItem = (): Readonly<Record<string, number>> =>
   Object.fromEntries([
-    ...lessonFiles(root)
+    ...lessonFiles(repoRoot)
       .filter(
         (file) => lessonPath(file) === coreModulePath || coreLessons.includes(lessonPath(file).slice(1, -1)),
       )

@@ -3,19 +3,19 @@ import { dirname, join, relative } from 'node:path';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
 import { exerciseFilePaths, type FrontMatter } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { runRegisteredScenario, errorMessages } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
 import { compileProgram } from '../grading/compiler/compile-program.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
-import { huntExerciseId, faultFreeScenario } from '../features/cluster-lab/bug-hunt-scenarios.ts';
-import type { ExerciseCardSource, LiveExampleSource } from '../features/exercise/page-data-types.ts';
+import { huntExerciseId, faultFreeHuntScenarioText } from '../features/cluster-lab/bug-hunt-scenarios.ts';
+import type { ExerciseCardData, LiveExampleSource } from '../features/exercise/page-data-types.ts';
 import { readExerciseCard } from './exercise-sources.ts';
 import { chapterMinutesByItem, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { sectionNumberOf } from './sidebar.ts';
-import { readPreset } from './cluster-lab-presets.ts';
+import { readClusterLabPreset } from './cluster-lab-presets.ts';
 
 interface Element extends Parent {
   name: string | null;
@@ -37,7 +37,7 @@ export default function remarkLessonFiles() {
   return (tree: Node, file: MdxFile) => {
     const titles = new Set<string>();
     const entries = new Set<string>();
-    const page = relative(root, file.path).replaceAll('\\', '/');
+    const page = relative(repoRoot, file.path).replaceAll('\\', '/');
     let exerciseMinutes = 0;
     const { term } = file.data.frontMatter ?? {};
     let { task } = file.data.frontMatter ?? {};
@@ -129,11 +129,11 @@ function readLiveExample(folder: string, files: string, fail: (message: string) 
  */
 function readScenarioText(name: string, fail: (message: string) => never): string {
   const hunt = hunts.find((hunt) => huntExerciseId(hunt) === name);
-  if (hunt) return faultFreeScenario(hunt);
+  if (hunt) return faultFreeHuntScenarioText(hunt);
   const path = scenarioPath(name);
   if (path === undefined)
     return fail(`There is no scenario "${name}": no ${name}.scenario is in ${scenarioFolders.join(' or ')}.`);
-  const text = readText(`${root}/${path}`);
+  const text = readText(`${repoRoot}/${path}`);
   try {
     runRegisteredScenario(text);
   } catch (error) {
@@ -159,18 +159,18 @@ const lessonByline = (number: string, readingMinutes: number, exerciseMinutes: n
 /** The description of a run in the cluster lab, shown until the lab has loaded, and without JavaScript. */
 function describePreset(id: string, fail: (message: string) => never) {
   try {
-    const { title, watch } = readPreset(id);
+    const { title, watch } = readClusterLabPreset(id);
     return { title, watch };
   } catch (error) {
     return fail((error as Error).message);
   }
 }
 
-function readCheckedCard(id: string, fail: (message: string) => never): ExerciseCardSource {
-  const { solution, about } = exerciseFilePaths(id, root);
+function readCheckedCard(id: string, fail: (message: string) => never): ExerciseCardData {
+  const { solution, about } = exerciseFilePaths(id, repoRoot);
   for (const path of [solution, about]) {
     if (!existsSync(path))
-      fail(`There is no exercise "${id}": ${path.slice(root.length + 1)} does not exist.`);
+      fail(`There is no exercise "${id}": ${path.slice(repoRoot.length + 1)} does not exist.`);
   }
   return readExerciseCard(id);
 }

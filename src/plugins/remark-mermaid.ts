@@ -1,8 +1,8 @@
 import { dirname, relative } from 'node:path';
 import type { Code, Parent } from 'mdast';
 import { visit } from 'unist-util-visit';
-import { root } from '../lib/node/repo-root.ts';
-import { hashMermaidSource, parseFenceAttributes, readRenderedSvg, slugify } from './mermaid-diagrams.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { hashMermaidSource, parseMermaidTitleAndAlt, readRenderedSvg, slugify } from './mermaid-diagrams.ts';
 
 /**
  * Replaces each Mermaid code block with the SVG from `npm run maintain -- diagrams`, so that no page loads
@@ -13,11 +13,11 @@ export default function remarkMermaid() {
   return (tree: Parent, file: { path: string; fail(message: string, node: Code): never }) => {
     visit(tree, 'code', (node: Code, index, parent: Parent | undefined) => {
       if (node.lang !== 'mermaid' || !parent || index === undefined) return;
-      const { title, alt } = parseFenceAttributes(node.meta ?? '');
+      const { title, alt } = parseMermaidTitleAndAlt(node.meta ?? '');
       if (!title || !alt)
         file.fail('A figure needs a title and alt text: ```mermaid title="…" alt="…"', node);
       const svg = readRenderedSvg(
-        `${relative(root, dirname(file.path))}/figures/${slugify(title)}.svg`,
+        `${relative(repoRoot, dirname(file.path))}/figures/${slugify(title)}.svg`,
         hashMermaidSource(node.value),
       );
       if (svg === undefined && process.env['NODE_ENV'] === 'production') {

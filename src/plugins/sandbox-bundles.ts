@@ -4,9 +4,9 @@ import type { Plugin } from '@docusaurus/types';
 import * as esbuild from 'esbuild';
 import packageJson from '../../package.json' with { type: 'json' };
 import { courseModules, type CourseModule } from '../grading/compiler/course-modules.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import type { ProgramModule } from '../grading/compiler/compile-program.ts';
-import { lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
+import { lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 import { omitInLessonsAttribute } from './page-template.ts';
 
 const runner = fileURLToPath(new URL('../grading/sandbox/', import.meta.url));
@@ -28,8 +28,8 @@ export async function buildSandboxScript(part: keyof typeof entries): Promise<st
  * Bundles a `#course/*` module for the sandbox. Its imports of other course modules stay external, so that a
  * program has one instance of each.
  */
-export async function buildCourseModule(name: CourseModule): Promise<ProgramModule> {
-  const paths = new Map(courseModules.map((module) => [join(root, packageJson.imports[module]), module]));
+export async function bundleCourseModuleForSandbox(name: CourseModule): Promise<ProgramModule> {
+  const paths = new Map(courseModules.map((module) => [join(repoRoot, packageJson.imports[module]), module]));
   const imports: Record<string, string> = {};
   const externalCourseModules: esbuild.Plugin = {
     name: 'lockstep-course-modules',
@@ -43,12 +43,15 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
       // The last chapter's solution also exports a Raft server, which the course's bank doesn't use. Let
       // esbuild drop it.
       onResolve({ filter: /^#solution\// }, ({ path }) => ({
-        path: join(root, packageJson.imports['#solution/*'].replace('*', path.slice('#solution/'.length))),
+        path: join(
+          repoRoot,
+          packageJson.imports['#solution/*'].replace('*', path.slice('#solution/'.length)),
+        ),
         sideEffects: false,
       }));
     },
   };
-  const code = await bundle(join(root, packageJson.imports[name]), {
+  const code = await bundle(join(repoRoot, packageJson.imports[name]), {
     format: 'cjs',
     // A program can print function and class names.
     minifyIdentifiers: false,
@@ -61,9 +64,9 @@ export async function buildCourseModule(name: CourseModule): Promise<ProgramModu
 }
 
 /** Bundles the inline scripts at the end of a page's HTML, which run before any other script has loaded. */
-export async function buildEarlyScripts() {
+export async function buildInlineBootstrapScripts() {
   const early = async (entry: string, define: Record<string, string> = {}) =>
-    (await bundle(`${root}/src/features/bootstrap/${entry}`, { define })).replaceAll(
+    (await bundle(`${repoRoot}/src/features/bootstrap/${entry}`, { define })).replaceAll(
       '</script',
       '<\\/script',
     );
@@ -93,17 +96,19 @@ async function bundle(entry: string, options: esbuild.BuildOptions): Promise<str
   return outputFiles[0]!.text;
 }
 
-export default function sandboxBundlesPlugin(): Plugin<Awaited<ReturnType<typeof buildEarlyScripts>>> {
+export default function sandboxBundlesPlugin(): Plugin<
+  Awaited<ReturnType<typeof buildInlineBootstrapScripts>>
+> {
   return {
     name: 'lockstep-runtime',
-    ...lazyDataHooks('lockstep-runtime', 'src/grading/sandbox', async (id) =>
+    ...lazyJsonPluginHooks('lockstep-runtime', 'src/grading/sandbox', async (id) =>
       JSON.stringify(
         id.startsWith('#')
-          ? await buildCourseModule(id as CourseModule)
+          ? await bundleCourseModuleForSandbox(id as CourseModule)
           : await buildSandboxScript(id as keyof typeof entries),
       ),
     ),
-    loadContent: buildEarlyScripts,
+    loadContent: buildInlineBootstrapScripts,
     injectHtmlTags: ({ content }) => ({
       postBodyTags: [
         { tagName: 'script', innerHTML: content.all },

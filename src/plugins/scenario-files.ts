@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 
 /**
  * The folders with the scenarios of figures. Figures name a scenario without its folder, so no two may have the same
@@ -14,11 +14,13 @@ export const scenarioFolders: readonly string[] = [
 
 /** The path of a scenario from the root; undefined if there is none with this name. */
 export const scenarioPath = (name: string): string | undefined =>
-  scenarioFolders.map((folder) => `${folder}/${name}.scenario`).find((path) => existsSync(`${root}/${path}`));
+  scenarioFolders
+    .map((folder) => `${folder}/${name}.scenario`)
+    .find((path) => existsSync(`${repoRoot}/${path}`));
 
 export const scenarioPaths = (): string[] =>
   scenarioFolders.flatMap((folder) =>
-    readdirSync(`${root}/${folder}`)
+    readdirSync(`${repoRoot}/${folder}`)
       .filter((file) => file.endsWith('.scenario'))
       .map((file) => `${folder}/${file}`),
   );

@@ -18,7 +18,7 @@ export const sectionNumberOf = (file: string): string =>
   [...file.matchAll(/\/(\d+)-/g)].map(([, prefix]) => Number(prefix)).join('.');
 
 /** The sidebar that Docusaurus generates from the folders, with numbers and with a heading above each part of the course. */
-export const numberedSidebar: Generator = async ({ defaultSidebarItemsGenerator, ...options }) => {
+export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGenerator, ...options }) => {
   const docOf = (id: string) => options.docs.find((doc) => doc.id === id)!;
   // A lesson's folder is still a category here. Docusaurus later turns it into a link with the same label.
   const lesson = (item: Item): Item => {

@@ -6,7 +6,7 @@ import { parse, type Node } from 'acorn';
  * are objects that refer to everything.
  *
  * Everything that a kept piece names is kept too, even if a local variable has the same name. So only what `unused`
- * lists is removed on purpose. checker.test.ts compares the result with the complete TypeScript.
+ * lists is removed on purpose. language-service.test.ts compares the result with the complete TypeScript.
  *
  * @param source the text of lib/typescript.js
  * @param names the exports to keep
@@ -24,7 +24,7 @@ export function trimTypeScript(source: string, names: readonly string[]): string
 }
 
 /** Every name that lib/typescript.js exports. */
-export function exportedNames(source: string): Set<string> {
+export function typeScriptLibExportNames(source: string): Set<string> {
   const list = /__export\(typescript_exports, \{([\s\S]*?)\n\}\);/.exec(source)?.[1] ?? '';
   return new Set([...list.matchAll(/^ {2}(\w+): \(\) =>/gm)].map(([, name]) => name!));
 }

@@ -8,10 +8,10 @@ import type { LoadContext, Plugin } from '@docusaurus/types';
 import { courseModules } from '../grading/compiler/course-modules.ts';
 import { openBuildCache } from '../grading/cli/build-cache.ts';
 import { readTypeLibrary } from '../grading/cli/type-library.ts';
-import { isDevServer, generateOnRequest } from './lazy-assets.ts';
+import { isDevServer, generateOnFirstRequestConfig } from './lazy-assets.ts';
 import { generatedStaticFolder } from './static-folder.ts';
-import { exportedNames, trimTypeScript } from './trim-typescript.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { typeScriptLibExportNames, trimTypeScript } from './trim-typescript.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 
 const source = fileURLToPath(new URL('../grading/typecheck/', import.meta.url));
@@ -53,7 +53,7 @@ async function buildInChildProcess(): Promise<string> {
   const { stdout } = await promisify(execFile)(
     process.execPath,
     ['--import', 'tsx', 'src/plugins/build-typecheck-worker.entry.ts'],
-    { cwd: root, maxBuffer: Infinity },
+    { cwd: repoRoot, maxBuffer: Infinity },
   );
   return stdout;
 }
@@ -74,7 +74,10 @@ const withTrimmedTypeScript: EsbuildPlugin = {
   setup(esbuild) {
     esbuild.onLoad({ filter: /[\\/]typescript[\\/]lib[\\/]typescript\.js$/ }, ({ path }) => {
       const typescript = readFileSync(path, 'utf8');
-      return { contents: trimTypeScript(typescript, namesUsed(exportedNames(typescript))), loader: 'js' };
+      return {
+        contents: trimTypeScript(typescript, namesUsed(typeScriptLibExportNames(typescript))),
+        loader: 'js',
+      };
     });
     // TypeScript requests Node's modules only if they exist.
     esbuild.onResolve(
@@ -89,7 +92,7 @@ const withTrimmedTypeScript: EsbuildPlugin = {
 
 /** The names that src/grading/typecheck uses from TypeScript, found by searching its source for `ts.` and a name. */
 function namesUsed(exported: ReadonlySet<string>): string[] {
-  const files = ['checker.ts', 'compiler-options.ts'].map((file) => readText(source + file));
+  const files = ['language-service.ts', 'compiler-options.ts'].map((file) => readText(source + file));
   const used = files.flatMap((text) => [...text.matchAll(/(?<=\bts\s*\.)\w+/g)].map(([name]) => name));
   return [...new Set(used)].filter((name) => exported.has(name));
 }
@@ -114,7 +117,7 @@ export default function typecheckWorkerPlugin({ baseUrl }: LoadContext): Plugin 
   return {
     name: 'lockstep-language',
     ...(isDevServer
-      ? { configureWebpack: () => generateOnRequest(`${baseUrl}language/`, write) }
+      ? { configureWebpack: () => generateOnFirstRequestConfig(`${baseUrl}language/`, write) }
       : { loadContent: write }),
     async contentLoaded({ actions }) {
       await actions.createData('service.json', JSON.stringify({ url: `${baseUrl}language/${name}` }));

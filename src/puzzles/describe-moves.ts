@@ -23,4 +23,4 @@ export function describeMoves(
 }
 
 /** Formats a number with thousands separators: 4,964. */
-export const formatCount = (number: number): string => number.toLocaleString('en');
+export const formatWithThousandsSeparators = (number: number): string => number.toLocaleString('en');

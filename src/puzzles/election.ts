@@ -43,7 +43,7 @@ const leads = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean => state.
 /** The servers that have been elected, including any that crashed since. */
 const elected = ({ past }: ElectionPuzzleState) => past as readonly Name[];
 
-export const election: Puzzle<Nodes, PuzzleMessage> = {
+export const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
   goal: 'Elect two leaders in the same term.',
   story:
     'n1 and n3 are both candidates, and each needs n2’s vote. You decide when each message arrives, and you can crash n2 once.',

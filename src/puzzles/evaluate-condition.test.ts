@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import { createStateSpace } from '../sim/model-check/state-space.ts';
 import {
-  completionsFor,
-  evaluateCondition,
-  normalizeCondition,
+  conditionAutocompletions,
+  evaluateDuplicateCheckSource,
+  normalizeConditionSource,
   withoutLastToken,
-  type SandboxOutput,
+  type ConditionSandboxOutput,
 } from './evaluate-condition.ts';
 import { modelCheckCondition } from './model-check-condition.ts';
 import { paymentModel, noDuplicateCheck } from './payment-model.ts';
 
 /** Stands in for the sandbox. Only for code that terminates. */
-async function run(program: string): Promise<SandboxOutput> {
+async function run(program: string): Promise<ConditionSandboxOutput> {
   let printed = '';
   try {
     new Function('console', `'use strict'; ${program}`)({ log: (text: string) => (printed = text) });
@@ -27,7 +27,7 @@ const counterexample = findCounterexample(createStateSpace(paymentModel(noDuplic
 const countViolations = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
 
 async function grade(line: string) {
-  const reading = await evaluateCondition(line, run);
+  const reading = await evaluateDuplicateCheckSource(line, run);
   if (reading.kind !== 'condition') return reading.says;
   const { violations: field, game } = modelCheckCondition(reading.condition, counterexample);
   return [countViolations(field), game && `${game.is}, ${game.broken}, ${game.moves.length} moves`];
@@ -77,22 +77,24 @@ describe('the reader’s condition', () => {
   });
 
   it('is reported if it does not terminate', async () => {
-    const never = async (): Promise<SandboxOutput> => ({ failed: 'time' });
-    expect(await evaluateCondition('(() => { for (;;); })()', never)).toMatchObject({
+    const never = async (): Promise<ConditionSandboxOutput> => ({ failed: 'time' });
+    expect(await evaluateDuplicateCheckSource('(() => { for (;;); })()', never)).toMatchObject({
       says: 'This condition never finishes running.',
     });
   });
 
   it('is normalized: no `if`, no semicolon, all brackets', () => {
-    expect(normalizeCondition('if (paid.includes(payment.id)) return;')).toBe('paid.includes(payment.id)');
-    expect(normalizeCondition('  return paid.at(-1) ;')).toBe('paid.at(-1) ');
+    expect(normalizeConditionSource('if (paid.includes(payment.id)) return;')).toBe(
+      'paid.includes(payment.id)',
+    );
+    expect(normalizeConditionSource('  return paid.at(-1) ;')).toBe('paid.at(-1) ');
   });
 
   it('can be built from four completions, and deleted token by token', () => {
     const words = ['paid', '.includes(', 'payment', '.id'];
     let text = '';
     for (const word of words) {
-      expect(completionsFor(text).words).toContain(word);
+      expect(conditionAutocompletions(text).words).toContain(word);
       text += word;
     }
     expect(text).toBe('paid.includes(payment.id');
@@ -101,6 +103,6 @@ describe('the reader’s condition', () => {
       text = withoutLastToken(text);
     }
     expect(text).toBe('');
-    expect(completionsFor('paid.in')).toEqual({ replaces: 3, words: ['.includes('] });
+    expect(conditionAutocompletions('paid.in')).toEqual({ replaces: 3, words: ['.includes('] });
   });
 });

@@ -1,9 +1,9 @@
-import { normalizeErrorMessage, isFrozenError } from '../lib/text/normalize-js-errors.ts';
+import { normalizeErrorMessage, isFrozenMutationMessage } from '../lib/text/normalize-js-errors.ts';
 import { formatList } from '../lib/text/format-list.ts';
-import { euros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment-model.ts';
+import { paymentAmountEuros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment-model.ts';
 
 /** The result of evaluating the condition that the reader typed. */
-export type ConditionResult =
+export type DuplicateCheckEvaluation =
   | { readonly kind: 'condition'; readonly condition: DuplicateCheck; readonly valueOf: ValueOf }
   /** Incomplete, but not wrong so far. */
   | { readonly kind: 'unfinished'; readonly says: string }
@@ -13,7 +13,9 @@ export type ConditionResult =
 type ValueOf = (payment: PaymentRequest, paid: readonly number[]) => string;
 
 /** A program's output in the sandbox, or why it failed. */
-export type SandboxOutput = { readonly printed: string } | { readonly failed: 'syntax' | 'time' | 'other' };
+export type ConditionSandboxOutput =
+  | { readonly printed: string }
+  | { readonly failed: 'syntax' | 'time' | 'other' };
 
 /** The condition's result for one input: its type, text and truthiness. */
 type Value =
@@ -49,7 +51,7 @@ const values = new Map();
 const places = cases.map(([id, paid]) => {
   let value;
   try {
-    const found = line(Object.freeze({ id, euros: ${euros} }), Object.freeze(paid));
+    const found = line(Object.freeze({ id, euros: ${paymentAmountEuros} }), Object.freeze(paid));
     value = [Array.isArray(found) ? 'list' : typeof found, String(found).slice(0, 40), Boolean(found)];
   } catch (error) {
     value = ['error', error.name + ': ' + error.message.slice(0, 120)];
@@ -66,11 +68,11 @@ console.log('[[' + [...values.keys()].join() + '],"' + places.join(' ') + '"]');
  *
  * @param run runs a program in the sandbox
  */
-export async function evaluateCondition(
+export async function evaluateDuplicateCheckSource(
   text: string,
-  run: (program: string) => Promise<SandboxOutput>,
-): Promise<ConditionResult> {
-  const line = normalizeCondition(text);
+  run: (program: string) => Promise<ConditionSandboxOutput>,
+): Promise<DuplicateCheckEvaluation> {
+  const line = normalizeConditionSource(text);
   if (line === '') return unfinished('');
   const output = await run(programOf(line));
   if ('failed' in output) {
@@ -99,7 +101,7 @@ export async function evaluateCondition(
 }
 
 /** Strips a surrounding `if`, a `return` or a semicolon, and closes open parentheses. */
-export function normalizeCondition(text: string): string {
+export function normalizeConditionSource(text: string): string {
   const typed = text
     .trim()
     .replace(/;+$/, '')
@@ -111,15 +113,15 @@ export function normalizeCondition(text: string): string {
 
 const count = (text: string, sign: string): number => text.split(sign).length - 1;
 const assigns = (line: string): boolean => /[^=!<>]=[^=>]/.test(line);
-const unfinished = (text: string): ConditionResult => ({ kind: 'unfinished', says: text });
-const wrong = (text: string): ConditionResult => ({ kind: 'wrong', says: text });
+const unfinished = (text: string): DuplicateCheckEvaluation => ({ kind: 'unfinished', says: text });
+const wrong = (text: string): DuplicateCheckEvaluation => ({ kind: 'wrong', says: text });
 const endless = wrong('This condition never finishes running.');
 
 /**
  * Finds errors that need no counterexample: an unknown name, a mutation, or an expression that isn't a
  * condition.
  */
-function findInputError(line: string, values: readonly Value[]): ConditionResult | undefined {
+function findInputError(line: string, values: readonly Value[]): DuplicateCheckEvaluation | undefined {
   if (values.some(([type, text]) => type === 'error' && text.startsWith('EndlessLoopError'))) return endless;
   const [type, message] = values[0]!;
   if (type === 'error') {
@@ -134,7 +136,9 @@ function findInputError(line: string, values: readonly Value[]): ConditionResult
         ? unfinished('Keep typing…')
         : wrong(missing(owner!, method));
   }
-  if (values.some(([type, text]) => type === 'error' && (isFrozenError(text) || /assign/i.test(text))))
+  if (
+    values.some(([type, text]) => type === 'error' && (isFrozenMutationMessage(text) || /assign/i.test(text)))
+  )
     return wrong(
       assigns(line)
         ? 'A single = assigns a value. To compare, use ===.'
@@ -161,7 +165,7 @@ const missing = (owner: string, method: string): string =>
     : `${owner} has no “${method}”.`;
 
 /** Autocompletion: the tokens that can come next, and how many characters they replace. */
-export function completionsFor(text: string): {
+export function conditionAutocompletions(text: string): {
   readonly replaces: number;
   readonly words: readonly string[];
 } {

@@ -63,7 +63,7 @@ const hasStaleWrite = ({ nodes }: FencingState): boolean => {
   return terms.some((term, index) => index > 0 && term < terms[index - 1]!);
 };
 
-export const fencing: Puzzle<Nodes, Message> = {
+export const fencingPuzzle: Puzzle<Nodes, Message> = {
   goal: 'Overwrite the new price with the old one.',
   story:
     'Server Ada, the leader of term 1, has sent the database a price of €10. Server Bo has since won term 2. You control the network.',

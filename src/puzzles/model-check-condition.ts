@@ -1,10 +1,10 @@
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import type { ModelAction } from '../sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
-import { indexPaths } from '../sim/model-check/count-paths.ts';
-import { paymentBounds } from './payment-puzzle.ts';
+import { createPathCounter } from '../sim/model-check/count-paths.ts';
+import { paymentModelBounds } from './payment-puzzle.ts';
 import {
-  euros,
+  paymentAmountEuros,
   paymentModel,
   type PaymentState,
   type DuplicateCheck,
@@ -12,7 +12,7 @@ import {
   type PaymentRequest,
 } from './payment-model.ts';
 
-export interface ConditionCheck {
+export interface ConditionModelCheckResult {
   /** One byte per path within the bounds: 1 if it has a violation. */
   readonly violations: Uint8Array;
   /** A counterexample: the reader's own game if it still fails, or else the shortest. */
@@ -39,9 +39,9 @@ export interface PaymentCounterexample {
 export function modelCheckCondition(
   condition: DuplicateCheck,
   own: readonly ModelAction<PaymentMessage>[],
-): ConditionCheck {
-  const space = createStateSpace(paymentModel(condition, paymentBounds));
-  const field = indexPaths(space).field();
+): ConditionModelCheckResult {
+  const space = createStateSpace(paymentModel(condition, paymentModelBounds));
+  const field = createPathCounter(space).field();
   const ownViolation = space.broken(own.reduce((at, move) => space.after(at, move), space.start));
   if (ownViolation === 'twice')
     return { violations: field, game: annotate(space, { is: 'own', moves: own, broken: ownViolation }) };
@@ -49,7 +49,7 @@ export function modelCheckCondition(
   if (counterexample)
     return { violations: field, game: annotate(space, { is: 'shortest', ...counterexample }) };
   // With only two payments, a check of the first two IDs is indistinguishable from a check of all of them.
-  const larger = createStateSpace(paymentModel(condition, { ...paymentBounds, months: 3 }));
+  const larger = createStateSpace(paymentModel(condition, { ...paymentModelBounds, months: 3 }));
   const third = findCounterexample(larger).counterexample;
   return third
     ? { violations: field, game: annotate(larger, { is: 'third payment', ...third }) }
@@ -63,17 +63,20 @@ function annotate(
   game: Pick<PaymentCounterexample, 'is' | 'moves' | 'broken'>,
 ): PaymentCounterexample {
   let at = space.start;
-  let asked: PaymentCounterexample['asked'] = { payment: { id: 0, euros }, paid: [] };
+  let asked: PaymentCounterexample['asked'] = { payment: { id: 0, euros: paymentAmountEuros }, paid: [] };
   const story = game.moves.map((move, index) => {
     const { state: before } = at.nodes.bank;
     at = space.after(at, move);
     if (move.kind !== 'deliver' || move.packet.message.kind !== 'pay') return { move: describeMove(move) };
     const { id } = move.packet.message;
-    asked = { payment: { id, euros }, paid: before.paid };
+    asked = { payment: { id, euros: paymentAmountEuros }, paid: before.paid };
     const isPaid = at.nodes.bank.state.books.length > before.books.length;
     const isLast = index === game.moves.length - 1;
     const end = isLast ? (isPaid ? ', again' : ', but the bank confirms the payment') : '';
-    return { move: describeMove(move), result: `Ben gets ${isPaid ? `€${euros}` : 'nothing'}${end}` };
+    return {
+      move: describeMove(move),
+      result: `Ben gets ${isPaid ? `€${paymentAmountEuros}` : 'nothing'}${end}`,
+    };
   });
   return { ...game, asked, story };
 }

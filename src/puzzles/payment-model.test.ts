@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import { createStateSpace } from '../sim/model-check/state-space.ts';
-import { indexPaths } from '../sim/model-check/count-paths.ts';
+import { createPathCounter } from '../sim/model-check/count-paths.ts';
 import { paymentModel, noDuplicateCheck, duplicateCheckById } from './payment-model.ts';
 
 const twice = { months: 2, copies: 1 };
@@ -13,7 +13,7 @@ it.each([
   ['that remembers it in memory, and crashes', paymentModel(duplicateCheckById, { crashes: 1 }), 4, 22, 80],
 ])('a bank %s', (_, rules, nearest, broken, all) => {
   const space = createStateSpace(rules);
-  expect(indexPaths(space).count(space.start)).toEqual({ all, broken, nearest });
+  expect(createPathCounter(space).count(space.start)).toEqual({ all, broken, nearest });
 });
 
 it('pays twice if a response is lost', () => {

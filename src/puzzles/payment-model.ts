@@ -13,7 +13,7 @@ export type DuplicateCheck = (payment: PaymentRequest, paid: readonly number[]) 
  * The IDs of Ana's payments, one per month. They aren't increasing, so comparing IDs isn't a valid solution.
  */
 export const paymentIds: readonly number[] = [7, 4, 9];
-export const euros = 50;
+export const paymentAmountEuros = 50;
 
 export type PaymentMessage =
   | ({ readonly kind: 'pay' } & PaymentRequest)
@@ -65,7 +65,7 @@ const phone = (months: number, maxTries: number): Program<Phone, PaymentMessage>
   const sendPayment = (month: number, tries: number): StepResult<Phone, PaymentMessage> => ({
     state: { month, tries, isAnswered: false },
     effects: [
-      send('bank', { kind: 'pay', id: paymentIds[month]!, euros }),
+      send('bank', { kind: 'pay', id: paymentIds[month]!, euros: paymentAmountEuros }),
       ...(tries < maxTries ? [setTimer('again', 1_000)] : []),
     ],
   });

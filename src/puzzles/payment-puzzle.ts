@@ -1,6 +1,6 @@
 import type { Puzzle, PuzzleRound, NodeBadge } from './puzzle.ts';
 import {
-  euros,
+  paymentAmountEuros,
   paymentIds,
   paymentModel,
   noDuplicateCheck,
@@ -12,10 +12,10 @@ import {
 } from './payment-model.ts';
 
 /** The model's bounds: Ana makes two payments, and one message can be duplicated. */
-export const paymentBounds = { months: 2, copies: 1 } as const;
+export const paymentModelBounds = { months: 2, copies: 1 } as const;
 
 type Payments = Puzzle<PaymentNodes, PaymentMessage>;
-const amount = `€${euros}`;
+const amount = `€${paymentAmountEuros}`;
 const tries = ['first', 'second', 'third'];
 
 /** Ana pays Ben, and the reader is the network between her phone and the bank. */
@@ -98,7 +98,7 @@ const withoutRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
 };
 
 const withRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
-  rules: paymentModel(duplicateCheckById, paymentBounds),
+  rules: paymentModel(duplicateCheckById, paymentModelBounds),
   rule: 'Every payment has an ID, and the bank pays each ID only once.',
   power: 'Try again. You can now also copy one message.',
   proof: {
@@ -109,17 +109,17 @@ const withRule: PuzzleRound<PaymentNodes, PaymentMessage> = {
 };
 
 /** The puzzle with the reader's condition, in which a counterexample is replayed. */
-export const puzzleWithCondition = (condition: DuplicateCheck): Payments =>
+export const paymentPuzzleWithDuplicateCheck = (condition: DuplicateCheck): Payments =>
   paymentPuzzle([
     {
-      rules: paymentModel(condition, paymentBounds),
+      rules: paymentModel(condition, paymentModelBounds),
       power: 'The bank now uses your condition. After the replay, you control the network again.',
       won: (broken) => wonBy(broken, 'Try a different run, or change your condition.'),
     },
   ]);
 
 /** The puzzle with the reader's condition, in which the bank can crash once. */
-export const puzzleWithCrash = (condition: DuplicateCheck): Payments =>
+export const paymentPuzzleWithBankCrash = (condition: DuplicateCheck): Payments =>
   paymentPuzzle([
     {
       rules: paymentModel(condition, { crashes: 1 }),

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { findCounterexample } from '../sim/model-check/bfs.ts';
 import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
-import { isTerminal, indexPaths } from '../sim/model-check/count-paths.ts';
+import { isTerminalState, createPathCounter } from '../sim/model-check/count-paths.ts';
 import { puzzles, type PuzzleName } from './index.ts';
 import type { Puzzle } from './puzzle.ts';
 
@@ -13,7 +13,7 @@ function* everyMove(
   const known = new Set<string>();
   const open = [space.start];
   for (let at = open.pop(); at; at = open.pop()) {
-    if (known.has(space.keyOf(at)) || isTerminal(at) || space.broken(at) !== null) continue;
+    if (known.has(space.keyOf(at)) || isTerminalState(at) || space.broken(at) !== null) continue;
     known.add(space.keyOf(at));
     for (const move of space.moves(at)) {
       const after = space.after(at, move);
@@ -58,7 +58,7 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
       );
       for (const [before, move, after] of spaces.flatMap((space) => [...everyMove(space)])) {
         descriptions.add(puzzle.describeMove(before, move, after));
-        if (isTerminal(after)) descriptions.add(puzzle.ending(after));
+        if (isTerminalState(after)) descriptions.add(puzzle.ending(after));
         for (const packet of after.packets) texts.add(puzzle.labelPacket(packet).text);
         for (const seat of puzzle.visibleNodes) {
           const { name, badges, notes = [] } = puzzle.displayNode(seat, after);
@@ -74,12 +74,12 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
     for (const { rules, proof } of puzzle.rounds) {
       if (!proof) continue;
       const space = createStateSpace(rules);
-      const paths = indexPaths(space);
+      const paths = createPathCounter(space);
       const { all } = paths.count(space.start);
       expect(findCounterexample(space)).toMatchObject({ counterexample: null, isComplete: true });
       if (!proof.without) continue;
       const free = createStateSpace(proof.without);
-      const other = indexPaths(free);
+      const other = createPathCounter(free);
       expect(other.count(free.start).all).toBe(all);
       expect(other.count(free.start).broken).toBeGreaterThan(0);
       for (let number = 0; number < all; number += Math.ceil(all / 150))
@@ -100,5 +100,5 @@ it.each<[PuzzleName, round: number, shortest: number, broken: number, all: numbe
   ['fencing', 2, Infinity, 0, 266],
 ])('%s, round %i: %d moves win, and %d of %d games', (name, round, nearest, broken, all) => {
   const space = createStateSpace((puzzles[name] as Puzzle).rounds[round - 1]!.rules);
-  expect(indexPaths(space).count(space.start)).toEqual({ all, broken, nearest });
+  expect(createPathCounter(space).count(space.start)).toEqual({ all, broken, nearest });
 });

@@ -66,13 +66,13 @@ const sender = (count: number, isNumbered: boolean): Program<null, Message> => (
   },
 });
 
-const banks = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
+const banks = (receive: Receive, count = 3, replicaDivergencePuzzle = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     sender: sender(count, receive !== applyOnArrival),
     'Replica 1': bank(receive),
     'Replica 2': bank(receive),
   },
-  faults: { copies },
+  faults: { copies: replicaDivergencePuzzle },
   broken: (at) => (at.packets.length === 0 && differ(at) ? 'two balances' : null),
 });
 const differ = ({ nodes }: ReplicasState): boolean =>
@@ -80,7 +80,7 @@ const differ = ({ nodes }: ReplicasState): boolean =>
 
 const wonBy = (why: string) => () => ({ headline: 'The replicas have *diverged.*', why });
 
-export const copies: Puzzle<Nodes, Message> = {
+export const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
   goal: 'Make the two replicas disagree.',
   story:
     'Two replicas store Ana’s account, which starts with a zero balance. Both are sent the same commands, and you choose which message arrives next.',

@@ -1,10 +1,10 @@
-import { scene } from './scene.ts';
+import { defineScene } from './scene.ts';
 
 /** When the primary sends the sale to the standby. */
 const replicateAt = 22;
 
 /** A primary that replicates asynchronously crashes after confirming a sale. */
-export const asynchronousReplication = scene({
+export const asynchronousReplication = defineScene({
   description:
     'A PostgreSQL primary sells seat 3 to Ana, and replicates the sale to its standby a moment later. The primary crashes, the standby takes over, and Ben buys the next free seat.',
   goal: 'Drag the crash to a time at which seat 3 is sold twice.',

@@ -1,11 +1,11 @@
-import { scene } from './scene.ts';
+import { defineScene } from './scene.ts';
 
 /** When Ana’s bid arrives, and when the standby gets its next copy. */
 const bidAt = 10;
 const copyAt = 22;
 
 /** An auction server confirms a bid before it has replicated it to its standby. */
-export const auctionFailover = scene({
+export const auctionFailover = defineScene({
   description:
     'Ben has bid €50 for a painting, and Ana bids €90. The auction server confirms bids immediately and copies them to a standby later. Then it crashes, and the standby takes over.',
   goal: 'Drag the crash (×) to find a time at which Ben wins.',

@@ -1,11 +1,11 @@
-import { scene } from './scene.ts';
+import { defineScene } from './scene.ts';
 
 const firstVote = 6;
 /** The bug (which none of the hunts uses): a server discards its vote after this much time. */
 const voteLifetime = 18;
 
 /** Each of three servers has one vote, and one of them votes twice. */
-export const doubleVote = scene({
+export const doubleVote = defineScene({
   description:
     'Three servers elect a leader: each has one vote, and two votes are enough. Their code has passed every test, but one day two of them become leader.',
   goal: 'Drag the circle until two servers become leader.',

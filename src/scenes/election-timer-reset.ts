@@ -1,11 +1,11 @@
-import { scene, type SceneArrow, type SceneEvent } from './scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from './scene.ts';
 
 const electionTimeout = 200;
 const delay = 10;
 const end = 900;
 
 /** An integration bug: a server resets its election timer even when it rejects a RequestVote. */
-export const electionTimerReset = scene({
+export const electionTimerReset = defineScene({
   description:
     'Three Raft servers need a leader. n3’s log is missing an entry, so n1 and n2 (not shown) reject its vote requests. But they have a bug: even a rejected request resets their 200 ms election timers.',
   goal: 'Drag the handle up to shorten n3’s election timeout until nobody is elected.',

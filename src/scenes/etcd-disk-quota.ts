@@ -1,11 +1,11 @@
-import { scene, type SceneEvent } from './scene.ts';
+import { defineScene, type SceneEvent } from './scene.ts';
 
 const yesOrNo = ['No', 'Yes'] as const;
 /** In megabytes. */
 const large = 18;
 
 /** An etcd member is back under its quota, and still rejects writes. */
-export const etcdDiskQuota = scene({
+export const etcdDiskQuota = defineScene({
   description:
     'A client has written 1 MB to the key “lamp” 18 times. The etcd member n1 keeps every revision in its database file, which is now over its quota, so it rejects writes.',
   goal: 'Select steps that shrink n1’s database file, and watch the next write.',

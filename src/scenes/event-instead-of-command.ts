@@ -1,10 +1,10 @@
-import { scene } from './scene.ts';
+import { defineScene } from './scene.ts';
 
 /** When the shipping service receives the event. */
 const receivedAt = 14;
 
 /** The order service publishes OrderShipped before anyone has checked the stock. */
-export const eventInsteadOfCommand = scene({
+export const eventInsteadOfCommand = defineScene({
   description:
     'Ana orders a lamp. The order service should send shipping a command, which can be rejected. Instead it publishes the event OrderShipped and invoices her, before anyone has checked the stock.',
   goal: 'Drag “sold out” up, so that lamps run out before the OrderShipped event arrives.',

@@ -1,4 +1,4 @@
-import { scene, type SceneArrow, type SceneEvent } from './scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from './scene.ts';
 
 const latency = 3;
 const commitDuration = 5;
@@ -11,7 +11,7 @@ const others = [
 ];
 
 /** Unrelated payments queue for the lock on the bank's fee account. */
-export const hotAccountLock = scene({
+export const hotAccountLock = defineScene({
   description:
     "Ana, Ben and Mia make unrelated payments. Each also adds a cent to the bank's fee account, and locks that row until it commits.",
   goal: "Drag the round handle, Ana's commit, down until Mia's request times out.",

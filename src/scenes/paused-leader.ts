@@ -1,10 +1,10 @@
-import { scene } from './scene.ts';
+import { defineScene } from './scene.ts';
 
 /** When the price that n2 writes arrives. */
 const corrected = 27;
 
 /** A paused leader resumes and completes a stale write. */
-export const pausedLeader = scene({
+export const pausedLeader = defineScene({
   description:
     'The leader, n1, reads a mistyped price of €10 and pauses before writing it to the database. n2 takes over and writes the correct price, €110.',
   goal: 'Drag the end of n1’s pause so that the final price is €10.',

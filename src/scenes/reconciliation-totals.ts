@@ -1,4 +1,4 @@
-import { scene, type SceneArrow, type SceneEvent } from './scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from './scene.ts';
 
 const latency = 4;
 const payments = [
@@ -8,7 +8,7 @@ const payments = [
 ];
 
 /** Two discrepancies of the same amount cancel out in the totals. */
-export const reconciliationTotals = scene({
+export const reconciliationTotals = defineScene({
   description:
     "An acquiring bank charges three cards for you, and its response for Ana is lost. At its daily cutoff, it writes a file of that day's charges.",
   goal: 'Drag the cutoff to a time at which the two totals are equal.',

@@ -1,4 +1,4 @@
-import { scene, type SceneArrow } from './scene.ts';
+import { defineScene, type SceneArrow } from './scene.ts';
 
 /** When the phone sends the payment, and when the response arrives. */
 const sent = 9;
@@ -6,7 +6,7 @@ const answered = 19;
 const laptop = 28;
 
 /** A lost response makes a customer retry a payment from a second device. */
-export const retryFromSecondDevice = scene({
+export const retryFromSecondDevice = defineScene({
   description:
     'Ana sends a €40 payment from her phone on a train, and loses her signal in a tunnel. If the phone has received no response when she gets home, she retries from her laptop.',
   goal: 'Drag the loss of signal to a time at which Ana pays twice.',

@@ -10,14 +10,14 @@ export const sampleHandleValues = ({ handles }: Scene): readonly Values[] => {
   return Object.entries(handles).reduce<readonly Values[]>(
     (combinations, [name, handle]) =>
       combinations.flatMap((combination) =>
-        sampleValuesOf(handle, maxSteps).map((value) => ({ ...combination, [name]: value })),
+        sampleValuesOfOneHandle(handle, maxSteps).map((value) => ({ ...combination, [name]: value })),
       ),
     [{}],
   );
 };
 
 /** Every option's index, or the initial time and up to `maxSteps + 1` evenly spaced times. */
-export function sampleValuesOf(handle: SceneHandle, maxSteps = 12): readonly number[] {
+export function sampleValuesOfOneHandle(handle: SceneHandle, maxSteps = 12): readonly number[] {
   if ('options' in handle) return handle.options.map((_, index) => index);
   const { from, to, start } = handle;
   const steps = Math.min(maxSteps, to - from);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenes } from './index.ts';
 import { initialHandleValues, type SceneDiagram } from './scene.ts';
-import { sampleValuesOf, sampleHandleValues } from './sample-handle-values.ts';
+import { sampleValuesOfOneHandle, sampleHandleValues } from './sample-handle-values.ts';
 
 function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentence }: SceneDiagram): void {
   const names = actors.map(({ name }) => name);
@@ -39,7 +39,7 @@ describe.each(Object.entries(scenes))('%s', (_, scene) => {
     diagrams.forEach(checkDiagram);
     for (const [name, handle] of Object.entries(handles)) {
       if ('on' in handle) expect(scene.play(start).actors.map(({ name }) => name)).toContain(handle.on);
-      const shown = sampleValuesOf(handle).map((value) =>
+      const shown = sampleValuesOfOneHandle(handle).map((value) =>
         JSON.stringify(scene.play({ ...start, [name]: value })),
       );
       expect(new Set(shown).size, `“${name}” changes nothing`).toBeGreaterThan(1);

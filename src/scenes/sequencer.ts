@@ -1,4 +1,4 @@
-import { scene, type SceneEvent } from './scene.ts';
+import { defineScene, type SceneEvent } from './scene.ts';
 
 const deposit = { text: '+100', hue: 4, sent: 2, at: 12, apply: (balance: number) => balance + 100 };
 const withdrawal = {
@@ -11,7 +11,7 @@ const withdrawal = {
 const second = 30;
 
 /** A sequencer numbers two concurrent commands, so message delays can't make the replicas disagree. */
-export const sequencer = scene({
+export const sequencer = defineScene({
   description:
     'Ana deposits €100 into an empty account while Ben withdraws €80. A sequencer numbers the two commands and sends them to both replicas.',
   goal: 'Drag the envelopes to make the replicas disagree. Try it in both modes.',

@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { jestSuite, program } from './program.ts';
 import { serveCounted, type Counted } from './serve.ts';
 
@@ -13,13 +13,13 @@ import { serveCounted, type Counted } from './serve.ts';
  * from its own host, in the only configuration that works without the Internet (an empty registry beside the page).
  */
 export async function openAnchor(): Promise<{ url: (query: string) => string; servers: Counted[] }> {
-  const bundler = await serveCounted(`${root}/node_modules/@codesandbox/sandpack-client/sandpack`);
+  const bundler = await serveCounted(`${repoRoot}/node_modules/@codesandbox/sandpack-client/sandpack`);
   const folder = mkdtempSync(join(tmpdir(), 'lockstep-anchor-'));
   // Sandpack's frame fetches its packages from the registry beside the page.
   const page = await serveCounted(folder, '/', bundler.origin);
   makeRegistry(folder, page.origin);
   await build({
-    stdin: { contents: app(bundler.origin, page.origin), resolveDir: root, loader: 'tsx' },
+    stdin: { contents: app(bundler.origin, page.origin), resolveDir: repoRoot, loader: 'tsx' },
     bundle: true,
     minify: true,
     format: 'esm',
@@ -65,7 +65,9 @@ const app = (bundlerURL: string, origin: string) => `
  * program.
  */
 function makeRegistry(folder: string, origin: string) {
-  const runtime = JSON.parse(readFileSync(`${root}/node_modules/@babel/runtime/package.json`, 'utf8')) as {
+  const runtime = JSON.parse(
+    readFileSync(`${repoRoot}/node_modules/@babel/runtime/package.json`, 'utf8'),
+  ) as {
     version: string;
   };
   const packages: [string, string, boolean][] = [
@@ -78,7 +80,7 @@ function makeRegistry(folder: string, origin: string) {
   for (const [name, version, real] of packages) {
     const flat = name.replace('/', '-').replace('@', '');
     const source = mkdtempSync(join(tmpdir(), 'lockstep-package-'));
-    if (real) cpSync(`${root}/node_modules/${name}`, `${source}/package`, { recursive: true });
+    if (real) cpSync(`${repoRoot}/node_modules/${name}`, `${source}/package`, { recursive: true });
     else {
       mkdirSync(`${source}/package`);
       writeFileSync(`${source}/package/package.json`, JSON.stringify({ name, version, main: 'index.js' }));

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { lessons } from '../e2e/support/lessons.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { lessonPath } from '../e2e/support/paths.ts';
 import { serveCounted } from './serve.ts';
@@ -15,7 +15,7 @@ export interface Sites {
 }
 
 export function buildSites(): Sites {
-  const site = `${root}/.lockstep/bare`;
+  const site = `${repoRoot}/.lockstep/bare`;
   rmSync(site, { recursive: true, force: true });
   mkdirSync(`${site}/docs`, { recursive: true });
   writeFileSync(`${site}/package.json`, '{}');
@@ -29,24 +29,24 @@ export function buildSites(): Sites {
     `module.exports = { title: 'Bare', url: 'https://bare.example', baseUrl: '/', future: { v4: true, faster: true },
       presets: [['classic', { blog: false, docs: { routeBasePath: '/' } }]] };`,
   );
-  const docusaurus = `${root}/node_modules/@docusaurus/core/bin/docusaurus.mjs`;
+  const docusaurus = `${repoRoot}/node_modules/@docusaurus/core/bin/docusaurus.mjs`;
   execFileSync(process.execPath, [docusaurus, 'build', '--out-dir', `${site}/build`], {
     cwd: site,
     stdio: 'ignore',
   });
-  execFileSync(process.execPath, [docusaurus, 'build', '--out-dir', `${root}/.lockstep/site`], {
-    cwd: root,
+  execFileSync(process.execPath, [docusaurus, 'build', '--out-dir', `${repoRoot}/.lockstep/site`], {
+    cwd: repoRoot,
     stdio: 'ignore',
     env: { ...process.env, LOCKSTEP_BASE_URL: '/' },
   });
-  return { ours: `${root}/.lockstep/site`, bare: `${site}/build` };
+  return { ours: `${repoRoot}/.lockstep/site`, bare: `${site}/build` };
 }
 
 export const lessonPaths = (): string[] => lessons.map((file) => `/${lessonPath(file)}`);
 
 /** The path of the first lesson with this markup. Unlike a slug, an exercise's ID or a component survives a rewrite. */
 export function lessonWith(markup: string): string {
-  const file = lessons.find((file) => readText(`${root}/${file}`).includes(markup));
+  const file = lessons.find((file) => readText(`${repoRoot}/${file}`).includes(markup));
   if (!file) throw new Error(`No lesson contains ${markup}. Choose another lesson for this benchmark.`);
   return `/${lessonPath(file)}`;
 }

@@ -2,12 +2,12 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
 import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
-import { buildEarlyScripts, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { buildInlineBootstrapScripts, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { compileSuite } from '../../src/grading/sandbox/compile-job.ts';
 import { compileProgram } from '../../src/grading/compiler/compile-program.ts';
-import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
-import type { ExerciseSource, LiveExampleSource } from '../../src/features/exercise/page-data-types.ts';
+import type { LazyExerciseData } from '../../src/features/exercise/load-exercise.ts';
+import type { ExercisePageData, LiveExampleSource } from '../../src/features/exercise/page-data-types.ts';
 import { program, vitestSuite } from './program.ts';
 import { serveCounted, type Counted } from './serve.ts';
 
@@ -17,7 +17,7 @@ import { serveCounted, type Counted } from './serve.ts';
  * the browser.)
  */
 export async function openOurs(): Promise<{ url: (query: string) => string; servers: Counted[] }> {
-  const folder = `${root}/.lockstep/ours`;
+  const folder = `${repoRoot}/.lockstep/ours`;
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const page = await serveCounted(folder);
@@ -30,7 +30,7 @@ export async function openOurs(): Promise<{ url: (query: string) => string; serv
   };
   await build({
     ...shared,
-    stdin: { contents: app + inBrowser, resolveDir: root, loader: 'tsx' },
+    stdin: { contents: app + inBrowser, resolveDir: repoRoot, loader: 'tsx' },
     minify: true,
     format: 'esm',
     splitting: true,
@@ -39,7 +39,7 @@ export async function openOurs(): Promise<{ url: (query: string) => string; serv
   });
   await build({
     ...shared,
-    stdin: { contents: app + onServer, resolveDir: root, loader: 'tsx' },
+    stdin: { contents: app + onServer, resolveDir: repoRoot, loader: 'tsx' },
     minify: true,
     platform: 'node',
     format: 'cjs',
@@ -49,7 +49,7 @@ export async function openOurs(): Promise<{ url: (query: string) => string; serv
     render: (query: string) => string;
   };
   writeFileSync(folder + languageWorker, await buildTypecheckWorker());
-  const early = Object.values(await buildEarlyScripts()).join(';');
+  const early = Object.values(await buildInlineBootstrapScripts()).join(';');
   for (const [name, query] of Object.entries(pages)) {
     // `data-touched`: a lesson runs nothing before its reader does something, and the reference starts at once.
     writeFileSync(
@@ -71,7 +71,7 @@ const example: LiveExampleSource = {
   program: compileProgram({ '/index.ts': program }, '/index.ts'),
   expected: [],
 };
-const exercise: ExerciseSource = {
+const exercise: ExercisePageData = {
   id: 'bench/machine',
   title: 'Machine',
   summary: '',
@@ -144,7 +144,7 @@ async function generated(): Promise<Plugin> {
       ),
     ),
   );
-  const files: ExerciseFiles = {
+  const files: LazyExerciseData = {
     suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], parts: {} }, {}),
     solution: [],
     others: [],

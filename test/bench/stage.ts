@@ -7,9 +7,9 @@
 import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { clusterFrameAt } from '../../src/figures/cluster/frame.ts';
-import { playheadAfter } from '../../src/figures/playhead.ts';
+import { playheadAfterEvents } from '../../src/figures/playhead.ts';
 import { describeLatestStep } from '../../src/figures/describe-event.ts';
-import { runCluster } from '../../src/figures/testing.ts';
+import { runRaftCluster } from '../../src/figures/testing.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { playButton } from '../e2e/support/locators.ts';
@@ -30,11 +30,11 @@ const requests = Array.from(
   { length: 300 },
   (_, at) => `at ${300 + at * 20}ms client c sends add x ${at} to n1`,
 );
-const long = runCluster(7, `latency 5ms to 15ms\nloss 2%\n${requests.join('\n')}\nuntil 9s`);
+const long = runRaftCluster(7, `latency 5ms to 15ms\nloss 2%\n${requests.join('\n')}\nuntil 9s`);
 const trace = { ...long, events: long.events.slice(0, 20_000) };
 const frames = indexTrace(trace);
 const moments = Array.from({ length: 1_000 }, (_, at) =>
-  playheadAfter(frames, (at * 7_919) % trace.events.length),
+  playheadAfterEvents(frames, (at * 7_919) % trace.events.length),
 );
 
 console.log(`a run of ${trace.events.length} events, medians`);

@@ -24,7 +24,7 @@ import { resolve } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { parseArgs } from 'node:util';
 import type { Page } from '@playwright/test';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { freePort } from '../e2e/support/actions.ts';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { codeEditor } from '../e2e/support/locators.ts';
@@ -38,7 +38,7 @@ const { values: options, positionals } = parseArgs({
     'skip-reference': { type: 'boolean', default: false },
   },
 });
-const checkout = resolve(positionals[0] ?? root);
+const checkout = resolve(positionals[0] ?? repoRoot);
 const firstChapter = '/state-machines/';
 const firstLesson = `${firstChapter}${readdirSync(`${checkout}/docs/01-state-machines`).sort()[0]!.slice('01-'.length)}/`;
 const firstExercise = 'state-machines/bank-account';

@@ -3,7 +3,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 /** The environment can't run the checks. The message says what to do. */
 export class GoSetupError extends Error {}
@@ -14,7 +14,7 @@ const installGo =
 /** @throws GoSetupError if Go is missing or the command fails */
 function go(...args: readonly string[]): string {
   const { error, status, stdout, stderr } = spawnSync('go', args, {
-    cwd: join(root, 'test/conformance'),
+    cwd: join(repoRoot, 'test/conformance'),
     encoding: 'utf8',
   });
   if (error) throw new GoSetupError(`The conformance checks need Go (${error.message}). ${installGo}`);

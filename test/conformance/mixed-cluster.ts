@@ -1,6 +1,6 @@
 /** Interoperability testing: our servers and unmodified etcd/raft nodes form one cluster, under the Raft fuzzer's faults. */
 import { runScenario, seededRandom, type NodeId, type ScriptLine, type World } from '../../src/sim/index.ts';
-import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
 import { observe, type AnyServer, type Cluster } from '../../src/systems/raft/index.ts';
 import { stormCluster } from '../course/raft/storms.ts';
 import { raftNode } from '../exercises/raft/raft-node/solution.ts';
@@ -21,7 +21,7 @@ const isSupported = ({ do: action }: ScriptLine, implementation: Implementation)
 
 /** Runs the fuzzer's scenario for a seed. At least one server runs etcd/raft, and at least one runs our code. */
 function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed: number) {
-  const storm = generateRaftScenario(seed);
+  const storm = generateRaftFuzzCase(seed);
   const servers = storm.cluster.servers!;
   const cluster = { ...storm.cluster, members: servers, ...(implementation === 'raft-node' && basicRaft) };
   const etcdServers = servers.slice(0, 1 + seededRandom(seed).integer(servers.length - 1));

@@ -1,15 +1,15 @@
 /** Differential testing of our linearizability checker against Porcupine, on histories from the Raft fuzzer. */
 import { runScenario } from '../../src/sim/index.ts';
-import { generateRaftScenario, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
-import { clusterWith, type InjectedBug } from '../../src/systems/raft/hunts/inject-bug.ts';
+import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
+import { clusterWithBug, type InjectedBug } from '../../src/systems/raft/hunts/inject-bug.ts';
 import { clientBugs } from '../course/raft/planted-bugs/clients.ts';
 import { plantedBugs } from '../course/raft/planted-bugs/index.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
 import { startPorcupine, verdictOf } from './porcupine.ts';
 
 function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug?: InjectedBug): CaseResult {
-  const { cluster, scenario } = generateRaftScenario(seed);
-  const system = clusterWith(cluster, bug);
+  const { cluster, scenario } = generateRaftFuzzCase(seed);
+  const system = clusterWithBug(cluster, bug);
   // The invariant checker still has to see every event, because it records the log that guides our search. With a
   // planted bug, its violations are ignored, so that the bug gets as far as the clients.
   const always: typeof system.always = bug ? (world) => void system.always!(world) : system.always;

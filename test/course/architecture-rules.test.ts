@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { cruise, type ICruiseResult } from 'dependency-cruiser';
 import extractDepcruiseOptions from 'dependency-cruiser/config-utl/extract-depcruise-options';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 /**
  * Writes files to a temporary folder and returns its path. These tests check that the lint rules for
@@ -22,8 +22,8 @@ function writeTempProject(files: Readonly<Record<string, string>>): string {
 
 function filesViolating(rule: string, files: Readonly<Record<string, string>>): string[] {
   const folder = writeTempProject(files);
-  copyFileSync(`${root}/.oxlintrc.json`, `${folder}/.oxlintrc.json`);
-  const lint = [`${root}/node_modules/oxlint/bin/oxlint`, '--format', 'json'];
+  copyFileSync(`${repoRoot}/.oxlintrc.json`, `${folder}/.oxlintrc.json`);
+  const lint = [`${repoRoot}/node_modules/oxlint/bin/oxlint`, '--format', 'json'];
   const { stdout } = spawnSync(process.execPath, lint, { cwd: folder, encoding: 'utf8' });
   rmSync(folder, { recursive: true });
   const { diagnostics } = JSON.parse(stdout) as { diagnostics: { code: string; filename: string }[] };
@@ -73,7 +73,7 @@ describe('an import', () => {
     const folder = writeTempProject(
       Object.fromEntries(Object.entries(planted).map(([path, [code]]) => [path, code])),
     );
-    const options = await extractDepcruiseOptions(`${root}/.dependency-cruiser.js`);
+    const options = await extractDepcruiseOptions(`${repoRoot}/.dependency-cruiser.js`);
     const { output } = await cruise(['src'], { ...options, baseDir: folder });
     rmSync(folder, { recursive: true });
     const { violations } = (output as ICruiseResult).summary;

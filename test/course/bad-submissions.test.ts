@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isTypeError } from '../../src/grading/verdict/type-problems.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { badSubmissions, correctSolution, type BadSubmission } from './bad-submissions.ts';
@@ -10,7 +10,7 @@ const verdicts = new Map<BadSubmission, Verdict>();
 
 beforeAll(async () => {
   const submissions = badSubmissions.map(({ answer }) => ({ exercise, text: answer }));
-  const graded = await gradeSubmissions(submissions, `${root}/test/course/fixture`);
+  const graded = await gradeSubmissions(submissions, `${repoRoot}/test/course/fixture`);
   badSubmissions.forEach((input, index) => verdicts.set(input, graded[index]!.verdict));
 }, 600_000);
 
@@ -36,7 +36,7 @@ it.each(badSubmissions)('given $name, the grader says what is wrong and continue
 it('continues after a native call that cannot be interrupted', async () => {
   const endless = `${correctSolution}new Array(2 ** 32 - 1).fill(0);\n`;
   const submissions = [endless, correctSolution, `${correctSolution}\n`].map((text) => ({ exercise, text }));
-  const graded = await gradeSubmissions(submissions, `${root}/test/course/fixture`, { fresh: true });
+  const graded = await gradeSubmissions(submissions, `${repoRoot}/test/course/fixture`, { fresh: true });
   expect(graded.map(({ verdict }) => verdict.outcome)).toEqual(['failed', 'solved', 'solved']);
   expect(graded[0]!.verdict.failure?.kind).toBe('timed-out');
 });

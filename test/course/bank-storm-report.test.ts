@@ -1,22 +1,25 @@
 import { expect, it } from 'vitest';
 import type { StormRecord } from '../../src/systems/bank/index.ts';
-import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
-import { bankExercise, startBankStorm } from '../../src/features/exercise/run-capstone-bank.ts';
-import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
+import { capstoneBankExerciseId, runBankUnderFaults } from '../../src/features/exercise/run-capstone-bank.ts';
+import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
-const run = await createProgramRunner();
+const run = await createNodeProgramRunner();
 
 /**
  * Runs a storm in the sandbox, as the bank's report page does. Resolves to the record or an error message.
  */
 const storm = (solutions: SolutionSources | undefined) =>
-  new Promise<StormRecord | string>((resolve) => startBankStorm(solutions, 17, run, resolve));
+  new Promise<StormRecord | string>((resolve) => runBankUnderFaults(solutions, 17, run, resolve));
 
 const solved: SolutionSources = Object.fromEntries(
-  [bankExercise, ...dependenciesOf(bankExercise, root)].map((id) => [id, readReferenceSolution(id, root)]),
+  [capstoneBankExerciseId, ...transitiveExerciseDependencies(capstoneBankExerciseId, repoRoot)].map((id) => [
+    id,
+    readReferenceSolution(id, repoRoot),
+  ]),
 );
 
 /** Solutions from December 22, 2026. A solved exercise must stay solved, so these files never change. */
@@ -25,7 +28,7 @@ const earlierSolutions: SolutionSources = {
   ...Object.fromEntries(
     Object.keys(solved)
       .filter((id) => id.startsWith('capstone/'))
-      .map((id) => [id, readText(`${root}/test/course/bank/solved/${id.replace('capstone/', '')}.ts`)]),
+      .map((id) => [id, readText(`${repoRoot}/test/course/bank/solved/${id.replace('capstone/', '')}.ts`)]),
   ),
 };
 
@@ -45,6 +48,6 @@ it.each([
 });
 
 it('says why there is no record', async () => {
-  const broken = solved[bankExercise]!.replace('export const bank =', 'export const ledger =');
-  expect(await storm({ ...solved, [bankExercise]: broken })).toMatch(/does not export bank/);
+  const broken = solved[capstoneBankExerciseId]!.replace('export const bank =', 'export const ledger =');
+  expect(await storm({ ...solved, [capstoneBankExerciseId]: broken })).toMatch(/does not export bank/);
 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 /** Words that the style guide bans from lessons, and what to write instead. */
@@ -31,9 +31,12 @@ function findings(file: string, page: string): string[] {
   );
 }
 
-it.each(lessonFiles(root).filter((file) => /^docs\/0[1-9]-/.test(file)))('%s uses standard words', (file) => {
-  expect(findings(file, readText(`${root}/${file}`))).toEqual([]);
-});
+it.each(lessonFiles(repoRoot).filter((file) => /^docs\/0[1-9]-/.test(file)))(
+  '%s uses standard words',
+  (file) => {
+    expect(findings(file, readText(`${repoRoot}/${file}`))).toEqual([]);
+  },
+);
 
 describe('the check', () => {
   it('names the line, and skips front matter and code', () => {

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const folder = '.lockstep/cached-test';
 let runs: number;
@@ -28,21 +28,21 @@ async function runCachedTest(passes = true): Promise<void> {
 beforeEach(() => {
   vi.stubEnv('LOCKSTEP_FRESH', undefined);
   runs = 0;
-  rmSync(`${root}/${folder}`, { recursive: true, force: true });
-  mkdirSync(`${root}/${folder}`, { recursive: true });
-  writeFileSync(`${root}/${folder}/gate.ts`, "import { sum } from './sum.ts';\n");
-  writeFileSync(`${root}/${folder}/sum.ts`, `export const sum = ${Math.random()};\n`);
+  rmSync(`${repoRoot}/${folder}`, { recursive: true, force: true });
+  mkdirSync(`${repoRoot}/${folder}`, { recursive: true });
+  writeFileSync(`${repoRoot}/${folder}/gate.ts`, "import { sum } from './sum.ts';\n");
+  writeFileSync(`${repoRoot}/${folder}/sum.ts`, `export const sum = ${Math.random()};\n`);
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(`${root}/${folder}`, { recursive: true });
+  rmSync(`${repoRoot}/${folder}`, { recursive: true });
 });
 
 it('a cached test runs again only when a file that its sources import has changed', async () => {
   await runCachedTest();
   await runCachedTest();
   expect(runs).toBe(1);
-  writeFileSync(`${root}/${folder}/sum.ts`, 'export const sum = 2;\n');
+  writeFileSync(`${repoRoot}/${folder}/sum.ts`, 'export const sum = 2;\n');
   await runCachedTest();
   expect(runs).toBe(2);
 });
@@ -61,7 +61,7 @@ it('every cached test runs when LOCKSTEP_FRESH is set', async () => {
 });
 
 describe('in a real run of Vitest,', () => {
-  const write = (file: string, text: string) => writeFileSync(`${root}/${folder}/${file}`, text);
+  const write = (file: string, text: string) => writeFileSync(`${repoRoot}/${folder}/${file}`, text);
   const writeTests = (tests: string) =>
     write(
       'slow.test.ts',
@@ -75,11 +75,13 @@ describe('in a real run of Vitest,', () => {
       'vitest.config.ts',
       "import { SummaryReporter } from '../summary-reporter.ts';\nexport default { test: { reporters: [new SummaryReporter()] } };",
     );
-    spawnSync(process.execPath, [`${root}/node_modules/vitest/vitest.mjs`, 'run'], {
-      cwd: `${root}/${folder}`,
-      env: { ...process.env, LOCKSTEP_TALLY: `${root}/${folder}/tally` },
+    spawnSync(process.execPath, [`${repoRoot}/node_modules/vitest/vitest.mjs`, 'run'], {
+      cwd: `${repoRoot}/${folder}`,
+      env: { ...process.env, LOCKSTEP_TALLY: `${repoRoot}/${folder}/tally` },
     });
-    const [passed, failed, cached] = readFileSync(`${root}/${folder}/tally`, 'utf8').split(' ').map(Number);
+    const [passed, failed, cached] = readFileSync(`${repoRoot}/${folder}/tally`, 'utf8')
+      .split(' ')
+      .map(Number);
     return { passed, failed, cached };
   }
 
@@ -129,7 +131,7 @@ describe('of a hundred seeds,', () => {
     expect(await seedsTried()).toEqual(first);
     const all = new Set(first);
     for (let version = 0; version < 500 && all.size < 100; version++) {
-      writeFileSync(`${root}/${folder}/sum.ts`, `export const sum = ${version};\n`);
+      writeFileSync(`${repoRoot}/${folder}/sum.ts`, `export const sum = ${version};\n`);
       for (const seed of await seedsTried()) all.add(seed);
     }
     expect([...all].sort((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));

@@ -3,7 +3,7 @@ import { relative } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { openBuildCache } from '../../src/grading/cli/build-cache.ts';
 import { hashSources } from '../../src/grading/cli/hash-sources.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 declare module 'vitest' {
   interface TaskMeta {
@@ -36,7 +36,7 @@ export async function cachedTest(
 ): Promise<void> {
   const { testPath, currentTestName } = expect.getState();
   if (!testPath || !currentTestName) throw new Error(`Call cachedTest('${name}') inside a test.`);
-  const testFile = relative(root, testPath).replaceAll('\\', '/');
+  const testFile = relative(repoRoot, testPath).replaceAll('\\', '/');
   // Two tests must never share an entry, even if their names differ only in punctuation.
   const id = createHash('sha256')
     .update([testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS']].join('\0'))

@@ -1,20 +1,20 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { collectSolutions, type SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
-import type { EngineFailure, EngineRun } from '../../src/features/cluster-lab/simulation-engine.ts';
-import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
+import type { EngineFailure, EngineRunProgress } from '../../src/features/cluster-lab/simulation-engine.ts';
+import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
-import { raftNodeExercise } from '../../src/features/exercise/saved-solutions.ts';
-import { createSolutionEngine } from '../../src/features/cluster-lab/solution-engine.ts';
-import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
+import { raftNodeExerciseId } from '../../src/features/exercise/saved-solutions.ts';
+import { createLearnerRaftEngine } from '../../src/features/cluster-lab/learner-raft-engine.ts';
+import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
 
 /** The cluster lab runs a learner's Raft node in the same sandbox as an exercise. */
-let run: RunProgram;
+let run: SandboxProgramRunner;
 beforeAll(async () => {
-  run = await createProgramRunner();
+  run = await createNodeProgramRunner();
 });
 
 const scenario = parseScenario(
@@ -23,10 +23,10 @@ const scenario = parseScenario(
 );
 
 const runSolution = (solution: string, until = 1_000, of: Scenario = scenario, parts: SolutionSources = {}) =>
-  new Promise<EngineRun | EngineFailure>((resolve) => {
+  new Promise<EngineRunProgress | EngineFailure>((resolve) => {
     const turns = { now: () => 0, schedule: () => () => {} };
-    const open = async () => ({ ...parts, [raftNodeExercise]: solution });
-    createSolutionEngine(open, run, resolve, turns).runUntil(of, until);
+    const open = async () => ({ ...parts, [raftNodeExerciseId]: solution });
+    createLearnerRaftEngine(open, run, resolve, turns).runUntil(of, until);
   });
 
 const referenceNode = `
@@ -36,7 +36,7 @@ export const raftNode = raftServer(keyValues, { isRead });
 
 describe('the learner’s node in the cluster lab', () => {
   it('gives exactly the same run as the course’s node if it behaves in the same way', async () => {
-    const result = (await runSolution(referenceNode)) as EngineRun;
+    const result = (await runSolution(referenceNode)) as EngineRunProgress;
     const { until } = result.recording;
     const watched = watchScenario(systemFor(scenario), scenario);
     watched.goOn(until);
@@ -47,8 +47,8 @@ describe('the learner’s node in the cluster lab', () => {
 
   it('has the interface that the exercise asks for', async () => {
     const { recording, judged } = (await runSolution(
-      readReferenceSolution(raftNodeExercise, root),
-    )) as EngineRun;
+      readReferenceSolution(raftNodeExerciseId, repoRoot),
+    )) as EngineRunProgress;
     expect(violationsIn(judged)).toEqual([]);
     expect(recording.trace.events.some(({ kind }) => kind === 'return')).toBe(true);
   });
@@ -59,7 +59,7 @@ describe('the learner’s node in the cluster lab', () => {
       '{ isRead, preVote: false, rules: { grantVote: () => true } }',
     );
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runSolution(generous, 1_000, split)) as EngineRun;
+    const { judged } = (await runSolution(generous, 1_000, split)) as EngineRunProgress;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
   });
 
@@ -77,21 +77,23 @@ describe('the learner’s node in the cluster lab', () => {
 ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
     const part = 'export const generous = () => true;';
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runSolution(withPart, 1_000, split, { 'raft/grant-vote': part })) as EngineRun;
+    const { judged } = (await runSolution(withPart, 1_000, split, {
+      'raft/grant-vote': part,
+    })) as EngineRunProgress;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
     expect(await runSolution(withPart)).toMatchObject({
       sentence: expect.stringContaining("imports './grant-vote.ts', which does not exist"),
     });
     const stored: SolutionSources = {
-      [raftNodeExercise]: withPart,
+      [raftNodeExerciseId]: withPart,
       'raft/grant-vote': part,
       'raft/pre-vote': 'x',
     };
-    expect(collectSolutions(raftNodeExercise, (exercise) => stored[exercise])).toEqual({
-      [raftNodeExercise]: withPart,
+    expect(collectSolutions(raftNodeExerciseId, (exercise) => stored[exercise])).toEqual({
+      [raftNodeExerciseId]: withPart,
       'raft/grant-vote': part,
     });
-    expect(collectSolutions(raftNodeExercise, () => undefined)).toBeUndefined();
+    expect(collectSolutions(raftNodeExerciseId, () => undefined)).toBeUndefined();
   });
 
   it('that violates a simulator rule is shown up to the violation', async () => {
@@ -99,7 +101,7 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
       init: () => ({ role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0, lastApplied: 0 }),
       step: (state) => ({ state, effects: [{ kind: 'shout' }] }),
     };`;
-    const { recording, judged } = (await runSolution(broken)) as EngineRun;
+    const { recording, judged } = (await runSolution(broken)) as EngineRunProgress;
     expect(recording.halted).toBe(true);
     expect(violationsIn(judged)[0]).toMatchObject({
       invariant: 'Simulator rules',

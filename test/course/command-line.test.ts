@@ -3,9 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
+import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, toProgressFile } from '../../src/features/progress/progress-file.ts';
 
 /** Runs a script from package.json directly, without npm's overhead. */
@@ -15,7 +15,7 @@ function run(command: keyof typeof packageJson.scripts, ...args: readonly string
     execFile(
       process.execPath,
       ['--import', 'tsx', ...script.split(' '), ...args],
-      { cwd: root },
+      { cwd: repoRoot },
       (error, stdout, stderr) => resolve({ code: error?.code ?? 0, said: stdout + stderr }),
     ),
   );
@@ -40,10 +40,10 @@ describe.concurrent('npm run', () => {
   });
 
   it('progress -- import lists the files that it would overwrite, and changes none without confirmation', async () => {
-    const { id } = readCatalogue(root)[0]!.exercises[0]!;
-    const before = readFileSync(`${root}/exercises/${id}.ts`, 'utf8');
+    const { id } = readCatalogue(repoRoot)[0]!.exercises[0]!;
+    const before = readFileSync(`${repoRoot}/exercises/${id}.ts`, 'utf8');
     const versions = [
-      { what: 'edited', at: 9e12, files: { [editorPath(id)]: '// a stranger’s code\n' } },
+      { what: 'edited', at: 9e12, files: { [solutionPathInEditor(id)]: '// a stranger’s code\n' } },
     ] as const;
     const folder = mkdtempSync(`${tmpdir()}/lockstep-import-`);
     writeFileSync(
@@ -54,7 +54,7 @@ describe.concurrent('npm run', () => {
     rmSync(folder, { recursive: true });
     expect([code, output]).toEqual([2, expect.stringContaining(`exercises/${id}.ts`)]);
     expect(output.replaceAll(/\s+/g, ' ')).toMatch(/Nothing was changed\..* --yes/);
-    expect(readFileSync(`${root}/exercises/${id}.ts`, 'utf8')).toBe(before);
+    expect(readFileSync(`${repoRoot}/exercises/${id}.ts`, 'utf8')).toBe(before);
   });
 
   it.each(['test', 'watch', 'reset'] as const)(

@@ -1,20 +1,20 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { coreModuleMinutesByItem } from '../../src/plugins/reading-time.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons, coreSections } from '../../src/features/course/core-module.ts';
+import { coreExercises, coreLessons, coreModuleOutline } from '../../src/features/course/core-module.ts';
 
 it('the core module follows the order of the course', () => {
-  const all = lessonFiles(root).map((file) => lessonPath(file).slice(1, -1));
+  const all = lessonFiles(repoRoot).map((file) => lessonPath(file).slice(1, -1));
   expect(all.filter((name) => coreLessons.includes(name))).toEqual(coreLessons);
 });
 
 it('lists each exercise under the lesson that contains it', () => {
-  const lessons = lessonsOfExercises(root);
-  for (const section of Object.values(coreSections))
+  const lessons = lessonsOfExercises(repoRoot);
+  for (const section of Object.values(coreModuleOutline))
     for (const [lesson, exercises] of Object.entries<readonly string[]>(section))
       for (const id of exercises) expect(lessonPath(lessons.get(id) ?? ''), id).toBe(`/${lesson}/`);
 });
@@ -24,21 +24,21 @@ it('takes about eight hours', () => {
 });
 
 it('has a page that links to every section', () => {
-  const page = readText(`${root}/docs/core-module/index.mdx`);
+  const page = readText(`${repoRoot}/docs/core-module/index.mdx`);
   const linked = [...page.matchAll(/<CoreLessons section="([^"]+)"/g)].map(([, section]) => section);
-  expect(linked).toEqual(Object.keys(coreSections));
+  expect(linked).toEqual(Object.keys(coreModuleOutline));
 });
 
 it("shows what the home page's example prints", () => {
-  const file = `${root}/docs/core-module/home.ts`;
-  expect(execFileSync(process.execPath, ['--import', 'tsx', file], { cwd: root, encoding: 'utf8' })).toBe(
+  const file = `${repoRoot}/docs/core-module/home.ts`;
+  expect(execFileSync(process.execPath, ['--import', 'tsx', file], { cwd: repoRoot, encoding: 'utf8' })).toBe(
     readText(`${file}.out`),
   );
 });
 
 it('is all that --core grades', () => {
   const command = ['--import', 'tsx', 'scripts/grade.ts', '--core', '--json'];
-  const report = execFileSync(process.execPath, command, { cwd: root, encoding: 'utf8' });
+  const report = execFileSync(process.execPath, command, { cwd: repoRoot, encoding: 'utf8' });
   const graded = [...report.matchAll(/"exercise": ?"([^"]+)"/g)].map(([, id]) => id);
   expect([...new Set(graded)].toSorted()).toEqual(coreExercises.toSorted());
 });

@@ -4,13 +4,13 @@ import { exerciseSystemOf, runAnswer, scenarioOf, systems } from '../../src/syst
 import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features/exercise/run-scenario.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { describeCounterexample } from '../../src/features/exercise/counterexample.ts';
 import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
 import { cachedTest } from './cached.ts';
-import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
+import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
 const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
   'throws a string': [
@@ -81,7 +81,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
 it('an infinite loop in a solution is stopped in the worker and reported with its line', async () => {
   const exercise = 'state-machines/majority-vote';
   const answers = { [exercise]: 'export function vote() {\n  for (;;);\n}\n' };
-  const run = await createProgramRunner();
+  const run = await createNodeProgramRunner();
   const result = await new Promise<ScenarioRunResult | string>((resolve) =>
     runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
@@ -92,12 +92,16 @@ it('an infinite loop in a solution is stopped in the worker and reported with it
 
 describe('a buggy solution on the command line', () => {
   const exercise = 'raft/grant-vote';
-  const buggy = readBuggySolutions(exercise, root).find(
+  const buggy = readBuggySolutions(exercise, repoRoot).find(
     ({ name }) => name === 'votes-for-every-good-log',
   )!.text;
 
   it('is reported with a minimal reproduction and a link to it', async () => {
-    const result = await describeCounterexample(exercise, { [exercise]: buggy }, await createProgramRunner());
+    const result = await describeCounterexample(
+      exercise,
+      { [exercise]: buggy },
+      await createNodeProgramRunner(),
+    );
     const [text, hash] = result!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
     expect(text).toBe(`In the simulation: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:
@@ -108,8 +112,8 @@ Minimal reproduction:
   });
 
   it('has no counterexample if the invariants hold, or if it does not compile', async () => {
-    const run = await createProgramRunner();
-    for (const text of [readReferenceSolution(exercise, root), 'export function {'])
+    const run = await createNodeProgramRunner();
+    for (const text of [readReferenceSolution(exercise, repoRoot), 'export function {'])
       expect(await describeCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();
   });
 });

@@ -2,20 +2,25 @@ import { describe, expect, it } from 'vitest';
 import { demos } from '../../src/demos/index.ts';
 import {
   precomputeDemoJson,
-  seedCount,
-  failingSeedsAt,
-  handlePositions,
+  seedsPerDemo,
+  seedFailureFlagsAt,
+  faultHandlePositions,
   findFailingSeeds,
 } from '../../src/demos/failing-seeds.ts';
-import { placeLabels, overlaps } from '../../src/figures/lanes/label-placement.ts';
-import { isObserverLane, splitBranches, truncateLanes, type Lane } from '../../src/figures/lanes/lanes.ts';
+import { placeLabels, boxesOverlap } from '../../src/figures/lanes/label-placement.ts';
+import {
+  isObserverLane,
+  splitComparedScenarios,
+  truncateLanes,
+  type Lane,
+} from '../../src/figures/lanes/lanes.ts';
 import { layOutLanes as geometryOf, visibleTimeRange } from '../../src/figures/lanes/layout.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 
-const read = (file: string) => readText(`${root}/${file}`);
+const read = (file: string) => readText(`${repoRoot}/${file}`);
 
 it('every demo is in src/demos/index.ts', () => {
   expect(Object.keys(demos).toSorted()).toEqual(demoFiles().map(({ name }) => name));
@@ -32,10 +37,10 @@ const visibleUntil = ({ bands, level, statuses = [], downtime = [] }: Lane, unti
 describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   const demo = demos[name]!;
   const { prediction, choice, fault, seedVariation, time } = demo;
-  const positions = handlePositions(demo);
+  const positions = faultHandlePositions(demo);
   const start = fault?.start ?? 0;
   const firstRun = (at: number, isFixed = false) => demo.play({ at, isFixed, seed: 0 });
-  const failsAt = (at: number) => failingSeedsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
+  const failsAt = (at: number) => seedFailureFlagsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
   const hasCode = demo.precomputed.code !== '';
 
   it('fails at first, and passes with the fix', () => {
@@ -117,7 +122,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
       ),
     ];
     for (const { run, now } of frames)
-      for (const part of splitBranches(run.draw())) {
+      for (const part of splitComparedScenarios(run.draw())) {
         const { labels, footnotes } = placeLabels(
           truncateLanes(part, now),
           geometryOf(part, visibleTimeRange(time, now), width),
@@ -125,7 +130,8 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
         );
         expect(footnotes, 'These labels have no room. Shorten them').toEqual([]);
         const misplaced = labels.filter(
-          (one) => one.x + one.width > width || labels.some((other) => one !== other && overlaps(one, other)),
+          (one) =>
+            one.x + one.width > width || labels.some((other) => one !== other && boxesOverlap(one, other)),
         );
         expect(
           misplaced.map(({ words }) => words),
@@ -140,7 +146,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   });
 
   it('has short sentences and well-formed lanes at every handle position', () => {
-    for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedCount])
+    for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedsPerDemo])
       for (const isFixed of hasCode ? [false, true] : [false])
         for (const at of positions) {
           const run = demo.play({ at, isFixed, seed });

@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const folder = 'src/demos';
 const supportModules = new Set(['demo', 'index', 'failing-seeds', 'describe-run']);
@@ -9,7 +9,7 @@ const supportModules = new Set(['demo', 'index', 'failing-seeds', 'describe-run'
  * relative to the repository root.
  */
 export const demoFiles = () =>
-  readdirSync(`${root}/${folder}`).flatMap((file) => {
+  readdirSync(`${repoRoot}/${folder}`).flatMap((file) => {
     const name = /^([\w-]+)\.ts$/.exec(file)?.[1];
     return name === undefined || supportModules.has(name)
       ? []

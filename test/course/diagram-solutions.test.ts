@@ -1,24 +1,24 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
 import {
-  availableActions,
+  availableFaultActions,
   scenarioWithFaults,
-  simulateCase,
+  simulateDiagramCase,
   type InjectedFault,
 } from '../../src/figures/diagram/fault-injection.ts';
 import { buildDiagramSteps, faultsAfterAction } from '../../src/figures/diagram/steps.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/index.ts';
-import type { RunProgram } from '../../src/features/exercise/run-in-sandbox.ts';
+import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { runSolutionInDiagram, type DiagramRunResult } from '../../src/features/exercise/run-in-diagram.ts';
-import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
+import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
 /** "Run with my solution", in the same sandbox as in a page. */
-let sandbox: RunProgram;
+let sandbox: SandboxProgramRunner;
 beforeAll(async () => {
-  sandbox = await createProgramRunner();
+  sandbox = await createNodeProgramRunner();
 });
 
 function run(
@@ -47,27 +47,27 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
 
   it.each(cases)('has the same messages with the reference, after any one fault: $name', (of) => {
     const faults = buildDiagramSteps(diagram, of).flatMap((step) =>
-      availableActions(step.frame).map((action) => faultsAfterAction(step, action)),
+      availableFaultActions(step.frame).map((action) => faultsAfterAction(step, action)),
     );
     for (const each of [[], ...faults]) {
       const run = runInDiagram(exercise, {}, scenarioWithFaults(of, each));
       const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
       expect(run.violation ?? run.error).toBeUndefined();
-      expect(sent(run.trace)).toEqual(sent(simulateCase(of, each)));
+      expect(sent(run.trace)).toEqual(sent(simulateDiagramCase(of, each)));
     }
   });
 
   it('gives the built-in outcome with the reference solution after a drop and a crash, and marks its boxes', async () => {
     const of = cases[0]!;
     const step = buildDiagramSteps(diagram, of).findLast(({ frame }) =>
-      availableActions(frame).some(({ kind }) => kind === 'drop'),
+      availableFaultActions(frame).some(({ kind }) => kind === 'drop'),
     )!;
-    const actions = availableActions(step.frame);
+    const actions = availableFaultActions(step.frame);
     const faults = [
       actions.find(({ kind }) => kind === 'drop')!,
       actions.findLast(({ kind }) => kind === 'crash')!,
     ].map((action): InjectedFault => ({ ...action, at: step.actsAt }));
-    const steps = stepsIn(await run(name, readReferenceSolution(exercise, root), of.name, faults));
+    const steps = stepsIn(await run(name, readReferenceSolution(exercise, repoRoot), of.name, faults));
     const { kind, text } = buildDiagramSteps(diagram, of, faults).at(-1)!.outcome!;
     expect(steps.at(-1)!.outcome).toEqual({
       kind,
@@ -78,14 +78,14 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
   });
 
   it('gives the same outcome with other correct solutions', async () => {
-    for (const { name: variant, text } of readVariants(exercise, root))
+    for (const { name: variant, text } of readVariants(exercise, repoRoot))
       expect(stepsIn(await run(name, text, cases[1]!.name)).at(-1)!.caption, variant).toContain(
         'the same result',
       );
   });
 
   it('names what the stub leaves unfinished', async () => {
-    expect(await run(name, readStub(exercise, root))).toEqual({
+    expect(await run(name, readStub(exercise, repoRoot))).toEqual({
       problem: expect.stringMatching(/isn’t finished\. Implement `\w+`/),
     });
   });
@@ -128,7 +128,7 @@ it.each([
     /, and Server 1 has applied it.* different result.* Server 3 have applied it/,
   ],
 ])('%s, %s: describes the bug %s', async (name, scenario, bugName, kind, text) => {
-  const { text: answer } = readBuggySolutions(diagramNamed(name).solution!.exercise, root).find(
+  const { text: answer } = readBuggySolutions(diagramNamed(name).solution!.exercise, repoRoot).find(
     (each) => each.name === bugName,
   )!;
   expect(stepsIn(await run(name, answer, scenario)).at(-1)!.outcome).toEqual({

@@ -1,8 +1,8 @@
 import { runAnswer, scenarioOf, systems } from '../../src/systems/harness/index.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { runRegisteredScenario } from '../../src/systems/registry.ts';
 import type { Time, Trace } from '../../src/sim/index.ts';
 import { huntExerciseId } from '../../src/features/cluster-lab/bug-hunt-scenarios.ts';
@@ -21,7 +21,8 @@ export const storedRuns = (): readonly (readonly [name: string, run: () => Displ
     .filter(({ path }) => !path.includes('/fixtures/'))
     .map(({ path, text }) => [path, () => runOf(text)] as const),
   ...hunts.map(
-    (hunt) => [huntExerciseId(hunt), () => runOf(readReferenceSolution(huntExerciseId(hunt), root))] as const,
+    (hunt) =>
+      [huntExerciseId(hunt), () => runOf(readReferenceSolution(huntExerciseId(hunt), repoRoot))] as const,
   ),
   ...systems.map((system) => {
     const all = system.faults.map(() => true);
@@ -39,7 +40,7 @@ const runOf = (text: string): DisplayedRun => {
 
 /** The traces that the live examples print. This runs each example, so it takes seconds. */
 export async function printedRuns(): Promise<readonly (readonly [name: string, run: DisplayedRun])[]> {
-  const workers = await openWorkers();
+  const workers = await openWorkerPool();
   const found: (readonly [string, DisplayedRun])[] = [];
   for (const { files, entry, sources } of readExamples()) {
     if (!Object.values(files).some((text) => /\btrace\b/.test(text))) continue;

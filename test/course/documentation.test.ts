@@ -3,13 +3,13 @@ import { dirname, join } from 'node:path';
 import { slug } from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const documents = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'AUTHORING.md', 'exercises/README.md'];
 /** Placeholders, and the files that AUTHORING.md tells the reader to create. */
 const hypothetical = /[<*]|apply-once|durable-write/;
 
-const proseOf = (file: string) => readText(join(root, file)).replace(/^```[\s\S]*?^```/gm, '');
+const proseOf = (file: string) => readText(join(repoRoot, file)).replace(/^```[\s\S]*?^```/gm, '');
 const anchorsOf = (file: string) =>
   [...proseOf(file).matchAll(/^#+ (.+)/gm)].map(([, title]) => slug(title!));
 
@@ -21,7 +21,7 @@ describe.each(documents)('%s', (file) => {
 
   it('links to files and headings that exist', () => {
     for (const { path, anchor } of links) {
-      expect(existsSync(join(root, path)), path).toBe(true);
+      expect(existsSync(join(repoRoot, path)), path).toBe(true);
       if (anchor) expect(anchorsOf(path), path).toContain(anchor);
     }
   });
@@ -29,7 +29,7 @@ describe.each(documents)('%s', (file) => {
   it('links each identifier to a file that contains it', () => {
     for (const { text, path } of links) {
       const name = /^`(\w+)`$/.exec(text)?.[1];
-      if (name) expect(readText(join(root, path)), path).toMatch(new RegExp(`\\b${name}\\b`));
+      if (name) expect(readText(join(repoRoot, path)), path).toMatch(new RegExp(`\\b${name}\\b`));
     }
   });
 
@@ -37,6 +37,6 @@ describe.each(documents)('%s', (file) => {
     const paths = [...prose.matchAll(/`((?:src|test|docs|scripts|\.ci)\/[^`\s]*)`/g)].map(
       ([, path]) => path!,
     );
-    expect(paths.filter((path) => !hypothetical.test(path) && !existsSync(join(root, path)))).toEqual([]);
+    expect(paths.filter((path) => !hypothetical.test(path) && !existsSync(join(repoRoot, path)))).toEqual([]);
   });
 });

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openTypeCheck } from '../../src/grading/cli/load-type-checker.ts';
+import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
 import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 import { createTaskLineFinder } from '../../src/features/course/find-task-line.ts';
 import { visibleLineCount } from '../../src/features/course/example-folding.ts';
 import { readExamples } from './examples.ts';
 import { cachedTest } from './cached.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 let workers: WorkerPool;
 beforeAll(async () => {
-  workers = await openWorkers();
+  workers = await openWorkerPool();
 });
 
 const runner = [
@@ -37,7 +37,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
       `types-of-${sources[0]}`,
       [...sources, 'src/grading/typecheck', 'test/course/examples.test.ts'],
       async () => {
-        const diagnose = await openTypeCheck();
+        const diagnose = await loadTypeChecker();
         for (const path of Object.keys(files)) expect(diagnose(files, path), path).toEqual([]);
       },
     ));
@@ -62,7 +62,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
           if (printed.some((text) => text.startsWith(prints))) solved.push(line);
         }
         expect(solved).toEqual([answer]);
-        expect((await openTypeCheck())(changed(answer), `/${file}`)).toEqual([]);
+        expect((await loadTypeChecker())(changed(answer), `/${file}`)).toEqual([]);
       },
     ),
   );

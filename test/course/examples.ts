@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseFrontMatter, lessonFiles, type FrontMatter } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 export interface LessonExample {
@@ -23,16 +23,16 @@ export interface LessonExample {
  *
  * @throws Error if a file is missing
  */
-export function readExamples(lessons: readonly string[] = lessonFiles(root)): LessonExample[] {
+export function readExamples(lessons: readonly string[] = lessonFiles(repoRoot)): LessonExample[] {
   return lessons.flatMap((lesson) => {
-    const text = readText(`${root}/${lesson}`);
+    const text = readText(`${repoRoot}/${lesson}`);
     const { task } = parseFrontMatter(text);
     return [...text.matchAll(/<LiveExample\s([\s\S]*?)\/>/g)].map(([, attributes]) => {
       const attribute = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes!)?.[1] ?? '';
       const names = attribute('files')
         .split(/[\s,]+/)
         .filter(Boolean);
-      const directory = `${root}/${dirname(lesson)}`;
+      const directory = `${repoRoot}/${dirname(lesson)}`;
       for (const name of names) {
         if (!existsSync(`${directory}/${name}`))
           throw new Error(`${lesson} shows ${name}, but there is no such file beside the lesson.`);

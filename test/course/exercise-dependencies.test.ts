@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { dependenciesOf, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import {
+  transitiveExerciseDependencies,
+  readReferenceSolution,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
 import { readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 
 /**
@@ -10,8 +14,8 @@ import type { Verdict } from '../../src/grading/verdict/verdict.ts';
  * raft/grant-vote.
  */
 const exercise = 'raft/pre-vote';
-const solutionTo = (id: string) => readReferenceSolution(id, root);
-const importingSolution = readVariants(exercise, root).find(
+const solutionTo = (id: string) => readReferenceSolution(id, repoRoot);
+const importingSolution = readVariants(exercise, repoRoot).find(
   ({ name }) => name === 'imports-the-comparison-of-logs',
 )!.text;
 const importLine = importingSolution.slice(0, importingSolution.lastIndexOf('#exercise/')).split('\n').length;
@@ -19,7 +23,9 @@ const importLine = importingSolution.slice(0, importingSolution.lastIndexOf('#ex
 type Overrides = Readonly<Record<string, string>>;
 
 const dependenciesWith = (overrides: Overrides) =>
-  Object.fromEntries(dependenciesOf(exercise, root).map((id) => [id, overrides[id] ?? solutionTo(id)]));
+  Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((id) => [id, overrides[id] ?? solutionTo(id)]),
+  );
 
 async function grade(overrides: Overrides = {}): Promise<Verdict> {
   const [graded] = await gradeSubmissions([
@@ -36,7 +42,7 @@ describe('a solution that imports solutions to other exercises', () => {
   });
 
   it('is still to do if one of them is, and says which', async () => {
-    const { outcome, tests } = await grade({ 'raft/grant-vote': readStub('raft/grant-vote', root) });
+    const { outcome, tests } = await grade({ 'raft/grant-vote': readStub('raft/grant-vote', repoRoot) });
     expect(outcome).toBe('in-progress');
     expect(new Set(tests.map(({ todo }) => todo))).toEqual(
       new Set([undefined, 'raft/grant-vote: compare the last terms, and the lengths if the terms are equal']),
@@ -96,7 +102,7 @@ export const invoice = (prices: readonly number[]): number =>
   async function gradeOrder(overrides: Overrides = {}): Promise<Verdict> {
     const parts = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...overrides };
     const answer = { exercise: 'fixture/order', text: order, parts };
-    const [graded] = await gradeSubmissions([answer], `${root}/test/course/fixture`);
+    const [graded] = await gradeSubmissions([answer], `${repoRoot}/test/course/fixture`);
     return graded!.verdict;
   }
 

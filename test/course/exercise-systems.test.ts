@@ -13,7 +13,7 @@ import {
   readReferenceSolution,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { runToCompletion } from '../../src/sim/index.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
@@ -31,8 +31,8 @@ import { cachedTest } from './cached.ts';
  */
 function expectedViolations(exercise: string): readonly (readonly [mistake: string, sentence: string])[] {
   const file = `test/exercises/${exercise}/system.json`;
-  return existsSync(`${root}/${file}`)
-    ? Object.entries(JSON.parse(readText(`${root}/${file}`)) as Record<string, string>)
+  return existsSync(`${repoRoot}/${file}`)
+    ? Object.entries(JSON.parse(readText(`${repoRoot}/${file}`)) as Record<string, string>)
     : [];
 }
 
@@ -42,7 +42,7 @@ const seedsPerCombination = Number(process.env['LOCKSTEP_SEEDS_OF_EACH'] ?? 1);
 describe.each(systems.map((system) => [system.exercise, system] as const))(
   'the system of %s',
   (exercise, system) => {
-    const solutions = { solution: readReferenceSolution(exercise, root), 'empty file': '' };
+    const solutions = { solution: readReferenceSolution(exercise, repoRoot), 'empty file': '' };
 
     it.each(Object.entries(solutions))('keeps its invariants under all faults, with the %s', (name, text) =>
       cachedTest(
@@ -67,7 +67,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
       const fallbacksFor = async (text: string) =>
         simulateSolution(system, await evaluateSolution(text), system.faults, 1).lent;
       expect(await fallbacksFor(solutions.solution)).toEqual([]);
-      const lent = await fallbacksFor(readStub(exercise, root));
+      const lent = await fallbacksFor(readStub(exercise, repoRoot));
       expect(lent, 'Pass the solution’s exports through withReferenceFallback.').not.toEqual([]);
       expect(lent).toEqual([...new Set(lent)]);
     });
@@ -81,7 +81,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
     });
 
     it.each(violations)('exposes the bug %s with the default faults', async (name, sentence) => {
-      const bug = readBuggySolutions(exercise, root).find((each) => each.name === name);
+      const bug = readBuggySolutions(exercise, repoRoot).find((each) => each.name === name);
       if (!bug) throw new Error(`system.json names ${name}, which is not in mistakes.diff.`);
       const message = simulateSolution(
         system,
@@ -100,9 +100,9 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
   'the page of %s',
   (exercise, system) => {
     it('first shows how far the system gets without the learner’s code', async () => {
-      const { lent } = runWithoutFaults(exercise, await evaluateSolution(readStub(exercise, root)));
+      const { lent } = runWithoutFaults(exercise, await evaluateSolution(readStub(exercise, repoRoot)));
       expect(lent).toHaveLength(1);
-      expect(readReferenceSolution(exercise, root)).toContain(lent[0]);
+      expect(readReferenceSolution(exercise, repoRoot)).toContain(lent[0]);
     });
 
     it('shrinks a bug to a counterexample that every correct solution passes', () =>
@@ -111,14 +111,14 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
         [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
         async () => {
           const [name] = expectedViolations(exercise)[0]!;
-          const bug = readBuggySolutions(exercise, root).find((each) => each.name === name)!;
+          const bug = readBuggySolutions(exercise, repoRoot).find((each) => each.name === name)!;
           const counterexample = runToCompletion(
             shrinkSolutionRun(exercise, await evaluateSolution(bug.text), defaultScenarioOf(system)),
           )!;
           expect(counterexample.judgement.kind, name).toBe('broken');
           const correctSolutions = [
-            { name: 'solution', text: readReferenceSolution(exercise, root) },
-            ...readVariants(exercise, root),
+            { name: 'solution', text: readReferenceSolution(exercise, repoRoot) },
+            ...readVariants(exercise, repoRoot),
           ];
           for (const { name, text } of correctSolutions) {
             const { judgement } = runAnswer(exercise, await evaluateSolution(text), counterexample.scenario);
@@ -130,13 +130,13 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
 );
 
 it('the generated registry lists every system.ts and model-check.ts', () => {
-  const { path, text } = generateExerciseRegistry(root);
+  const { path, text } = generateExerciseRegistry(repoRoot);
   expect(readText(path), 'Write it with: npm run maintain -- stubs').toBe(text);
 });
 
 it('the auction house shows a service that ignores its timers', async () => {
   const exercise = 'aeron-cluster/auction-timers';
-  const solution = readReferenceSolution(exercise, root);
+  const solution = readReferenceSolution(exercise, repoRoot);
   const ignores = solution.replace(/(onTimerEvent\([^)]*\): void \{)/, '$1 if (correlationId >= 0) return;');
   const system = exerciseSystemOf(exercise);
   expect(simulateSolution(system, await evaluateSolution(ignores), defaultFaultsOf(system)).sentence).toMatch(

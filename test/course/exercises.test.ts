@@ -6,34 +6,40 @@ import {
   exerciseFilePaths,
   filesUnder,
   lessonFiles,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readExerciseMetadata,
   readCatalogue,
   readReferenceSolution,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { dependencyFiles } from '../../src/grading/verdict/exercise-dependencies.ts';
-import { exportedNames } from '../../src/grading/verdict/precheck.ts';
-import { editorPath, isScenario, referenceSolutionFile } from '../../src/grading/verdict/solution-paths.ts';
+import { dependencySourcesByPath } from '../../src/grading/verdict/exercise-dependencies.ts';
+import { exportedNames } from '../../src/grading/verdict/static-checks.ts';
+import {
+  solutionPathInEditor,
+  isScenarioExercise,
+  referenceSolutionFile,
+} from '../../src/grading/verdict/solution-paths.ts';
 import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
-import { openTypeCheck } from '../../src/grading/cli/load-type-checker.ts';
+import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
-import { renderTask } from '../../src/grading/cli/render-task.ts';
-import { splitTask, testsByRequirement } from '../../src/features/course/task-requirements.ts';
+import { renderTaskHtml } from '../../src/grading/cli/render-task.ts';
+import { splitTaskAtRequirements, testsByRequirement } from '../../src/features/course/task-requirements.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 
 /** Checks the requirements that every exercise must meet. Each failure message says how to fix it. */
-const ids = exerciseIds(root);
-const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+const ids = exerciseIds(repoRoot);
+const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 
 /** The reference solutions of the exercises that this one may import. */
 const dependencySolutions = (id: string) =>
-  Object.fromEntries(dependenciesOf(id, root).map((part) => [part, readReferenceSolution(part, root)]));
+  Object.fromEntries(
+    transitiveExerciseDependencies(id, repoRoot).map((part) => [part, readReferenceSolution(part, repoRoot)]),
+  );
 
 const testsNotInState = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),
@@ -43,9 +49,9 @@ const testsNotInState = (verdict: Verdict, state: string) => [
 describe.each(ids)('%s', (id) => {
   const about = `test/exercises/${id}/about.json`;
   const exercise = exercises.find((each) => each.id === id)!;
-  const solution = readReferenceSolution(id, root);
-  const bugs = readBuggySolutions(id, root);
-  const variants = readVariants(id, root);
+  const solution = readReferenceSolution(id, repoRoot);
+  const bugs = readBuggySolutions(id, repoRoot);
+  const variants = readVariants(id, repoRoot);
   let stubVerdict: Verdict;
   let solutionVerdict: Verdict;
   let gradedBugs: readonly GradedSubmission[];
@@ -54,7 +60,7 @@ describe.each(ids)('%s', (id) => {
   beforeAll(async () => {
     const answer = { exercise: id, parts: dependencySolutions(id) };
     const submissions = [
-      { ...answer, text: readStub(id, root) },
+      { ...answer, text: readStub(id, repoRoot) },
       { ...answer, text: solution },
       // A test must catch each bug, even without the type check. test/e2e/grading-parity.spec.ts needs the
       // full verdict for the first one.
@@ -62,7 +68,7 @@ describe.each(ids)('%s', (id) => {
       // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
       ...variants.map(({ text }, index) => ({ ...answer, text, seed: index + 1 })),
     ];
-    const [stub, reference, ...others] = await gradeSubmissions(submissions, root, { reuse: true });
+    const [stub, reference, ...others] = await gradeSubmissions(submissions, repoRoot, { reuse: true });
     [stubVerdict, solutionVerdict] = [stub!.verdict, reference!.verdict];
     gradedBugs = others.slice(0, bugs.length);
     gradedVariants = others.slice(bugs.length);
@@ -71,8 +77,10 @@ describe.each(ids)('%s', (id) => {
   it('has a title, a summary and exactly one lesson', () => {
     expect(exercise.title, `Write "title" in ${about}`).toBeTruthy();
     expect(exercise.summary, `Write "summary" in ${about}`).toBeTruthy();
-    const containingLessons = lessonFiles(root).flatMap((file) =>
-      [...readText(`${root}/${file}`).matchAll(new RegExp(`<Exercise\\s+id="${id}"`, 'g'))].map(() => file),
+    const containingLessons = lessonFiles(repoRoot).flatMap((file) =>
+      [...readText(`${repoRoot}/${file}`).matchAll(new RegExp(`<Exercise\\s+id="${id}"`, 'g'))].map(
+        () => file,
+      ),
     );
     expect(containingLessons, `Write <Exercise id="${id}" /> in exactly one lesson`).toHaveLength(1);
   });
@@ -88,11 +96,13 @@ describe.each(ids)('%s', (id) => {
   });
 
   // As strict as `npx tsc -p .`, which also checks the suites.
-  it.skipIf(isScenario(id))('has no type errors in its stub or its solution', async () => {
-    const diagnose = await openTypeCheck();
-    const file = editorPath(id);
-    for (const text of [readStub(id, root), solution])
-      expect(diagnose({ ...dependencyFiles(dependencySolutions(id)), [file]: text }, file)).toEqual([]);
+  it.skipIf(isScenarioExercise(id))('has no type errors in its stub or its solution', async () => {
+    const diagnose = await loadTypeChecker();
+    const file = solutionPathInEditor(id);
+    for (const text of [readStub(id, repoRoot), solution])
+      expect(diagnose({ ...dependencySourcesByPath(dependencySolutions(id)), [file]: text }, file)).toEqual(
+        [],
+      );
   });
 
   it('has a stub in which every test is still to do', () => {
@@ -136,7 +146,7 @@ describe.each(ids)('%s', (id) => {
   });
 
   it('may not import a module that exports what the learner should write', async () => {
-    for (const module of readExerciseMetadata(id, root).imports ?? []) {
+    for (const module of readExerciseMetadata(id, repoRoot).imports ?? []) {
       const path = (packageJson.imports as unknown as Record<string, string>)[module];
       expect(
         path,
@@ -144,7 +154,7 @@ describe.each(ids)('%s', (id) => {
       ).toBeDefined();
       const requiredExports = exportedNames(parseModule(stripTypes(solution, id), id));
       const moduleExports = Object.keys(
-        (await import(/* @vite-ignore */ pathToFileURL(`${root}/${path}`).href)) as object,
+        (await import(/* @vite-ignore */ pathToFileURL(`${repoRoot}/${path}`).href)) as object,
       );
       expect(
         moduleExports.filter((name) => requiredExports.has(name)),
@@ -157,9 +167,9 @@ describe.each(ids)('%s', (id) => {
   it.runIf(process.env['LOCKSTEP_AUTHOR'])(
     'has the stub in exercises/ that is generated from its solution',
     () => {
-      const { answer } = exerciseFilePaths(id, root);
+      const { answer } = exerciseFilePaths(id, repoRoot);
       expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(
-        readStub(id, root),
+        readStub(id, repoRoot),
       );
     },
   );
@@ -167,17 +177,17 @@ describe.each(ids)('%s', (id) => {
 
 it('a solution may import only solutions to exercises that exist', () => {
   for (const id of ids)
-    for (const part of readExerciseMetadata(id, root).parts ?? [])
+    for (const part of readExerciseMetadata(id, repoRoot).parts ?? [])
       expect(ids, `"parts" in test/exercises/${id}/about.json`).toContain(part);
 });
 
 it('"rules" names the tests for each requirement of a task', () => {
-  expect(ids.filter((id) => !isScenario(id)).flatMap(problemsInRules)).toEqual([]);
+  expect(ids.filter((id) => !isScenarioExercise(id)).flatMap(problemsInRules)).toEqual([]);
 });
 
 function problemsInRules(id: string): readonly string[] {
-  const { hints, rules = [] } = readExerciseMetadata(id, root);
-  const { points } = splitTask(renderTask(readStub(id, root)));
+  const { hints, rules = [] } = readExerciseMetadata(id, repoRoot);
+  const { points } = splitTaskAtRequirements(renderTaskHtml(readStub(id, repoRoot)));
   const tests = Object.keys(hints);
   const testIndexes = testsByRequirement(rules, tests).flat();
   const missing = rules.flat().filter((prefix) => !tests.some((test) => test.startsWith(prefix)));
@@ -212,6 +222,6 @@ it('every file belongs to an exercise', () => {
     ids.flatMap((id) => [referenceSolutionFile(id), ...names].map((name) => `${id}/${name}`)),
   );
   expect(
-    filesUnder(`${root}/test/exercises`, '').filter((file) => /\.\w+$/.test(file) && !known.has(file)),
+    filesUnder(`${repoRoot}/test/exercises`, '').filter((file) => /\.\w+$/.test(file) && !known.has(file)),
   ).toEqual([]);
 });

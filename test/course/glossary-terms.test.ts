@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessonFiles, createTermFinder, expandGlossaryTag } from '../../src/plugins/glossary.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 const find = createTermFinder(glossary);
@@ -9,7 +9,7 @@ const lessons = readLessonFiles().map(({ name, file }) => ({ name, file, text: p
 
 /** A lesson's text without its `term:` line, sources, link targets and component attributes. */
 function proseOf(file: string): string {
-  return readText(`${root}/${file}`)
+  return readText(`${repoRoot}/${file}`)
     .replace(/^term: .*$/m, '')
     .replace(/<Sources>[\s\S]*?<\/Sources>/, '')
     .replace(/\]\([^)]*\)/g, ']')
@@ -33,7 +33,7 @@ it.each(glossary)('“$term” is taught in a lesson that exists and uses it', (
 });
 
 it('the page has every term, in alphabetical order', () => {
-  const page = expandGlossaryTag(readText(`${root}/docs/glossary/index.mdx`));
+  const page = expandGlossaryTag(readText(`${repoRoot}/docs/glossary/index.mdx`));
   const headings = [...page.matchAll(/^### (.+)$/gm)].map(([, term]) => term!);
   expect(headings).toEqual(
     glossary.map(({ term }) => term).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)),

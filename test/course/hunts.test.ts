@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
-import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
+import { minServers, serverIdsForCount } from '../../src/systems/raft/variant.ts';
 import { readHuntBug } from '../../src/plugins/exercise-sources.ts';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importPatchedHunts, countInRaftSource } from './patched-hunts.ts';
 import { hardHunts, solutionOf, countChanceSolutions, solves } from './hunts.ts';
 import { cachedTest } from './cached.ts';
@@ -13,7 +13,7 @@ const tries = 200;
 const maxChanceSolutions = tries / 20 - 1;
 
 it('every hunt is an exercise', () => {
-  const ids = exerciseIds(root).filter((id) => id.startsWith('hunts/'));
+  const ids = exerciseIds(repoRoot).filter((id) => id.startsWith('hunts/'));
   expect(hunts.map(({ name }) => `hunts/${name}`).toSorted()).toEqual(ids);
   expect(hunts).toHaveLength(12);
 });
@@ -30,7 +30,7 @@ describe.each(hunts)('the hunt $name', (hunt) => {
 
   it('is solved by its reference scenario while forty clients wait, each with another command for the same key', () => {
     const waiting = Array.from({ length: 40 }, (_, index) => `w${index}`);
-    const servers = hunt.cluster.servers ?? serversOf(minServers);
+    const servers = hunt.cluster.servers ?? serverIdsForCount(minServers);
     const lines = [
       `partition ${servers.join(' ')} | ${waiting.join(' ')}`,
       ...waiting.map((client, index) => `client ${client} sends add x ${1_000 + index} to n1`),

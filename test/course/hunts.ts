@@ -1,10 +1,10 @@
 import { hunts, isSolved, runHunt, type Hunt } from '../../src/systems/raft/hunts/index.ts';
-import { minServers, serversOf } from '../../src/systems/raft/variant.ts';
+import { minServers, serverIdsForCount } from '../../src/systems/raft/variant.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, seededRandom, type Random } from '../../src/sim/index.ts';
 
-export const solutionOf = ({ name }: Hunt): string => readReferenceSolution(`hunts/${name}`, root);
+export const solutionOf = ({ name }: Hunt): string => readReferenceSolution(`hunts/${name}`, repoRoot);
 
 /**
  * Whether a scenario solves a hunt: the buggy cluster violates the guarantee, and the correct one doesn't.
@@ -34,7 +34,7 @@ export function countChanceSolutions(hunt: Hunt, tries: number): number {
  */
 function generateScenario({ cluster }: Hunt, length: number, seed: number): string {
   const random = seededRandom(seed);
-  const servers = cluster.servers ?? serversOf(minServers);
+  const servers = cluster.servers ?? serverIdsForCount(minServers);
   const commands = Array.from({ length: length - 1 }, (_, index) => {
     const wait = index === 0 ? 50 : random.pick([0, 5, 10, 20, 50]);
     return `after ${wait}ms ${random.pick(commandGenerators)(random, servers, cluster.members !== undefined)}`;

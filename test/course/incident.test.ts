@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { incidents } from '../../src/systems/incident/index.ts';
 import { simulateIncident } from '../../src/systems/incident/simulate.ts';
 import {
-  allDecisions,
+  possibleDecisions,
   roles,
   type IncidentCause,
   type IncidentDecision,
@@ -25,7 +25,7 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
     it('can be ended by one decision but not by waiting, and no role alone sees its cause', () =>
       cachedTest(`incident-${id}`, sources, () => {
         const waiting = failedPayments(incident);
-        const [best, minFailed] = allDecisions
+        const [best, minFailed] = possibleDecisions
           .map((decision) => [decision, failedPayments(incident, decision)] as const)
           .toSorted(([, one], [, other]) => one - other)[0]!;
         expect(waiting, 'This incident does little harm without any action.').toBeGreaterThan(50);
@@ -46,7 +46,7 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
       }));
 
     it('leads to lessons that exist', () => {
-      expect(lessonFiles(root).map(lessonPath)).toEqual(expect.arrayContaining([...incident.lessons]));
+      expect(lessonFiles(repoRoot).map(lessonPath)).toEqual(expect.arrayContaining([...incident.lessons]));
     });
   },
 );
@@ -54,6 +54,6 @@ describe.each(incidents.map((incident) => [incident.id, incident] as const))(
 it('names the state of a cluster after its decisions', () => {
   const [incident] = incidents;
   expect(simulateIncident(incident!, ['lead n2'])).toEqual(simulateIncident(incident!, ['lead n2']));
-  const names = allDecisions.map((decision) => simulateIncident(incident!, [decision]).state);
-  expect(new Set(names).size).toBe(allDecisions.length);
+  const names = possibleDecisions.map((decision) => simulateIncident(incident!, [decision]).state);
+  expect(new Set(names).size).toBe(possibleDecisions.length);
 });

@@ -3,7 +3,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { replaceFiles } from '../../src/features/cli/replace-files-atomically.ts';
+import { replaceFilesAtomically } from '../../src/features/cli/replace-files-atomically.ts';
 import { coreExercises } from '../../src/features/course/core-module.ts';
 import {
   exerciseIds,
@@ -12,19 +12,19 @@ import {
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
 
 const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
-const ids = exerciseIds(root);
+const ids = exerciseIds(repoRoot);
 const [account, vote] = ['state-machines/bank-account', 'state-machines/majority-vote'];
-const solution = readReferenceSolution(vote, root);
+const solution = readReferenceSolution(vote, repoRoot);
 const buggy = solution.replace('Math.floor(replicas / 2) + 1', 'Math.ceil(replicas / 2)');
 const keys = { down: '\u001b[B', enter: '\r', ctrlC: '\u0003' };
 
 const pathOf = (id: string) => exerciseFilePaths(id, course).answer;
 /** Saves as many editors do, by renaming a temporary file over the old one. */
-const save = (id: string, text: string) => replaceFiles([{ path: pathOf(id), text }]);
+const save = (id: string, text: string) => replaceFilesAtomically([{ path: pathOf(id), text }]);
 const backups = () =>
   readdirSync(`${course}/exercises/state-machines`)
     .filter((name) => name.includes('.saved-'))
@@ -52,13 +52,13 @@ beforeAll(() => {
   // The scripts find the course from their own location, so they have to be copies.
   const filter = (path: string) => !/node_modules$|\.test\.ts$/.test(path);
   for (const name of ['src', 'scripts', 'package.json', 'package-lock.json', 'tsconfig.json'])
-    cpSync(`${root}/${name}`, `${course}/${name}`, { recursive: true, filter });
+    cpSync(`${repoRoot}/${name}`, `${course}/${name}`, { recursive: true, filter });
   for (const name of ['docs', 'test', 'node_modules'])
-    symlinkSync(`${root}/${name}`, `${course}/${name}`, 'junction');
-  for (const id of ids) save(id, readStub(id, root));
+    symlinkSync(`${repoRoot}/${name}`, `${course}/${name}`, 'junction');
+  for (const id of ids) save(id, readStub(id, repoRoot));
 });
 beforeEach(() => {
-  for (const id of [account, vote]) save(id, readStub(id, root));
+  for (const id of [account, vote]) save(id, readStub(id, repoRoot));
   for (const path of backups()) rmSync(path);
 });
 afterAll(() => rmSync(course, { recursive: true, maxRetries: 10 }));
@@ -99,7 +99,7 @@ describe('npm run watch', () => {
     expect(readText(pathOf(vote))).toBe(solution);
     watch.type('ry');
     await watch.waitFor(/^.*not started[^]*Your previous code is saved as[^]* 0 of \d+ solved/);
-    expect(readText(pathOf(vote))).toBe(readStub(vote, root));
+    expect(readText(pathOf(vote))).toBe(readStub(vote, repoRoot));
     expect(backups().map((path) => readText(path))).toEqual([solution]);
 
     watch.type('n');
@@ -160,7 +160,7 @@ describe('npm run reset, with several edited exercises', () => {
   beforeEach(() => [account, vote].forEach((id, index) => save(id, edits[index]!)));
 
   function expectReset(): void {
-    expect(contents()).toEqual([account, vote].map((id) => readStub(id, root)));
+    expect(contents()).toEqual([account, vote].map((id) => readStub(id, repoRoot)));
     expect(backups().map((path) => readText(path))).toEqual(edits);
   }
 

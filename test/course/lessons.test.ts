@@ -9,11 +9,11 @@ import {
   readExerciseMetadata,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
-const read = (file: string) => readText(`${root}/${file}`);
-const pages = lessonFiles(root);
+const read = (file: string) => readText(`${repoRoot}/${file}`);
+const pages = lessonFiles(repoRoot);
 const isHunt = (file: string) => file.startsWith('docs/09-hunts/');
 /** `docs/NN-chapter/NN-lesson/index.mdx`; a chapter's own page is one level up. */
 const chapterPages = pages.filter((file) => file.split('/').length === 4);
@@ -134,9 +134,9 @@ describe('the hunts', () => {
     it('is short, has the title of its exercise, and leaves the incident report to the task', () => {
       const prose = withoutCode(text).replace(/<Sources>[\s\S]*|<[^>]*>/g, '');
       expect(prose.split(/\s+/).length, 'words before the sources').toBeLessThan(130);
-      expect(text).toContain(`\ntitle: '${readExerciseMetadata(id, root).title}'\n`);
+      expect(text).toContain(`\ntitle: '${readExerciseMetadata(id, repoRoot).title}'\n`);
       expect(text).toMatch(/^description: \S.{20,}/m);
-      expect(readStub(id, root)).toContain('# **Incident report.**');
+      expect(readStub(id, repoRoot)).toContain('# **Incident report.**');
     });
   });
 });
@@ -161,7 +161,7 @@ describe('internal links', () => {
     for (const [, target] of withoutCode(read(file)).matchAll(/\]\((\.[^)\s]*|#[^)\s]*)\)/g)) {
       const [path, anchor] = target!.split('#') as [string, string | undefined];
       const destination = path === '' ? file : join(dirname(file), path);
-      expect(existsSync(`${root}/${destination}`), `${target} in ${file}`).toBe(true);
+      expect(existsSync(`${repoRoot}/${destination}`), `${target} in ${file}`).toBe(true);
       if (anchor !== undefined) expect([...anchorsOf(destination)], `${target} in ${file}`).toContain(anchor);
     }
   });

@@ -4,24 +4,24 @@ import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
 import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';
 import {
   architectureOf,
-  layouts,
+  diagramLayouts,
   type DiagramCase,
   type Diagram,
   type Rect,
 } from '../../src/figures/diagram/diagram.ts';
 import { buildDiagramFrame, type DiagramFrame } from '../../src/figures/diagram/frame.ts';
-import { pointAlong, rectAround, contains, rectsOverlap } from '../../src/figures/diagram/geometry.ts';
+import { pointAlong, rectAround, rectContains, rectsOverlap } from '../../src/figures/diagram/geometry.ts';
 import { layOutFrame, type DrawnText } from '../../src/figures/diagram/layout.ts';
 import {
-  availableActions,
+  availableFaultActions,
   scenarioWithFaults,
-  simulateCase,
+  simulateDiagramCase,
   type InjectedFault,
 } from '../../src/figures/diagram/fault-injection.ts';
 import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {
@@ -32,7 +32,7 @@ function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly str
 }
 
 function layoutProblems(frame: DiagramFrame): string[] {
-  return layouts.flatMap((layout) => {
+  return diagramLayouts.flatMap((layout) => {
     const { width, height, boxes, groups, links, messages } = layOutFrame(frame, layout);
     const problems: string[] = [];
     type Part = Pick<DrawnText, 'text' | 'rect'>;
@@ -40,7 +40,7 @@ function layoutProblems(frame: DiagramFrame): string[] {
       parts
         .filter((part) => part !== undefined)
         .forEach(({ text, rect }, index, all) => {
-          if (!contains(outer, rect)) problems.push(`"${text}" overflows ${where}`);
+          if (!rectContains(outer, rect)) problems.push(`"${text}" overflows ${where}`);
           for (const other of all.slice(0, index))
             if (rectsOverlap(rect, other.rect))
               problems.push(`"${text}" overlaps "${other.text}" in ${where}`);
@@ -96,11 +96,13 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
     steps: buildDiagramSteps(diagram, of, faults),
   });
   return buildDiagramSteps(diagram, of).flatMap((step, index) =>
-    availableActions(step.frame).flatMap((action) => {
+    availableFaultActions(step.frame).flatMap((action) => {
       const first = attempt(`step ${index + 1}, ${action.id}`, faultsAfterAction(step, action));
       if (action.kind !== 'crash') return [first];
       const restarts = [first.steps[index + 1]!, first.steps.at(-1)!].map((later) => {
-        const restart = availableActions(later.frame).find(({ id }) => id === `restart ${action.target}`)!;
+        const restart = availableFaultActions(later.frame).find(
+          ({ id }) => id === `restart ${action.target}`,
+        )!;
         return attempt(`${first.name}, restart at ${later.actsAt} ms`, faultsAfterAction(later, restart));
       });
       return [first, ...restarts];
@@ -109,7 +111,7 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
 }
 
 it('lists every file of src/diagrams in its index', () => {
-  const files = readdirSync(`${root}/src/diagrams`).filter(
+  const files = readdirSync(`${repoRoot}/src/diagrams`).filter(
     (file) => file.endsWith('.ts') && file !== 'index.ts',
   );
   expect(Object.keys(diagrams).sort()).toEqual(files.map((file) => file.replace(/\.ts$/, '')).sort());
@@ -125,7 +127,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     expect(diagram.cases.some(({ goal, steps }) => goal ?? steps.some(({ predict }) => predict))).toBe(true);
   });
 
-  it.each(layouts)('labels its arrows in the first frame (%s)', (layout) => {
+  it.each(diagramLayouts)('labels its arrows in the first frame (%s)', (layout) => {
     const { frame } = buildDiagramSteps(diagram, diagram.cases[0]!)[0]!;
     expect(layOutFrame(frame, layout).links.flatMap(({ label }) => label?.text ?? [])).toEqual(
       frame.arrows.flatMap(([, , label]) => label ?? []),
@@ -157,7 +159,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
       const shown = new Set(
         buildDiagramSteps(diagram, of).flatMap(({ frame }) => frame.messages.map(({ id }) => id)),
       );
-      const frames = indexTrace(simulateCase(of, []));
+      const frames = indexTrace(simulateDiagramCase(of, []));
       const skipped = [...new Set(frames.trace.events.map(({ at }) => at))]
         .filter((at) => at > of.steps[0]!.at && at < of.steps.at(-1)!.at)
         .flatMap((at) => buildDiagramFrame(architectureOf(diagram, of), snapshotAt(frames, at)).messages)
@@ -167,7 +169,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     });
 
     it('drops and delays messages only while they are in flight', () => {
-      const { events } = simulateCase(of, []);
+      const { events } = simulateDiagramCase(of, []);
       for (const { at, do: what } of scenarioWithFaults(of, []).script)
         if (what.kind === 'lose' || what.kind === 'delay')
           expect(events).toContainEqual(
@@ -186,7 +188,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
           captions.filter((text) => text.length > 300 || /undefined|NaN|\[object/.test(text)),
           name,
         ).toEqual([]);
-        const { events } = simulateCase(of, faults);
+        const { events } = simulateDiagramCase(of, faults);
         expect(
           events.filter(({ kind }) => kind === 'broke'),
           name,
@@ -237,7 +239,12 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
     });
 
     it('generates all captions for a trace that was produced elsewhere', () => {
-      const steps = buildDiagramSteps(diagram, of, [], JSON.parse(JSON.stringify(simulateCase(of, []))));
+      const steps = buildDiagramSteps(
+        diagram,
+        of,
+        [],
+        JSON.parse(JSON.stringify(simulateDiagramCase(of, []))),
+      );
       expect(steps.length, 'Each case needs a generated caption after its first step').toBeGreaterThan(2);
       expect(steps.at(-1)!.outcome).toBeDefined();
     });
@@ -252,12 +259,12 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
           of,
           faultsAfterAction(
             step,
-            availableActions(step.frame).find((each) => each.id === id)!,
+            availableFaultActions(step.frame).find((each) => each.id === id)!,
           ),
         );
       });
       expect(steps.at(-1)!.isGoalMet).toBe(true);
-      expect(buildDiagramSteps(diagram, of, [], simulateCase(of, [])).at(-1)!.isGoalMet).toBe(false);
+      expect(buildDiagramSteps(diagram, of, [], simulateDiagramCase(of, [])).at(-1)!.isGoalMet).toBe(false);
     });
   });
 });

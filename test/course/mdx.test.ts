@@ -3,7 +3,7 @@ import type { Node } from 'unist';
 import { visit } from 'unist-util-visit';
 import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import remarkAnswers from '../../src/plugins/remark-answers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -39,11 +39,11 @@ const preprocess = (text: string) =>
     .replace(/^---\n[\s\S]*?\n---\n/, (matter) => matter.replace(/.*/g, ''))
     .replace(/^(#{1,6} .*?)\s*\{#[\w-]+\}$/gm, '$1');
 
-it.each(lessonFiles(root))('%s is MDX that the site can build', async (file) => {
-  expect(await findMdxErrors(file, readText(`${root}/${file}`))).toEqual([]);
+it.each(lessonFiles(repoRoot))('%s is MDX that the site can build', async (file) => {
+  expect(await findMdxErrors(file, readText(`${repoRoot}/${file}`))).toEqual([]);
 });
 
-it.each(lessonFiles(root))('%s hides the answer to each prediction', async (file) => {
+it.each(lessonFiles(repoRoot))('%s hides the answer to each prediction', async (file) => {
   const predictionIds: unknown[] = [];
   const covered: unknown[] = [];
   const collect = () => (tree: Node) =>
@@ -56,7 +56,7 @@ it.each(lessonFiles(root))('%s hides the answer to each prediction', async (file
       if (name === 'Predict') predictionIds.push(valueOf('id'));
       if (valueOf('answers') !== undefined) covered.push(valueOf('answers'));
     });
-  await compile(preprocess(readText(`${root}/${file}`)), { remarkPlugins: [remarkAnswers, collect] });
+  await compile(preprocess(readText(`${repoRoot}/${file}`)), { remarkPlugins: [remarkAnswers, collect] });
   expect(covered).toEqual(expect.arrayContaining(predictionIds));
 });
 

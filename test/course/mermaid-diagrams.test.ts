@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   readMermaidDiagrams,
   readRenderedSvg,
@@ -36,6 +36,6 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
 });
 
 it('every SVG file belongs to a figure', () => {
-  const drawings = filesUnder(`${root}/docs`, '.svg').map((file) => `docs/${file}`);
+  const drawings = filesUnder(`${repoRoot}/docs`, '.svg').map((file) => `docs/${file}`);
   expect(drawings.filter((file) => !diagrams.some((diagram) => diagram.file === file))).toEqual([]);
 });

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { narrateTrace } from '../../src/figures/narrate-trace.ts';
 import { modelCheckSpecs, stateSpaceOf, modelCheck } from '../../src/systems/harness/model-check.ts';
-import { replayPath } from '../../src/systems/harness/replay-counterexample.ts';
+import { replayStateSpacePath } from '../../src/systems/harness/replay-counterexample.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/node-states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { cachedTest, sampleOf } from './cached.ts';
-import { createProgramRunner } from '../../src/features/cli/program-runner.ts';
+import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
 /**
  * Per exercise: how many buggy solutions the model checker catches, how many there are, and how many states
@@ -43,9 +43,9 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
 
     it(`finds no violation in correct solutions, in ${situations} states`, () =>
       prove('right', async () => {
-        const solution = await evaluateSolution(readReferenceSolution(exercise, root));
+        const solution = await evaluateSolution(readReferenceSolution(exercise, repoRoot));
         expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
-        for (const { name, text } of sampleOf(readVariants(exercise, root), [
+        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot), [
           `test/exercises/${exercise}`,
           'src/sim',
         ])) {
@@ -57,7 +57,7 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
 
     it(`catches ${caughtCount} of ${bugCount} bugs`, () =>
       prove('mistakes', async () => {
-        const all = readBuggySolutions(exercise, root);
+        const all = readBuggySolutions(exercise, repoRoot);
         const found: string[] = [];
         for (const { name, text } of all) {
           const { broken } = modelCheck(exercise, await evaluateSolution(text));
@@ -74,7 +74,7 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
       }));
 
     it('falls back to the reference for unfinished functions', async () => {
-      expect(modelCheck(exercise, await evaluateSolution(readStub(exercise, root))).lent).not.toEqual([]);
+      expect(modelCheck(exercise, await evaluateSolution(readStub(exercise, repoRoot))).lent).not.toEqual([]);
     });
 
     it('reaches the same states as the simulator', () => {
@@ -89,7 +89,7 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
             moves.push(possible[pick % possible.length]!);
             at = space.after(at, moves.at(-1)!);
           }
-          const { trace, broke } = replayPath(world.nodes, space, moves);
+          const { trace, broke } = replayStateSpacePath(world.nodes, space, moves);
           expect(broke).toBeUndefined();
           for (const [name, { state }] of Object.entries(at.nodes))
             expect(stateOf(trace, name, Infinity), `world ${index}, walk ${walk}, ${name}`).toEqual(state);
@@ -100,16 +100,16 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
 
 it('gives the same result in a worker', async () => {
   const exercise = 'raft/run-election';
-  const text = readBuggySolutions(exercise, root).find(
+  const text = readBuggySolutions(exercise, repoRoot).find(
     ({ name }) => name === 'takes-every-answer-for-a-vote',
   )!.text;
-  const run = await createProgramRunner();
+  const run = await createNodeProgramRunner();
   const inWorker = (text: string) =>
     new Promise<ModelCheckReport | string>((resolve) =>
       startModelCheck(exercise, { [exercise]: text }, run, resolve),
     );
   expect(await inWorker(text)).toMatchObject(modelCheck(exercise, await evaluateSolution(text)));
-  const reference = readReferenceSolution(exercise, root);
+  const reference = readReferenceSolution(exercise, repoRoot);
   expect(await inWorker(reference)).toEqual(modelCheck(exercise, await evaluateSolution(reference)));
 
   const { broken } = (await inWorker(text)) as ModelCheckReport;

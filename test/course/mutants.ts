@@ -4,8 +4,8 @@
  */
 import ts from 'typescript';
 import { exerciseIds, exerciseFilePaths } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { learnerCompilerOptions } from '../../src/grading/typecheck/compiler-options.ts';
 
 /** A reference solution with one mutation. */
@@ -25,15 +25,15 @@ interface Mutation {
 let program: ts.Program | undefined;
 
 /** The IDs of the exercises that are solved with TypeScript rather than a scenario. */
-export const codeExercises = exerciseIds(root).filter((id) => !isScenario(id));
+export const codeExercises = exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id));
 
 /** Every mutant of the part of the reference solution that the learner writes. */
 export function mutantsOf(exercise: string): Mutant[] {
   program ??= ts.createProgram({
-    rootNames: codeExercises.map((id) => exerciseFilePaths(id, root).solution),
+    rootNames: codeExercises.map((id) => exerciseFilePaths(id, repoRoot).solution),
     options: { ...learnerCompilerOptions, noEmit: true },
   });
-  const source = program.getSourceFile(exerciseFilePaths(exercise, root).solution)!;
+  const source = program.getSourceFile(exerciseFilePaths(exercise, repoRoot).solution)!;
   const checker = program.getTypeChecker();
   const solution = source.text;
   const isInSolutionRegion = solutionRegionTest(solution);

@@ -1,7 +1,7 @@
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 /** Types in src that have the same fields as a solution's type but a different meaning, with the reason. */
@@ -28,7 +28,7 @@ function typesIn(file: string): readonly (readonly [type: string, fields: string
       found.push([`${file} ${name}`, node.members.map(fieldSignature).sort().join()]);
     node.forEachChild((child) => visit(child, name));
   };
-  visit(ts.createSourceFile(file, readText(`${root}/${file}`), ts.ScriptTarget.ESNext, true), '');
+  visit(ts.createSourceFile(file, readText(`${repoRoot}/${file}`), ts.ScriptTarget.ESNext, true), '');
   return found;
 }
 
@@ -38,7 +38,7 @@ function fieldSignature(member: ts.TypeElement): string {
 }
 
 const typesUnder = (folder: string, ending: RegExp) =>
-  filesUnder(`${root}/${folder}`, '')
+  filesUnder(`${repoRoot}/${folder}`, '')
     .filter((file) => ending.test(file))
     .flatMap((file) => typesIn(`${folder}/${file}`));
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 import { readPredictionQuestions } from '../../src/plugins/prediction-questions.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { answerId } from '../../src/features/progress/prediction-answer-id.ts';
+import { normalizeAnswerId } from '../../src/features/progress/prediction-answer-id.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgressStore } from '../../src/features/progress/progress-store.ts';
 import { lessonKeyFromPath } from '../../src/features/progress/read-progress.ts';
-import { renamedFiles, storedEntryName } from '../../src/features/progress/renamed-example-files.ts';
+import { exampleFileRenames, storedEntryName } from '../../src/features/progress/renamed-example-files.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { readExamples } from './examples.ts';
 import exported from './progress-29142c4c.json' with { type: 'json' };
@@ -46,7 +46,7 @@ describe('a progress file exported by commit 29142c4c, before the lessons were r
     const example = examples.find((each) => each.name === name);
     expect(example, 'No lesson shows it. Add its new name to renamed-example-files.ts').toBeDefined();
     const files = progress.readFiles(`example:${name}`, example!.files);
-    const printed = formatConsoleOutput(await (await openWorkers()).run(files, example!.entry));
+    const printed = formatConsoleOutput(await (await openWorkerPool()).run(files, example!.entry));
     expect(printed).toMatch(/my edit\n$/);
   });
 
@@ -59,12 +59,12 @@ describe('a progress file exported by commit 29142c4c, before the lessons were r
 
 it.each(questions)('the answers to $name have distinct IDs that are stored unchanged', ({ ids }) => {
   expect(ids.length).toBeGreaterThan(1);
-  expect(ids.map(answerId), 'An ID is at most eight lowercase words, joined by hyphens').toEqual([
+  expect(ids.map(normalizeAnswerId), 'An ID is at most eight lowercase words, joined by hyphens').toEqual([
     ...new Set(ids),
   ]);
 });
 
-it.each(Object.entries(renamedFiles))(
+it.each(Object.entries(exampleFileRenames))(
   'the renamed files of %s exist, and their old names are not reused',
   (lesson, renames) => {
     const files = examples.flatMap((each) => (each.lesson === lesson ? Object.keys(each.files) : []));

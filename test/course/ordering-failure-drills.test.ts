@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { designs } from '../../docs/02-total-ordering/07-choosing-an-ordering-design/designs.ts';
 import { drills, run, worstOf } from '../../docs/02-total-ordering/07-choosing-an-ordering-design/drills.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 /**
@@ -25,7 +25,7 @@ beforeAll(() => {
 });
 
 it('the table of the lesson matches the output of its example', () => {
-  const folder = `${root}/docs/02-total-ordering/07-choosing-an-ordering-design`;
+  const folder = `${repoRoot}/docs/02-total-ordering/07-choosing-an-ordering-design`;
   const rows = [...readText(`${folder}/index.mdx`).matchAll(/^\| \*\*([\w ]+)\*\* \| (\d.*) \|$/gm)].map(
     ([, name, cells]) => [name, ...cells!.replaceAll('*', '').split(' | ')],
   );

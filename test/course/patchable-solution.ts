@@ -1,6 +1,6 @@
 import type { LearnerExports, RegisteredSystem } from '../../src/systems/harness/exercise-system.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { WorldError } from '../../src/sim/index.ts';
 import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
 
@@ -20,10 +20,14 @@ export interface PatchableSolution {
 }
 
 export async function loadPatchableSolution(system: RegisteredSystem): Promise<PatchableSolution> {
-  const solution = await evaluateSolution(readReferenceSolution(system.exercise, root));
+  const solution = await evaluateSolution(readReferenceSolution(system.exercise, repoRoot));
   return {
-    parts: simulateSolution(system, await evaluateSolution(readStub(system.exercise, root)), system.faults, 1)
-      .lent,
+    parts: simulateSolution(
+      system,
+      await evaluateSolution(readStub(system.exercise, repoRoot)),
+      system.faults,
+      1,
+    ).lent,
     failureWith(part, replace) {
       try {
         return simulateSolution(system, withPart(solution, part, replace), defaultFaultsOf(system)).sentence;

@@ -1,15 +1,15 @@
 import { build } from 'esbuild';
 import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { SuspectLine } from '../../src/features/exercise/load-exercise.ts';
 
 /** The source text of the Raft server, by file name. */
 const sources = new Map(
-  filesUnder(`${root}/src/systems/raft`, '.ts')
+  filesUnder(`${repoRoot}/src/systems/raft`, '.ts')
     .filter((file) => !/[/]|\.test\.ts$/.test(file))
-    .map((file) => [file, readText(`${root}/src/systems/raft/${file}`)]),
+    .map((file) => [file, readText(`${repoRoot}/src/systems/raft/${file}`)]),
 );
 
 /** Counts the occurrences of `code` in the Raft server's source. */
@@ -24,7 +24,7 @@ export async function importPatchedHunts(suspects: readonly SuspectLine[]): Prom
   const patch = (text: string) =>
     suspects.reduce((changed, { correct = '', code }) => changed.replace(correct, () => code), text);
   const { outputFiles } = await build({
-    entryPoints: [`${root}/src/systems/raft/hunts/index.ts`],
+    entryPoints: [`${repoRoot}/src/systems/raft/hunts/index.ts`],
     bundle: true,
     format: 'esm',
     write: false,

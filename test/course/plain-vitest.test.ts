@@ -8,22 +8,22 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonTestResults } from 'vitest/reporters';
 import WebSocket from 'ws';
 import { exerciseIds, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { learnerFile } from '../../src/grading/verdict/solution-paths.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { cachedTest } from './cached.ts';
 
-const ids = exerciseIds(root);
-const solution = (id: string) => readReferenceSolution(id, root);
-const stub = (id: string) => readStub(id, root);
+const ids = exerciseIds(repoRoot);
+const solution = (id: string) => readReferenceSolution(id, repoRoot);
+const stub = (id: string) => readStub(id, repoRoot);
 const lineOf = (text: string, part: string) => text.split('\n').findIndex((line) => line.includes(part)) + 1;
 
 /** Writes a learner's files to a temporary folder. It's inside the repository, so that `#course/*` resolves. */
 function createExercises(textOf: (id: string) => string): string {
-  mkdirSync(`${root}/.lockstep`, { recursive: true });
-  const folder = mkdtempSync(`${root}/.lockstep/exercises-`);
+  mkdirSync(`${repoRoot}/.lockstep`, { recursive: true });
+  const folder = mkdtempSync(`${repoRoot}/.lockstep/exercises-`);
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const id of ids) {
-    const path = `${folder}/${learnerFile(id)}`;
+    const path = `${folder}/${learnerSolutionPath(id)}`;
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, textOf(id));
   }
@@ -32,7 +32,7 @@ function createExercises(textOf: (id: string) => string): string {
 
 function startNode(folder: string, args: readonly string[]) {
   const child = spawn(process.execPath, args, {
-    cwd: root,
+    cwd: repoRoot,
     env: { ...process.env, LOCKSTEP_EXERCISES: folder },
   });
   let output = '';

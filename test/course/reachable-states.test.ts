@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
 
 const log = 'sorted(it.log, "term")';
@@ -70,11 +70,14 @@ function asserting(solution: string, invariant: string): string {
 
 describe('the grader passes only reachable states', () => {
   it.each(Object.entries(invariants))('to %s', async (exercise, invariant) => {
-    const text = asserting(readReferenceSolution(exercise, root), invariant);
+    const text = asserting(readReferenceSolution(exercise, repoRoot), invariant);
     const parts = Object.fromEntries(
-      dependenciesOf(exercise, root).map((part) => [part, readReferenceSolution(part, root)]),
+      transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
+        part,
+        readReferenceSolution(part, repoRoot),
+      ]),
     );
-    const [graded] = await gradeSubmissions([{ exercise, text, parts, checkTypes: false }], root, {
+    const [graded] = await gradeSubmissions([{ exercise, text, parts, checkTypes: false }], repoRoot, {
       reuse: true,
     });
     const { failure, tests, outcome } = graded!.verdict;

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import {
   exerciseIds,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readExerciseMetadata,
   readReferenceSolution,
 } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
 
-const course = `${root}/test/course/fixture`;
+const course = `${repoRoot}/test/course/fixture`;
 
 const gradeBill = async (text: string, parts: DependencySources) => {
   const [graded] = await gradeSubmissions([{ exercise: fallbackExercise, text, parts }], course);
@@ -32,7 +32,10 @@ it('reports no fallback for a dependency that the solution does not import', asy
 });
 
 it('an exercise with reference fallback does not depend on itself', () => {
-  for (const id of exerciseIds(root).filter((id) => readExerciseMetadata(id, root).lends))
-    for (const part of dependenciesOf(id, root))
-      expect(dependenciesOf(part, root), `"parts" in test/exercises/${part}/about.json`).not.toContain(id);
+  for (const id of exerciseIds(repoRoot).filter((id) => readExerciseMetadata(id, repoRoot).lends))
+    for (const part of transitiveExerciseDependencies(id, repoRoot))
+      expect(
+        transitiveExerciseDependencies(part, repoRoot),
+        `"parts" in test/exercises/${part}/about.json`,
+      ).not.toContain(id);
 });

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import chosen from '../../src/features/review/chosen.json' with { type: 'json' };
-import { readCardSolutions } from '../../src/features/review/read-cards.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { readSimulatableBuggySolutions } from '../../src/features/review/read-cards.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { hasCounterexample } from './has-counterexample.ts';
 import { cachedTest } from './cached.ts';
 
@@ -18,7 +18,7 @@ it('lists exactly the review cards whose buggy code has a counterexample', () =>
     ],
     async () => {
       const found: string[] = [];
-      for (const answer of Object.entries(readCardSolutions(root, chosen)))
+      for (const answer of Object.entries(readSimulatableBuggySolutions(repoRoot, chosen)))
         if (await hasCounterexample(answer)) found.push(answer[0]);
       expect(found, 'Run npm run maintain -- cards').toEqual(brokenByRun);
     },

@@ -8,9 +8,9 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { withSandboxedSolution } from '../../src/labs/sandboxed-solution.ts';
 import { compileSolution } from '../../src/labs/compile-solution.ts';
-import { stateMachineOf } from '../../src/labs/sandboxed-state-machine.ts';
+import { sandboxedStateMachine } from '../../src/labs/sandboxed-state-machine.ts';
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { escapeProbeSource } from './sandbox-escape.ts';
 
 /** The resources that the attacks try to reach. */
@@ -103,7 +103,7 @@ describe.each(Object.entries(attacks))('code that %s', (_, code) => {
 });
 
 it('stops a program that floods the terminal with messages', async () => {
-  const workers = await openWorkers();
+  const workers = await openWorkerPool();
   const flood = "import { tell } from '#course/page';\nfor (let sent = 0; sent < 1000; sent++) tell(sent);";
   const messages = await workers.run({ '/answer.ts': flood }, '/answer.ts');
   expect(messages.length).toBeLessThan(20);
@@ -111,7 +111,7 @@ it('stops a program that floods the terminal with messages', async () => {
 });
 
 it('shortens the trace of a long run instead of stopping the run', async () => {
-  const workers = await openWorkers();
+  const workers = await openWorkerPool();
   const program = `import { tell } from '#course/page';
     const event = (at: number) => ({ kind: 'synced', at, node: 'a', state: new Array(1000).fill(at) });
     const events = Array.from({ length: 3000 }, (_, at) => event(at));
@@ -121,7 +121,7 @@ it('shortens the trace of a long run instead of stopping the run', async () => {
 });
 
 it('exposes no Node API through any object that a solution can reach', async () => {
-  const workers = await openWorkers();
+  const workers = await openWorkerPool();
   const messages = await workers.run({ '/answer.ts': escapeProbeSource() }, '/answer.ts');
   const printed = messages.flatMap((message) =>
     message.say === 'console' ? message.entries.map(({ text }) => text) : [],
@@ -137,7 +137,7 @@ export const newAccount = {};
 export const apply = () => ({ account: {}, outcome: said.join(' ') });`;
   const answer = await compileSolution('state-machines/bank-account', text);
   const [applied] = await withSandboxedSolution(answer, (running) =>
-    stateMachineOf(running)([{ kind: 'open' }]),
+    sandboxedStateMachine(running)([{ kind: 'open' }]),
   );
   expect(applied!.outcome).toMatch(/^Walked through \d{4,} objects\.$/);
 });

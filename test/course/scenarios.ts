@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, type System } from '../../src/sim/index.ts';
 import { systemFromModule, type SystemModule } from './system-from-module.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -27,22 +27,22 @@ export interface ScenarioFile {
  * @throws ScenarioError if it can't be parsed
  */
 export function readScenarios(): ScenarioFile[] {
-  return filesUnder(`${root}/src`, '.scenario').map((file) => {
+  return filesUnder(`${repoRoot}/src`, '.scenario').map((file) => {
     const path = `src/${file}`;
-    const text = readText(`${root}/${path}`);
+    const text = readText(`${repoRoot}/${path}`);
     const { system } = parseScenario(text);
     const modules = [`${dirname(path)}/${system}.ts`, `${dirname(path)}/systems.ts`];
-    const module = modules.find((each) => existsSync(`${root}/${each}`));
+    const module = modules.find((each) => existsSync(`${repoRoot}/${each}`));
     if (system === '' || module === undefined)
       throw new Error(
         `${path} needs a line “system …” that names a file beside it. There is no ${basename(modules[0]!)}.`,
       );
-    return { path, text, module, transcript: `${root}/${path}.out` };
+    return { path, text, module, transcript: `${repoRoot}/${path}.out` };
   });
 }
 
 export async function loadSystem({ text, module }: ScenarioFile): Promise<System> {
-  return systemFromModule((await import(pathToFileURL(`${root}/${module}`).href)) as SystemModule, text);
+  return systemFromModule((await import(pathToFileURL(`${repoRoot}/${module}`).href)) as SystemModule, text);
 }
 
 /**

@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';
-const { text } = readBuggySolutions(exercise, root).find(({ name }) => name === 'reads-without-the-log')!;
+const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === 'reads-without-the-log')!;
 
 it('--seed runs only that seed, and reports it', async () => {
   const [allSeeds] = await gradeSubmissions([{ exercise, text }]);
@@ -19,7 +19,7 @@ it('--seed runs only that seed, and reports it', async () => {
 });
 
 it('the link to a failed run is not truncated, even in a long report', async () => {
-  const long = readBuggySolutions(exercise, root).find(
+  const long = readBuggySolutions(exercise, repoRoot).find(
     ({ name }) => name === 'commits-older-terms-by-counting',
   )!;
   const [graded] = await gradeSubmissions([{ exercise, text: long.text }]);

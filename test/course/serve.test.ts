@@ -14,7 +14,7 @@ import { text } from 'node:stream/consumers';
 import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { redirectToLocalhost } from '../../src/plugins/canonical-origin.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));
@@ -130,8 +130,8 @@ it('gives write permissions only to the CI job that publishes the site', () => {
   interface Scope {
     readonly permissions?: unknown;
   }
-  const writers = readdirSync(`${root}/.github/workflows`).flatMap((file) => {
-    const workflow = load(readFileSync(`${root}/.github/workflows/${file}`, 'utf8')) as Scope & {
+  const writers = readdirSync(`${repoRoot}/.github/workflows`).flatMap((file) => {
+    const workflow = load(readFileSync(`${repoRoot}/.github/workflows/${file}`, 'utf8')) as Scope & {
       readonly jobs: Record<string, Scope>;
     };
     // Without any `permissions`, a job gets the repository's default, which can include write access.

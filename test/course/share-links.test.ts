@@ -1,9 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { WorkerMessage } from '../../src/grading/sandbox/protocol.ts';
 import { hashTrace } from '../../src/sim/index.ts';
-import { applySharedCode, readShareHash, shareHash } from '../../src/features/progress/share-example-link.ts';
+import {
+  applySharedCode,
+  decodeExampleHash,
+  encodeExampleHash,
+} from '../../src/features/progress/share-example-link.ts';
 import { readExamples } from './examples.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 
 /**
  * A share link contains the example's code, including its seed and script, so everyone who opens it sees the
@@ -15,7 +19,7 @@ const examplesWithTraces = readExamples()
 
 let workers: WorkerPool;
 beforeAll(async () => {
-  workers = await openWorkers();
+  workers = await openWorkerPool();
 });
 
 const tracesIn = (messages: readonly WorkerMessage[]) =>
@@ -29,7 +33,7 @@ describe.each(examplesWithTraces)('a link to “$title”', ({ title, files, ent
     );
     expect(code).not.toBe(files[entry]);
     const edited = { ...files, [entry]: code };
-    const shared = await readShareHash(await shareHash({ example: title, files: edited }));
+    const shared = await decodeExampleHash(await encodeExampleHash({ example: title, files: edited }));
     const opened = applySharedCode(new Map([[title, files]]), shared);
     const editedTraces = tracesIn(await workers.run(edited, entry));
     expect(editedTraces).toHaveLength(1);

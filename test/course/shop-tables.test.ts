@@ -1,18 +1,18 @@
 import { beforeAll, expect, it } from 'vitest';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 
 /** The last lesson of chapter 5 has a table that was copied by hand from its example's output. */
-const folder = `${root}/docs/05-events/09-choosing-an-event-architecture`;
+const folder = `${repoRoot}/docs/05-events/09-choosing-an-event-architecture`;
 const rows = [...readText(`${folder}/index.mdx`).matchAll(/^\|(.*)\|$/gm)].map(([, row]) =>
   row!.split('|').map((cell) => cell.replaceAll('**', '').trim()),
 );
 
 let workers: WorkerPool;
 beforeAll(async () => {
-  workers = await openWorkers();
+  workers = await openWorkerPool();
 });
 
 interface Shop {

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 /** Grades the reference solution with one part replaced. */
 async function gradeWith(exercise: string, part: string, replacement: string, addition = '') {
-  const solution = readReferenceSolution(exercise, root);
+  const solution = readReferenceSolution(exercise, repoRoot);
   expect(solution).toContain(part);
   const text = solution.replace(part, replacement) + addition;
-  const [graded] = await gradeSubmissions([{ exercise, text, parts: {}, checkTypes: false }], root, {
+  const [graded] = await gradeSubmissions([{ exercise, text, parts: {}, checkTypes: false }], repoRoot, {
     reuse: true,
   });
   const { outcome, tests } = graded!.verdict;

@@ -6,7 +6,7 @@ import type {
   RegisteredSystem,
 } from '../../src/systems/harness/exercise-system.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { systemWith } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
@@ -20,10 +20,10 @@ import { parseScenario, runScenario } from '../../src/sim/index.ts';
 export async function evaluateSolution(text: string, loop?: () => void): Promise<LearnerExports> {
   const modules: Record<string, unknown> = {};
   for (const [, name, part] of text.matchAll(/'(#exercise\/([\w-]+\/[\w-]+))'/g))
-    modules[name!] ??= await evaluateSolution(readReferenceSolution(part!, root));
+    modules[name!] ??= await evaluateSolution(readReferenceSolution(part!, repoRoot));
   for (const [name, path] of Object.entries(packageJson.imports as unknown as Record<string, string>))
     if (text.includes(`'${name}'`))
-      modules[name] = await import(/* @vite-ignore */ pathToFileURL(`${root}/${path}`).href);
+      modules[name] = await import(/* @vite-ignore */ pathToFileURL(`${repoRoot}/${path}`).href);
   const exports: LearnerExports = {};
   const path = '/answer.ts';
   globalThis.eval(wrapModule(compile(text, path, { guarded: loop !== undefined }), path))(

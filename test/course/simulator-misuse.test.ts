@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { openWorkers, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
 import { simulatorMisuses } from './simulator-misuse.ts';
 
@@ -9,7 +9,7 @@ import { simulatorMisuses } from './simulator-misuse.ts';
  */
 let workers: WorkerPool;
 beforeAll(async () => {
-  workers = await openWorkers();
+  workers = await openWorkerPool();
 });
 const outputOf = async (code: string) =>
   formatConsoleOutput(await workers.run({ '/example.ts': code }, '/example.ts'));

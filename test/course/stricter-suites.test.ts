@@ -4,16 +4,16 @@ import { dirname } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { readExerciseMetadata, readStub } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { editorPath } from '../../src/grading/verdict/solution-paths.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.ts';
 import { formatScoreboard } from '../../src/grading/cli/format-scoreboard.ts';
-import { concludeVerdict, markSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
+import { verdictFromTests, markSolved, type Verdict } from '../../src/grading/verdict/verdict.ts';
 import { hashOfText } from '../../src/features/progress/stored-verdict.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
 import { createProgressStore } from '../../src/features/progress/progress-store.ts';
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { loadRevealedHints } from '../../src/features/cli/revealed-hints.ts';
-import { importToDisk, recordVerdicts } from '../../src/features/cli/disk-progress.ts';
+import { importProgressToDisk, recordVerdicts } from '../../src/features/cli/disk-progress.ts';
 
 /** The reference solutions at 29142c4c are in `earlier-solutions`, and never change. Each now fails one test. */
 const stricter = [
@@ -23,9 +23,9 @@ const stricter = [
 ];
 
 describe.each(stricter)('a solution of $id from before its suite got stricter', ({ id, requirement }) => {
-  const text = readFileSync(`${root}/test/course/earlier-solutions/${id.split('/')[1]}.txt`, 'utf8');
-  const files = { [editorPath(id)]: text };
-  const passed = concludeVerdict(id, [{ name: 'an earlier test', state: 'passed' }]);
+  const text = readFileSync(`${repoRoot}/test/course/earlier-solutions/${id.split('/')[1]}.txt`, 'utf8');
+  const files = { [solutionPathInEditor(id)]: text };
+  const passed = verdictFromTests(id, [{ name: 'an earlier test', state: 'passed' }]);
   const olderFile = (judgedBy: object) =>
     JSON.stringify({
       format: 'lockstep-progress',
@@ -47,13 +47,13 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
 
   let verdict: Verdict;
   beforeAll(async () => {
-    verdict = (await gradeSubmissions([{ exercise: id, text }], root, { reuse: true }))[0]!.verdict;
+    verdict = (await gradeSubmissions([{ exercise: id, text }], repoRoot, { reuse: true }))[0]!.verdict;
   });
 
   let disk: string;
   beforeEach(() => {
     disk = mkdtempSync(`${tmpdir()}/lockstep-stricter-`);
-    cpSync(`${root}/test/exercises/${id}`, `${disk}/test/exercises/${id}`, { recursive: true });
+    cpSync(`${repoRoot}/test/exercises/${id}`, `${disk}/test/exercises/${id}`, { recursive: true });
     writeAnswer(readStub(id, disk));
   });
   afterEach(() => rmSync(disk, { recursive: true, force: true }));
@@ -70,7 +70,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
     const check = () => {
       progress.saveVerdict(id, verdict, { suite: 'current', answer: text });
       const mark = { what: 'checked', passed: verdict.passed, total: verdict.total } as const;
-      progress.save(`exercise:${id}`, { [editorPath(id)]: readStub(id, root) }, files, mark);
+      progress.save(`exercise:${id}`, { [solutionPathInEditor(id)]: readStub(id, repoRoot) }, files, mark);
       return progress.readGraded(id)?.solvedBefore;
     };
     return { ...progress, check };
@@ -83,7 +83,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
     const same = (words: string) => words;
     const paint = { good: same, bad: same, doing: same, quiet: same, strong: same };
     const shown = markSolved(verdict);
-    const help = loadRevealedHints(disk, shown, readExerciseMetadata(id, root).hints!, true);
+    const help = loadRevealedHints(disk, shown, readExerciseMetadata(id, repoRoot).hints!, true);
     const row = { verdict: shown, total: verdict.total, help };
     const output = formatScoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
     for (const part of ['stays solved', `! ${failed[0]}`, 'hint: ', '1 of 1 exercise solved'])
@@ -108,7 +108,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
         writeAnswer(text);
         npmTest();
       }
-      importToDisk(disk, file);
+      importProgressToDisk(disk, file);
       expect([npmTest(), npmTest()]).toEqual(['an earlier suite', 'an earlier suite']);
     });
 
@@ -124,7 +124,7 @@ describe.each(stricter)('a solution of $id from before its suite got stricter', 
       const page = openPage();
       page.importProgress(file);
       page.check();
-      importToDisk(disk, JSON.stringify(page.exportProgress()));
+      importProgressToDisk(disk, JSON.stringify(page.exportProgress()));
       expect(npmTest()).toBe('an earlier suite');
     });
   });

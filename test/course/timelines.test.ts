@@ -4,21 +4,21 @@ import { drawTimeline } from '../../src/figures/timeline/drawing.ts';
 import {
   axisPosition,
   createPlayheadAnimator,
-  initialSegment,
+  initialSegmentIndex,
   playheadAtPosition,
-  computeLayout,
-  segmentAt,
+  layOutTimeline,
+  segmentIndexAt,
 } from '../../src/figures/timeline/layout.ts';
 import { buildTimelineModel } from '../../src/figures/timeline/view-model.ts';
 import { timelinePaths } from '../../src/figures/timeline/svg-paths.ts';
 import { describeStep } from '../../src/figures/timeline/describe-step.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { parseScenario, runScenario, send } from '../../src/sim/index.ts';
 import { storedRuns } from './displayed-runs.ts';
 
-const styles = readText(`${root}/src/components/figures/Timeline/rows.module.css`);
+const styles = readText(`${repoRoot}/src/components/figures/Timeline/rows.module.css`);
 
 describe.each(storedRuns())('the timeline of %s', (_name, run) => {
   const { trace, until } = run();
@@ -38,7 +38,7 @@ describe.each(storedRuns())('the timeline of %s', (_name, run) => {
     ['vertically', { width: 358, isVertical: true }],
   ] as const)('is laid out %s with increasing time and valid coordinates', (_direction, frame) => {
     for (let open = 0; open < model.segments.length; open++) {
-      const layout = computeLayout(model, { ...frame, open });
+      const layout = layOutTimeline(model, { ...frame, open });
       layout.timePoints.forEach((place, index) =>
         expect(place).toBeGreaterThan(layout.timePoints[index - 1] ?? -1),
       );
@@ -74,7 +74,7 @@ describe.each(storedRuns())('the timeline of %s', (_name, run) => {
     const isVertical = showsAll || width < 560;
     const play = createPlayheadAnimator(55);
     const layouts = (isVertical ? [0] : shown.segments).map((_, open) =>
-      computeLayout(shown, { width, isVertical, open }),
+      layOutTimeline(shown, { width, isVertical, open }),
     );
     let now: Playhead = startOfRun;
     let layout = layouts[0]!;
@@ -82,7 +82,7 @@ describe.each(storedRuns())('the timeline of %s', (_name, run) => {
     const maxFrames = (layouts.length + 1) * (layout.length / (55 * 0.016));
     for (let frame = 0; frame < maxFrames && !isAtEndOfRun(indexedTrace, now); frame++) {
       // The page re-renders once every 12 frames during playback, and may then open another segment.
-      if (!isVertical && frame % 12 === 0) layout = layouts[segmentAt(shown, now)]!;
+      if (!isVertical && frame % 12 === 0) layout = layouts[segmentIndexAt(shown, now)]!;
       now = play(shown, layout, now, 16);
     }
     expect(now.time).toBe(indexedTrace.until);
@@ -91,7 +91,7 @@ describe.each(storedRuns())('the timeline of %s', (_name, run) => {
   it('opens on a segment with a notable event', () => {
     const end: Playhead = { event: trace.events.length, time: indexedTrace.until };
     const some = model.segments.filter(({ short }) => short.length > 0);
-    if (some.length > 0) expect(some).toContain(model.segments[initialSegment(model, end)]);
+    if (some.length > 0) expect(some).toContain(model.segments[initialSegmentIndex(model, end)]);
   });
 });
 
@@ -118,6 +118,6 @@ it('the timeline of a run whose states and messages are malformed still renders'
   );
   const model = buildTimelineModel(indexTrace({ ...trace, events }));
   expect(
-    drawTimeline(model, computeLayout(model, { width: 760, isVertical: false, open: 0 })).arrows.length,
+    drawTimeline(model, layOutTimeline(model, { width: 760, isVertical: false, open: 0 })).arrows.length,
   ).toBeGreaterThan(0);
 });

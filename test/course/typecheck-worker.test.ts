@@ -2,18 +2,18 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { exerciseIds, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
-import { editorPath, isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import type { LanguageClient } from '../../src/grading/typecheck/language-client.ts';
-import { createChecker } from '../../src/grading/typecheck/checker.ts';
+import { createInMemoryLanguageService } from '../../src/grading/typecheck/language-service.ts';
 import { readTypeLibrary } from '../../src/grading/cli/type-library.ts';
 import {
-  handleRequest,
+  handleLanguageRequest,
   type LanguageRequestKind,
   type LanguageRequestParams,
 } from '../../src/grading/typecheck/protocol.ts';
 import type { SourceFiles } from '../../src/grading/sandbox/runner-types.ts';
-import { exportedNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
+import { typeScriptLibExportNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { badSubmissions } from './bad-submissions.ts';
 import { readExamples } from './examples.ts';
@@ -24,7 +24,7 @@ import { cachedTest } from './cached.ts';
  * The browser's worker uses a trimmed TypeScript, and Node the complete one. They must give the same results.
  */
 let worker: LanguageClient;
-const complete = createChecker(await readTypeLibrary());
+const complete = createInMemoryLanguageService(await readTypeLibrary());
 beforeAll(async () => {
   worker = await openLanguageHost();
 });
@@ -36,7 +36,9 @@ const expectSameResponse = async <K extends LanguageRequestKind>(
   expect(
     await worker.request(ask, question),
     `${ask} ${JSON.stringify({ ...question, files: undefined })}`,
-  ).toEqual(handleRequest(complete, { id: 0, ask, question } as Parameters<typeof handleRequest>[1]));
+  ).toEqual(
+    handleLanguageRequest(complete, { id: 0, ask, question } as Parameters<typeof handleLanguageRequest>[1]),
+  );
 
 /** The worker's sources, apart from npm packages. */
 const workerSources = [
@@ -48,11 +50,11 @@ const workerSources = [
 
 const programs: { name: string; files: SourceFiles; sources: readonly string[] }[] = [
   ...readExamples().map(({ title, files, sources }) => ({ name: title, files, sources })),
-  ...exerciseIds(root)
-    .filter((id) => !isScenario(id))
+  ...exerciseIds(repoRoot)
+    .filter((id) => !isScenarioExercise(id))
     .map((id) => ({
       name: id,
-      files: { [editorPath(id)]: readReferenceSolution(id, root) },
+      files: { [solutionPathInEditor(id)]: readReferenceSolution(id, repoRoot) },
       sources: [`test/exercises/${id}/solution.ts`],
     })),
 ];
@@ -112,7 +114,7 @@ describe('trimming TypeScript', () => {
   });
 
   it('finds the exports of the complete compiler', () => {
-    const names = exportedNames(source);
+    const names = typeScriptLibExportNames(source);
     expect(names.size).toBeGreaterThan(2_000);
     expect(names).toContain('createLanguageService');
   });

@@ -5,12 +5,12 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 /** Path → content, or null to delete the file. */
 type Files = Readonly<Record<string, string | null>>;
 
-const script = readFileSync(`${root}/scripts/update.js`, 'utf8');
+const script = readFileSync(`${repoRoot}/scripts/update.js`, 'utf8');
 const importLine = "import { unfinished } from '#course/unfinished';\n";
 const stub = (task: string) =>
   `/** ${task} */\n${importLine}\nexport function a() {\n  unfinished('a');\n}\n\nexport function b() {\n  unfinished('b');\n}\n`;
@@ -27,7 +27,7 @@ const command = { scripts: { update: packageJson.scripts.update } };
 
 const oldRelease: Files = {
   ...exercises('Old task'),
-  '.gitattributes': readFileSync(`${root}/.gitattributes`, 'utf8'),
+  '.gitattributes': readFileSync(`${repoRoot}/.gitattributes`, 'utf8'),
   '.gitignore': 'node_modules/\n',
   'package.json': manifest(command),
   'package-lock.json': '{}\n',
@@ -294,7 +294,7 @@ it("updates a release without the command by following the README's instructions
     after: { 'package.json': manifest(command), 'scripts/update.js': script },
   });
   learner.write(solutions);
-  const [, lines] = /```sh\n(git fetch\n[^`]+)```/.exec(readFileSync(`${root}/README.md`, 'utf8'))!;
+  const [, lines] = /```sh\n(git fetch\n[^`]+)```/.exec(readFileSync(`${repoRoot}/README.md`, 'utf8'))!;
   for (const line of lines!.trim().split('\n')) expect(learner.shell(line)).toMatchObject({ status: 0 });
   learner.expectFiles({ ...newRelease, ...solutions });
   expect(learner.shell('npm run update').output).toContain('The course is up to date.');

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { writeLabHash } from '../../src/features/cluster-lab/link.ts';
+import { encodeLabHash } from '../../src/features/cluster-lab/lab-hash-codec.ts';
 import { readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
 import {
   loadEditor,
@@ -245,7 +245,7 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
   });
 
   test('names the next step if it’s still the stub', async ({ page }) => {
-    const lab = await runServer(page, readStub('raft/raft-node', root));
+    const lab = await runServer(page, readStub('raft/raft-node', repoRoot));
     await expect(lab.getByText(/To do: step 1, restore the persistent state/).first()).toBeVisible();
   });
 
@@ -263,7 +263,7 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
       ...savedCode('raft/raft-node', notAServer),
       [`lockstep-running:${basePath}lab/`]: '',
     });
-    await openLab(page, `lab/${await writeLabHash({ scenario: 'system raft\nuntil 1s', own: true })}`);
+    await openLab(page, `lab/${await encodeLabHash({ scenario: 'system raft\nuntil 1s', own: true })}`);
     const runAnyway = page.getByRole('button', { name: 'Run my server anyway' });
     await expect(runAnyway).toBeVisible();
     await expect(loadError(page)).toHaveCount(0);
@@ -275,7 +275,7 @@ export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: {
     await openExercise(page, 'raft/raft-node');
     await submit(
       page,
-      readBuggySolutions('raft/raft-node', root).find(
+      readBuggySolutions('raft/raft-node', repoRoot).find(
         ({ name }) => name === 'commits-older-terms-by-counting',
       )!.text,
     );

@@ -1,17 +1,17 @@
 import type { Page } from '@playwright/test';
 import { demos } from '../../src/demos/index.ts';
-import { handlePositions } from '../../src/demos/failing-seeds.ts';
+import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import { open } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
-const embedded = lessonFiles(root).flatMap((file) =>
-  [...readText(`${root}/${file}`).matchAll(/<Demo name="([^"]+)"/g)].map(([, name]) => ({
+const embedded = lessonFiles(repoRoot).flatMap((file) =>
+  [...readText(`${repoRoot}/${file}`).matchAll(/<Demo name="([^"]+)"/g)].map(([, name]) => ({
     name: name!,
     path: lessonPath(file),
   })),
@@ -95,13 +95,13 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
         await new Promise((resolve) => setTimeout(resolve));
       }
       return seen;
-    }, handlePositions(demo).length);
-    expect(positions).toEqual(handlePositions(demo).map((value) => ({ value, offset: initialOffset })));
+    }, faultHandlePositions(demo).length);
+    expect(positions).toEqual(faultHandlePositions(demo).map((value) => ({ value, offset: initialOffset })));
   }
   if (demo.precomputed.code !== '') {
     await button(view, 'Apply the fix').click();
     await expectText(
-      demo.play({ at: fault ? handlePositions(demo).at(-1)! : 0, isFixed: true, seed: 0 }).headline,
+      demo.play({ at: fault ? faultHandlePositions(demo).at(-1)! : 0, isFixed: true, seed: 0 }).headline,
     );
     if (demo.seedVariation !== undefined) await expectText('All 100 other runs pass');
     if (!choice) expect(await figureOffset()).toBe(initialOffset);

@@ -1,5 +1,5 @@
 import { build } from 'esbuild';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { hashesInNode, seedsPerScenario } from '../course/hash-cache.ts';
 import { readScenarios, scenariosModule } from '../course/scenarios.ts';
 import { expect, smoke, test } from './support/fixtures.ts';
@@ -16,7 +16,7 @@ test('every scenario produces the same events in Chromium as in Node', smoke, as
           const { module, text } = scenarios.find((each) => each.path === path);
           return hashRuns(systemFromModule(module, text), text, seeds);
         };`,
-      resolveDir: root,
+      resolveDir: repoRoot,
       loader: 'ts',
     },
     bundle: true,

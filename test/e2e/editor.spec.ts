@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import {
   holdRequests,
@@ -16,7 +16,7 @@ import { liveExample, typeErrors, workspace } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
 const example = readExamples().find(({ files }) => Object.keys(files).length > 1)!;
-const { id } = readCatalogue(root)[0]!.exercises[0]!;
+const { id } = readCatalogue(repoRoot)[0]!.exercises[0]!;
 
 const lines = (editor: Locator) => editor.locator('.cm-line');
 

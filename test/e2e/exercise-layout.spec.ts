@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { horizontalOverflow } from './support/accessibility.ts';
 import { boxOf, hydrate, loadEditor, open, openExercise, replaceCode, submit } from './support/actions.ts';
@@ -36,7 +36,7 @@ test.describe('at 1280 × 720', () => {
   }
 
   async function expectFailureInView(page: Page, id: string) {
-    await submit(page, readBuggySolutions(id, root)[0]!.text);
+    await submit(page, readBuggySolutions(id, repoRoot)[0]!.text);
     await expect(failingLine(page)).toBeVisible();
     await expect(async () => {
       const [requirement, pane] = [await boxOf(page.locator('[data-told]')), await boxOf(taskPane(page))];
@@ -67,7 +67,7 @@ test.describe('at 1280 × 720', () => {
   }
 
   // raft-node specifies a whole server, and a bug hunt has no blank.
-  const ids = readCatalogue(root)
+  const ids = readCatalogue(repoRoot)
     .flatMap(({ exercises }) => exercises.map(({ id }) => id))
     .filter((id) => id !== 'raft/raft-node' && !id.startsWith('hunts/'));
   for (const chapter of new Set(ids.map((id) => id.split('/')[0]!)))

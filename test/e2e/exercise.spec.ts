@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
   clickToolbar,
@@ -33,12 +33,14 @@ import { exercisePath, lessonPath } from './support/paths.ts';
 import { editorFile, storedItem } from './support/saved-work.ts';
 
 const id = 'raft/grant-vote';
-const exercise = readCatalogue(root)
+const exercise = readCatalogue(repoRoot)
   .flatMap(({ exercises }) => exercises)
   .find((each) => each.id === id)!;
 const testCount = Object.keys(exercise.hints).length;
-const solution = readReferenceSolution(id, root);
-const mistake = readBuggySolutions(id, root).find(({ name }) => name === 'forgets-for-whom-it-voted')!.text;
+const solution = readReferenceSolution(id, repoRoot);
+const mistake = readBuggySolutions(id, repoRoot).find(
+  ({ name }) => name === 'forgets-for-whom-it-voted',
+)!.text;
 const throwStatement = "throw new Error('not yet');";
 const throwingCode = solution.replace('// BEGIN SOLUTION', `${throwStatement}\n  // BEGIN SOLUTION`);
 const stubHeading = 'Start with isUpToDate.';
@@ -66,7 +68,7 @@ test('an exercise is solved by keyboard, from its lesson to Next', smoke, async 
     await page.keyboard.insertText(code);
     await pressKeys(page, 'ControlOrMeta+Enter');
   };
-  await check(readBuggySolutions(id, root)[0]!.text);
+  await check(readBuggySolutions(id, repoRoot)[0]!.text);
   await expect(verdict(page)).toContainText(/\d failed/);
   await pressKeys(page, 'F6');
   // Letters in quick succession count as dictated text, not as shortcuts.

@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
 import type { LabReport } from '../../src/labs/report.ts';
-import { labRunToTrace } from '../../src/labs/to-trace.ts';
+import { labRunToTrace } from '../../src/labs/lab-run-to-trace.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import { freePort, loadEditor, replaceCode, storedText } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
@@ -18,8 +18,8 @@ import { editorFile, storedItem } from './support/saved-work.ts';
 // The tests share one dev server, so they run in one worker.
 test.describe.configure({ mode: 'default' });
 
-const id = exerciseIds(root).find((id) => id.startsWith('state-machines/'))!;
-const stub = readText(`${root}/exercises/${id}.ts`);
+const id = exerciseIds(repoRoot).find((id) => id.startsWith('state-machines/'))!;
+const stub = readText(`${repoRoot}/exercises/${id}.ts`);
 const endpoint = '**/__lockstep/exercises/**';
 let folder: string;
 let file: string;
@@ -28,15 +28,21 @@ let devSite: string;
 
 test.beforeAll(async () => {
   folder = mkdtempSync(`${tmpdir()}/lockstep-`);
-  cpSync(`${root}/exercises`, `${folder}/exercises`, { recursive: true });
+  cpSync(`${repoRoot}/exercises`, `${folder}/exercises`, { recursive: true });
   file = `${folder}/exercises/${id}.ts`;
   const port = await freePort();
   devSite = `http://localhost:${port}/lockstep/`;
   server = spawn(
     process.execPath,
-    [`${root}/node_modules/@docusaurus/core/bin/docusaurus.mjs`, 'start', '--no-open', '--port', `${port}`],
+    [
+      `${repoRoot}/node_modules/@docusaurus/core/bin/docusaurus.mjs`,
+      'start',
+      '--no-open',
+      '--port',
+      `${port}`,
+    ],
     {
-      cwd: root,
+      cwd: repoRoot,
       env: {
         ...process.env,
         LOCKSTEP_EXERCISES: `${folder}/exercises`,

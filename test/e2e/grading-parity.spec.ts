@@ -11,21 +11,21 @@ import {
   exerciseIds,
   exerciseFilePaths,
   allowedImportsOf,
-  dependenciesOf,
+  transitiveExerciseDependencies,
   readReferenceSolution,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readSuite } from '../../src/grading/cli/read-suite.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/compile-job.ts';
-import { readExerciseFiles } from '../../src/plugins/exercise-sources.ts';
-import type { ExerciseFiles } from '../../src/features/exercise/load-exercise.ts';
+import { readExerciseGradingData } from '../../src/plugins/exercise-sources.ts';
+import type { LazyExerciseData } from '../../src/features/exercise/load-exercise.ts';
 import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
-import { buildCourseModule, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
+import { bundleCourseModuleForSandbox, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
 import { badSubmissions } from '../course/bad-submissions.ts';
 import { fallbackExercise, fallbackCases } from '../course/reference-fallback.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
@@ -58,7 +58,7 @@ const test = base.extend<object, { gradingPage: ScriptablePage }>({
 async function bundleGrader(): Promise<Record<string, string>> {
   const [worker, course, frame, compiler, core, full] = await Promise.all([
     buildTypecheckWorker(),
-    Promise.all(courseModules.map(async (name) => [name, await buildCourseModule(name)] as const)),
+    Promise.all(courseModules.map(async (name) => [name, await bundleCourseModuleForSandbox(name)] as const)),
     buildSandboxScript('frame'),
     buildSandboxScript('compiler'),
     buildSandboxScript('core'),
@@ -67,9 +67,9 @@ async function bundleGrader(): Promise<Record<string, string>> {
   const client = await build({
     stdin: {
       contents: `
-        import { editorPath, isScenario } from './src/grading/verdict/solution-paths.ts';
+        import { solutionPathInEditor, isScenarioExercise } from './src/grading/verdict/solution-paths.ts';
         import { combineTestsAndTypes } from './src/grading/verdict/type-problems.ts';
-        import { dependencyFiles } from './src/grading/verdict/exercise-dependencies.ts';
+        import { dependencySourcesByPath } from './src/grading/verdict/exercise-dependencies.ts';
         import { createLanguageClient } from './src/grading/typecheck/language-client.ts';
         import { createRunner } from './src/grading/sandbox/create-runner.ts';
         import { gradeWithDependencies } from './src/features/exercise/grade-with-dependencies.ts';
@@ -81,9 +81,9 @@ async function bundleGrader(): Promise<Record<string, string>> {
         });
         const language = createLanguageClient(() => new Worker('/language.js'));
         const grade = (request) => {
-          const path = editorPath(request.exercise);
-          const files = { ...dependencyFiles(request.parts), [path]: request.answer };
-          const types = isScenario(request.exercise)
+          const path = solutionPathInEditor(request.exercise);
+          const files = { ...dependencySourcesByPath(request.parts), [path]: request.answer };
+          const types = isScenarioExercise(request.exercise)
             ? Promise.resolve({ [path]: [] })
             : language.request('diagnose', { files });
           const { verdict, stop } = runner.grade(request);
@@ -94,7 +94,7 @@ async function bundleGrader(): Promise<Record<string, string>> {
           const grader = { grade, load: async (exercise) => files[exercise], cache };
           return gradeWithDependencies(request, files[request.exercise], parts, grader).typed;
         };`,
-      resolveDir: root,
+      resolveDir: repoRoot,
       loader: 'ts',
     },
     bundle: true,
@@ -112,7 +112,7 @@ interface Submission {
   /** The learner's solutions to the exercises that this one imports. */
   readonly parts: DependencySources;
   /** What the page loads for this exercise and for those that it imports. */
-  readonly files: Readonly<Record<ExerciseId, Partial<ExerciseFiles>>>;
+  readonly files: Readonly<Record<ExerciseId, Partial<LazyExerciseData>>>;
   readonly seed?: number;
 }
 
@@ -127,28 +127,31 @@ const gradeIn = (page: ScriptablePage, submission: Submission): Promise<Verdict>
 
 const filesFor = (exercise: ExerciseId, course: string) =>
   Object.fromEntries(
-    [exercise, ...dependenciesOf(exercise, course)].map((id) => [id, readExerciseFiles(id, course)]),
+    [exercise, ...transitiveExerciseDependencies(exercise, course)].map((id) => [
+      id,
+      readExerciseGradingData(id, course),
+    ]),
   );
 
-const ids = exerciseIds(root);
+const ids = exerciseIds(repoRoot);
 for (const exercise of ids) {
   const isFirstOfChapter = ids.find((id) => id.split('/')[0] === exercise.split('/')[0]) === exercise;
   test(
     `${exercise}: the stub, the solution and a buggy solution get the same verdicts as in Node`,
     isFirstOfChapter ? smoke : {},
     async ({ gradingPage }) => {
-      const stub = readStub(exercise, root);
-      const files = filesFor(exercise, root);
+      const stub = readStub(exercise, repoRoot);
+      const files = filesFor(exercise, repoRoot);
       const texts = [
         stub,
-        readReferenceSolution(exercise, root),
-        readBuggySolutions(exercise, root)[0]!.text,
+        readReferenceSolution(exercise, repoRoot),
+        readBuggySolutions(exercise, repoRoot)[0]!.text,
       ];
       // determinism.spec.ts compares whole runs with many seeds.
-      const seed = /\bseeds\b/.test(readText(exerciseFilePaths(exercise, root).suite)) ? 1 : undefined;
+      const seed = /\bseeds\b/.test(readText(exerciseFilePaths(exercise, repoRoot).suite)) ? 1 : undefined;
       const inNode = await gradeSubmissions(
         texts.map((text) => ({ exercise, text, parts: {}, seed })),
-        root,
+        repoRoot,
         { reuse: true },
       );
       const verdicts = await Promise.all(
@@ -159,7 +162,7 @@ for (const exercise of ids) {
   );
 }
 
-const fixture = `${root}/test/course/fixture`;
+const fixture = `${repoRoot}/test/course/fixture`;
 
 test('an exercise that imports other solutions gets the same verdict as in Node', async ({ gradingPage }) => {
   const [stub, answer] = [

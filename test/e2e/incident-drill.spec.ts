@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import decodeQR from 'qr/decode.js';
-import { maxDecisions } from '../../src/features/incident-night/url-state.ts';
+import { maxDrillDecisions } from '../../src/features/incident-night/url-state.ts';
 import { setHash } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
@@ -70,7 +70,7 @@ test('three offline browsers stay in sync through a drill', async ({ page: host,
   await expectDecisions(servers, 1);
   await decide(servers, 'Transfer leadership', 'n4');
 
-  for (let count = 2; count < maxDecisions; count++) {
+  for (let count = 2; count < maxDrillDecisions; count++) {
     for (const page of everyone) await expectDecisions(page, count);
     for (const page of [disks, servers]) await expectInSync(page);
     for (const page of everyone) await decide(page, 'Wait and watch');

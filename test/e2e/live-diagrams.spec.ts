@@ -3,7 +3,7 @@ import { diagrams } from '../../src/diagrams/index.ts';
 import { lessonFiles, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import { holdRequests, recordRequests, storeBeforeLoad } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
@@ -12,8 +12,8 @@ import { lessonPath } from './support/paths.ts';
 import { savedCode } from './support/saved-work.ts';
 
 function lessonWith(name: string): string {
-  const file = lessonFiles(root).find((file) =>
-    readText(`${root}/${file}`).includes(`<LiveDiagram name="${name}"`),
+  const file = lessonFiles(repoRoot).find((file) =>
+    readText(`${repoRoot}/${file}`).includes(`<LiveDiagram name="${name}"`),
   );
   if (!file) throw new Error(`No lesson has <LiveDiagram name="${name}" />.`);
   return lessonPath(file);
@@ -155,7 +155,7 @@ test.describe('Run with my solution', () => {
   });
 
   test('runs the saved code, and still lets the reader crash a service', async ({ page }) => {
-    const figure = await runWith(page, readReferenceSolution(exercise, root));
+    const figure = await runWith(page, readReferenceSolution(exercise, repoRoot));
     await expect(figure.getByText('This run uses your solution.')).toBeVisible();
     await expect(figure.locator('[data-layout]:visible').getByText('your code')).toHaveCount(3);
     await button(figure, 'Crash Sequencer').click();
@@ -167,7 +167,7 @@ test.describe('Run with my solution', () => {
   test('shows the effect of a bug', async ({ page }) => {
     const figure = await runWith(
       page,
-      readBuggySolutions(exercise, root).find(({ name }) => name === 'delivers-across-a-gap')!.text,
+      readBuggySolutions(exercise, repoRoot).find(({ name }) => name === 'delivers-across-a-gap')!.text,
     );
     await expect(figure.getByText('This run uses your solution.')).toBeVisible();
     await button(figure, 'Skip to the outcome').click();

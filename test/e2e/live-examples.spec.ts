@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { describeEvent } from '../../src/figures/describe-event.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { openWorkers } from '../../src/grading/sandbox/process/worker-pool.ts';
+import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { Trace } from '../../src/sim/trace/trace.ts';
 import { simulatorMisuses } from '../course/simulator-misuse.ts';
 import { readExamples } from '../course/examples.ts';
@@ -163,7 +163,7 @@ test('a one-line task is marked as done when the run shows the change', async ({
 
 test.describe('an example that answers a prediction', () => {
   const { lesson, title } = examples.find(({ lesson, title }) => {
-    const [, firstPrediction = ''] = readText(`${root}/${lesson}`).split('<Predict ');
+    const [, firstPrediction = ''] = readText(`${repoRoot}/${lesson}`).split('<Predict ');
     return firstPrediction.includes(`</Predict>\n\n<LiveExample title="${title}"`);
   })!;
   const output = (page: Page) => consoleOutput(liveExample(page, title));
@@ -207,7 +207,7 @@ test('a printed trace is drawn below the console, and an invalid one is reported
   const { lesson, title, files, entry } = examples.find(({ expectation }) =>
     /^A run of [12]?\d events .* drawn below\.$/m.test(readText(expectation)),
   )!;
-  const messages = await (await openWorkers()).run(files, entry);
+  const messages = await (await openWorkerPool()).run(files, entry);
   const { trace } = messages.find(({ say }) => say === 'trace') as { trace: Trace };
   const frames = indexTrace(trace);
   const eventsInNode = trace.events.map((_, event) => describeEvent(frames, event));

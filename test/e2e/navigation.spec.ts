@@ -1,6 +1,6 @@
 import { coreLessons } from '../../src/features/course/core-module.ts';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
 import { boxOf, open, openExercise, solve } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
@@ -8,7 +8,7 @@ import { lessons, titleOf } from './support/lessons.ts';
 import { button, exerciseCard, workspace } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const appendEntries = exercises.find(({ id }) => id === 'raft/append-entries')!;
 
 test('Next leads from a chapter’s last exercise to the next chapter', async ({ page }) => {
@@ -19,7 +19,7 @@ test('Next leads from a chapter’s last exercise to the next chapter', async ({
   )!;
   const next = lessonAfter(exercise.lesson!);
   await openExercise(page, exercise.id);
-  await solve(page, readReferenceSolution(exercise.id, root));
+  await solve(page, readReferenceSolution(exercise.id, repoRoot));
   const continueReading = button(page, /^Continue reading: /);
   const nextLink = workspace(page)
     .getByRole('link', { name: `Next: ${titleOf(next)}` })

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { writeServiceWorker } from '../../src/plugins/offline.ts';
 import {
   flushTimers,
@@ -29,9 +29,9 @@ import {
 } from './support/locators.ts';
 import { basePath, buildFolder, exercisePath, filesIn, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const firstExercise = exercises[0]!;
-const lastExercise = exercises.findLast(({ id }) => !isScenario(id))!;
+const lastExercise = exercises.findLast(({ id }) => !isScenarioExercise(id))!;
 const lesson = lessonPath(firstExercise.lesson!);
 
 interface Deployment {
@@ -117,13 +117,13 @@ test(
     expect(installabilityErrors.filter(({ errorId }) => errorId !== 'in-incognito')).toEqual([]);
 
     site.stop();
-    await solve(page, readReferenceSolution(firstExercise.id, root));
+    await solve(page, readReferenceSolution(firstExercise.id, repoRoot));
     await page.goto(lessonPath(lastExercise.lesson!));
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(titleOf(lastExercise.lesson!));
     await searchBox(page).fill(firstExercise.title);
     await expect(searchResults(page).first()).toBeVisible();
     await page.goto(exercisePath(lastExercise.id));
-    await solve(page, readReferenceSolution(lastExercise.id, root));
+    await solve(page, readReferenceSolution(lastExercise.id, repoRoot));
     await page.goto(lesson.replace(/\/$/, ''));
     await expect(exerciseCard(page, firstExercise.title)).toBeVisible();
     await page.goto('never-written/');
@@ -172,7 +172,7 @@ test.describe('with a cached lesson', () => {
   });
 
   test('the worker removes itself if npm start runs at the same address', async ({ page, site }) => {
-    cpSync(`${root}/static/sw.js`, `${site.folder}/sw.js`);
+    cpSync(`${repoRoot}/static/sw.js`, `${site.folder}/sw.js`);
     await reload(page);
     await acceptUpdate(page);
     await expect.poll(() => workersAndCaches(page)).toEqual([]);

@@ -1,7 +1,7 @@
 /** Checks that apply to every page: errors, layout shift, overflow, accessibility and lazy loading. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { redirects } from '../../src/features/course/renamed-lessons.ts';
+import { movedPageRedirects } from '../../src/features/course/renamed-lessons.ts';
 import { axeViolations, horizontalOverflow, setTheme, touchProblems } from './support/accessibility.ts';
 import { recordRequests, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
@@ -9,7 +9,7 @@ import { layoutShifts, recordLayoutShifts } from './support/layout-shift.ts';
 import { buildFolder, filesIn } from './support/paths.ts';
 
 const files = filesIn(buildFolder);
-const redirected = new Set(redirects().map(({ from }) => from));
+const redirected = new Set(movedPageRedirects().map(({ from }) => from));
 const pages = files
   .filter((file) => file.endsWith('.html'))
   .map((file) => file.replace(/index\.html$/, ''))

@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { build } from 'esbuild';
 import { exerciseIds, readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,
   downloadFrom,
@@ -23,8 +23,8 @@ import { button, codeEditor, consoleOutput, liveExample, workspace } from './sup
 import { lessonPath } from './support/paths.ts';
 import { editorFile, storedItem } from './support/saved-work.ts';
 
-const { id, lesson } = readCatalogue(root)[0]!.exercises[0]!;
-const solution = readReferenceSolution(id, root);
+const { id, lesson } = readCatalogue(repoRoot)[0]!.exercises[0]!;
+const solution = readReferenceSolution(id, repoRoot);
 
 const historyPanel = (page: Page) => page.getByRole('region', { name: 'History' });
 const expectStored = (page: Page, text: string) => expect.poll(() => storedText(page)).toContain(text);
@@ -111,7 +111,7 @@ test('a crash in the middle of an import changes nothing, and the import can be 
     stdin: {
       contents:
         "import { progressStore as progress } from './src/features/progress/progress-store.ts'; Object.assign(window, { progress });",
-      resolveDir: root,
+      resolveDir: repoRoot,
     },
     bundle: true,
     format: 'iife',
@@ -123,7 +123,7 @@ test('a crash in the middle of an import changes nothing, and the import can be 
     version: 1,
     exportedAt: 9e12,
     exercises: Object.fromEntries(
-      exerciseIds(root).map((id) => [
+      exerciseIds(repoRoot).map((id) => [
         id,
         { versions: [{ what: 'edited', files: { [editorFile(id)]: '// imported\n' }, at: 9e12 }] },
       ]),

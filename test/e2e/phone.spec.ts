@@ -1,7 +1,7 @@
 /** Touch interactions. pages.spec.ts checks each page's layout on a phone. */
 import type { Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, touchProblems } from './support/accessibility.ts';
 import { boxOf, clickToolbar, holdRequests, loadEditor, open, openExercise } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
@@ -17,7 +17,7 @@ import { exercisePath, lessonPath } from './support/paths.ts';
 
 test.use(phone);
 
-const exercise = readCatalogue(root)
+const exercise = readCatalogue(repoRoot)
   .flatMap((chapter) => chapter.exercises)
   .find(({ id }) => id === 'raft/grant-vote')!;
 
@@ -35,7 +35,7 @@ test(
     await expect(checkButton(page)).toBeVisible();
     await (await loadEditor(workspace(page))).tap();
     await page.keyboard.press('ControlOrMeta+a'); // Stands in for “Select all” in the phone's menu.
-    await page.keyboard.insertText(readReferenceSolution(exercise.id, root));
+    await page.keyboard.insertText(readReferenceSolution(exercise.id, repoRoot));
     await checkButton(page).tap();
     await expect(verdict(page)).toHaveText(
       new RegExp(`^Solved: all ${Object.keys(exercise.hints).length} tests pass`),
@@ -50,7 +50,7 @@ test(
 );
 
 test('the hint, the solution and the history are usable by touch', async ({ page }) => {
-  await (await openExercise(page, readCatalogue(root)[0]!.exercises[1]!.id)).tap();
+  await (await openExercise(page, readCatalogue(repoRoot)[0]!.exercises[1]!.id)).tap();
   await page.keyboard.press('ControlOrMeta+Home');
   await page.keyboard.insertText('// mine\n');
   await checkButton(page).tap();

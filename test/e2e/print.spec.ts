@@ -1,11 +1,11 @@
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { open, openExercise, replaceCode } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
 import { checkButton, workspace } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
-const { id, lesson } = readCatalogue(root)[0]!.exercises[0]!;
+const { id, lesson } = readCatalogue(repoRoot)[0]!.exercises[0]!;
 
 test('an exercise prints every line of the learner’s code', async ({ page }) => {
   const lines = Array.from({ length: 90 }, (_, index) => `// my line ${index + 1}`);

@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { downloadFrom, open, openExercise, replaceCode, solve, storedText } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
@@ -8,7 +8,7 @@ import { lessons, titleOf } from './support/lessons.ts';
 import { button } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
-const chapters = readCatalogue(root);
+const chapters = readCatalogue(repoRoot);
 const chapter = chapters[0]!;
 const exercise = chapter.exercises[0]!;
 const total = chapter.exercises.length;
@@ -34,7 +34,7 @@ test(
   async ({ page }) => {
     const startedAt = Date.now();
     await openExercise(page, exercise.id);
-    await solve(page, readReferenceSolution(exercise.id, root));
+    await solve(page, readReferenceSolution(exercise.id, repoRoot));
     await open(page, lessonPath(exercise.lesson!));
     const sidebar = page.getByRole('navigation', { name: 'Docs sidebar' });
     await expect(sidebar.getByRole('link', { name: titleOf(exercise.lesson!) })).toHaveAttribute(
@@ -71,7 +71,7 @@ test('Resume leads to the last lesson or the exercise in progress', async ({ pag
   await page.getByRole('link', { name: `Resume: 1.3 ${titleOf(lesson)}` }).click();
   await expect(page).toHaveURL(lessonPath(lesson));
 
-  await replaceCode(await openExercise(page, exercise.id), `${readStub(exercise.id, root)}// mine\n`);
+  await replaceCode(await openExercise(page, exercise.id), `${readStub(exercise.id, repoRoot)}// mine\n`);
   await expect.poll(() => storedText(page)).toContain('// mine');
   await open(page, 'progress/');
   await expect(await rowOf(page, exercise.title)).toContainText(
@@ -93,7 +93,7 @@ test('without JavaScript, the progress page lists every exercise', async ({ newS
 });
 
 test('an exported file restores progress and code in another browser', async ({ page, newSession }) => {
-  const solution = readReferenceSolution(exercise.id, root);
+  const solution = readReferenceSolution(exercise.id, repoRoot);
   await openExercise(page, exercise.id);
   await solve(page, solution);
   await open(page, 'progress/');

@@ -1,6 +1,6 @@
 import { cardUrlHash } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import { expect, phone, test } from './support/fixtures.ts';
 
@@ -8,7 +8,7 @@ const cardId = 'raft/grant-vote#compares-nothing-but-the-last-terms';
 const cardUrl = `review/${cardUrlHash(cardId)}`;
 
 test('a linked review card is answered by keyboard, and shows the failing run', async ({ page }) => {
-  const card = readDecks(root)
+  const card = readDecks(repoRoot)
     .flatMap(({ cards }) => cards)
     .find(({ id }) => id === cardId)!;
   await page.goto(cardUrl);

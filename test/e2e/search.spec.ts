@@ -1,9 +1,9 @@
 import { exerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
 import type { SearchEntry } from '../../src/features/course/search.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
-import { isScenario } from '../../src/grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   boxOf,
   holdRequests,
@@ -20,9 +20,9 @@ import { titleOf } from './support/lessons.ts';
 import { exerciseCard, liveExample, searchBox, searchResults } from './support/locators.ts';
 import { buildFolder, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(root).flatMap((chapter) => chapter.exercises);
+const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const firstLesson = lessonPath(exercises[0]!.lesson!);
-const exercise = exercises.findLast(({ id }) => !isScenario(id))!;
+const exercise = exercises.findLast(({ id }) => !isScenarioExercise(id))!;
 const title = titleOf(exercise.lesson!);
 const targetUrl = new RegExp(lessonPath(exercise.lesson!));
 

@@ -1,6 +1,6 @@
 /** The timeline figure, which draws a scenario's run in a lesson. */
 import type { Locator, Page } from '@playwright/test';
-import { faultFreeScript, runCluster } from '../../src/figures/testing.ts';
+import { faultFreeScript, runRaftCluster } from '../../src/figures/testing.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { boxOf, open, waitForIdle } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
@@ -229,7 +229,7 @@ test('a run with thousands of events draws only what is visible', async ({ page 
   const requests = Array.from({ length: 90 }, (_, n) => `at ${300 + n * 30}ms client c sends add x 1 to n1`);
   await page.setViewportSize({ width: 800, height: 1000 });
   await showTimeline(page, {
-    trace: runCluster(5, `${faultFreeScript}${requests.join('\n')}\nuntil 3200ms`),
+    trace: runRaftCluster(5, `${faultFreeScript}${requests.join('\n')}\nuntil 3200ms`),
     at: 800,
   });
   expect(await page.locator('svg *').count()).toBeLessThan(1_000);

@@ -1,7 +1,7 @@
 /** Browser translators replace text nodes that React still refers to. */
 import type { Page } from '@playwright/test';
 import { build } from 'esbuild';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { holdRequests, hydrate, loadEditor, open, openExercise } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
@@ -66,7 +66,7 @@ test('a translated component shows the current text after every update', smoke, 
           <p>never {'changes'}</p>
         </>));
         render(0);`,
-      resolveDir: root,
+      resolveDir: repoRoot,
       loader: 'tsx',
     },
     bundle: true,

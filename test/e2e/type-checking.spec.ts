@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import {
@@ -32,7 +32,7 @@ test.use(withTypeChecker);
 /** A live example without a task. Its first file imports from its second. */
 const example = readExamples().find(({ files, task }) => !task && Object.keys(files).length === 2)!;
 const [mainFile, otherFile] = Object.keys(example.files).map((path) => path.slice(1)) as [string, string];
-const { id } = readCatalogue(root)[0]!.exercises[0]!;
+const { id } = readCatalogue(repoRoot)[0]!.exercises[0]!;
 
 const workerScript = /language\/lockstep-language/;
 const typeCheckerFiles = /lockstep-(types|language)/;
@@ -238,7 +238,7 @@ test('the editor navigates errors, shows types, completes and goes to definition
 });
 
 test('a type error fails an exercise, but the tests don’t wait for the type checker', async ({ page }) => {
-  const solution = readReferenceSolution(id, root).trimEnd();
+  const solution = readReferenceSolution(id, repoRoot).trimEnd();
   const errorLine = solution.split('\n').length + 1;
   const requests = recordRequests(page, typeCheckerFiles);
   const release = await holdRequests(page, workerScript);

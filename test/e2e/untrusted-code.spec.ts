@@ -1,7 +1,7 @@
 /** A link can contain hostile code. Whatever it sends to the page, the learner can read it, dismiss it and keep their work. */
 import { writeRunHash } from '../../src/features/exercise/run-link.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,
   downloadFrom,
@@ -22,7 +22,7 @@ const linkTo = (code: string) => writeRunHash({ answers: { [id]: code } });
  * A solution that prints a trace with a getter. The field is valid when the worker checks it, and has the forged value
  * when it's copied to the page, so only the page can reject it.
  */
-const forgeTrace = (field: string, forged: string) => `${readReferenceSolution(id, root)}
+const forgeTrace = (field: string, forged: string) => `${readReferenceSolution(id, repoRoot)}
 {
   let reads = 0;
   const trace = { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], events: [], omitted: 0 };
@@ -81,7 +81,7 @@ test('hostile code that the learner has kept doesn’t break later visits', asyn
 });
 
 /** A solution that posts a forged result with these fields. */
-const forgeResult = (fields: string) => `${readReferenceSolution(id, root)}
+const forgeResult = (fields: string) => `${readReferenceSolution(id, repoRoot)}
 import { tell } from '#course/page';
 const numbers = (length: number, first: number) => Array.from({ length }, (_, index) => first + index);
 const trace = { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], omitted: 0, events: [] };

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { bankExercise } from '../../src/features/exercise/run-capstone-bank.ts';
-import { dependenciesOf, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { concludeVerdict } from '../../src/grading/verdict/verdict.ts';
-import { root } from '../../src/lib/node/repo-root.ts';
+import { capstoneBankExerciseId } from '../../src/features/exercise/run-capstone-bank.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { verdictFromTests } from '../../src/grading/verdict/verdict.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { downloadFrom, recordRequests, store } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
@@ -16,14 +16,17 @@ test(
     const report = page.getByRole('article');
     const heading = report.getByRole('heading', { level: 1 });
     await expect(heading).toHaveText(/^The reference bank/);
-    for (const id of [bankExercise, ...dependenciesOf(bankExercise, root)])
+    for (const id of [
+      capstoneBankExerciseId,
+      ...transitiveExerciseDependencies(capstoneBankExerciseId, repoRoot),
+    ])
       await store(page, {
         ...storedItem(`exercise:${id}`, 1, {
           what: 'solved',
-          files: { [editorFile(id)]: readReferenceSolution(id, root) },
+          files: { [editorFile(id)]: readReferenceSolution(id, repoRoot) },
         }),
         ...storedItem(`verdict:${id}`, 1, {
-          verdict: concludeVerdict(id, [{ name: 'works', state: 'passed' }]),
+          verdict: verdictFromTests(id, [{ name: 'works', state: 'passed' }]),
         }),
       });
     await page.reload();

@@ -1,6 +1,6 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { tokenHeader } from '../../features/progress/file-sync-client.ts';
+import { devServerTokenHeader } from '../../features/progress/file-sync-client.ts';
 import { HttpError } from './http-error.ts';
 
 /**
@@ -38,7 +38,7 @@ export function isSameOriginWebSocket({ headers }: Pick<IncomingMessage, 'header
  *
  * @throws HttpError 403, or 401 if only the token is wrong
  */
-export function authorize({ socket, headers, method }: IncomingMessage, token: string): void {
+export function authorizeFileSyncRequest({ socket, headers, method }: IncomingMessage, token: string): void {
   const { host = '' } = headers;
   const port = socket.localPort;
   const advice = `Forward port ${port} to your machine, and open http://localhost:${port}.`;
@@ -64,7 +64,7 @@ export function authorize({ socket, headers, method }: IncomingMessage, token: s
     (method !== 'GET' && origin === undefined);
   if (isCrossOrigin)
     throw new HttpError(403, 'Only pages served by this dev server can access the exercise files.');
-  if (!sameToken(headers[tokenHeader], token)) {
+  if (!sameToken(headers[devServerTokenHeader], token)) {
     throw new HttpError(
       401,
       'The dev server has restarted since this page loaded. Reload the page. Your code is safe.',

@@ -16,7 +16,7 @@ import { createServer, request, type IncomingHttpHeaders, type Server } from 'no
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { maxFileBytes } from './files.ts';
+import { maxFileBytes } from './exercise-file-store.ts';
 import { createFileSyncHandler } from './handler.ts';
 
 const token = 'only-the-page-knows';

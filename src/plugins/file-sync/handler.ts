@@ -11,8 +11,8 @@ import {
   type FileWriteRequest,
 } from '../../features/progress/file-sync-client.ts';
 import { watchFiles } from './watch-files.ts';
-import { createExerciseFileStore, maxFileBytes, fileTooLargeError } from './files.ts';
-import { authorize, rejectDnsRebinding } from './authorize.ts';
+import { createExerciseFileStore, maxFileBytes, fileTooLargeError } from './exercise-file-store.ts';
+import { authorizeFileSyncRequest, rejectDnsRebinding } from './authorize.ts';
 import { HttpError } from './http-error.ts';
 
 export interface FileSyncHandlerOptions {
@@ -57,7 +57,7 @@ export function createFileSyncHandler({ folder, labs, base, token, isKnown }: Fi
     try {
       rejectDnsRebinding(request);
       if (!request.url!.startsWith(`${base}__lockstep`)) return next();
-      authorize(request, token);
+      authorizeFileSyncRequest(request, token);
       const path = request.url!.slice(base.length);
       if (path === fileChangesEndpoint) {
         requireMethod(request, 'GET');

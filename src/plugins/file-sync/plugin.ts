@@ -2,8 +2,8 @@ import { createHash, randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { exerciseIds } from '../../grading/cli/catalogue.ts';
-import { root } from '../../lib/node/repo-root.ts';
-import { workFolder } from '../../lib/node/work-folder.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { ensureWorkFolder } from '../../lib/node/work-folder.ts';
 import { devServerMetaName } from '../../features/progress/dev-server-info.ts';
 import { registerDevServer } from '../../grading/cli/dev-server-registration.ts';
 import { isSameOriginWebSocket } from './authorize.ts';
@@ -21,8 +21,8 @@ export default function fileSyncPlugin({ baseUrl: base }: LoadContext): Plugin {
   if (!process.argv.includes('start')) return { name };
 
   // Tests use their own folders, to leave the learner's files alone.
-  const folder = process.env['LOCKSTEP_EXERCISES'] ?? `${root}/exercises`;
-  const labs = process.env['LOCKSTEP_LABS'] ?? workFolder('labs');
+  const folder = process.env['LOCKSTEP_EXERCISES'] ?? `${repoRoot}/exercises`;
+  const labs = process.env['LOCKSTEP_LABS'] ?? ensureWorkFolder('labs');
   const token = randomBytes(24).toString('base64url');
   const folderHash = createHash('sha256').update(folder).digest('hex').slice(0, 12);
   const handle = createFileSyncHandler({
@@ -30,7 +30,7 @@ export default function fileSyncPlugin({ baseUrl: base }: LoadContext): Plugin {
     labs,
     base,
     token,
-    isKnown: (id) => exerciseIds(root).includes(id),
+    isKnown: (id) => exerciseIds(repoRoot).includes(id),
   });
   return {
     name,

@@ -1,5 +1,5 @@
 import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
-import { shortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
 import styles from './styles.module.css';
 
@@ -113,7 +113,7 @@ export default function SearchBar() {
  */
 function isShortcut(event: KeyboardEvent): boolean {
   const { ctrlKey, metaKey, altKey, target } = event;
-  const key = shortcutKey(event);
+  const key = normalizeShortcutKey(event);
   const mac = /Mac|iP(hone|ad)/.test(navigator.platform);
   if (key.toLowerCase() === 'k') return !altKey && (mac ? metaKey && !ctrlKey : ctrlKey && !metaKey);
   const isTyping =

@@ -1,11 +1,11 @@
 import { it } from 'vitest';
-import { dependenciesOf } from '../../../src/grading/cli/catalogue.ts';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { transitiveExerciseDependencies } from '../../../src/grading/cli/catalogue.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { cachedSeedTest } from '../cached.ts';
 import { runStorm, describeStormFailure } from './storms.ts';
 
 const exercise = 'capstone/under-the-storm';
-const sources = [exercise, ...dependenciesOf(exercise, root)].map(
+const sources = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)].map(
   (each) => `test/exercises/${each}/solution.ts`,
 );
 

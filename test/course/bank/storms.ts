@@ -6,7 +6,7 @@ import {
   type BankParts,
 } from '../../../src/systems/bank/index.ts';
 import { readReferenceSolution } from '../../../src/grading/cli/catalogue.ts';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import {
   runToCompletion,
   keptUnless,
@@ -18,7 +18,7 @@ import { evaluateSolution } from '../simulate-solution.ts';
 
 /** The bank of the last chapter, made of the reference solutions. */
 const { bank, parts, ...functions } = await evaluateSolution(
-  readReferenceSolution('capstone/under-the-storm', root),
+  readReferenceSolution('capstone/under-the-storm', repoRoot),
 );
 export const solved = {
   ...functions,

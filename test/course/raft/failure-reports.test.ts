@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import {
   checkClusterInSteps,
   clusterTestRandom,
@@ -10,7 +10,7 @@ import {
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
 import { readBuggySolutions, type BuggySolution } from '../../../src/grading/cli/solution-patches.ts';
-import { maxEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
+import { maxClusterTestEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 
 /** These bugs violate no invariant under the tested seeds. Other tests of the exercise catch them. */
 const harmless = [
@@ -32,7 +32,7 @@ const harmless = [
   'writes-only-when-it-says-something',
   'writes-the-last-100-entries',
 ];
-const bugs = readBuggySolutions('raft/raft-node', root).filter(({ name }) => !harmless.includes(name));
+const bugs = readBuggySolutions('raft/raft-node', repoRoot).filter(({ name }) => !harmless.includes(name));
 
 interface FailureReport {
   readonly story: string;
@@ -78,13 +78,13 @@ function firstFailure(server: AnyServer): { told: FailureReport; again: () => Fa
  * The grader stops a worker that makes no progress for 3 seconds, and the machine may be slow. So the suite
  * yields after each run, and no run has more events than this.
  */
-const maxStepsWithoutYield = maxEvents;
+const maxStepsWithoutYield = maxClusterTestEvents;
 /** A correct solution takes about three times as many steps. */
 const maxTotalSteps = 40_000;
 
 /** Writes the solution inside the repository, so that its imports resolve, and imports it. */
 async function load({ name, text }: BuggySolution) {
-  const folder = `${root}/.lockstep/mistakes`;
+  const folder = `${repoRoot}/.lockstep/mistakes`;
   mkdirSync(folder, { recursive: true });
   writeFileSync(`${folder}/${name}.ts`, text);
   return (await import(/* @vite-ignore */ pathToFileURL(`${folder}/${name}.ts`).href)) as {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { createChecker, checkLinearizability, watchInvariants } from '../../../src/systems/raft/index.ts';
-import { generateRaftScenario } from '../../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftFuzzCase } from '../../../src/systems/raft/fuzz/storm.ts';
 import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clientBugs } from './planted-bugs/clients.ts';
 
@@ -16,19 +16,19 @@ const until = 800;
  * undefined if another invariant is violated first.
  */
 function checkBothWays(seed: number, bug?: InjectedBug): readonly CheckResult['kind'][] | undefined {
-  const { cluster, scenario } = generateRaftScenario(seed);
+  const { cluster, scenario } = generateRaftFuzzCase(seed);
   const checker = createChecker();
   let checkInvariants: ReturnType<typeof watchInvariants> | undefined;
   let kinds: readonly CheckResult['kind'][] | undefined;
   const system = {
-    ...clusterWith(cluster, bug),
+    ...clusterWithBug(cluster, bug),
     always: (world) => (checkInvariants ??= watchInvariants(world, checker))()?.sentence,
     inTheEnd(trace) {
       const logs = [checker.log(), { entries: [], isCertain: false }];
       kinds = logs.map((log) => checkLinearizability(trace, log).kind);
       return kept;
     },
-  } satisfies ReturnType<typeof clusterWith>;
+  } satisfies ReturnType<typeof clusterWithBug>;
   runScenario(system, { ...scenario, until }, { checks: false, trace: 'clients' });
   return kinds;
 }

@@ -7,7 +7,10 @@ import {
   clusterTestCases,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
-import { snapshotAfter, snapshotCases } from '../../../src/systems/raft/cluster-tests/snapshots.ts';
+import {
+  snapshotThresholdEntries,
+  snapshotCases,
+} from '../../../src/systems/raft/cluster-tests/snapshots.ts';
 
 export const seedsPerCase = 100;
 export const allCases: readonly ClusterTestCase[] = [...clusterTestCases, ...snapshotCases];
@@ -16,7 +19,7 @@ export const allCases: readonly ClusterTestCase[] = [...clusterTestCases, ...sna
 const options = { isRead, preVote: false };
 const server = raftServer(keyValues, options);
 /** Only for part 3D: snapshots would keep logs too short for the test of long conflicting logs. */
-const withSnapshots = raftServer(keyValues, { ...options, snapshotAfter });
+const withSnapshots = raftServer(keyValues, { ...options, snapshotAfter: snapshotThresholdEntries });
 
 /**
  * Runs a test case with each seed. Every eighth run also checks for mutated state, as storms do.

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
-import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterOptionsFor } from '../../../src/systems/raft/variant.ts';
 import { parseScenario, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { expectStormFindsBug } from '../expect-storm-finds-bug.ts';
@@ -9,9 +9,9 @@ import { plantedBugs } from './planted-bugs/index.ts';
 import { runStorm } from './storms.ts';
 
 function judgementOn(scenario: string, bug?: InjectedBug): CheckResult['kind'] {
-  const text = readText(`${root}/src/systems/raft/scenarios/${scenario}.scenario`);
+  const text = readText(`${repoRoot}/src/systems/raft/scenarios/${scenario}.scenario`);
   const parsed = parseScenario(text);
-  const system = clusterWith(clusterOptionsFor(parsed), bug);
+  const system = clusterWithBug(clusterOptionsFor(parsed), bug);
   return runScenario(system, parseScenario(text, system)).judgement.kind;
 }
 

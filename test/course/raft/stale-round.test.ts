@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
-import { clusterWith } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { clusterWithBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterOptionsFor } from '../../../src/systems/raft/variant.ts';
 import { echoesEveryRound } from './planted-bugs/clients.ts';
 
-const text = readText(`${root}/src/systems/raft/scenarios/round-of-an-earlier-term.scenario`);
+const text = readText(`${repoRoot}/src/systems/raft/scenarios/round-of-an-earlier-term.scenario`);
 const options = clusterOptionsFor(parseScenario(text));
 
 describe('a heartbeat that is delayed until its sender leads a later term', () => {
   it.each(Array.from({ length: 20 }, (_, nth) => nth + 1))('confirms no read with seed %i', (seed) => {
-    const system = clusterWith(options);
+    const system = clusterWithBug(options);
     expect(runScenario(system, { ...parseScenario(text, system), seed }).judgement.kind).toBe('kept');
   });
 
-  const buggy = clusterWith(options, { around: echoesEveryRound });
+  const buggy = clusterWithBug(options, { around: echoesEveryRound });
 
   it('violates an invariant if the follower echoes its round', () => {
     expect(runScenario(buggy, parseScenario(text, buggy)).failure?.sentence).toContain(

@@ -1,10 +1,10 @@
 import type { Cluster } from '../../../src/systems/raft/cluster.ts';
-import { clusterWith, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
+import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { findLivenessViolation } from '../../../src/systems/raft/fuzz/liveness.ts';
 import {
-  generateRaftScenario,
+  generateRaftFuzzCase,
   typicalRecoveryMs,
-  type RaftStorm,
+  type RaftFuzzCase,
 } from '../../../src/systems/raft/fuzz/storm.ts';
 import {
   keptUnless,
@@ -24,10 +24,10 @@ import {
  * The cluster for a storm. If the storm ends with every fault healed, the final check also requires liveness.
  */
 export function stormCluster(
-  { cluster, mustRecover: recovers, healing }: RaftStorm,
+  { cluster, mustRecover: recovers, healing }: RaftFuzzCase,
   bug?: InjectedBug,
 ): Cluster {
-  const system = clusterWith(cluster, bug);
+  const system = clusterWithBug(cluster, bug);
   const wasHealed = ({ script }: Trace) => {
     const lines = new Set(script.map((line) => JSON.stringify(line)));
     return healing.every((line) => lines.has(JSON.stringify(line)));
@@ -47,7 +47,7 @@ export function stormCluster(
 
 /** Runs the storm for a seed and checks the invariants. Every eighth run also checks for mutated state. */
 export function runStorm(seed: number, bug?: InjectedBug): CheckResult<RunViolation> {
-  const storm = generateRaftScenario(seed);
+  const storm = generateRaftFuzzCase(seed);
   const system = stormCluster(storm, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
   const shortRun = runScenario(system, { ...storm.scenario, until: typicalRecoveryMs }, options).judgement;
@@ -62,7 +62,7 @@ export function describeStormFailure(seed: number, bug?: InjectedBug): string {
   const rerunHint = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
   const judgement = runStorm(seed, bug);
   if (judgement.kind !== 'broken') return `${formatCheckResult(judgement)}\n${rerunHint}`;
-  const storm = generateRaftScenario(seed);
+  const storm = generateRaftFuzzCase(seed);
   const shrunk = shrink(stormCluster(storm, bug), storm.scenario);
   if (!shrunk)
     return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${rerunHint}`;
@@ -71,7 +71,7 @@ export function describeStormFailure(seed: number, bug?: InjectedBug): string {
 
 /** Describes a storm event by event, followed by any violation. */
 export function describeStorm(seed: number): string {
-  const storm = generateRaftScenario(seed);
+  const storm = generateRaftFuzzCase(seed);
   const run = runScenario(stormCluster(storm), storm.scenario);
   const failure = run.judgement.kind === 'broken' ? `\n${describeStormFailure(seed)}\n` : '';
   return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${failure}`;

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import * as catalogue from '../../../src/features/course/catalogue-types-and-paths.ts';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 
-export const buildFolder = `${root}/build`;
+export const buildFolder = `${repoRoot}/build`;
 export const basePath = process.env['LOCKSTEP_BASE_URL'] ?? '/';
 
 /** The URL of a lesson, relative to the base path. @param file the lesson's MDX file, relative to the repository */

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { build } from 'esbuild';
 import type { Page } from '@playwright/test';
-import { runCluster } from '../../../src/figures/testing.ts';
-import { root } from '../../../src/lib/node/repo-root.ts';
+import { runRaftCluster } from '../../../src/figures/testing.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { timeSlider } from './locators.ts';
 import type { TimelinePageProps } from './timeline-page.entry.tsx';
 
@@ -10,7 +10,7 @@ let bundle: ReturnType<typeof bundleTimeline> | undefined;
 
 async function bundleTimeline() {
   const { outputFiles } = await build({
-    absWorkingDir: root,
+    absWorkingDir: repoRoot,
     entryPoints: ['test/e2e/support/timeline-page.entry.tsx'],
     bundle: true,
     write: false,
@@ -33,7 +33,7 @@ const fonts = [
 ] as const;
 
 function fontFace([family, source]: (typeof fonts)[number]): string {
-  const file = `${root}/node_modules/@fontsource-variable/${source}/files/${source}-latin-wght-normal.woff2`;
+  const file = `${repoRoot}/node_modules/@fontsource-variable/${source}/files/${source}-latin-wght-normal.woff2`;
   return `@font-face{font-family:'${family}';font-weight:100 900;src:url(data:font/woff2;base64,${readFileSync(file, 'base64')})}`;
 }
 
@@ -55,7 +55,7 @@ export async function showTimeline(page: Page, props: TimelinePageProps): Promis
 
 /** Seven servers with slow links, and a client with many requests: over 200 messages are in flight at the same time. */
 export const busyRun = (): TimelinePageProps => ({
-  trace: runCluster(
+  trace: runRaftCluster(
     7,
     [
       'latency 350ms to 450ms',

@@ -3,8 +3,8 @@ import useBaseUrl from '@docusaurus/useBaseUrl';
 import Content from '@theme-original/DocItem/Content';
 import type { Props } from '@theme/DocItem/Content';
 import { TableOfContentsButton } from '../../../components/lessons/TableOfContentsButton.tsx';
-import { LessonEffects } from '../../../components/lessons/LessonEffects.tsx';
-import { OrphanedRunLink } from '../../../components/lessons/ScenarioFigure/OrphanedRunLink.tsx';
+import { LessonPageSideEffects } from '../../../components/lessons/LessonPageSideEffects.tsx';
+import { RemovedFigureFallback } from '../../../components/lessons/ScenarioFigure/RemovedFigureFallback.tsx';
 
 export default function DocItemContent(props: Props) {
   const italics = useBaseUrl('/fonts/source-serif-4-italic-english.woff2');
@@ -14,9 +14,9 @@ export default function DocItemContent(props: Props) {
         <link rel="preload" as="font" type="font/woff2" href={italics} crossOrigin="anonymous" />
       </Head>
       <TableOfContentsButton />
-      <OrphanedRunLink />
+      <RemovedFigureFallback />
       <Content {...props} />
-      <LessonEffects />
+      <LessonPageSideEffects />
     </>
   );
 }

@@ -3,7 +3,10 @@ import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import DocPaginator from '@theme/DocPaginator';
 import Paginator from '@theme-original/DocItem/Paginator';
-import { setFollowsCoreModule, useCourseOrder } from '../../../components/lessons/Core/useCourseOrder.ts';
+import {
+  setFollowsCoreModule,
+  useLessonNavigation,
+} from '../../../components/lessons/Core/useLessonNavigation.ts';
 import { Button } from '../../../components/ui/Button.tsx';
 import { coreModulePath } from '../../../features/course/core-module-constants.ts';
 import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
@@ -17,7 +20,7 @@ function leaveCoreModule(): void {
 
 /** Previous and Next. They stay on the core module's path while the reader follows it. */
 export default function DocItemPaginator() {
-  const { isCore, lessons, lesson, previous, next } = useCourseOrder();
+  const { isCore, lessons, lesson, previous, next } = useLessonNavigation();
   const overview = useBaseUrl(coreModulePath);
   if (!isCore) return <Paginator />;
   const linkTo = (neighbor?: SidebarLesson) => ({

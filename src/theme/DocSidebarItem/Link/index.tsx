@@ -1,7 +1,10 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
 import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
-import { describeStatus, combinedStatus } from '../../../features/course/progress-overview.ts';
+import {
+  describeExerciseStatus,
+  combinedExerciseStatus,
+} from '../../../features/course/progress-overview.ts';
 
 /**
  * A lesson in the sidebar, with a mark for its exercises. Space for the mark is reserved from the first
@@ -11,11 +14,11 @@ export default function DocSidebarItemLink(props: Props) {
   const exercises = useCourseOverview()
     .flatMap((chapter) => chapter.exercises)
     .filter(({ lesson }) => props.item.href.endsWith(lesson));
-  const status = combinedStatus(exercises);
+  const status = combinedExerciseStatus(exercises);
   const mark = exercises.length > 0 && {
     'data-standing': status.kind,
     // This is the link's description, so that its name remains the lesson's title.
-    title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${describeStatus(status)}`,
+    title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${describeExerciseStatus(status)}`,
   };
   return <Link {...props} {...mark} />;
 }

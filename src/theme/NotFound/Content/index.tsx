@@ -2,14 +2,16 @@ import Link from '@docusaurus/Link';
 import { Redirect, useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import type { Props } from '@theme/NotFound/Content';
-import { redirects } from '../../../features/course/renamed-lessons.ts';
+import { movedPageRedirects } from '../../../features/course/renamed-lessons.ts';
 import styles from './styles.module.css';
 
 export default function NotFound({ className }: Props) {
   const { pathname, search, hash } = useLocation();
   const base = useBaseUrl('/');
   // The redirect plugin's pages exist only in a built site, and aren't kept for offline use.
-  const moved = redirects().find(({ from }) => base + from.slice(1) === pathname.replace(/\/?$/, '/'));
+  const moved = movedPageRedirects().find(
+    ({ from }) => base + from.slice(1) === pathname.replace(/\/?$/, '/'),
+  );
   if (moved) return <Redirect to={base + moved.to.slice(1) + search + hash} />;
   return (
     <main className={`${styles.page} ${className ?? ''}`}>

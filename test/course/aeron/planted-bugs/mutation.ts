@@ -1,7 +1,7 @@
 /** Mutation testing for the Aeron model: each planted bug must be detected by the invariants in a storm. */
 import { resolve } from 'node:path';
 import { vi } from 'vitest';
-import { root } from '../../../../src/lib/node/repo-root.ts';
+import { repoRoot } from '../../../../src/lib/node/repo-root.ts';
 import type { AeronMemberState } from '../../../../src/systems/aeron/consensus/state.ts';
 import type { Program, runStorm } from '../storms.ts';
 
@@ -44,7 +44,7 @@ export async function stormsWith({ replace = [], around }: MemberMutation): Prom
   return (seed) => storms.runStorm(seed, around);
 }
 
-const pathOf = (module: string): string => resolve(root, 'src/systems/aeron', module);
+const pathOf = (module: string): string => resolve(repoRoot, 'src/systems/aeron', module);
 
 export type Effects = ReturnType<Program['step']>['effects'];
 export type Input = Parameters<Program['step']>[1];

@@ -1,5 +1,5 @@
 import { lighthouse } from '../../../../src/systems/raft/hunts/lighthouse.ts';
-import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
+import { mapServerInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { writes, type RaftDiskRecord } from '../../../../src/systems/raft/disk.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
@@ -60,7 +60,7 @@ export const persistenceBugs: readonly PlantedBug[] = [
   {
     name: 'treats a torn record as an entry',
     seed: 504,
-    around: mapInputs((input) =>
+    around: mapServerInputs((input) =>
       input.kind === 'start' ? { ...input, disk: withTornRecordsAsEntries(input.disk) } : input,
     ),
   },

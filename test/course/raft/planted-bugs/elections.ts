@@ -1,7 +1,7 @@
 import { customs } from '../../../../src/systems/raft/hunts/customs.ts';
 import { ferry } from '../../../../src/systems/raft/hunts/ferry.ts';
 import { sluice } from '../../../../src/systems/raft/hunts/sluice.ts';
-import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
+import { mapServerInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './types.ts';
@@ -58,7 +58,7 @@ export const electionBugs: readonly PlantedBug[] = [
   {
     name: 'counts a pre-vote as a vote',
     seed: 42,
-    around: mapInputs((input, { currentTerm: term, role }) =>
+    around: mapServerInputs((input, { currentTerm: term, role }) =>
       input.kind === 'message' && input.message.kind === 'PreVoteReply' && role.kind === 'candidate'
         ? { ...input, message: { ...input.message, kind: 'RequestVoteReply', term } }
         : input,

@@ -2,7 +2,7 @@ import { restartFromMatchIndex, stored } from '../../../../src/systems/raft/hunt
 import { crane } from '../../../../src/systems/raft/hunts/crane.ts';
 import { harbourMaster } from '../../../../src/systems/raft/hunts/harbour-master.ts';
 import { warehouse } from '../../../../src/systems/raft/hunts/warehouse.ts';
-import { lastIndex, replaceFrom, termAt } from '../../../../src/systems/raft/log.ts';
+import { lastIndex, replaceEntriesAfter, termAt } from '../../../../src/systems/raft/log.ts';
 import { majorityOf } from '../../../../src/systems/ordering/quorum/majority.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { AppendEntries, Log } from '../../../../src/systems/raft/types.ts';
@@ -42,7 +42,7 @@ export const followerBugs: readonly PlantedBug[] = [
       appendEntries: (log, request) => {
         const appended = figure2.appendEntries(log, request);
         if (!appended.success || !hasPreviousIndex(log, request)) return appended;
-        return stored(replaceFrom(log, request.prevLogIndex, request.entries), request);
+        return stored(replaceEntriesAfter(log, request.prevLogIndex, request.entries), request);
       },
     },
   },
@@ -55,7 +55,7 @@ export const followerBugs: readonly PlantedBug[] = [
         const appended = figure2.appendEntries(log, request);
         if (!appended.success || !hasPreviousIndex(log, request)) return appended;
         const known = lastIndex(log) - request.prevLogIndex;
-        return stored(replaceFrom(log, lastIndex(log), request.entries.slice(known)), request);
+        return stored(replaceEntriesAfter(log, lastIndex(log), request.entries.slice(known)), request);
       },
     },
   },

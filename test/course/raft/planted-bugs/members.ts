@@ -1,5 +1,5 @@
 import { dryDock } from '../../../../src/systems/raft/hunts/dry-dock.ts';
-import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
+import { mapServerInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { termAt } from '../../../../src/systems/raft/log.ts';
 import { majorityOf } from '../../../../src/systems/ordering/quorum/majority.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
@@ -30,7 +30,7 @@ export const membershipBugs: readonly PlantedBug[] = [
   {
     name: 'omits the members from a snapshot',
     seed: 25,
-    around: mapInputs((input, { initialMembers: members }) => {
+    around: mapServerInputs((input, { initialMembers: members }) => {
       if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
       return { ...input, message: { ...input.message, snapshot: { ...input.message.snapshot, members } } };
     }),

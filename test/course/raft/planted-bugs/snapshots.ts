@@ -1,5 +1,5 @@
 import { pilotBoat, snapshotArrives } from '../../../../src/systems/raft/hunts/pilot-boat.ts';
-import { mapInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
+import { mapServerInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { discardUpTo, lastIndex } from '../../../../src/systems/raft/log.ts';
 import { figure2 } from '../../../../src/systems/raft/rules.ts';
 import type { PlantedBug } from './types.ts';
@@ -45,7 +45,7 @@ export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'gives every snapshot the term in which it arrives',
     seed: 2,
-    around: mapInputs((input) => {
+    around: mapServerInputs((input) => {
       if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
       const { snapshot, term } = input.message;
       const last = { ...snapshot.last, term };
@@ -55,7 +55,7 @@ export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'forgets the sessions in its snapshot when it restarts',
     seed: 13,
-    around: mapInputs((input) => {
+    around: mapServerInputs((input) => {
       const [first, ...rest] = ((input.kind === 'start' && input.disk['log']) || []) as {
         readonly kind: string;
         readonly snapshot: object;

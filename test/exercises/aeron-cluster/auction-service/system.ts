@@ -1,5 +1,5 @@
 import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service';
-import type { Protocol } from '#systems/aeron/client';
+import type { ClientMessageCodec } from '#systems/aeron/client';
 import { auctionProtocol } from '#systems/aeron/services/auction';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
@@ -34,7 +34,7 @@ until 9s`,
 };
 
 /** Adds to each response the time at which the best bid was placed. */
-const protocol: Protocol = {
+const protocol: ClientMessageCodec = {
   encode: auctionProtocol.encode,
   decode(buffer, length) {
     const { correlationId, words } = auctionProtocol.decode(buffer, length);

@@ -1,5 +1,5 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
-import type { Protocol } from '#systems/aeron/client';
+import type { ClientMessageCodec } from '#systems/aeron/client';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
@@ -29,7 +29,7 @@ until 9s`,
 };
 
 /** Requests as text: `reserve 2 for ana`, `pay 1`. */
-const protocol: Protocol = {
+const protocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [verb, number, , customer = ''] = text.split(' ');
     buffer.putLong(0, correlationId);

@@ -3,7 +3,7 @@ import { lastIndex, type Rules } from '#course/raft';
 import type { NodeId } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
-import { clusterOf, rollingCrashes, serverWith } from '#systems/harness/raft/cluster';
+import { checkedRaftCluster, rollingCrashes, raftServerWithRules } from '#systems/harness/raft/cluster';
 
 const reference = { advanceCommitIndex };
 
@@ -69,6 +69,6 @@ at 1s restart n5`,
         return Math.min(committed, lastIndex(log));
       },
     });
-    return clusterOf(servers, (node) => serverWith(rulesOf(node), 1));
+    return checkedRaftCluster(servers, (node) => raftServerWithRules(rulesOf(node), 1));
   },
 };

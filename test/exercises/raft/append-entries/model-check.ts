@@ -1,18 +1,22 @@
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
   withInitialState,
-  serverWith,
+  raftServerWithRules,
   type InitialServerState,
   type KeyValueRaftProgram,
   type ExerciseRaftServer,
 } from '#systems/harness/raft/cluster';
 import {
   commitHistory,
-  lostEntry,
-  missingEntry,
-  commitViolation,
+  findLostAcknowledgedEntry,
+  findUnreplicatedEntry,
+  committedEntryViolation,
 } from '#systems/harness/raft/commit-invariants';
-import { requestSender, withMessageFilter, withRequestMessages } from '#systems/harness/model-adapters';
+import {
+  requestSenderProgram,
+  withMessageFilter,
+  withRequestMessages,
+} from '#systems/harness/model-adapters';
 import { system } from './system.ts';
 
 /** n4 and n5 aren't modeled: they voted for n3, and n4 is assumed to have n3's whole log. */
@@ -35,15 +39,15 @@ export const modelCheckSpec: ExerciseModelCheck = {
       return {
         nodes: {
           n2: node(system.build(own, onFallback).program('n2') as KeyValueRaftProgram, follower, 'n1', 'n3'),
-          n3: node(serverWith({}, perMessage), { ...leader, leads: { n4: 99 } }, 'n2'),
-          Ana: requestSender('n3', 'set y 5'),
+          n3: node(raftServerWithRules({}, perMessage), { ...leader, leads: { n4: 99 } }, 'n2'),
+          Ana: requestSenderProgram('n3', 'set y 5'),
         },
         faults: { timeouts: { 'n3 heartbeat': 1 }, copies: 1 },
         past: commitHistory,
         broken: (at) =>
-          commitViolation(at) ??
-          lostEntry(at, 'n3', 'n2') ??
-          missingEntry(at, 'n3', 'n2') ??
+          committedEntryViolation(at) ??
+          findLostAcknowledgedEntry(at, 'n3', 'n2') ??
+          findUnreplicatedEntry(at, 'n3', 'n2') ??
           wrongVote(at, currentTerm, votedFor),
       };
     };
@@ -58,7 +62,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         ...two,
         nodes: {
           ...two.nodes,
-          n1: node(serverWith({}, 1), { terms: [1, 2, 2], commitIndex: 1, leads: {} }, 'n2'),
+          n1: node(raftServerWithRules({}, 1), { terms: [1, 2, 2], commitIndex: 1, leads: {} }, 'n2'),
         },
         faults: { timeouts: { 'n1 heartbeat': 1, 'n3 heartbeat': 1 } },
       },

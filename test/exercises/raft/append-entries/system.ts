@@ -3,17 +3,17 @@ import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
-  clusterOf,
+  checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
   logOf,
   type KeyValueRaftProgram,
-  serverWith,
-  type WithCommands,
+  raftServerWithRules,
+  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
 const solution = { handleAppendEntries };
-const reference = solution as unknown as WithCommands<typeof solution>;
+const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose followers run your AppendEntries handler.',
@@ -50,7 +50,7 @@ at 700ms heal everything`,
   ],
   build(own, onFallback) {
     const program = followerWith(own, onFallback);
-    return clusterOf(['n1', 'n2', 'n3'], () => program);
+    return checkedRaftCluster(['n1', 'n2', 'n3'], () => program);
   },
 };
 
@@ -61,7 +61,7 @@ export function followerWith(
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
   const storing = withReferenceFallback(own, reference, onFallback);
-  const server = serverWith({}, undefined, timing);
+  const server = raftServerWithRules({}, undefined, timing);
   return {
     init: server.init,
     step(before, input) {

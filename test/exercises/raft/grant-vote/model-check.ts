@@ -8,10 +8,10 @@ import {
 } from '#systems/harness/raft/cluster';
 import {
   electionHistory,
-  latestElection,
-  noLeaderElected,
-  twoLeaders,
-  electionViolation,
+  latestTermAndWinner,
+  findLeaderlessTerm,
+  electionSafetyViolation,
+  electionRuleViolation,
 } from '#systems/harness/raft/election-invariants';
 import { system } from './system.ts';
 
@@ -53,20 +53,20 @@ export const modelCheckSpec: ExerciseModelCheck = {
         ]),
       ),
       past: electionHistory,
-      damage: twoLeaders,
-      broken: electionViolation,
+      damage: electionSafetyViolation,
+      broken: electionRuleViolation,
       ...rest,
     });
     const oneCandidate = (candidate: Terms, voters: Terms) =>
       world(candidate, voters, {
         faults: { timeouts: { 'n1 election': 2 } },
         broken: (at) =>
-          electionViolation(at) ??
+          electionRuleViolation(at) ??
           wrongLog(at, candidate, voters) ??
           wrongWinner(at, canWin(candidate, voters)),
       });
     const twoCandidates = (faults: ModelInstance['faults']) =>
-      world([1], [1], { faults, broken: (at) => electionViolation(at) ?? noLeaderElected(at) });
+      world([1], [1], { faults, broken: (at) => electionRuleViolation(at) ?? findLeaderlessTerm(at) });
     const both = { 'n1 election': 1, 'n3 election': 1 };
     return [
       ...logs.flatMap(([one, other]) => [oneCandidate(one, other), oneCandidate(other, one)]),
@@ -83,7 +83,7 @@ const canWin = (candidate: Terms, voters: Terms): boolean =>
   );
 
 function wrongWinner(at: GlobalState, canWin: boolean): string | null {
-  const isElected = latestElection(at)[1] === 'n1';
+  const isElected = latestTermAndWinner(at)[1] === 'n1';
   if (isElected && !canWin) return 'n1 is the leader, but lacks the others’ last entry.';
   return canWin && !isElected && at.packets.length === 0 && at.left.timeouts['n1 election']! < 2
     ? 'n1 has every reply and an up-to-date log, but it isn’t the leader.'

@@ -3,17 +3,17 @@ import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
-  clusterOf,
+  checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
   logOf,
   type KeyValueRaftProgram,
-  serverWith,
-  type WithCommands,
+  raftServerWithRules,
+  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
 const solution = { handleRequestVote };
-const reference = solution as unknown as WithCommands<typeof solution>;
+const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers elect their leaders with your RequestVote handler.',
@@ -51,7 +51,7 @@ fire election of n1`,
   ],
   build(own, onFallback) {
     const program = voterWith(own, onFallback);
-    return clusterOf(['n1', 'n2', 'n3'], () => program);
+    return checkedRaftCluster(['n1', 'n2', 'n3'], () => program);
   },
 };
 
@@ -62,7 +62,7 @@ export function voterWith(
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
   const voting = withReferenceFallback(own, reference, onFallback);
-  const server = serverWith({}, undefined, timing);
+  const server = raftServerWithRules({}, undefined, timing);
   return {
     init: server.init,
     step(before, input) {

@@ -14,16 +14,20 @@ import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/ha
 import {
   withInitialState,
   logOf,
-  serverWith,
+  raftServerWithRules,
   type KeyValueEntries,
   type KeyValueRaftMessage,
   type KeyValueRaftProgram,
   type ExerciseRaftServer,
 } from '#systems/harness/raft/cluster';
-import { lostEntry } from '#systems/harness/raft/commit-invariants';
-import { electionHistory, twoLeaders, electionViolation } from '#systems/harness/raft/election-invariants';
+import { findLostAcknowledgedEntry } from '#systems/harness/raft/commit-invariants';
 import {
-  requestSender,
+  electionHistory,
+  electionSafetyViolation,
+  electionRuleViolation,
+} from '#systems/harness/raft/election-invariants';
+import {
+  requestSenderProgram,
   withMessageFilter,
   withRequestMessages,
   withInitialDisk,
@@ -44,8 +48,8 @@ export const modelCheckSpec: ExerciseModelCheck = {
       canCrashMidStep: true,
       faults: { timeouts: { 'n1 election': 1, 'n3 election': 1 }, crashes },
       past: electionHistory,
-      broken: (at) => electionViolation(at) ?? wrongStep(at),
-      damage: twoLeaders,
+      broken: (at) => electionRuleViolation(at) ?? wrongStep(at),
+      damage: electionSafetyViolation,
     });
     const only = (to: string, each: KeyValueRaftProgram) =>
       withMessageFilter(withRequestMessages(each, servers), (_, other) => other === to);
@@ -61,20 +65,20 @@ export const modelCheckSpec: ExerciseModelCheck = {
               program,
             ),
           ),
-          n3: only('n2', withInitialState(serverWith({}, 1), { terms: [1, 3, 3], leads: {} })),
-          Ana: requestSender('n3', 'set y 5'),
+          n3: only('n2', withInitialState(raftServerWithRules({}, 1), { terms: [1, 3, 3], leads: {} })),
+          Ana: requestSenderProgram('n3', 'set y 5'),
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n3 heartbeat': 1 }, crashes: { n2: 1 } },
-        broken: (at) => lostEntry(at, 'n3', 'n2') ?? wrongStep(at),
-        damage: (at) => lostEntry(at, 'n3', 'n2'),
+        broken: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2') ?? wrongStep(at),
+        damage: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2'),
       },
       {
         nodes: {
           n1: only('n2', program),
           n2: only('n1', program),
           n3: withMessageFilter(program, () => false),
-          Ana: requestSender('n1', 'set y 5'),
+          Ana: requestSenderProgram('n1', 'set y 5'),
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n1 election': 1, 'n1 heartbeat': 1 }, crashes: { n1: 1 } },
@@ -96,7 +100,7 @@ type Written = Exclude<Effect, { readonly kind: 'send' | 'apply' | 'persist' }>;
 
 /** The reference server, with its effects ordered by the learner's code. */
 function persisting(solution: typeof reference): KeyValueRaftProgram {
-  const server = serverWith({ persistFirst: (_before, _after, effects) => effects });
+  const server = raftServerWithRules({ persistFirst: (_before, _after, effects) => effects });
   return {
     init: server.init,
     step(before: Persisting, input) {

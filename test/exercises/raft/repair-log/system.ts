@@ -3,18 +3,18 @@ import { type Rules } from '#course/raft';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import {
-  clusterOf,
+  checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
   logOf,
   type KeyValueRaftProgram,
   type ExerciseRaftServer,
-  serverWith,
-  type WithCommands,
+  raftServerWithRules,
+  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
 const solution = { beginToLead, nextAppendEntries, handleAppendEntriesReply };
-const reference = solution as unknown as WithCommands<typeof solution>;
+const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
 type FollowerProgress = ReturnType<typeof reference.beginToLead>;
 type Leader = Parameters<typeof reference.nextAppendEntries>[0];
 
@@ -52,7 +52,7 @@ at 700ms heal everything`,
   ],
   build(own, onFallback) {
     const repair = withReferenceFallback(own, reference, onFallback);
-    const server = serverWith();
+    const server = raftServerWithRules();
 
     const program: KeyValueRaftProgram = {
       init: server.init,
@@ -108,7 +108,7 @@ at 700ms heal everything`,
       return { leader, rules };
     }
 
-    return clusterOf(servers, () => program);
+    return checkedRaftCluster(servers, () => program);
   },
 };
 

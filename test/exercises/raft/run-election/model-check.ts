@@ -14,12 +14,12 @@ import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, GlobalState } from '#systems/harness/model-spec';
 import { withMessageFilter } from '#systems/harness/model-adapters';
 import {
-  leaderStartedElection,
+  findLeaderThatStartedElection,
   electionHistory,
-  noLeaderElected,
-  twoLeaders,
-  unknownLeader,
-  electionViolation,
+  findLeaderlessTerm,
+  electionSafetyViolation,
+  findServerUnawareOfLeader,
+  electionRuleViolation,
 } from '#systems/harness/raft/election-invariants';
 
 const reference = { observeTerm, countVotes, handleTimeout, handleRequestVoteReply, handleHeartbeat };
@@ -55,7 +55,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         faults: { copies, timeouts: { 'n1 election': elections[0], 'n3 election': elections[1] } },
         past: electionHistory,
         broken: (at: GlobalState) => findViolation(at) ?? end(at),
-        damage: twoLeaders,
+        damage: electionSafetyViolation,
       };
     };
     const apart = ['n1', 'n3'];
@@ -70,7 +70,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
             ? 'n3 is the leader, but lacks a committed entry.'
             : null,
       }),
-      world(empty, [1, 1], { end: (at) => noLeaderElected(at) ?? unknownLeader(at) }),
+      world(empty, [1, 1], { end: (at) => findLeaderlessTerm(at) ?? findServerUnawareOfLeader(at) }),
     ];
   },
 };
@@ -90,7 +90,7 @@ function findViolation(at: GlobalState): string | null {
   if (silent !== undefined) return `The election timer of ${silent} is no longer running.`;
   if ((nodes['n2']!.state as Server).role.kind === 'candidate')
     return 'n2 requests votes, although its election timer hasn’t fired.';
-  return electionViolation(at) ?? leaderStartedElection(at);
+  return electionRuleViolation(at) ?? findLeaderThatStartedElection(at);
 }
 
 const serverWith = (electing: typeof reference, logs: Logs): Program<Server, Message> => ({

@@ -1,7 +1,7 @@
 import type { PaymentRecord, Saved } from '#solution/total-ordering/idempotent-consumer';
 import { WorldError, type Program } from '#course/sim';
 import type { ExerciseModelCheck, ModelInstance } from '#systems/harness/model-spec';
-import { asWorld } from '#systems/harness/model-adapters';
+import { globalStateAsWorld } from '#systems/harness/model-adapters';
 import { system } from './system.ts';
 
 const record = (partition: number, offset: number, paymentId: string, cents: number): PaymentRecord => ({
@@ -39,7 +39,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
       canCrashMidStep: true,
       faults,
       broken(at) {
-        const world = asWorld(at);
+        const world = globalStateAsWorld(at);
         const { offsets } = (at.nodes['consumer']!.state as Consumer).saved;
         const hasReadAll = records.every(({ partition, offset }) => offset < (offsets[partition] ?? 0));
         const end = hasReadAll ? inTheEnd!({} as never, world) : undefined;

@@ -3,7 +3,7 @@ import type { ReplicaState, SequencerMessage } from '#course/ordering';
 import type { ExerciseModelCheck, ModelInstance } from '#systems/harness/model-spec';
 import { learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 import { findUnappliedRequest, sequencerModel } from '#systems/harness/total-ordering/sequencer-model';
-import { asWorld } from '#systems/harness/model-adapters';
+import { globalStateAsWorld } from '#systems/harness/model-adapters';
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three sequenced messages',
@@ -24,7 +24,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         journal,
         requestCounts: asks,
         faults,
-        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
+        broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
       });
     return [
       world([], { Ana: 2, Bob: 1 }, { copies: 1 }),

@@ -1,5 +1,5 @@
 import type { ExerciseModelCheck } from '#systems/harness/model-spec';
-import { asWorld } from '#systems/harness/model-adapters';
+import { globalStateAsWorld } from '#systems/harness/model-adapters';
 import { learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 import {
   findUnappliedRequest,
@@ -18,7 +18,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
       sequencerModel(system, {
         requestCounts: asks,
         faults: { copies: 2 },
-        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
+        broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
       }),
       sequencerModel(system, {
         requestCounts: asks,
@@ -29,7 +29,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         journal: [1, 2],
         requestCounts: one,
         faults: { copies: 1 },
-        broken: (at) => system.always!(asWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
+        broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
       }),
       // The first entry was deleted from the journal.
       sequencerModel(system, { journal: [2, 3], requestCounts: one, broken: findDuplicateSequenceNumber }),

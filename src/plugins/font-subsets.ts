@@ -49,7 +49,7 @@ const features = ['ccmp', 'kern', 'liga', 'lnum', 'mark', 'mkmk', 'onum', 'pnum'
 const name = ({ source, style }: Font, part: Subset) => `${source}-${style}-${part}.woff2`;
 
 /** A static folder with the fonts, which the plugin fills when it loads. */
-export function fontFolder(): string {
+export function ensureFontStaticFolder(): string {
   mkdirSync(`${generatedStaticFolder}/fonts`, { recursive: true });
   return generatedStaticFolder;
 }
@@ -58,7 +58,7 @@ async function writeFont(font: Font, part: Subset): Promise<void> {
   const file = `${generatedStaticFolder}/fonts/${name(font, part)}`;
   // The size does not matter on the reader's own machine.
   if (isDevServer) return writeFileSync(file, readFont(font));
-  const built = openBuildCache(name(font, part), ['src/plugins/fonts.ts']);
+  const built = openBuildCache(name(font, part), ['src/plugins/font-subsets.ts']);
   const text = built.read() ?? built.write((await subsetOf(font, part)).toString('base64'));
   writeFileSync(file, Buffer.from(text, 'base64'));
 }

@@ -1,5 +1,5 @@
 import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import {
   lessonPath,
@@ -11,7 +11,7 @@ import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './r
 /** Maps the file of each lesson and bug hunt to its estimated minutes, including its exercises. */
 export const minutesByLessonFile = (): ReadonlyMap<string, number> =>
   new Map(
-    lessonFiles(root)
+    lessonFiles(repoRoot)
       .filter((file) => file.split('/').length === 4)
       .map((file) => [file, minutesWithExercises(file)]),
   );
@@ -30,7 +30,7 @@ export function readCourseHours(minutes = minutesByLessonFile()): CourseHours {
 /** Every lesson of the course, in order. */
 export const readLessonSummaries = (minutes = minutesByLessonFile()): readonly LessonSummary[] =>
   [...minutes].flatMap(([file, minutes]) => {
-    const { title, term } = parseFrontMatter(readText(`${root}/${file}`));
+    const { title, term } = parseFrontMatter(readText(`${repoRoot}/${file}`));
     return term === undefined ? [] : [{ path: lessonPath(file), title, minutes }];
   });
 
@@ -38,7 +38,7 @@ const sum = (values: Readonly<Record<string, number>>) =>
   Object.values(values).reduce((all, each) => all + each, 0);
 
 const minutesWithExercises = (file: string): number =>
-  [...readText(`${root}/${file}`).matchAll(/^<Exercise\s+id="([^"]+)"/gm)].reduce(
+  [...readText(`${repoRoot}/${file}`).matchAll(/^<Exercise\s+id="([^"]+)"/gm)].reduce(
     (all, [, id]) => all + minutesOfExercise(id!),
     minutesOfLesson(file),
   );

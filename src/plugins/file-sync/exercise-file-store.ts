@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { constants } from 'node:fs';
 import { access, lstat, mkdir, open, rename, rm, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { learnerFile } from '../../grading/verdict/solution-paths.ts';
+import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { HttpError } from './http-error.ts';
 
@@ -16,7 +16,7 @@ export const fileTooLargeError = () =>
  * validate the ID.
  */
 export function createExerciseFileStore(folder: string) {
-  const pathOf = (id: ExerciseId) => `${folder}/${learnerFile(id)}`;
+  const pathOf = (id: ExerciseId) => `${folder}/${learnerSolutionPath(id)}`;
   const queues = new Map<ExerciseId, Promise<unknown>>();
 
   /**
@@ -109,7 +109,7 @@ export function createExerciseFileStore(folder: string) {
   };
 }
 
-const displayPath = (id: ExerciseId, path = learnerFile(id)) => `exercises/${path}`;
+const displayPath = (id: ExerciseId, path = learnerSolutionPath(id)) => `exercises/${path}`;
 
 const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code;
 
@@ -119,7 +119,7 @@ const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code;
  */
 async function rejectSymlinks(folder: string, id: ExerciseId): Promise<void> {
   const chapter = id.split('/')[0]!;
-  const file = `${folder}/${learnerFile(id)}`;
+  const file = `${folder}/${learnerSolutionPath(id)}`;
   for (const path of [folder, `${folder}/${chapter}`, file]) {
     const stat = await lstat(path).catch((error: unknown) => {
       if (codeOf(error) === 'ENOENT') return undefined;

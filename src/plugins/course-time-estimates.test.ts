@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readCourseHours } from './durations.ts';
+import { readCourseHours } from './course-time-estimates.ts';
 
 it('gives each of the nine chapters a duration, which add up to that of the course', () => {
   const { chapters, course, core } = readCourseHours();

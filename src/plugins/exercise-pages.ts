@@ -1,6 +1,6 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { readCatalogue } from '../grading/cli/catalogue.ts';
-import { root } from '../lib/node/repo-root.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 import {
   exercisePath,
   lessonPath,
@@ -8,10 +8,10 @@ import {
 } from '../features/course/catalogue-types-and-paths.ts';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
 import { modificationStamp } from './modification-stamp.ts';
-import { minutesByLessonFile, readCourseHours, readLessonSummaries } from './durations.ts';
+import { minutesByLessonFile, readCourseHours, readLessonSummaries } from './course-time-estimates.ts';
 import { coreModuleMinutesByItem } from './reading-time.ts';
-import { courseSourcePaths, lazyDataHooks, lazyDataPlaceholder } from './lazy-assets.ts';
-import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
+import { courseSourcePaths, lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
+import { readExerciseGradingData, readExercisePageData } from './exercise-sources.ts';
 
 /**
  * Creates a page for each exercise. Suites, hints and solutions are in a separate chunk for each exercise, which
@@ -20,8 +20,8 @@ import { readExerciseFiles, readExerciseSources } from './exercise-sources.ts';
 export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<ExercisesContent> {
   return {
     name: 'lockstep-exercises',
-    ...lazyDataHooks('lockstep-exercises', 'test/exercises', (id) =>
-      JSON.stringify(readExerciseFiles(id, root)),
+    ...lazyJsonPluginHooks('lockstep-exercises', 'test/exercises', (id) =>
+      JSON.stringify(readExerciseGradingData(id, repoRoot)),
     ),
     loadContent: async () => readContentCached(),
     async contentLoaded({ content, actions }) {
@@ -48,7 +48,7 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
       await actions.createData('core-minutes.json', JSON.stringify(content.coreMinutes));
       actions.setGlobalData({ chapters: content.chapters });
     },
-    getPathsToWatch: () => [`${root}/test/exercises/**/*`],
+    getPathsToWatch: () => [`${repoRoot}/test/exercises/**/*`],
   };
 }
 
@@ -57,7 +57,7 @@ type ExercisesContent = ReturnType<typeof readContent>;
 function readContent() {
   const minutes = minutesByLessonFile();
   return {
-    exercises: readExerciseSources(),
+    exercises: readExercisePageData(),
     chapters: summaries(),
     hours: readCourseHours(minutes),
     lessons: readLessonSummaries(minutes),
@@ -67,7 +67,7 @@ function readContent() {
 
 /** Reading every lesson and exercise takes most of a second, which a second `npm start` can skip. */
 function readContentCached(): ExercisesContent {
-  const file = `${root}/.lockstep/built/exercise-pages.json`;
+  const file = `${repoRoot}/.lockstep/built/exercise-pages.json`;
   const stamp = modificationStamp(courseSourcePaths);
   const cached = JSON.parse(readCached(file) ?? 'null') as {
     stamp: string;
@@ -84,7 +84,7 @@ function readContentCached(): ExercisesContent {
  * command line.
  */
 const summaries = (): readonly ChapterSummary[] =>
-  readCatalogue(root)
+  readCatalogue(repoRoot)
     .map(({ id, title, exercises }) => ({
       id,
       title,
