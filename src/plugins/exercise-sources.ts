@@ -24,7 +24,7 @@ import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
 import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
 import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
-import type { HuntBug, SuspectLine, LazyExerciseData } from '../features/exercise/load-exercise.ts';
+import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
 import { minutesOfExercise } from './reading-time.ts';
@@ -135,6 +135,6 @@ export function readHuntBug(id: ExerciseId): HuntBug {
     code: extractMarkedLines(readText(`${repoRoot}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
     decisions: JSON.parse(
       readText(`${repoRoot}/test/exercises/${id}/decisions.json`),
-    ) as readonly SuspectLine[],
+    ) as readonly BugLineOption[],
   };
 }

@@ -3,7 +3,7 @@ import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import type { SuspectLine } from '../../src/features/exercise/load-exercise.ts';
+import type { BugLineOption } from '../../src/features/exercise/load-exercise.ts';
 
 /** The source text of the Raft server, by file name. */
 const sources = new Map(
@@ -20,7 +20,7 @@ export const countInRaftSource = (code: string): number =>
  * Bundles and imports the hunts with each suspect line patched into the Raft server in place of the correct
  * line.
  */
-export async function importPatchedHunts(suspects: readonly SuspectLine[]): Promise<typeof Hunts> {
+export async function importPatchedHunts(suspects: readonly BugLineOption[]): Promise<typeof Hunts> {
   const patch = (text: string) =>
     suspects.reduce((changed, { correct = '', code }) => changed.replace(correct, () => code), text);
   const { outputFiles } = await build({

@@ -17,11 +17,11 @@ const load: Readonly<Record<keyof typeof loading, () => Promise<LanguageSupportF
     void import(
       /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/shared-language-client.ts'
     ).then(
-      ({ sharedLanguageClient: language }) => language.warmUp(),
+      ({ sharedLanguageClient }) => sharedLanguageClient.warmUp(),
       () => {},
     );
     return import(/* webpackChunkName: "lockstep-types" */ './typescriptSupport.ts').then(
-      ({ typescriptSupport: types }) => types,
+      ({ typescriptSupport }) => typescriptSupport,
     );
   },
   scenario: () =>

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import type { SuspectLine } from '../../features/exercise/load-exercise.ts';
+import type { BugLineOption } from '../../features/exercise/load-exercise.ts';
 import { Button } from '../ui/Button.tsx';
 import { BugExplanation, type BugExplanationProps } from './HuntSolution.tsx';
 import styles from './BugLineQuiz.module.css';
@@ -9,9 +9,9 @@ import styles from './BugLineQuiz.module.css';
  */
 export function BugLineQuiz(hunt: BugExplanationProps) {
   const group = useId();
-  const [chosen, setChosen] = useState<SuspectLine>();
+  const [chosen, setChosen] = useState<BugLineOption>();
   // Arrow keys change a radio selection, so a choice counts only when it's submitted.
-  const [answered, setAnswered] = useState<SuspectLine>();
+  const [answered, setAnswered] = useState<BugLineOption>();
   const isFound = answered !== undefined && answered.because === undefined;
   return (
     <form
@@ -51,5 +51,5 @@ export function BugLineQuiz(hunt: BugExplanationProps) {
   );
 }
 
-const markOf = (decision: SuspectLine, answered: SuspectLine | undefined) =>
+const markOf = (decision: BugLineOption, answered: BugLineOption | undefined) =>
   decision === answered ? (decision.because === undefined ? 'found' : 'right line') : undefined;

@@ -38,10 +38,10 @@ export function useOpenHuntInLab(
   const open = useCallback(async () => {
     save();
     try {
-      const { huntLabHash: hashOf } = await import(
+      const { huntLabHash } = await import(
         /* webpackChunkName: "lockstep-scenario" */ '../../features/cluster-lab/bug-hunt-scenarios.ts'
       );
-      history.push(lab + hashOf(name!, code()));
+      history.push(lab + huntLabHash(name!, code()));
     } catch (error) {
       setNotice(`The lab can’t run this scenario. ${(error as Error).message.split('\n')[0]}`);
       show('task');

@@ -40,12 +40,14 @@ async function typeProblems(
   answer: string,
   parts: DependencySources,
 ): Promise<readonly TypeProblem[]> {
-  const { sharedLanguageClient: language } = await import(
+  const { sharedLanguageClient } = await import(
     /* webpackChunkName: "lockstep-language" */ '../../grading/typecheck/shared-language-client.ts'
   ).catch(() => {
     throw new Error('The type checker could not be loaded. Check your connection.');
   });
   return (
-    await language.request('diagnose', { files: { ...dependencySourcesByPath(parts), [path]: answer } })
+    await sharedLanguageClient.request('diagnose', {
+      files: { ...dependencySourcesByPath(parts), [path]: answer },
+    })
   )[path]!;
 }

@@ -48,11 +48,11 @@ export interface HuntBug {
   /** The buggy lines. */
   readonly code: string;
   /** The options of the "Which line contains the bug?" quiz. Exactly one is buggy. */
-  readonly decisions: readonly SuspectLine[];
+  readonly decisions: readonly BugLineOption[];
 }
 
 /** A line of server code that the bug hunt's quiz offers. */
-export interface SuspectLine {
+export interface BugLineOption {
   readonly code: string;
   /** Why the line is correct. Undefined for the buggy line. */
   readonly because?: string;

@@ -12,7 +12,7 @@ import {
   formatDifference,
   differencesNotInMessage,
   splitTrailingLink,
-  testStateSymbols,
+  testStateGlyphs,
   failureLabel,
 } from '../verdict/format-verdict.ts';
 import { defaultDevServerUrl } from '../verdict/dev-server-url.ts';
@@ -216,7 +216,7 @@ function formatProblems(
   for (const group of folds) {
     out.push(
       style.quiet(
-        `      ${testStateSymbols[group.state]} ${formatTestGroup(group)}${group.why ? `. ${group.why}` : ''}`,
+        `      ${testStateGlyphs[group.state]} ${formatTestGroup(group)}${group.why ? `. ${group.why}` : ''}`,
       ),
     );
     const printed = group.tests.flatMap((test) => test.printed ?? []);

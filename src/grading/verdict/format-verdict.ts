@@ -23,7 +23,7 @@ export const testStateLabels: Record<TestState, string> = {
   'not-run': 'not run',
 };
 
-export const testStateSymbols: Record<TestState, string> = {
+export const testStateGlyphs: Record<TestState, string> = {
   passed: '✓',
   failed: '✗',
   todo: '○',

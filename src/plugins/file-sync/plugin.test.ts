@@ -1,13 +1,13 @@
 import type { LoadContext } from '@docusaurus/types';
 import { afterEach, describe, expect, it } from 'vitest';
-import diskPlugin from './plugin.ts';
+import fileSyncPlugin from './plugin.ts';
 
 const argv = process.argv;
 afterEach(() => void (process.argv = argv));
 
 function plugin(command: string) {
   process.argv = ['node', 'docusaurus', command];
-  return diskPlugin({ baseUrl: '/base/' } as LoadContext);
+  return fileSyncPlugin({ baseUrl: '/base/' } as LoadContext);
 }
 
 describe('the endpoint', () => {

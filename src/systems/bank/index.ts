@@ -36,7 +36,9 @@ export {
 export {
   recordStorm,
   type AccountRecord,
-  type MemberRecord,
+  type MemberStatusHistory,
+  /** @deprecated Use `MemberStatusHistory`. */
+  type MemberStatusHistory as MemberRecord,
   type StormRecord,
   type MemberStatusInterval,
   /** @deprecated Use `MemberStatusInterval`. */

@@ -13,13 +13,13 @@ export interface StormRecord {
   readonly report: BankReport;
   /** The violation message, or null if the bank satisfied every property. */
   readonly broken: string | null;
-  readonly members: readonly MemberRecord[];
+  readonly members: readonly MemberStatusHistory[];
   /** In the order of their names, the bank’s own account last. */
   readonly accounts: readonly AccountRecord[];
 }
 
 /** A member's status over the whole storm, as consecutive intervals. */
-export interface MemberRecord {
+export interface MemberStatusHistory {
   readonly member: NodeId;
   readonly stretches: readonly MemberStatusInterval[];
 }
@@ -86,7 +86,7 @@ export function summarizeAccounts(
 const bankAccount = 'fees';
 
 /** Only the leader of the latest term counts as a leader, because an older one can't commit anything. */
-function memberStatusHistory({ events }: Trace, members: readonly NodeId[]): readonly MemberRecord[] {
+function memberStatusHistory({ events }: Trace, members: readonly NodeId[]): readonly MemberStatusHistory[] {
   const statuses = new Map(members.map((member) => [member, { isUp: true, isPaused: false, term: 0 }]));
   const intervals = new Map<NodeId, MemberStatusInterval[]>(members.map((member) => [member, []]));
   let latest = 1;

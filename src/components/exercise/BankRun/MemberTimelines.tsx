@@ -1,8 +1,8 @@
-import type { MemberRecord, MemberStatusInterval } from '../../../systems/bank/index.ts';
+import type { MemberStatusHistory, MemberStatusInterval } from '../../../systems/bank/index.ts';
 import styles from './BankReportPage.module.css';
 
 interface MemberTimelinesProps {
-  readonly members: readonly MemberRecord[];
+  readonly members: readonly MemberStatusHistory[];
   /** The duration of the run, in milliseconds. */
   readonly durationMs: number;
 }
@@ -36,7 +36,7 @@ export function MemberTimelines({ members, durationMs }: MemberTimelinesProps) {
 
 /** The periods in which no member was the leader. */
 function leaderlessPeriods(
-  members: readonly MemberRecord[],
+  members: readonly MemberStatusHistory[],
   durationMs: number,
 ): readonly Pick<MemberStatusInterval, 'from' | 'until'>[] {
   const leaderPeriods = members

@@ -123,7 +123,7 @@ function useLabRuns() {
   useEffect(() => {
     const devServer = load && findDevServer();
     if (!load || !devServer) return;
-    source.current = load().then(({ createFileClient: connectDisk }) => connectDisk(devServer));
+    source.current = load().then(({ createFileClient }) => createFileClient(devServer));
     // Keep the current table while the server is unreachable.
     const read = () => void source.current?.then((disk) => disk.runs()).then(setRuns, () => {});
     read();

@@ -43,7 +43,7 @@ export function SharedCodeLoader() {
 }
 
 async function open(hash: string) {
-  const { decodeExampleHash, applySharedCode: openIn } = await import(
+  const { decodeExampleHash, applySharedCode } = await import(
     /* webpackChunkName: "lockstep-share" */ '../../../features/progress/share-example-link.ts'
   ).catch(() => {
     throw new Error(
@@ -51,5 +51,5 @@ async function open(hash: string) {
     );
   });
   const code = await decodeExampleHash(hash);
-  return { example: code.example, files: openIn(exampleFilesByTitle, code) };
+  return { example: code.example, files: applySharedCode(exampleFilesByTitle, code) };
 }
