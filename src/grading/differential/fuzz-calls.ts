@@ -6,7 +6,7 @@ import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { getExportedFunction, type ExportedValues } from './oracle.ts';
 import { isPlainObject, mutabilityOf } from '../verdict/deep-values.ts';
 import { createRandomSource, StatefulTestFailure, type RandomSource } from './stateful-test.ts';
-import { inferInvariants } from '../verdict/infer-invariants.ts';
+import { inferInvariants, isDisjointIdsRelation } from '../verdict/infer-invariants.ts';
 import { parseParameterNames, type RecordedCall, type CallRecorder } from './call-recorder.ts';
 import { inputMutators } from './input-mutators.ts';
 
@@ -128,8 +128,11 @@ export async function fuzzCalls({
       // A large prime stride visits every example before it repeats one.
       const { given } = examples[(7919 * (1 + Math.floor(call / functions.length))) % examples.length]!;
       const args = given.map((_, at) => valueAt(given, at));
-      // A mutator scales related values together, so any relations that it breaks were coincidences.
-      const coincidences = new Set(violationsIn(args).relations);
+      // A mutator scales related values together, so any relations that it breaks were coincidences. The
+      // exception: it extends all lists with the same new IDs, although some lists must stay disjoint.
+      const coincidences = new Set(
+        violationsIn(args).relations.filter((relation) => !isDisjointIdsRelation(relation)),
+      );
       const tryCall = (args: readonly unknown[], isChanged = false) => {
         const { duplicates, relations } = violationsIn(args);
         if (duplicates.length > 0 || relations.some((relation) => !coincidences.has(relation))) return;

@@ -85,6 +85,10 @@ function checkUniqueness({ numbers, texts }: Values, check: Check): void {
       check(`${path} is unique`, new Set<unknown>(values).size === values.length);
 }
 
+/** Whether a relation says that two lists never share an `id`, such as a queue and the batch taken from it. */
+export const isDisjointIdsRelation = (relation: string): boolean =>
+  /\[]\.id is not in \S+\[]\.id$/.test(relation);
+
 const isCollection = (path: string): boolean => /\[]|\.\*|\.keys$/.test(path);
 
 function checkRelations({ numbers, texts }: Values, textPaths: ReadonlySet<string>, check: Check): void {
