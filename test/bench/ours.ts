@@ -159,7 +159,7 @@ async function generated(): Promise<Plugin> {
         namespace: 'generated',
       }));
       esbuild.onLoad({ filter: /.*/, namespace: 'generated' }, ({ path }) => {
-        const part = /lockstep-runtime\/default\/(\w+)\.late\.json$/.exec(path)?.[1];
+        const part = /lockstep-runtime\/default\/(\w+)\.lazy\.json$/.exec(path)?.[1];
         if (part) return { contents: JSON.stringify(parts[part]), loader: 'json' };
         if (path.includes('/lockstep-language/'))
           return { contents: JSON.stringify({ url: languageWorker }), loader: 'json' };

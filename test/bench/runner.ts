@@ -172,7 +172,7 @@ for (const [name, query, done, parts] of [
   };
   const ours = await bytes(
     sides.ours,
-    parts.map((part) => (path) => path.startsWith(`/app/${part}.late-`)),
+    parts.map((part) => (path) => path.startsWith(`/app/${part}.lazy-`)),
   );
   const anchor = await bytes(sides.anchor, [(path, server) => server === 1 || path.startsWith('/registry')]);
   show(name, ours, anchor, 0.15, 'B ');

@@ -65,7 +65,7 @@ describe('in a real run of Vitest,', () => {
   const writeTests = (tests: string) =>
     write(
       'slow.test.ts',
-      `import { expect, it } from 'vitest';\nimport { cachedTest } from './cached.ts';\nimport { sum } from './sum.ts';\n${tests}`,
+      `import { expect, it } from 'vitest';\nimport { cachedTest } from '../../test/course/cached.ts';\nimport { sum } from './sum.ts';\n${tests}`,
     );
   const passing = "it('a', () => cachedTest('a', [], () => expect(sum).toBeLessThan(1)));";
 
@@ -73,7 +73,7 @@ describe('in a real run of Vitest,', () => {
     write('tally', '');
     write(
       'vitest.config.ts',
-      "import { SummaryReporter } from '../summary-reporter.ts';\nexport default { test: { reporters: [new SummaryReporter()] } };",
+      "import { SummaryReporter } from '../../test/summary-reporter.ts';\nexport default { test: { reporters: [new SummaryReporter()] } };",
     );
     spawnSync(process.execPath, [`${repoRoot}/node_modules/vitest/vitest.mjs`, 'run'], {
       cwd: `${repoRoot}/${folder}`,

@@ -16,7 +16,7 @@ describe.each(files)('$path', (file) => {
 
 describe('the seeds of a scenario with random events', () => {
   it('give different runs', async () => {
-    const hashes = await hashesInNode(files.find(({ path }) => path.endsWith('demo/lossy.scenario'))!);
+    const hashes = await hashesInNode(files.find(({ path }) => path.endsWith('fixtures/lossy.scenario'))!);
     expect(new Set(hashes).size).toBeGreaterThanOrEqual(seedsPerScenario);
   });
 });

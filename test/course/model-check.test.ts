@@ -16,18 +16,16 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
  * Per exercise: how many buggy solutions the model checker catches, how many there are, and how many states
  * it explores for the reference. The other bugs cause no violation within the bounds.
  */
-const expectedCounts: Readonly<
-  Record<string, readonly [broken: number, mistakes: number, situations: number]>
-> = {
-  'in-production/fencing': [20, 27, 9_747],
-  'raft/append-entries': [34, 48, 12_458],
-  'raft/exactly-once': [27, 30, 23_027],
-  'raft/grant-vote': [28, 35, 10_201],
-  'raft/persist-before-reply': [20, 32, 4_575],
-  'raft/run-election': [37, 53, 15_014],
-  'total-ordering/idempotent-consumer': [17, 22, 3_584],
-  'total-ordering/in-order-delivery': [21, 27, 15_681],
-  'total-ordering/sequencer': [16, 27, 16_498],
+const expectedCounts: Readonly<Record<string, readonly [caught: number, bugs: number, states: number]>> = {
+  'in-production/fencing': [21, 29, 9_747],
+  'raft/append-entries': [34, 51, 12_458],
+  'raft/exactly-once': [28, 36, 23_027],
+  'raft/grant-vote': [28, 37, 10_201],
+  'raft/persist-before-reply': [21, 33, 4_575],
+  'raft/run-election': [37, 54, 15_014],
+  'total-ordering/idempotent-consumer': [18, 27, 3_584],
+  'total-ordering/in-order-delivery': [21, 28, 15_681],
+  'total-ordering/sequencer': [16, 31, 16_498],
 };
 
 describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(

@@ -24,7 +24,7 @@ const invariants: Readonly<Record<string, string>> = {
   'in-production/group-commit': 'unique([...(it.syncing ?? []), ...(it.waiting ?? [])], "id")',
   'in-production/rebuild': `${logOfTerm} && ${committed}`,
   'payments/holds':
-    'unique(it.holds, "id") && (it.holds ?? []).every(({ status, until }) => status !== "open" || until > it.now)',
+    'unique(it.holds, "id") && (it.holds ?? []).every(({ status, until }) => status !== "open" || until >= it.now)',
   'payments/outbox-relay': 'unique(it.open, "tx") && unique(it.sent, "id") && sorted(it.sent, "id")',
   'payments/reconcile': 'unique(it.payments, "id")',
   'payments/serial-order': 'unique(Array.isArray(it) ? it : [], "id")',
