@@ -6,9 +6,13 @@ interface LazyCompiler {
   readonly webpack: { lazyCompilationMiddleware(compiler: unknown): Middleware };
 }
 
-/** The modules of the home page, which `npm start` opens. Compiling them lazily would only add round trips. */
-const homePage =
-  /[\\/](src[\\/]pages[\\/]index\.tsx|docusaurus\.config\.mjs|docusaurus-plugin-content-pages[\\/]default[\\/]__plugin\.json)$/;
+/**
+ * Matches all modules except those of the home page, which `npm start` opens: compiling them lazily would only add
+ * round trips. Keep this a regular expression. With a function, which receives Rspack's native module objects, the dev
+ * server once aborted with an invalid memory allocation.
+ */
+const notHomePage =
+  /^(?!.*[\\/](src[\\/]pages[\\/]index\.tsx|docusaurus\.config\.mjs|docusaurus-plugin-content-pages[\\/]default[\\/]__plugin\.json)$)/;
 
 /**
  * Makes `npm start` show its first page sooner (test/bench/start.ts measures it). Rspack compiles a page or an
@@ -32,8 +36,7 @@ export default function devServerPlugin(): Plugin {
       lazyCompilation: {
         entries: false,
         imports: true,
-        test: (module: { nameForCondition(): string | undefined }) =>
-          !homePage.test(module.nameForCondition() ?? ''),
+        test: notHomePage,
       },
       // The dev server reads static files from the disk. Copying them too would recompile whenever one is generated.
       mergeStrategy: { plugins: 'replace' },
