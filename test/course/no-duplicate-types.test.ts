@@ -12,7 +12,7 @@ const allowedDuplicates: Readonly<Record<string, string>> = {
   'src/systems/harness/events/event-source.ts MessageToSource': 'has an event of any kind',
   'src/systems/raft/types.ts EntryContent': 'has a command of any kind',
   'src/systems/raft/types.ts RaftClientSession': 'belongs to a node, and has an output of any kind',
-  'src/sim/program.ts Send': 'has a message of any kind',
+  'src/sim/program.ts SendEffect': 'has a message of any kind',
 };
 
 /**
