@@ -12,7 +12,7 @@ import { recordedEvents } from './recorded-logs.ts';
 /** The final list of users, from a projection that did not remove deleted users until it was fixed. */
 export type ProjectionFixResult =
   | {
-      readonly kind: 'mended';
+      readonly kind: 'fixed';
       /** Without the fix. */
       readonly wrong: readonly string[];
       /**
@@ -78,7 +78,7 @@ function compareFixes<Event extends DomainEvent>(
 ): ProjectionFixResult {
   const stopped = { view: projectEvents(buggy, events.slice(0, before)), checkpoint: before };
   return {
-    kind: 'mended',
+    kind: 'fixed',
     wrong: userListReadModel.lines(projectEvents(buggy, events)),
     readOn: userListReadModel.lines(projectEvents(fixed, events, stopped)),
     rebuilt: userListReadModel.lines(rebuilt),

@@ -123,7 +123,7 @@ describe('a fix of a projection', () => {
     'corrects later events when it continues, and all events when it rebuilds the view: $name',
     (shop) => {
       const result = simulateProjectionFix(runShop(shop), 935);
-      if (result.kind !== 'mended') throw new Error(result.sentence);
+      if (result.kind !== 'fixed') throw new Error(result.sentence);
       const names = (lines: readonly string[]) => lines.map((line) => line.split(':')[0]);
       expect(names(result.wrong)).toEqual(['ana', 'bob', 'cem']);
       expect(names(result.readOn)).toEqual(['ana', 'bob']);
