@@ -1,8 +1,9 @@
 /**
  * A lesson stays static HTML until the reader's first interaction: one of these events. Only then does it run
- * its bundles and load its editors and figures.
+ * its bundles and load its editors and figures. Dictation and screen readers can fire `input` or `click`
+ * without any key or pointer event.
  */
-const interactionEvents = ['pointermove', 'pointerdown', 'keydown', 'scroll'] as const;
+const interactionEvents = ['pointermove', 'pointerdown', 'keydown', 'scroll', 'input', 'click'] as const;
 const interactedEvent = 'lockstep:touched';
 /** How long after loading a page with an interactive scene hydrates without any interaction. */
 const sceneHydrationDelayMs = 6_000;
