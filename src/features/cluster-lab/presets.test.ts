@@ -1,4 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { describeLatestStep } from '../../figures/describe-event.ts';
+import { playheadAt } from '../../figures/playhead.ts';
+import { indexTrace } from '../../figures/trace-index.ts';
 import { readClusterLabPreset } from '../../plugins/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';
 import { parseVariantName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
@@ -33,6 +36,20 @@ describe('a preset', () => {
     expect(title.length).toBeLessThan(50);
     expect(watch.split(/[.?] /).length).toBeGreaterThanOrEqual(2);
     expect(watch.length).toBeLessThan(400);
+  });
+
+  it.each([
+    ['leader-crash', 565, /n1 crashes/],
+    ['split-vote', 105, /votes for n2/],
+    ['isolated-leader', 716, /^c1 receives response “1”/],
+    ['late-follower', 833, /snapshot/],
+    ['membership-change', 639, /^admin receives response/],
+  ] as const)('opens shortly before the step to watch: %s', (id, time, step) => {
+    const run = indexTrace(play(id).trace);
+    expect(describeLatestStep(run, playheadAt(run, time).event)).toMatch(step);
+    const lead = time - readClusterLabPreset(id).at;
+    expect(lead).toBeGreaterThanOrEqual(0);
+    expect(lead).toBeLessThan(100);
   });
 
   it('is rejected with a message if it has no title, or does not say what to watch', () => {

@@ -79,6 +79,10 @@ describe('a message from the sandbox', () => {
     { say: 'console', entries: Array.from({ length: 1e6 }, () => line), dropped: 0 },
     { say: 'console', entries: new Array(4e9), dropped: 0 },
     { say: 'trace', trace: { ...trace, script: null } },
+    { say: 'trace', trace: { ...trace, nodes: ['a', { x: 1 }] } },
+    { say: 'trace', trace: { ...trace, clients: 7 } },
+    { say: 'trace', trace: { ...trace, seed: NaN } },
+    { say: 'trace', trace: { ...trace, judgement: new Map() } },
     { say: 'journal', entry: { at: 'collected', tests: [{ x: 1 }] } },
     { say: 'journal', entry: { at: 'end', test: 'a', result: { state: 'won' } } },
     {
