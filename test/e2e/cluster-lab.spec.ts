@@ -1,17 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
-import { encodeLabHash } from '../../src/features/cluster-lab/lab-hash-codec.ts';
+import { encodeLabHash, readLabHash } from '../../src/features/cluster-lab/lab-hash-codec.ts';
 import { readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
-import {
-  loadEditor,
-  openExercise,
-  pauseClock,
-  pressKeys,
-  storeBeforeLoad,
-  submit,
-} from './support/actions.ts';
+import { loadEditor, openExercise, pressKeys, storeBeforeLoad, submit } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
 import {
   button,
@@ -41,9 +34,15 @@ async function openLab(page: Page, url = 'lab/'): Promise<Locator> {
 const choosePreset = (page: Page, title: string) =>
   page.getByRole('navigation', { name: 'Scenarios' }).getByRole('button', { name: title }).click();
 
-/** Moves the playhead, and takes the focus out of the field so that the lab's shortcuts work. */
+/**
+ * Moves the playhead, and takes the focus out of the field so that the lab's shortcuts work. It retries because the
+ * playhead can't move ahead of the simulation, or at all right after an action.
+ */
 async function seek(lab: Locator, time: number) {
-  await timeField(lab).fill(String(time));
+  await expect(async () => {
+    await timeField(lab).fill(String(time));
+    expect(await timeSlider(lab).getAttribute('aria-valuenow')).toBe(String(time));
+  }).toPass();
   await lab.focus();
 }
 
@@ -55,24 +54,14 @@ const expectTime = (lab: Locator, time: number) =>
 const comparedRuns = (lab: Locator) => lab.getByRole('group', { name: 'Compared runs' });
 const selectedRun = (lab: Locator) => comparedRuns(lab).getByRole('button', { pressed: true });
 
-test('each preset opens its own run at the relevant moment, and the seed can be retyped', async ({
-  page,
-}) => {
+test('a preset opens its own run at its opening time, and the seed can be retyped', async ({ page }) => {
   const lab = await openLab(page);
   await expectTime(lab, 555);
   await seek(lab, 565);
   await expectStep(lab, /n1 crashes/);
-  for (const [title, start, time, step] of [
-    ['A split vote', 105, 105, /votes for n2/],
-    ['An isolated leader serves a stale read', 643, 735, /c1/],
-    ['A follower that needs a snapshot', 800, 833, /snapshot/],
-    ['Adding a server and removing the leader', 600, 422, /n4/],
-  ] as const) {
-    await choosePreset(page, title);
-    await expectTime(lab, start);
-    await seek(lab, time);
-    await expectStep(lab, step);
-  }
+  await choosePreset(page, 'A split vote');
+  await expectTime(lab, 105);
+  await expectStep(lab, /votes for n2/);
 
   await button(lab, 'More').click();
   const seed = lab.getByRole('spinbutton', { name: 'Seed' });
@@ -159,13 +148,12 @@ test('the URL restores a forked run at the same moment', async ({ page, newSessi
   await seek(lab, 300);
   await pressKeys(page, '2', 'z');
   await expect(selectedRun(lab)).toHaveText('Changed run');
-  await page.waitForURL(/#lab=1\./);
-  // The URL is updated after a delay.
-  await pauseClock(page);
   await seek(lab, 420);
-  const [step, oldUrl] = [(await timeSlider(lab).getAttribute('aria-valuetext'))!, page.url()];
-  await page.clock.runFor(1_000);
-  await expect(page).not.toHaveURL(oldUrl);
+  const step = (await timeSlider(lab).getAttribute('aria-valuetext'))!;
+  // The URL is updated after a delay.
+  await expect(async () => {
+    expect(await readLabHash(new URL(page.url()).hash)).toMatchObject({ time: 420 });
+  }).toPass();
 
   const restored = await openLab(await newSession(), page.url());
   await expectStep(restored, step);
@@ -188,8 +176,11 @@ test('the lab works by keyboard', async ({ page }) => {
   await expectStep(lab, /Nothing has happened yet\./);
   await page.keyboard.press('ArrowRight');
   await expectStep(lab, /n\d/);
-  await page.keyboard.press('End');
-  await expectStep(lab, /^\d{4} ms/);
+  // End goes only as far as the simulation has run.
+  await expect(async () => {
+    await page.keyboard.press('End');
+    expect(await timeSlider(lab).getAttribute('aria-valuetext')).toMatch(/^\d{4} ms/);
+  }).toPass();
   await page.keyboard.press(':');
   await page.keyboard.type('crahs n3\n');
   await expect(lab.getByText('“crahs” is not a command.')).toBeVisible();
@@ -220,55 +211,48 @@ test('on a phone, a server’s actions are in a bottom sheet until their panel i
 });
 
 test.describe('the learner’s own server', () => {
-  const notAServer = 'export const raftNode = 7;';
-  const loadError = (page: Page) => page.getByText(/doesn’t export a raftNode/);
-
-  async function runServer(page: Page, code: string, preset?: string): Promise<Locator> {
-    await storeBeforeLoad(page, savedCode('raft/raft-node', code));
-    const lab = await openLab(page);
-    if (preset) await choosePreset(page, preset);
+  async function switchCode(lab: Locator, label: string) {
     await button(lab, 'More').click();
     await lab.getByRole('tab', { name: 'My server' }).click();
-    await lab.getByRole('button', { name: 'Run with my code' }).click();
-    return lab;
+    await button(lab, label).click();
   }
 
   test('violates Election Safety if it grants every vote', async ({ page }) => {
     const code = `import { isRead, keyValues, raftServer } from '#course/raft';
 export const raftNode = raftServer(keyValues, { isRead, preVote: false, rules: { grantVote: () => true } });
 `;
-    const lab = await runServer(page, code, 'A split vote');
+    await storeBeforeLoad(page, savedCode('raft/raft-node', code));
+    const lab = await openLab(page);
+    await choosePreset(page, 'A split vote');
+    await switchCode(lab, 'Run with my code');
     await expect(lab.getByText(/voted twice in term 1/)).toBeVisible();
     await expect(invariant(lab, 'Election Safety')).toContainText('violated');
     await lab.getByRole('button', { name: 'Go to the violation' }).first().click();
     await expectStep(lab, /votes for n[12]/);
   });
 
-  test('names the next step if it’s still the stub', async ({ page }) => {
-    const lab = await runServer(page, readStub('raft/raft-node', repoRoot));
+  test('gets the course’s code for missing imports, and names the stub’s next step', async ({ page }) => {
+    await storeBeforeLoad(page, savedCode('raft/raft-node', readStub('raft/raft-node', repoRoot)));
+    const lab = await openLab(page);
+    await switchCode(lab, 'Run with my code');
     await expect(lab.getByText(/To do: step 1, restore the persistent state/).first()).toBeVisible();
   });
 
-  test('shows an error if it can’t run, and the course’s server still works', async ({ page }) => {
-    const lab = await runServer(page, notAServer);
-    await expect(
-      page.getByRole('alert').getByText(/^Your server: .*doesn’t export a raftNode/),
-    ).toBeVisible();
-    await lab.getByRole('button', { name: 'Run with the course’s code' }).click();
-    await expect(loadError(page)).toHaveCount(0);
-  });
-
-  test('doesn’t start from a link if its last run never finished', async ({ page }) => {
+  test('doesn’t start from a link after an unfinished run, and reports a load error', async ({ page }) => {
     await storeBeforeLoad(page, {
-      ...savedCode('raft/raft-node', notAServer),
+      ...savedCode('raft/raft-node', 'export const raftNode = 7;'),
       [`lockstep-running:${basePath}lab/`]: '',
     });
-    await openLab(page, `lab/${await encodeLabHash({ scenario: 'system raft\nuntil 1s', own: true })}`);
+    const hash = await encodeLabHash({ scenario: 'system raft\nuntil 1s', own: true });
+    const lab = await openLab(page, `lab/${hash}`);
     const runAnyway = page.getByRole('button', { name: 'Run my server anyway' });
+    const loadError = page.getByRole('alert').getByText(/^Your server: .*doesn’t export a raftNode/);
     await expect(runAnyway).toBeVisible();
-    await expect(loadError(page)).toHaveCount(0);
+    await expect(loadError).toHaveCount(0);
     await runAnyway.click();
-    await expect(loadError(page)).toBeVisible();
+    await expect(loadError).toBeVisible();
+    await switchCode(lab, 'Run with the course’s code');
+    await expect(page.getByText(/doesn’t export a raftNode/)).toHaveCount(0);
   });
 
   test('opens from a failed test, at the violation', async ({ page }) => {

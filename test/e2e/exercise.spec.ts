@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
@@ -83,16 +83,26 @@ test('an exercise is solved by keyboard, from its lesson to Next', smoke, async 
   await expect(page).not.toHaveURL(exercisePath(id));
 });
 
-test('the built site has no file sync endpoint, and doesn’t request one', async ({ page, request }) => {
+test('editing on the built site requests no file sync endpoint, and logs no errors', async ({
+  page,
+  request,
+}) => {
   for (const method of ['GET', 'PUT'])
     expect((await request.fetch(`__lockstep/exercises/${id}`, { method })).status(), method).toBe(404);
   const requests = recordRequests(page, /__lockstep|lockstep-disk/);
+  const errors: string[] = [];
+  page.on('console', (message) => {
+    // The test server leaves out the service worker and the type checker.
+    const isExpected = /when fetching the script|\/language\//.test(message.text() + message.location().url);
+    if (message.type() === 'error' && !isExpected) errors.push(message.text());
+  });
   const editor = await openExercise(page, id);
   await submit(page, '// unfinished\n');
   await expect(verdict(page)).toContainText('does not compile');
   await expect(editor).toHaveText('// unfinished');
   await expect.poll(() => storedText(page)).toContain('// unfinished');
   await expect(workspace(page)).not.toContainText(`exercises/${id}.ts`, rendered);
+  expect(errors).toEqual([]);
   await page.reload();
   expect(requests).toEqual([]);
 });
@@ -131,7 +141,7 @@ test('the failing line is marked until the next edit, and found again after it h
   await expect(testResultHeading(page)).toHaveText(stubHeading);
 });
 
-test('an exercise stays solved if its tests have changed, and a backup reminder can be dismissed', async ({
+test('an exercise stays solved if its tests have changed, and its solution can be imported', async ({
   page,
 }) => {
   await page.goto('404.html');
@@ -156,6 +166,13 @@ test('an exercise stays solved if its tests have changed, and a backup reminder 
   await expect(reminder).toHaveCount(0);
   await page.goto('progress/');
   await expect(page.getByRole('listitem').filter({ hasText: exercise.title }).last()).toContainText('solved');
+
+  // This solution passes only if it gets the saved code of grant-vote instead of the stub.
+  const importing = readVariants('raft/pre-vote', repoRoot).find(
+    ({ name }) => name === 'imports-the-comparison-of-logs',
+  )!;
+  await openExercise(page, 'raft/pre-vote');
+  await solve(page, importing.text);
 });
 
 test(

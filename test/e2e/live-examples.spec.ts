@@ -53,7 +53,6 @@ async function expectRecovery(
     });
 }
 
-// test/course/simulator-misuse.test.ts covers the errors that don't depend on the browser.
 test('an example recovers from programs that exhaust time or memory', async ({ page }) => {
   await expectRecovery(await openExample(page), [
     ['console.log("before");\nwhile (true) {}', /loop on line 2 ran for more than 1 second/],
@@ -65,17 +64,14 @@ test('an example recovers from programs that exhaust time or memory', async ({ p
   ]);
 });
 
+// example-errors.test.ts and simulator-misuse.test.ts in test/course cover what doesn't depend on the browser.
 test('an example explains errors and the APIs that the sandbox blocks', async ({ page }) => {
   await expectRecovery(await openExample(page), [
     ['const a = ;', /Unexpected token/],
-    ['throw "a " + "string";', /a string/],
     ['Promise.reject(new Error("un" + "handled"));', /unhandled/],
-    ['await new Promise(() => {});', /will never settle/],
-    ['import { x } from "./nothing.ts";\nconsole.log(x);', /nothing\.ts[^]*nothing\.ts/],
     ['await fetch("/");', /fetch is not defined.*no network access/],
     ['localStorage.clear();', /localStorage is not defined.*no storage/],
     ['parent.document.title = "gone";', /parent is not defined.*outside the page/],
-    ['process.exit(0);', /process is not defined.*also runs in the browser/],
     ['postMessage({ say: "finished" });', /cannot post messages/],
     ['', /Finished/],
     [simulatorMisuses[0]!.code, simulatorMisuses[0]!.says],

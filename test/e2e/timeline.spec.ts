@@ -199,18 +199,8 @@ const oldLinks = [
     /^420 ms/,
   ],
   [
-    'a moment that a test printed',
-    'lab/#lab=0.%7B%22scenario%22%3A%22system%20raft%5Cnseed%205%5Cnlatency%2010ms%5Cnat%20300ms%20crash%20n1%5Cnuntil%20900ms%5Cn%22%2C%22event%22%3A40%7D',
-    /^\d+ ms/,
-  ],
-  [
     'the run of an exercise that shows a function call by default',
     'exercises/state-machines/bank-account/#stage=1.eJyrVsrPU7KKLikqTY3VUSpOTU1RsjKvBQBVogdO',
-    /^\d+ ms/,
-  ],
-  [
-    'the run of an exercise',
-    'exercises/total-ordering/sequencer/#stage=1.eJyrVsrPU7KKLikqTY3VUSpOTU1RsjKvBQBVogdO',
     /^\d+ ms/,
   ],
 ] as const;

@@ -74,6 +74,9 @@ test('the type checker loads when the pointer enters an editor, and once for all
   await editor.hover();
   // The editor extension, the worker and its declarations.
   await expect.poll(() => requests).toHaveLength(3);
+  expect(requests, 'the worker’s URL has a content hash').toContainEqual(
+    expect.stringMatching(/\/language\/lockstep-language\.[0-9a-f]{10}\.js$/),
+  );
   await enterInvalidCode(last);
   expect(requests).toHaveLength(3);
 
@@ -85,6 +88,8 @@ test('the type checker loads when the pointer enters an editor, and once for all
 test('code runs if the type checker fails to load or is still loading', async ({ page }) => {
   await page.route(workerScript, (route) => route.abort());
   const { region, editor } = await openExample(page);
+  // The focus alone starts the download, for readers without a pointer.
+  await Promise.all([page.waitForRequest(typeCheckerFiles), editor.focus()]);
   await replaceCode(editor, 'const n: string = 1; console.log("failed", n);');
   await expect(status(region)).toContainText(
     'The types were not checked. The type checker couldn’t be loaded.',

@@ -29,33 +29,22 @@ const forgeTrace = (field: string, forged: string) => `${readReferenceSolution(i
   const get = () => (reads++ ? ${forged} : (({ nodes: ['a'], seed: 1 }) as any)['${field}'] ?? []);
   console.log(Object.defineProperty(trace, '${field}', { enumerable: true, get }));
 }`;
-const forgedTraces = [
-  ['no script', forgeTrace('script', 'null')],
-  ['300,000 nodes', forgeTrace('nodes', 'Array.from({ length: 3e5 }, (_, n) => `n${n}`)')],
-  ['an object as a name', forgeTrace('nodes', "['a', { x: 1 }]")],
-  ['a number in place of clients', forgeTrace('clients', '7')],
-  ['NaN as the seed', forgeTrace('seed', 'NaN')],
-  ['a Map in an unexpected field', forgeTrace('judgement', 'new Map()')],
-] as const;
 
-test('a forged trace is rejected, and the learner’s code is untouched', async ({ page }) => {
+// parse-message.test.ts covers the other ways to forge a trace.
+test('a forged trace is rejected, and doesn’t break later visits if the learner keeps its code', async ({
+  page,
+}) => {
   const editor = await openExercise(page, id);
   await replaceCode(editor, '// my own work');
   const error = 'The program interfered with the code runner';
-  for (const [name, code] of forgedTraces)
-    await test.step(name, async () => {
-      await setHash(page, await linkTo(code));
-      await expect(testResult(page)).toContainText(error, rendered);
-      await expect(editor).toContainText('my own work');
-      await button(page, 'Back to my code').click();
-      await expect(testResult(page)).not.toContainText(error, rendered);
-    });
-});
+  await setHash(page, await linkTo(forgeTrace('nodes', 'Array.from({ length: 3e5 }, (_, n) => `n${n}`)')));
+  await expect(testResult(page)).toContainText(error, rendered);
+  await expect(editor).toContainText('my own work');
+  await button(page, 'Back to my code').click();
+  await expect(testResult(page)).not.toContainText(error, rendered);
 
-test('hostile code that the learner has kept doesn’t break later visits', async ({ page }) => {
-  const editor = await openExercise(page, id);
-  await replaceCode(editor, '// my own work');
-  await setHash(page, await linkTo(forgedTraces[0][1]));
+  await setHash(page, await linkTo(forgeTrace('script', 'null')));
+  await expect(testResult(page)).toContainText(error, rendered);
   const preview = page.getByRole('region', { name: 'The code in this link' });
   await expect(preview.getByText('let reads = 0;')).toBeVisible();
   await expect(preview).toContainText('You can restore your version from History.');
