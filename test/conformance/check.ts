@@ -10,8 +10,8 @@ export interface CaseResult {
 
 export interface ConformanceCheck {
   readonly title: string;
-  /** Labels that a large run must count at least once. Otherwise, the check has compared nothing and can't fail. */
-  readonly requiredCounts: readonly string[];
+  /** How often a label must be counted per 100 seeds. Below that, the check has compared too little to pass. */
+  readonly minCounts: Readonly<Record<string, number>>;
   /** @throws GoSetupError */
   run(seeds: readonly number[]): Iterable<CaseResult>;
 }

@@ -48,13 +48,19 @@ export function startGoProcess<Response>(name: 'etcd' | 'porcupine'): (request: 
   }).unref();
   const [input, output] = [openSync(inPath, 'w'), openSync(outPath, 'r')];
   const buffer = Buffer.alloc(1 << 16);
+  const exited = `test/conformance/${name} exited. Its error output, if any, is above.`;
   return (request) => {
-    writeFileSync(input, `${JSON.stringify(request)}\n`);
+    try {
+      writeFileSync(input, `${JSON.stringify(request)}\n`);
+    } catch (cause) {
+      // The command line treats an uncaught EPIPE as a closed stdout, and exits silently.
+      throw new Error(exited, { cause });
+    }
     // Responses are ASCII, because payloads are base64, so a chunk can't end inside a character.
     let line = '';
     while (!line.endsWith('\n')) {
       const length = readSync(output, buffer);
-      if (length === 0) throw new Error(`test/conformance/${name} exited. Its error output is above.`);
+      if (length === 0) throw new Error(exited);
       line += buffer.toString('latin1', 0, length);
     }
     return JSON.parse(line) as Response;

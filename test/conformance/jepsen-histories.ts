@@ -42,7 +42,7 @@ function readHistory(file: string): RegisterOperation[] {
 
 export const jepsenHistories: ConformanceCheck = {
   title: 'Our checker on the Jepsen histories in Porcupine’s tests',
-  requiredCounts: [],
+  minCounts: {},
   *run() {
     const folder = goModuleFolder('github.com/anishathalye/porcupine');
     const tests = join(folder, 'porcupine_test.go');

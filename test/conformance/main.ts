@@ -16,8 +16,8 @@ const checks: Readonly<Record<string, ConformanceCheck>> = {
 
 const invocation = 'npm run maintain -- conformance';
 const maxFailuresShown = 5;
-/** With fewer runs, a required count can be zero by chance. */
-const minRunsForRequiredCounts = 50;
+/** With fewer runs, a count can be below its minimum by chance, so that's only a warning. */
+const minRunsToEnforceCounts = 50;
 
 const command = {
   usage: [
@@ -30,7 +30,7 @@ const command = {
   },
 } as const;
 
-const { names, seeds } = parseCommandLine(command, () => {
+const { names, seeds, seedOption } = parseCommandLine(command, () => {
   const { values, positionals } = parseCliArguments(command);
   const unknown = positionals.find((name) => !Object.hasOwn(checks, name));
   if (unknown !== undefined)
@@ -46,6 +46,7 @@ const { names, seeds } = parseCommandLine(command, () => {
       values.seed === undefined
         ? Array.from({ length: integer('runs', 1) }, (_, index) => index + 1)
         : [integer('seed', 0)],
+    seedOption: values.seed === undefined ? `--runs ${values.runs}` : `--seed ${values.seed}`,
   };
 });
 
@@ -64,21 +65,34 @@ function runCheck(name: string): boolean {
   }
   for (const label of [...totals.keys()].sort())
     console.log(`${String(totals.get(label)).padStart(7)} ${label}`);
-  const missing =
-    seeds.length < minRunsForRequiredCounts ? [] : check.requiredCounts.filter((label) => !totals.has(label));
-  for (const label of missing) {
-    console.log(`  FAILED: No case counted as “${label}”, so the check didn’t test that.`);
-    console.log(`  To reproduce: ${invocation} ${name} --runs ${seeds.length}`);
+  const passed = cases - failures;
+  for (const [label, per100Seeds] of Object.entries(check.minCounts)) {
+    const [count, min] = [totals.get(label) ?? 0, Math.ceil((per100Seeds * seeds.length) / 100)];
+    if (count >= min) continue;
+    const shortfall = `“${label}” was counted ${count} times, and should be at least ${min}`;
+    if (seeds.length >= minRunsToEnforceCounts) {
+      failures += 1;
+      console.log(`  FAILED: The check tested too little: ${shortfall}.`);
+      console.log(`  To reproduce: ${invocation} ${name} ${seedOption}`);
+    } else if (failures === 0) {
+      console.log(`  Warning: ${shortfall}. Use --runs ${minRunsToEnforceCounts} or more.`);
+    }
   }
-  console.log(`  ${cases - failures} passed, ${failures} failed\n`);
-  return failures === 0 && missing.length === 0;
+  console.log(`  ${passed} passed, ${failures} failed\n`);
+  return failures === 0;
 }
 
-try {
-  const failed = names.filter((name) => !runCheck(name));
-  console.log(failed.length === 0 ? 'All checks passed.' : `Failed checks: ${failed.join(', ')}.`);
-  if (failed.length > 0) process.exitCode = 1;
-} catch (error) {
-  if (error instanceof GoSetupError) exitWithUsageError(error.message);
-  throw error;
-}
+// An early exit must not look like a pass.
+process.exitCode = 1;
+const failed = names.filter((name) => {
+  try {
+    return !runCheck(name);
+  } catch (error) {
+    if (error instanceof GoSetupError) exitWithUsageError(error.message);
+    console.log('  FAILED: The check stopped with an error.', error);
+    console.log(`  To reproduce: ${invocation} ${name} ${seedOption}\n`);
+    return true;
+  }
+});
+console.log(failed.length === 0 ? 'All checks passed.' : `Failed checks: ${failed.join(', ')}.`);
+if (failed.length === 0) process.exitCode = 0;

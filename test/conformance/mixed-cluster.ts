@@ -1,7 +1,16 @@
 /** Interoperability testing: our servers and unmodified etcd/raft nodes form one cluster, under the Raft fuzzer's faults. */
-import { runScenario, seededRandom, type NodeId, type ScriptLine, type World } from '../../src/sim/index.ts';
+import {
+  historyOf,
+  runScenario,
+  seededRandom,
+  type NodeId,
+  type ScriptLine,
+  type Trace,
+  type World,
+} from '../../src/sim/index.ts';
 import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
-import { observe, type AnyServer, type Cluster } from '../../src/systems/raft/index.ts';
+import { observe, termAt, type AnyServer, type Cluster, type Reply } from '../../src/systems/raft/index.ts';
+import type { RaftServerView } from '../../src/systems/raft/server-view.ts';
 import { stormCluster } from '../course/raft/storms.ts';
 import { raftNode } from '../exercises/raft/raft-node/solution.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
@@ -19,6 +28,33 @@ const isSupported = ({ do: action }: ScriptLine, implementation: Implementation)
   action.client !== 'admin' ||
   (implementation === 'server' && !/^(add|remove) /.test(String(action.command)));
 
+const ledByEtcd = 'terms led by etcd/raft';
+const ledByUs = 'terms led by our code';
+const replicatedToUs = 'runs in which our code committed an entry of an etcd/raft leader';
+const replicatedToEtcd = 'runs in which etcd/raft committed an entry of our leader';
+
+/**
+ * A leader advances its commit index only to an entry from its own term (Raft paper, §5.4.2). Random faults rarely
+ * produce all of Figure 8, in which such an entry is then lost, so the rule is checked directly.
+ */
+function findOldTermCommit(
+  node: NodeId,
+  before: RaftServerView | null | undefined,
+  after: RaftServerView,
+): string | undefined {
+  const { role, currentTerm, commitIndex, log } = after;
+  const isSameLeader = role === 'leader' && before?.role === 'leader' && before.currentTerm === currentTerm;
+  if (!isSameLeader || commitIndex <= before.commitIndex) return undefined;
+  const term = termAt(log, commitIndex);
+  if (term === currentTerm) return undefined;
+  return `${node}, leader of term ${currentTerm}, committed entry ${commitIndex} of term ${term} by counting replicas.`;
+}
+
+const hasCompletedCommand = (trace: Trace): boolean =>
+  historyOf<unknown, Reply>(trace).some(
+    ({ command, answered }) => typeof command === 'string' && answered?.reply.kind === 'done',
+  );
+
 /** Runs the fuzzer's scenario for a seed. At least one server runs etcd/raft, and at least one runs our code. */
 function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed: number) {
   const storm = generateRaftFuzzCase(seed);
@@ -28,27 +64,38 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   const script = storm.scenario.script.filter((line) => isSupported(line, implementation));
   const base = stormCluster({ ...storm, cluster, mustRecover: true });
   const leaders = new Map<number, NodeId>();
+  const views = new Map<NodeId, RaftServerView | null>();
+  const replicated = new Set<string>();
+  const runsEtcd = (node: NodeId) => etcdServers.includes(node);
 
-  function recordLeaders(world: World): void {
+  /** Records who leads and whose entries are committed, and returns a violation of the commit rule. */
+  function observeServers(world: World): string | undefined {
     for (const node of servers) {
-      const view = observe(world.state(node));
-      if (view?.role === 'leader') leaders.set(view.currentTerm, node);
+      const [before, view] = [views.get(node), observe(world.state(node))];
+      views.set(node, view);
+      if (view === null) continue;
+      if (view.role === 'leader') leaders.set(view.currentTerm, node);
+      if (view.commitIndex === before?.commitIndex) continue;
+      const author = leaders.get(termAt(view.log, view.commitIndex) ?? 0);
+      if (author !== undefined && runsEtcd(author) !== runsEtcd(node))
+        replicated.add(runsEtcd(node) ? replicatedToEtcd : replicatedToUs);
+      const violation = findOldTermCommit(node, before, view);
+      if (violation) return violation;
     }
+    return undefined;
   }
 
   const system: Cluster = {
     ...base,
     program: (node) =>
-      etcdServers.includes(node)
+      runsEtcd(node)
         ? (etcdNode(etcd, etcdServers, cluster) as AnyServer)
         : withEtcdAdapter(implementation === 'server' ? base.program(node) : raftNode),
-    always(world) {
-      recordLeaders(world);
-      return base.always!(world);
-    },
+    always: (world) => base.always!(world) ?? observeServers(world),
   };
 
   function runUntil(until: number | null) {
+    views.clear();
     etcd({ op: 'seed', value: seed });
     return runScenario(system, { ...storm.scenario, script, until }, { checks: false, trace: 'clients' });
   }
@@ -56,31 +103,28 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   // Most clusters recover soon after the last fault. One that doesn't is run again with the full time.
   const short = runUntil(typicalRecoveryMs);
   const run = short.failure?.of === 'inTheEnd' ? runUntil(storm.scenario.until) : short;
-  return { ...run, etcdServers, leaders: [...leaders.values()] };
+  const terms = [...leaders.values()].map((node) => (runsEtcd(node) ? ledByEtcd : ledByUs));
+  return { ...run, etcdServers, counts: [...terms, ...replicated] };
 }
-
-const ledByEtcd = 'terms led by etcd/raft';
-const ledByUs = 'terms led by our code';
 
 /** Raft's invariants must hold after every event, the history must be linearizable, and the cluster must recover. */
 export const mixedCluster = (implementation: Implementation): ConformanceCheck => ({
   title: `${implementation === 'server' ? 'Our server' : 'The raft-node solution'} in a cluster with etcd/raft`,
-  requiredCounts: [ledByEtcd, ledByUs, 'Porcupine: linearizable'],
+  minCounts: { [replicatedToUs]: 25, [replicatedToEtcd]: 25, 'Porcupine: linearizable': 50 },
   *run(seeds): Iterable<CaseResult> {
     const [etcd, porcupine] = [startEtcd(), startPorcupine()];
     for (const seed of seeds) {
-      const { judgement, trace, etcdServers, leaders } = runMixedCluster(etcd, implementation, seed);
+      const { judgement, trace, etcdServers, counts } = runMixedCluster(etcd, implementation, seed);
       const verdict = porcupine(trace);
       const problem =
         judgement.kind !== 'kept'
           ? judgement.sentence
-          : verdict === 'not linearizable' && 'Porcupine says that the history is not linearizable.';
+          : verdict === 'not linearizable'
+            ? 'Porcupine says that the history is not linearizable.'
+            : !hasCompletedCommand(trace) && 'No client command completed, so there was no history to check.';
       yield {
         seed,
-        counts: [
-          `Porcupine: ${verdict}`,
-          ...leaders.map((node) => (etcdServers.includes(node) ? ledByEtcd : ledByUs)),
-        ],
+        counts: [`Porcupine: ${verdict}`, ...counts],
         failure: problem ? `${problem} (etcd/raft ran on ${etcdServers.join(', ')}.)` : undefined,
       };
     }

@@ -32,7 +32,7 @@ function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug
 
 export const simulatorHistories: ConformanceCheck = {
   title: 'Our checker and Porcupine on simulator histories',
-  requiredCounts: ['both: linearizable', 'both: not linearizable'],
+  minCounts: { 'both: linearizable': 100, 'both: not linearizable': 2 },
   *run(seeds) {
     const porcupine = startPorcupine();
     for (const seed of seeds) {
