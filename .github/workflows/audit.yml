@@ -15,7 +15,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        folder: [., src/labs]
+        folder: [., src/labs, src/labs/service-tester/samples]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     steps:
