@@ -114,6 +114,24 @@ describe('in a real run of Vitest,', () => {
   });
 });
 
+it('samples only on request, and five samples cover every item once', async () => {
+  const { sampleOf } = await import('./cached.ts');
+  const sample = (setting: string | undefined, items = [1, 2, 3, 4, 5, 6, 7]) => {
+    vi.stubEnv('LOCKSTEP_SAMPLE', setting);
+    return sampleOf(items);
+  };
+  expect(sample(undefined)).toHaveLength(7);
+  expect(['5', '6', '7', '8', '9'].map((setting) => sample(setting))).toEqual([
+    [1, 6],
+    [2, 7],
+    [3],
+    [4],
+    [5],
+  ]);
+  expect(sample('4', [1, 2])).toEqual([1]);
+  expect(() => sample('fifth')).toThrow('LOCKSTEP_SAMPLE must be an integer');
+});
+
 describe('of a hundred seeds,', () => {
   const seedsTried = async (seedsOption?: string) => {
     vi.resetModules();

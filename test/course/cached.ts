@@ -39,7 +39,11 @@ export async function cachedTest(
   const testFile = relative(repoRoot, testPath).replaceAll('\\', '/');
   // Two tests must never share an entry, even if their names differ only in punctuation.
   const id = createHash('sha256')
-    .update([testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS']].join('\0'))
+    .update(
+      [testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS'], process.env['LOCKSTEP_SAMPLE']].join(
+        '\0',
+      ),
+    )
     .digest('hex');
   const cache = openBuildCache(`passed-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
   if (!('LOCKSTEP_FRESH' in process.env) && cache.read() !== undefined) {
@@ -80,13 +84,18 @@ export function cachedSeedTest(
 }
 
 /**
- * Every fifth item, for a check that is too slow to run on all of them in each commit. The offset changes with the
- * sources, so that successive commits cover all items. `LOCKSTEP_SEEDS=all` returns them all, as in the nightly run.
- * The result is empty only if `items` is.
+ * The items on which to run a slow check. That's all of them, unless `LOCKSTEP_SAMPLE` is set to an integer, which
+ * selects every fifth item. `.ci/run` derives it from the commit, because CI has no cache and would otherwise check
+ * everything every time. The result is empty only if `items` is.
+ *
+ * @throws Error if `LOCKSTEP_SAMPLE` is invalid
  */
-export function sampleOf<T>(items: readonly T[], sources: readonly string[]): readonly T[] {
-  if (process.env['LOCKSTEP_SEEDS'] === 'all') return items;
-  const offset = parseInt(hashSources(sources).slice(0, 8), 16) % Math.min(5, items.length);
+export function sampleOf<T>(items: readonly T[]): readonly T[] {
+  const sample = process.env['LOCKSTEP_SAMPLE'];
+  if (!sample) return items;
+  if (!/^\d+$/.test(sample))
+    throw new Error(`LOCKSTEP_SAMPLE must be an integer, such as 3, not “${sample}”.`);
+  const offset = Number(sample) % Math.min(5, items.length);
   return items.filter((_, index) => index % 5 === offset);
 }
 

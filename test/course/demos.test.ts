@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import type { PrecomputedDemoData } from '../../src/demos/demo.ts';
 import { demos } from '../../src/demos/index.ts';
 import {
-  precomputeDemoJson,
+  extractDisplayedCode,
   seedsPerDemo,
   seedFailureFlagsAt,
   faultHandlePositions,
@@ -82,14 +83,18 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
       `seeds-of-${name}`,
       [source, json, 'src/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
-        expect(
-          precomputeDemoJson(demo, read(source)),
-          'Run npm run maintain -- examples, and read the difference',
-        ).toBe(read(json));
+        const sample = sampleOf(positions);
+        const stored = JSON.parse(read(json)) as PrecomputedDemoData;
+        const advice = 'Run npm run maintain -- examples, and read the difference';
+        expect(stored, advice).toMatchObject({
+          ...extractDisplayedCode(read(source)),
+          failingSeeds: findFailingSeeds(demo, false, sample),
+        });
+        expect(Object.keys(stored.failingSeeds).toSorted(), advice).toEqual(
+          seedVariation === undefined ? [] : positions.map(String).toSorted(),
+        );
         if (hasCode)
-          for (const [at, fails] of Object.entries(
-            findFailingSeeds(demo, true, sampleOf(positions, [source])),
-          ))
+          for (const [at, fails] of Object.entries(findFailingSeeds(demo, true, sample)))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
       },
     );
@@ -148,7 +153,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
   it('has short sentences and well-formed lanes at every handle position', () => {
     for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedsPerDemo])
       for (const isFixed of hasCode ? [false, true] : [false])
-        for (const at of positions) {
+        for (const at of seed === 0 ? positions : sampleOf(positions)) {
           const run = demo.play({ at, isFixed, seed });
           // A longer headline would wrap to a third line on a phone, and shift the lanes while the reader
           // drags.

@@ -55,6 +55,11 @@ function layoutProblems(frame: DiagramFrame): string[] {
       'the diagram',
       [0, 0, width, height],
     );
+    const lines = links.map(({ from, to, path }) => ({
+      from,
+      to,
+      dots: Array.from({ length: 50 }, (_, index) => rectAround(pointAlong(path, index / 49).point, 1, 1)),
+    }));
     for (const { box, rect, name, status, power, timer, sections } of boxes) {
       const icons = [power && { text: 'crash button', rect: power }, timer && { text: 'timer', rect: timer }];
       const areas = sections.map(({ storage, rect }) => ({ text: storage, rect }));
@@ -63,11 +68,9 @@ function layoutProblems(frame: DiagramFrame): string[] {
         check([label, ...notes, ...items.map(({ row, rect }) => ({ text: row.text, rect }))], box.name, rect);
         for (const item of items) check(item.texts, `its row in ${box.name}`, item.rect);
       }
-      for (const { from, to, path } of links) {
-        const points = Array.from({ length: 50 }, (_, index) => pointAlong(path, index / 49).point);
-        if (points.some((point) => rectsOverlap(rectAround(point, 1, 1), rect)))
+      for (const { from, to, dots } of lines)
+        if (dots.some((dot) => rectsOverlap(dot, rect)))
           problems.push(`the line from ${from} to ${to} crosses ${box.name}: move a box or add a route`);
-      }
     }
     return problems.map((problem) => `${layout}: ${problem}`);
   });

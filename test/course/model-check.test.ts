@@ -10,23 +10,24 @@ import { stateOf } from '../../src/sim/trace/node-states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { cachedTest, sampleOf } from './cached.ts';
+import misses from './model-check-misses.json' with { type: 'json' };
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
-/**
- * Per exercise: how many buggy solutions the model checker catches, how many there are, and how many states
- * it explores for the reference. The other bugs cause no violation within the bounds.
- */
-const expectedCounts: Readonly<Record<string, readonly [caught: number, bugs: number, states: number]>> = {
-  'in-production/fencing': [21, 29, 9_747],
-  'raft/append-entries': [34, 51, 12_458],
-  'raft/exactly-once': [28, 36, 23_027],
-  'raft/grant-vote': [28, 37, 10_201],
-  'raft/persist-before-reply': [21, 33, 4_575],
-  'raft/run-election': [37, 54, 15_014],
-  'total-ordering/idempotent-consumer': [18, 27, 3_584],
-  'total-ordering/in-order-delivery': [21, 28, 15_681],
-  'total-ordering/sequencer': [16, 31, 16_498],
+/** How many states the model checker explores for each reference solution. */
+const expectedStates: Readonly<Record<string, number>> = {
+  'in-production/fencing': 9_747,
+  'raft/append-entries': 12_458,
+  'raft/exactly-once': 23_027,
+  'raft/grant-vote': 10_201,
+  'raft/persist-before-reply': 4_575,
+  'raft/run-election': 15_014,
+  'total-ordering/idempotent-consumer': 3_584,
+  'total-ordering/in-order-delivery': 15_681,
+  'total-ordering/sequencer': 16_498,
 };
+
+/** The buggy solutions that cause no violation within the model's bounds. Only the exercise's suite catches them. */
+const expectedMisses: Readonly<Record<string, readonly string[]>> = misses;
 
 describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
   'model checking %s',
@@ -34,41 +35,39 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
     const prove = (name: string, prove: () => Promise<void>) =>
       cachedTest(
         `model-check-${name}-${exercise}`,
-        [`test/exercises/${exercise}`, 'test/course/model-check.test.ts'],
+        [`test/exercises/${exercise}`, 'test/course/model-check-misses.json'],
         prove,
       );
-    const [caughtCount, bugCount, situations] = expectedCounts[exercise]!;
+    const situations = expectedStates[exercise]!;
 
     it(`finds no violation in correct solutions, in ${situations} states`, () =>
       prove('right', async () => {
         const solution = await evaluateSolution(readReferenceSolution(exercise, repoRoot));
         expect(modelCheck(exercise, solution)).toMatchObject({ situations, isComplete: true, lent: [] });
-        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot), [
-          `test/exercises/${exercise}`,
-          'src/sim',
-        ])) {
+        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot))) {
           const report = modelCheck(exercise, await evaluateSolution(text));
           expect(report, name).toMatchObject({ isComplete: true });
           expect(report.broken?.sentence, name).toBeUndefined();
         }
       }));
 
-    it(`catches ${caughtCount} of ${bugCount} bugs`, () =>
+    it('catches every buggy solution, except those in model-check-misses.json', () =>
       prove('mistakes', async () => {
         const all = readBuggySolutions(exercise, repoRoot);
-        const found: string[] = [];
-        for (const { name, text } of all) {
+        expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining([...expectedMisses[exercise]!]));
+        for (const { name, text } of sampleOf(all)) {
           const { broken } = modelCheck(exercise, await evaluateSolution(text));
+          const advice = broken
+            ? 'is caught. Remove it from'
+            : 'isn’t caught. Extend the model, or add it to';
+          expect
+            .soft(!broken, `${name} ${advice} test/course/model-check-misses.json`)
+            .toBe(expectedMisses[exercise]!.includes(name));
           if (!broken) continue;
-          found.push(name);
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
           expect(narrateTrace(broken.trace), name).not.toEqual([]);
           for (const cause of narrateTrace(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
-        expect(
-          [found.length, all.length],
-          `If more are caught, update expectedCounts. Caught: ${found.join(', ')}`,
-        ).toEqual([caughtCount, bugCount]);
       }));
 
     it('falls back to the reference for unfinished functions', async () => {

@@ -10,7 +10,7 @@ import WebSocket from 'ws';
 import { exerciseIds, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 
 const ids = exerciseIds(repoRoot);
 const solution = (id: string) => readReferenceSolution(id, repoRoot);
@@ -69,10 +69,12 @@ describe('npx vitest run', () => {
 
   it('passes every test of every reference solution', () =>
     cachedTest('references', sources, async () => {
-      const { code, output, ran, statuses } = await runVitest(solution);
+      const sample = sampleOf(ids);
+      const suites = sample.map((id) => `test/exercises/${id}/suite.test.ts`);
+      const { code, output, ran, statuses } = await runVitest(solution, ...suites);
       expect(code, output).toBe(0);
-      expect(ran).toEqual(ids.toSorted());
-      for (const id of ids) expect(statuses(id), id).toEqual(['passed']);
+      expect(ran).toEqual(sample.toSorted());
+      for (const id of sample) expect(statuses(id), id).toEqual(['passed']);
     }));
 
   it('skips every test on a fresh clone, and runs none of the course’s own', () =>
