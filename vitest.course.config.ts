@@ -38,8 +38,8 @@ export default defineConfig({
         },
       },
     ],
-    // By default, Vitest would leave one of two cores idle.
-    maxWorkers: 2,
+    // One more than the two cores of CI, because many tests spend their time waiting for other processes.
+    maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
     reporters: ['dot', new SummaryReporter()],
     // Only a hang should reach these limits. Thousands of storms take minutes on a busy machine.

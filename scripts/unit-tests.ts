@@ -105,6 +105,8 @@ async function runVitest(
       ...['--config', 'vitest.course.config.ts'],
       '--project',
       'code',
+      // These tests never wait, and each further process has to load the same modules again.
+      '--maxWorkers=2',
       '--reporter',
       'json',
       '--reporter',
