@@ -7,6 +7,7 @@ import type { Browser, Page } from '@playwright/test';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { codeEditor } from '../e2e/support/locators.ts';
 import { openAnchor } from './anchor.ts';
+import { checkTarget } from './exit-code.ts';
 import { median } from './frames.ts';
 import { buildSites, lessonScripts } from './lesson-scripts.ts';
 import { openOurs } from './ours.ts';
@@ -108,7 +109,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
 
 const show = (name: string, ours: number, anchor: number, bound: number, unit: string) =>
   console.log(
-    `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  anchor ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${ours / anchor <= bound ? 'met' : 'MISSED'}`,
+    `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  Sandpack ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${checkTarget(ours / anchor <= bound)}`,
   );
 
 for (const [name, { bound, of }] of Object.entries(measures)) {
@@ -147,7 +148,7 @@ for (let run = 0; run < RUNS; run++)
   );
 const keystroke = median(verdicts);
 console.log(
-  `${'keystroke to verdict'.padEnd(38)} ours ${keystroke.toFixed(0).padStart(6)} ms  bound 300 ms  ${keystroke <= 300 ? 'met' : 'MISSED'}`,
+  `${'keystroke to verdict'.padEnd(38)} ours ${keystroke.toFixed(0).padStart(6)} ms  bound 300 ms  ${checkTarget(keystroke <= 300)}`,
 );
 
 for (const [name, query, done, parts] of [
@@ -180,4 +181,4 @@ for (const [name, query, done, parts] of [
 
 const { lesson, bare } = await lessonScripts(buildSites());
 show('JavaScript of a lesson page, gzip', lesson, bare, 1.1, 'B ');
-process.exit(0);
+process.exit();

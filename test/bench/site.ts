@@ -11,6 +11,7 @@ import { findChromium, launchChromium } from '../e2e/support/chromium.ts';
 import { searchBox, searchResults } from '../e2e/support/locators.ts';
 import { readCacheManifest } from '../../src/plugins/offline.ts';
 import { serveFolder } from '../../scripts/serve-folder.ts';
+import { checkTarget } from './exit-code.ts';
 import { median } from './frames.ts';
 import { labFrames, longestWhileTheLabComes } from './lab.ts';
 import { buildSites, lessonScripts, lessonWith, loadedBy } from './lesson-scripts.ts';
@@ -24,7 +25,7 @@ const lesson = lessonWith('id="state-machines/remove-nondeterminism"');
 
 const kilobytes = (bytes: number) => `${(bytes / 1000).toFixed(1)} kB`;
 const say = (name: string, value: string, bound = '', met = true) =>
-  console.log(`${name.padEnd(44)} ${value.padStart(12)}  ${bound && `${bound}  ${met ? 'met' : 'MISSED'}`}`);
+  console.log(`${name.padEnd(44)} ${value.padStart(12)}  ${bound && `${bound}  ${checkTarget(met)}`}`);
 
 const chromium = findChromium();
 const once = () => lighthouse(served.origin + lesson, chromium);

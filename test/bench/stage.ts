@@ -1,8 +1,7 @@
 /**
- * How fast a run is indexed and one of its moments found, and how long a frame takes with seven servers and over two
- * hundred messages on their way, in the cluster lab, and in the system of an exercise: `npm run maintain -- bench stage`. It needs
- * Chromium and the built site (run `npm run build` first, with the same LOCKSTEP_BASE_URL). The limits are 100 ms for
- * 20,000 events, 1 ms for a moment, and 60 frames a second.
+ * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frame rate of playback with seven
+ * servers and over 200 messages in flight. It needs Chromium and the built site (run `npm run build` first, with the same
+ * LOCKSTEP_BASE_URL). Frame rates have no target, because headless Chromium renders without a GPU.
  */
 import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
@@ -15,6 +14,7 @@ import { launchChromium } from '../e2e/support/chromium.ts';
 import { playButton } from '../e2e/support/locators.ts';
 import { basePath, buildFolder } from '../e2e/support/paths.ts';
 import { busyRun, showTimeline } from '../e2e/support/timeline-page.ts';
+import { checkTarget } from './exit-code.ts';
 import { framesIn, median } from './frames.ts';
 import { labFrames, ownRunFrames } from './lab.ts';
 
@@ -38,12 +38,15 @@ const moments = Array.from({ length: 1_000 }, (_, at) =>
 );
 
 console.log(`a run of ${trace.events.length} events, medians`);
-const rows: readonly (readonly [string, number])[] = [
-  ['index', median(Array.from({ length: 15 }, () => timed(() => indexTrace(trace))))],
-  ['a moment', median(moments.map((moment) => timed(() => clusterFrameAt(frames, moment))))],
-  ['its sentence', median(moments.map(({ event }) => timed(() => describeLatestStep(frames, event))))],
+const rows: readonly (readonly [name: string, ms: number, targetMs: number])[] = [
+  ['index', median(Array.from({ length: 15 }, () => timed(() => indexTrace(trace)))), 100],
+  ['seek', median(moments.map((moment) => timed(() => clusterFrameAt(frames, moment)))), 1],
+  ['caption', median(moments.map(({ event }) => timed(() => describeLatestStep(frames, event)))), 1],
 ];
-for (const [what, ms] of rows) console.log(`  ${what.padEnd(14)}${ms.toFixed(2)} ms`);
+for (const [name, ms, targetMs] of rows)
+  console.log(
+    `  ${name.padEnd(10)}${ms.toFixed(2)} ms  at most ${targetMs} ms  ${checkTarget(ms <= targetMs)}`,
+  );
 
 const browser = await launchChromium();
 for (const width of [800, 390]) {

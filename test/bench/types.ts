@@ -9,6 +9,7 @@ import { readExamples } from '../course/examples.ts';
 import { loadEditor } from '../e2e/support/actions.ts';
 import { liveExample, typeErrorSelector } from '../e2e/support/locators.ts';
 import { basePath, buildFolder, lessonPath } from '../e2e/support/paths.ts';
+import { checkTarget } from './exit-code.ts';
 import { median } from './frames.ts';
 import { serveCounted } from './serve.ts';
 
@@ -98,7 +99,7 @@ function show(name: string, figure: keyof (typeof all)[number], unit: string, bo
   const value = median(all.map((each) => each[figure]));
   console.log(
     `${name.padEnd(44)} ${value.toFixed(0).padStart(8)} ${unit}` +
-      (bound === undefined ? '' : `  bound ${bound}  ${value <= bound ? 'met' : 'MISSED'}`),
+      (bound === undefined ? '' : `  bound ${bound}  ${checkTarget(value <= bound)}`),
   );
 }
 
