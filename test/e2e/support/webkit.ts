@@ -64,12 +64,14 @@ export async function openWebKit(): Promise<ScriptablePage> {
       callback: (argument: Argument) => Promise<Result> | Result,
       argument: Argument,
     ) {
+      // WebDriver would turn an undefined property into null, so the result is transferred as JSON.
       const script = `const done = arguments[1];
         Promise.resolve((${String(callback)})(arguments[0])).then(
-          (value) => done({ value }),
-          (error) => done({ error: String(error) }),
+          (value) => done(JSON.stringify({ value })),
+          (error) => done(JSON.stringify({ error: String(error) })),
         );`;
-      const result = (await send(`${session}/execute/async`, { script, args: [argument] })) as {
+      const json = await send(`${session}/execute/async`, { script, args: [argument] });
+      const result = JSON.parse(json as string) as {
         readonly value: Result;
         readonly error?: string;
       };
