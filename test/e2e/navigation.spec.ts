@@ -1,34 +1,14 @@
 import { coreLessons } from '../../src/features/course/core-module.ts';
-import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
-import { boxOf, open, openExercise, solve } from './support/actions.ts';
+import { boxOf, holdRequests, hydrate, open } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { lessons, titleOf } from './support/lessons.ts';
-import { button, exerciseCard, workspace } from './support/locators.ts';
+import { button, exerciseCard } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
 const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const appendEntries = exercises.find(({ id }) => id === 'raft/append-entries')!;
-
-test('Next leads from a chapter’s last exercise to the next chapter', async ({ page }) => {
-  const lessonAfter = (lesson: string) => lessons[lessons.indexOf(lesson) + 1]!;
-  const exercise = exercises.find(
-    ({ lesson }, index) =>
-      lesson !== exercises[index + 1]?.lesson && lessonAfter(lesson!).split('/')[1] !== lesson!.split('/')[1],
-  )!;
-  const next = lessonAfter(exercise.lesson!);
-  await openExercise(page, exercise.id);
-  await solve(page, readReferenceSolution(exercise.id, repoRoot));
-  const continueReading = button(page, /^Continue reading: /);
-  const nextLink = workspace(page)
-    .getByRole('link', { name: `Next: ${titleOf(next)}` })
-    .first();
-  await expect(continueReading.or(nextLink).first()).toBeVisible();
-  if (await continueReading.isVisible()) await continueReading.click();
-  await nextLink.click();
-  await expect(page).toHaveURL(lessonPath(next));
-});
 
 test('a lesson has compact exercise cards, and its table of contents stays in reach', async ({ page }) => {
   await open(page, lessonPath(appendEntries.lesson!));
@@ -74,10 +54,12 @@ test('an exercise page shows its lesson in a pane, and links back to the exercis
 
 test('Next follows the core module, even if Begin was clicked before hydration', async ({ page }) => {
   const next = page.locator('.pagination-nav__link--next');
-  await page.goto('core-module/');
+  const release = await holdRequests(page, '**/assets/js/**');
+  await page.goto('core-module/', { waitUntil: 'domcontentloaded' });
   await page.getByRole('link', { name: /^Begin/ }).click();
-  await page.waitForURL(`${coreLessons[0]}/`);
-  await page.keyboard.press('Shift');
+  await page.waitForURL(`${coreLessons[0]}/`, { waitUntil: 'domcontentloaded' });
+  release();
+  await hydrate(page);
   await expect(page.getByText(`lesson 1 of ${coreLessons.length}`)).toBeVisible();
   await next.click();
   await expect(page).toHaveURL(`${coreLessons[1]}/`);

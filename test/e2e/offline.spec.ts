@@ -153,8 +153,10 @@ test.describe('with a cached lesson', () => {
     await expect(updateNotice(page).getByRole('status')).toHaveText(
       'A new version of the course is available.',
     );
+    await page.evaluate('window.isSameVisit = true');
     await replaceCode(await loadEditor(liveExample(page)), '// mine\n');
     await flushTimers(page);
+    expect(await page.evaluate('window.isSameVisit'), 'the page must not reload by itself').toBe(true);
     expect(await servedHtml(page)).not.toContain(newVersion);
 
     await acceptUpdate(page);

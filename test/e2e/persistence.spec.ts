@@ -1,11 +1,11 @@
 /**
  * The learner's work survives real faults: a killed renderer, a full or blocked storage, and concurrent tabs.
- * The unit tests in src/features/progress cover the store's logic.
+ * The unit tests in src/features/progress cover the store's logic, including eviction, interrupted imports and
+ * simultaneous edits.
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { chromium, type Browser, type Page } from '@playwright/test';
-import { build } from 'esbuild';
-import { exerciseIds, readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,
@@ -30,8 +30,8 @@ const historyPanel = (page: Page) => page.getByRole('region', { name: 'History' 
 const expectStored = (page: Page, text: string) => expect.poll(() => storedText(page)).toContain(text);
 
 /** Stores one version of the exercise, as an earlier visit would have. */
-const storeVersion = (page: Page, at: number, what: string, code: string, session = `session-${at}`) =>
-  store(page, storedItem(`exercise:${id}`, at, { what, files: { [editorFile(id)]: code }, session }));
+const storeVersion = (page: Page, at: number, what: string, code: string) =>
+  store(page, storedItem(`exercise:${id}`, at, { what, files: { [editorFile(id)]: code }, session: 'old' }));
 
 /** Kills the renderer processes, so that no unload handler runs. */
 async function killRenderer(browser: Browser, page: Page) {
@@ -59,6 +59,15 @@ test(
   'an exercise, a live example and a prediction survive leaving right after a keystroke',
   smoke,
   async ({ page }) => {
+    const consoleErrors: string[] = [];
+    page.on('console', (message) => {
+      // The test server has neither a service worker nor the type checker, so requests for them fail.
+      if (
+        message.type() === 'error' &&
+        !/when fetching the script|Failed to load resource/.test(message.text())
+      )
+        consoleErrors.push(message.text());
+    });
     await replaceCode(await openExercise(page, id), '// my exercise');
     await page.goto(lessonPath(lesson!));
     const example = liveExample(page);
@@ -74,6 +83,7 @@ test(
     await expect(codeEditor(example)).not.toContainText('"my"');
     await expect(example).not.toContainText(/^edited$/m, rendered);
     await expect(await openExercise(page, id)).toHaveText('// my exercise');
+    expect(consoleErrors).toEqual([]);
   },
 );
 
@@ -100,67 +110,6 @@ test('a crash in the middle of a write keeps the previous version', async ({ pag
   const items = Object.entries(JSON.parse(await storedText(next)) as Record<string, string>);
   const torn = items.filter(([key, value]) => key.startsWith('lockstep:v2:') && !value.endsWith('}'));
   expect(torn).toHaveLength(1);
-});
-
-test('a crash in the middle of an import changes nothing, and the import can be repeated', async ({
-  page,
-  context,
-  browser,
-}) => {
-  const { outputFiles } = await build({
-    stdin: {
-      contents:
-        "import { progressStore as progress } from './src/features/progress/progress-store.ts'; Object.assign(window, { progress });",
-      resolveDir: repoRoot,
-    },
-    bundle: true,
-    format: 'iife',
-    write: false,
-  });
-  const progressScript = { content: outputFiles[0]!.text };
-  const file = JSON.stringify({
-    format: 'lockstep-progress',
-    version: 1,
-    exportedAt: 9e12,
-    exercises: Object.fromEntries(
-      exerciseIds(repoRoot).map((id) => [
-        id,
-        { versions: [{ what: 'edited', files: { [editorFile(id)]: '// imported\n' }, at: 9e12 }] },
-      ]),
-    ),
-    examples: {},
-    predictions: { 'c/l#q': { answer: 'imported', at: 1 } },
-  });
-  const importInto = (page: Page) =>
-    page.evaluate(`progress().importProgress(${JSON.stringify(file)}).sentence`);
-
-  await replaceCode(await openExercise(page, id), '// mine\n');
-  await expectStored(page, '// mine');
-  await page.addScriptTag(progressScript);
-  await page.evaluate(() => {
-    const { setItem } = Storage.prototype;
-    let writes = 0;
-    Storage.prototype.setItem = function (key, value) {
-      if (!value.includes('// imported') || ++writes < 4) return setItem.call(this, key, value);
-      console.log('hanging');
-      for (;;);
-    };
-  });
-  const hanging = page.waitForEvent('console', (message) => message.text() === 'hanging');
-  importInto(page).catch(() => {});
-  await hanging;
-  await killRenderer(browser, page);
-
-  const next = await context.newPage();
-  await expect(await openExercise(next, id)).toHaveText('// mine');
-  expect(await storedText(next), 'part of the import was written').toContain('// imported');
-  await next.addScriptTag(progressScript);
-  expect(await next.evaluate('JSON.stringify(progress().exportProgress())')).not.toContain('imported');
-  expect(await importInto(next)).toMatch(/^Imported\./);
-  await next.reload();
-  await expect(await loadEditor(workspace(next))).toHaveText('// imported');
-  await clickToolbar(workspace(next), 'History');
-  await expect(historyPanel(next)).toContainText('before import');
 });
 
 test('the history shows each version’s result, restores one, and manages the focus', async ({ page }) => {
@@ -201,40 +150,6 @@ test('two tabs show the later edit, and the other can be restored', async ({ pag
   for (const editor of [first, second]) await expect(editor).toHaveText('// from the first tab');
 });
 
-test('simultaneous edits in two tabs are both kept', async ({ page, context }) => {
-  // Holds back `storage` events while `heldEvents` exists, so that neither tab is told of the other's edit.
-  await context.addInitScript(() =>
-    addEventListener('storage', (event) => {
-      const { heldEvents } = window as { heldEvents?: StorageEvent[] };
-      if (!heldEvents) return;
-      event.stopImmediatePropagation();
-      heldEvents.push(event);
-    }),
-  );
-  const first = await openExercise(page, id);
-  await replaceCode(first, '// shared');
-  const other = await context.newPage();
-  const second = await openExercise(other, id);
-  await expect(second).toHaveText('// shared');
-  for (const tab of [page, other]) await tab.evaluate('window.heldEvents = []');
-  await replaceCode(first, '// earlier');
-  await expectStored(page, '// earlier');
-  await expect(second).toHaveText('// shared');
-  await replaceCode(second, '// later');
-  await expectStored(page, '// later');
-  await expect(first).toHaveText('// earlier');
-
-  for (const tab of [page, other])
-    await tab.evaluate(() => {
-      const { heldEvents } = window as { heldEvents?: StorageEvent[] };
-      Object.assign(window, { heldEvents: undefined });
-      for (const event of heldEvents!) dispatchEvent(new StorageEvent('storage', event));
-    });
-  for (const editor of [first, second]) await expect(editor).toHaveText('// later');
-  await button(workspace(page), 'Restore').click();
-  for (const editor of [first, second]) await expect(editor).toHaveText('// earlier');
-});
-
 test('a full storage is reported, offers a file, and recovers when there is space', async ({ page }) => {
   const editor = await openExercise(page, id);
   await fillStorage(page);
@@ -252,40 +167,6 @@ test('a full storage is reported, offers a file, and recovers when there is spac
   await expect(workspace(page)).not.toContainText('storage is full', rendered);
   await page.reload();
   await expect(await loadEditor(workspace(page))).toContainText('// space again');
-});
-
-test('a save doesn’t rewrite the history, and drops its oldest part if the storage is full', async ({
-  page,
-}) => {
-  await page.goto('404.html');
-  for (let version = 0; version < 12; version++)
-    await storeVersion(
-      page,
-      Date.now() - (100 - version) * 60_000,
-      version === 4 ? 'solved' : 'edited',
-      `// version ${version}.\n${'x'.repeat(3_900)}\n`,
-    );
-  const editor = await openExercise(page, id);
-  const writeSizes = await page.evaluateHandle(() => {
-    const sizes: number[] = [];
-    const { setItem } = Storage.prototype;
-    Storage.prototype.setItem = function (key, value) {
-      if (!key.startsWith('filler')) sizes.push(value.length);
-      setItem.call(this, key, value);
-    };
-    return sizes;
-  });
-  await fillStorage(page);
-  await replaceCode(editor, '// the newest version\n');
-  await expectStored(page, '// the newest version');
-  await expect(workspace(page)).not.toContainText('storage is full', rendered);
-  expect(Math.max(...(await writeSizes.jsonValue())), 'the history has 48,000 characters').toBeLessThan(
-    9_000,
-  );
-  const kept = (await storedText(page)).match(/(?<=\/\/ version )\d+/g)!.map(Number);
-  // The first version, the solved one and the latest are never dropped.
-  expect(kept).toEqual(expect.arrayContaining([0, 4, 11]));
-  expect(kept).not.toContain(1);
 });
 
 test('blocked storage is reported once, offers a file, and exercises still work', async ({
@@ -329,8 +210,8 @@ test('blocked storage is reported once, offers a file, and exercises still work'
 
 test('a changed stub keeps the learner’s code, and shows the difference once', async ({ page }) => {
   await page.goto('404.html');
-  await storeVersion(page, 1_000, 'original', '// the old stub\n', 'old');
-  await storeVersion(page, 2_000, 'edited', '// my old code\n', 'old');
+  await storeVersion(page, 1_000, 'original', '// the old stub\n');
+  await storeVersion(page, 2_000, 'edited', '// my old code\n');
   await expect(await openExercise(page, id)).toHaveText('// my old code');
   const notice = page.getByText(/has changed since you started/);
   await expect(notice).toBeVisible();

@@ -45,7 +45,7 @@ test(
     expect(await touchProblems(page)).toEqual([]);
     await page.getByRole('button', { name: /^Continue reading: / }).tap();
     await page.getByRole('link', { name: /^Next: / }).tap();
-    await expect(page).not.toHaveURL(exercisePath(exercise.id));
+    await expect(page).toHaveURL(exercisePath('raft/run-election'));
   },
 );
 

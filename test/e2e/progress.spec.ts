@@ -2,11 +2,21 @@ import type { Locator, Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
-import { downloadFrom, open, openExercise, replaceCode, solve, storedText } from './support/actions.ts';
+import {
+  clickToolbar,
+  downloadFrom,
+  open,
+  openExercise,
+  replaceCode,
+  solve,
+  store,
+  storedText,
+} from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { lessons, titleOf } from './support/lessons.ts';
-import { button } from './support/locators.ts';
+import { button, workspace } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
+import { editorFile, storedItem } from './support/saved-work.ts';
 
 const chapters = readCatalogue(repoRoot);
 const chapter = chapters[0]!;
@@ -16,8 +26,10 @@ const total = chapter.exercises.length;
 /** The result of an export or import. The section about the team file has another, empty status. */
 const transferStatus = (page: Page) => page.getByRole('status').filter({ hasText: /\S/ });
 const progressBar = (page: Page) => page.getByRole('progressbar', { name: chapter.title, exact: true });
-const expectSolved = (page: Page, count: number) =>
-  expect(progressBar(page)).toHaveAttribute('aria-valuetext', `${count} of ${total} exercises solved`);
+async function expectSolved(page: Page, count: number): Promise<void> {
+  await expect(progressBar(page)).toHaveAttribute('aria-valuetext', `${count} of ${total} exercises solved`);
+  await expect(progressBar(page)).toHaveAttribute('aria-valuenow', `${count}`);
+}
 
 /** Expands the list of exercises on the progress page, and returns one row. */
 async function rowOf(page: Page, title: string): Promise<Locator> {
@@ -92,7 +104,10 @@ test('without JavaScript, the progress page lists every exercise', async ({ newS
   await expect(page.getByRole('link', { name: `Begin: ${chapter.title}` })).toHaveCount(1);
 });
 
-test('an exported file restores progress and code in another browser', async ({ page, newSession }) => {
+test('an exported file restores progress in another browser, and keeps the code that it replaces', async ({
+  page,
+  newSession,
+}) => {
   const solution = readReferenceSolution(exercise.id, repoRoot);
   await openExercise(page, exercise.id);
   await solve(page, solution);
@@ -103,6 +118,14 @@ test('an exported file restores progress and code in another browser', async ({ 
   await expect(transferStatus(page)).toContainText(download.suggestedFilename());
 
   const other = await newSession();
+  await other.goto('404.html');
+  await store(
+    other,
+    storedItem(`exercise:${exercise.id}`, 1, {
+      what: 'edited',
+      files: { [editorFile(exercise.id)]: '// older\n' },
+    }),
+  );
   await open(other, 'progress/');
   const [chooser] = await Promise.all([
     other.waitForEvent('filechooser'),
@@ -119,6 +142,8 @@ test('an exported file restores progress and code in another browser', async ({ 
   await expect(await openExercise(other, exercise.id)).toContainText(
     solution.split('\n').findLast((line) => line.startsWith('export function'))!,
   );
+  await clickToolbar(workspace(other), 'History');
+  await expect(other.getByRole('region', { name: 'History' })).toContainText('before import');
 });
 
 test('dropping an invalid file shows an error and changes nothing', async ({ page }) => {

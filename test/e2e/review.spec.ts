@@ -2,6 +2,7 @@ import { cardUrlHash } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
+import { waitForIdle } from './support/actions.ts';
 import { expect, phone, test } from './support/fixtures.ts';
 
 const cardId = 'raft/grant-vote#compares-nothing-but-the-last-terms';
@@ -13,6 +14,8 @@ test('a linked review card is answered by keyboard, and shows the failing run', 
     .find(({ id }) => id === cardId)!;
   await page.goto(cardUrl);
   await expect(page.getByRole('button', { name: 'Request changes' })).toBeVisible();
+  // An effect adds the key listener after the card is painted.
+  await waitForIdle(page);
   await page.keyboard.press('r');
   const options = page.getByRole('group', { name: 'Which guarantee does it violate?' }).getByRole('button');
   await expect(options.first()).toBeVisible();

@@ -61,7 +61,10 @@ test('n, p, e and g p go to the next lesson, the previous one, the exercise and 
   }
   await pressShortcut(page, 'e');
   await expect(page.locator(':focus')).toHaveAttribute('aria-label', /^Exercise: /);
+  // The second key has a deadline, which a busy machine could miss.
+  await page.clock.pauseAt(Date.now() + 3_600_000);
   await pressKeys(page, 'g', 'p');
+  await page.clock.resume();
   await expect(page).toHaveURL('progress/');
 });
 
@@ -87,21 +90,30 @@ test('shortcuts don’t fire in an editor, or when they’re disabled', async ({
   await expect(page).toHaveURL(path);
 });
 
-for (const [layout, k, g, p] of [
-  ['Russian', { key: 'л', code: 'KeyK' }, { key: 'п', code: 'KeyG' }, { key: 'з', code: 'KeyP' }],
-  ['Dvorak', { key: 'k', code: 'KeyV' }, { key: 'g', code: 'KeyU' }, { key: 'p', code: 'KeyR' }],
-] as const)
-  test(`shortcuts work on a ${layout} layout`, async ({ page }) => {
-    // Playwright's keyboard has only the US layout.
-    const press = (init: object) => page.locator('body').dispatchEvent('keydown', init);
-    await open(page, '');
+// normalize-shortcut-key.test.ts covers more layouts.
+test('shortcuts work on the Russian and Dvorak layouts', async ({ page }) => {
+  // Playwright's keyboard has only the US layout. A sequence is sent in one task, so it can't time out.
+  const press = (...keys: { key: string; code: string }[]) =>
+    page.evaluate((keys) => {
+      for (const key of keys)
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }),
+        );
+    }, keys);
+  await open(page, '');
+  for (const [k, g, destinationKey, destination] of [
+    [{ key: 'л', code: 'KeyK' }, { key: 'п', code: 'KeyG' }, { key: 'з', code: 'KeyP' }, 'progress/'],
+    [{ key: 'k', code: 'KeyV' }, { key: 'g', code: 'KeyU' }, { key: 'h', code: 'KeyJ' }, './'],
+  ] as const) {
     await press({ ...k, [process.platform === 'darwin' ? 'metaKey' : 'ctrlKey']: true });
     await expect(searchBox(page)).toBeFocused();
     await searchBox(page).blur();
-    await press(g);
-    await press(p);
-    await expect(page).toHaveURL('progress/');
-  });
+    const title = await page.title();
+    await press(g, destinationKey);
+    await expect(page).toHaveURL(destination);
+    await expect(page).not.toHaveTitle(title);
+  }
+});
 
 test('text that is typed or dictated without a focused field doesn’t reach the code', async ({ page }) => {
   const editor = await openExercise(page, 'payments/holds');

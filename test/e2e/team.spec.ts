@@ -74,8 +74,10 @@ test('a learning path opens from a link, and quiz results are exported in the te
   await page.getByRole('link', { name: 'export a team file' }).click();
   await page.getByRole('button', { name: 'Preview the file' }).click();
   await page.getByLabel('Your name').fill('Ana');
-  const preview = await page.getByLabel('Contents of the team file').innerText();
-  expect(preview.match(/"ten-questions\/before#.*": "(right|wrong)"/g)).toHaveLength(10);
+  const preview = page.getByLabel('Contents of the team file');
+  await expect
+    .poll(async () => (await preview.innerText()).match(/"ten-questions\/before#.*": "(right|wrong)"/g))
+    .toHaveLength(10);
   const download = await downloadFrom(page, () =>
     page.getByRole('button', { name: 'Save the file' }).click(),
   );

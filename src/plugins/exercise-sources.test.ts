@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { readExercisePageData } from './exercise-sources.ts';
+
+describe('the Next link of an exercise', () => {
+  const pages = readExercisePageData();
+  /** Without the chapters' overviews. */
+  const lessons = lessonFiles(repoRoot)
+    .map(lessonPath)
+    .filter((path) => /^\/[^/]+\/[^/]+\/$/.test(path));
+
+  it('leads to the next exercise in the same lesson', () => {
+    const [first, second] = pages.filter(({ lesson }) => lesson.to === '/raft/leader-election/');
+    expect(first!.next).toEqual({ title: second!.title, to: `/exercises/${second!.id}/` });
+  });
+
+  it('leads from a lesson’s last exercise to the next lesson, also across chapters', () => {
+    const lastInLesson = pages.filter(({ place: [position, count] }) => position === count);
+    for (const { id, lesson, next } of lastInLesson)
+      expect(next?.to, id).toBe(lessons[lessons.indexOf(lesson.to) + 1]);
+    const chapterOf = (path: string) => path.split('/')[1];
+    expect(lastInLesson.some(({ lesson, next }) => next && chapterOf(next.to) !== chapterOf(lesson.to))).toBe(
+      true,
+    );
+  });
+});
