@@ -62,9 +62,13 @@ export async function confirm(question: string): Promise<boolean> {
   return /^y(es)?$/i.test(reply.trim());
 }
 
+// A reader such as `head` can close the output early. The command still finishes, so that its exit code is right.
+for (const output of [process.stdout, process.stderr])
+  output.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
+
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
-  // The reader of a pipe, such as `head`, closed it early.
-  if (error.code === 'EPIPE') process.exit();
   const message = describeFsError(error);
   if (message !== undefined) exitWithUsageError(message);
   console.error(error);

@@ -53,7 +53,6 @@ export function startGoProcess<Response>(name: 'etcd' | 'porcupine'): (request: 
     try {
       writeFileSync(input, `${JSON.stringify(request)}\n`);
     } catch (cause) {
-      // The command line treats an uncaught EPIPE as a closed stdout, and exits silently.
       throw new Error(exited, { cause });
     }
     // Responses are ASCII, because payloads are base64, so a chunk can't end inside a character.

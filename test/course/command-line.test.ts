@@ -1,4 +1,5 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { describe, expect, it } from 'vitest';
@@ -20,6 +21,16 @@ function run(command: keyof typeof packageJson.scripts, ...args: readonly string
     ),
   );
 }
+
+it.each([
+  ['its own output keeps the exit code', "process.stdout.write('x'); setTimeout(() => process.exit(7));", 7],
+  ['another process is a failure', "throw Object.assign(new Error(), { code: 'EPIPE' });", 1],
+])('a broken pipe to %s', async (_, statement, expected) => {
+  const script = `import('./scripts/command-line.ts').then(() => setTimeout(() => { ${statement} }));`;
+  const child = spawn(process.execPath, ['--import', 'tsx', '--eval', script], { cwd: repoRoot });
+  child.stdout.destroy();
+  expect(await once(child, 'exit')).toEqual([expected, null]);
+});
 
 describe.concurrent('npm run', () => {
   it.each(['grade', 'reset', 'progress', 'lab', 'maintain', 'serve'] as const)(
