@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createLoopGuard } from './loop-guard.ts';
 import { toError } from './to-error.ts';
 
@@ -35,6 +35,28 @@ describe('toError', () => {
   it('does not change an error that a reporter can read, including its causes', () => {
     const error = new RangeError('outer', { cause: new Error('inner') });
     expect(toError(error)).toBe(error);
+  });
+
+  it('keeps the class of an error whose stack has WebKit’s blob URLs', async () => {
+    onTestFinished(() => {
+      vi.unstubAllGlobals();
+      vi.resetModules();
+    });
+    let blobUrl = '';
+    // Like JavaScriptCore, this `eval` ignores `sourceURL`.
+    vi.stubGlobal('eval', () => '');
+    vi.stubGlobal('importScripts', (url: string) => (blobUrl = url));
+    vi.resetModules();
+    const { evaluateScript } = await import('./evaluate-script.ts');
+    const inWebKit = await import('./to-error.ts');
+    evaluateScript('0', '/suite.test.ts');
+
+    class Skipped extends Error {}
+    const error = Object.assign(new Skipped(), { stack: `test@${blobUrl}:3:7` });
+    expect(inWebKit.toError(error)).toBeInstanceOf(Skipped);
+    expect(error.stack).toBe('test@/suite.test.ts:3:7');
+    const frozen = Object.freeze(Object.assign(new Error(), { stack: `test@${blobUrl}:4:1` }));
+    expect(inWebKit.toError(frozen).stack).toBe('test@/suite.test.ts:4:1');
   });
 
   it('converts fields to strings where needed, also in a cause and in circular causes', () => {

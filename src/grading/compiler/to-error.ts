@@ -11,12 +11,26 @@ import { restoreStackPaths } from './evaluate-script.ts';
  */
 export function toError(thrown: unknown, guard?: LoopGuard, verb = 'The code threw'): Error {
   try {
-    if (thrown instanceof Error) return isReportable(thrown) ? thrown : copyError(thrown, new Set());
+    if (thrown instanceof Error) {
+      restoreStackInPlace(thrown);
+      return isReportable(thrown) ? thrown : copyError(thrown, new Set());
+    }
   } catch {
     // It throws when it is read, so treat it like any other value.
   }
   const error = new Error(`${verb} ${inspectBriefly(thrown)}, which is not an Error.`);
   return Object.defineProperties(error, errorProperties('Thrown value', guard?.stackOf(thrown) ?? ''));
+}
+
+/**
+ * In WebKit, nearly every stack has URLs to replace. A copy would lose the error's class, by which Vitest recognizes a
+ * skipped test and the grader recognizes a failed stateful test.
+ */
+function restoreStackInPlace(error: Error): void {
+  const { stack } = error;
+  if (typeof stack !== 'string') return;
+  const value = restoreStackPaths(stack);
+  if (value !== stack) Reflect.defineProperty(error, 'stack', { value, configurable: true, writable: true });
 }
 
 /**
