@@ -1,6 +1,6 @@
 /** Test accounts, created and read through the functions in the config file. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ServiceConfig } from './config.ts';
+import { awaitHook, type ServiceConfig } from './config.ts';
 import { summarizeResponse } from './http-proxy.ts';
 import type { ServiceUnderTest } from './service-process.ts';
 
@@ -20,7 +20,7 @@ export async function openAccount(
   service: ServiceUnderTest,
   name: string,
 ): Promise<TestAccount> {
-  const id = config.open ? await config.open(service.url, name) : name;
+  const id = config.open ? await awaitHook('open', config.open(service.url, name)) : name;
   if (!['string', 'number'].includes(typeof id) || id === '')
     throw new Error(
       `“open” in your config returned ${describeValue(id)}. It must return the ID of the new account, as a string or a number.`,
@@ -51,7 +51,7 @@ export async function openAccount(
     for (const deadline = performance.now() + readTimeoutMs; ; await sleep(50)) {
       await service.ready();
       try {
-        const cents = await config.balance(service.url, id);
+        const cents = await awaitHook('balance', config.balance(service.url, id));
         if (typeof cents === 'number' && Number.isFinite(cents)) return cents;
         throw new Error(`it returned ${describeValue(cents)} instead of a number`);
       } catch (error) {

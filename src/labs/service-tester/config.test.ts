@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { parseConfig } from './config.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { awaitHook, parseConfig } from './config.ts';
 import { findExperiment } from './experiments.ts';
 
 const required = { start: 'node server.js', pay() {}, balance() {} };
@@ -27,4 +27,17 @@ it.each([
   ['refund-lost-answer', 'refund-lost-response'],
 ])('accepts the former experiment name %s', (former, current) => {
   expect(findExperiment(former)?.name).toBe(current);
+});
+
+it('stops waiting for a function in the config that never returns', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await awaitHook('open', Promise.resolve('id'))).toBe('id');
+  expect(vi.getTimerCount()).toBe(0);
+  await Promise.all([
+    expect(awaitHook('open', new Promise(() => {}))).rejects.toThrow(
+      '“open” didn’t return within 60 seconds',
+    ),
+    vi.runAllTimersAsync(),
+  ]);
 });

@@ -85,6 +85,31 @@ export async function sendPayment(
   }
 }
 
+/** How long `setup`, `open` and `balance` can take. `setup` can run database migrations. */
+const hookTimeoutsMs = { setup: 300_000, open: 60_000, balance: 60_000 };
+
+/**
+ * Waits for the result of a function in the config.
+ *
+ * @throws Error if it takes too long, so that a request without a response can't hang the run
+ */
+export async function awaitHook<Result>(
+  name: keyof typeof hookTimeoutsMs,
+  result: Result,
+): Promise<Awaited<Result>> {
+  const ms = hookTimeoutsMs[name];
+  const message = `“${name}” didn’t return within ${ms / 1000} seconds. Look for a request that gets no response, or a promise that never settles`;
+  let timer: NodeJS.Timeout | undefined;
+  const timeout = new Promise<never>(
+    (_, reject) => (timer = setTimeout(() => reject(new Error(message)), ms)),
+  );
+  try {
+    return await Promise.race([result, timeout]);
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 /** The IETF's Idempotency-Key draft uses 409 for a request that's still in progress. Others use it for a duplicate. */
 const inProgress =
   /in[ _-]?(progress|flight)|processing|being processed|pending|locked|concurrent|try again|retry (later|after)/i;

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { formatCents } from './account.ts';
 import { diagnoseViolation, type LikelyCause } from './diagnose.ts';
 import { mayBeAbandonedLock, type BalanceViolation } from './check-balance.ts';
-import type { ServiceConfig } from './config.ts';
+import { awaitHook, type ServiceConfig } from './config.ts';
 import { experiments, findExperiment, type FaultExperiment, type FaultScenario } from './experiments.ts';
 import { serializeRequest, summarizeResponse } from './http-proxy.ts';
 import type { ServiceUnderTest } from './service-process.ts';
@@ -113,7 +113,7 @@ export async function runExperiments(
   await service.start(1);
   listener.onStatus('Checking your config');
   try {
-    await config.setup?.(service.url);
+    await awaitHook('setup', config.setup?.(service.url));
   } catch (cause) {
     throw new Error(`“setup” in your config failed: ${(cause as Error).message}`, { cause });
   }
