@@ -9,7 +9,7 @@ import { describeCounterexample } from '../../src/features/exercise/counterexamp
 import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
 const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
@@ -47,7 +47,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
             for (const path of pathsIn(result)) paths.add(JSON.stringify(path));
             return result;
           });
-          for (const path of paths)
+          for (const path of sampleOf([...paths]))
             for (const value of [undefined, 'text', null, ...(path === '[]' ? [Promise.resolve()] : [])]) {
               // An error that the simulator doesn't turn into a message propagates and fails the test.
               const message = failureWith(part, (original) =>

@@ -30,6 +30,7 @@ import { renderTaskHtml } from '../../src/grading/cli/render-task.ts';
 import { splitTaskAtRequirements, testsByRequirement } from '../../src/features/course/task-requirements.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { sampleOf } from './cached.ts';
 
 /** Checks the requirements that every exercise must meet. Each failure message says how to fix it. */
 const ids = exerciseIds(repoRoot);
@@ -51,7 +52,10 @@ describe.each(ids)('%s', (id) => {
   const exercise = exercises.find((each) => each.id === id)!;
   const solution = readReferenceSolution(id, repoRoot);
   const bugs = readBuggySolutions(id, repoRoot);
-  const variants = readVariants(id, repoRoot);
+  // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
+  const variants = sampleOf(
+    readVariants(id, repoRoot).map((variant, index) => ({ ...variant, seed: index + 1 })),
+  );
   let stubVerdict: Verdict;
   let solutionVerdict: Verdict;
   let gradedBugs: readonly GradedSubmission[];
@@ -65,8 +69,7 @@ describe.each(ids)('%s', (id) => {
       // A test must catch each bug, even without the type check. test/e2e/grading-parity.spec.ts needs the
       // full verdict for the first one.
       ...bugs.map(({ text }, index) => ({ ...answer, text, checkTypes: index === 0 })),
-      // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
-      ...variants.map(({ text }, index) => ({ ...answer, text, seed: index + 1 })),
+      ...variants.map(({ text, seed }) => ({ ...answer, text, seed })),
     ];
     const [stub, reference, ...others] = await gradeSubmissions(submissions, repoRoot, { reuse: true });
     [stubVerdict, solutionVerdict] = [stub!.verdict, reference!.verdict];

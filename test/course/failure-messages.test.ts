@@ -37,7 +37,7 @@ describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))(
           );
           const bugs = readBuggySolutions(exercise, repoRoot).slice(0, bugsPerExercise);
           const submissions = bugs.map(({ text }) => ({ exercise, text, parts, checkTypes: false }));
-          const graded = await gradeSubmissions(submissions, repoRoot);
+          const graded = await gradeSubmissions(submissions, repoRoot, { reuse: true });
           const names = Object.keys(readExerciseMetadata(exercise, repoRoot).hints);
           graded.forEach(({ verdict }, index) => {
             const feedback = failureFeedback(verdict);

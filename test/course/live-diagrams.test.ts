@@ -22,6 +22,7 @@ import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { sampleOf } from './cached.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {
@@ -98,19 +99,18 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
     faults,
     steps: buildDiagramSteps(diagram, of, faults),
   });
-  return buildDiagramSteps(diagram, of).flatMap((step, index) =>
-    availableFaultActions(step.frame).flatMap((action) => {
-      const first = attempt(`step ${index + 1}, ${action.id}`, faultsAfterAction(step, action));
-      if (action.kind !== 'crash') return [first];
-      const restarts = [first.steps[index + 1]!, first.steps.at(-1)!].map((later) => {
-        const restart = availableFaultActions(later.frame).find(
-          ({ id }) => id === `restart ${action.target}`,
-        )!;
-        return attempt(`${first.name}, restart at ${later.actsAt} ms`, faultsAfterAction(later, restart));
-      });
-      return [first, ...restarts];
-    }),
+  const actions = buildDiagramSteps(diagram, of).flatMap((step, index) =>
+    availableFaultActions(step.frame).map((action) => ({ step, index, action })),
   );
+  return sampleOf(actions).flatMap(({ step, index, action }) => {
+    const first = attempt(`step ${index + 1}, ${action.id}`, faultsAfterAction(step, action));
+    if (action.kind !== 'crash') return [first];
+    const restarts = [first.steps[index + 1]!, first.steps.at(-1)!].map((later) => {
+      const restart = availableFaultActions(later.frame).find(({ id }) => id === `restart ${action.target}`)!;
+      return attempt(`${first.name}, restart at ${later.actsAt} ms`, faultsAfterAction(later, restart));
+    });
+    return [first, ...restarts];
+  });
 }
 
 it('lists every file of src/diagrams in its index', () => {

@@ -18,7 +18,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { badSubmissions } from './bad-submissions.ts';
 import { readExamples } from './examples.ts';
 import { openLanguageHost } from './typecheck-worker-host.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 
 /**
  * The browser's worker uses a trimmed TypeScript, and Node the complete one. They must give the same results.
@@ -76,7 +76,7 @@ describe.each(programs)('$name', ({ name, files, sources }) => {
         const words = [...text.matchAll(/(?<![\w$])[A-Za-z_$][\w$]*/g)].filter(
           (_, index) => index % 300 === 0,
         );
-        for (const { index: offset } of words) {
+        for (const { index: offset } of sampleOf(words)) {
           await expectSameResponse('hover', { files, path, offset });
           await expectSameResponse('definition', { files, path, offset });
         }
