@@ -5,7 +5,7 @@ import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
-import { open } from './support/actions.ts';
+import { hydrate } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
@@ -43,13 +43,21 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   const demo = demos[name]!;
   const { prediction, choice, fault } = demo;
   await page.setViewportSize({ width, height: 900 });
-  await open(page, path);
+  await page.goto(`./${path}`);
+  await page.evaluate(() => document.fonts.ready);
   const region = page.getByRole('region', { name: demo.title ?? demo.description, exact: true });
+  const container = page.locator('[data-scene]', { has: region });
+  const height = () => container.evaluate((element) => element.getBoundingClientRect().height);
+  const serverRenderedHeight = await height();
+  await hydrate(page);
   // A demo loads when the reader scrolls near it.
-  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
+  await container.scrollIntoViewIfNeeded();
   const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
   const expectText = (text: string) => expect(view).toContainText(text, rendered);
   await expectText(demo.description);
+  expect
+    .soft(await height(), `the height of ${name}, once it has loaded`)
+    .toBeCloseTo(serverRenderedHeight, 0);
   if (demo.simplification) await expectText(demo.simplification);
 
   if (prediction) {
