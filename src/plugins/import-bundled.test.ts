@@ -4,12 +4,17 @@ import { afterAll, expect, it, vi } from 'vitest';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { importBundled } from './import-bundled.ts';
 
+// Test files share their modules. A module that's already loaded would keep the real root, and a later file would get ours.
+vi.hoisted(() => vi.resetModules());
 vi.mock('../lib/node/repo-root.ts', async () => {
   const { realpathSync } = await import('node:fs');
   const { tmpdir } = await import('node:os');
   return { repoRoot: realpathSync(mkdtempSync(`${tmpdir()}/lockstep-bundle-`)).replaceAll('\\', '/') };
 });
-afterAll(() => rmSync(repoRoot, { recursive: true }));
+afterAll(() => {
+  rmSync(repoRoot, { recursive: true });
+  vi.resetModules();
+});
 
 it('keeps the URL of each module, and bundles again when an imported file changes', async () => {
   mkdirSync(`${repoRoot}/lib`);
