@@ -105,8 +105,6 @@ async function runVitest(
       ...['--config', 'vitest.course.config.ts'],
       '--project',
       'code',
-      // These tests never wait, and each further process has to load the same modules again.
-      '--maxWorkers=2',
       '--reporter',
       'json',
       '--reporter',
@@ -117,7 +115,8 @@ async function runVitest(
     {
       cwd: repoRoot,
       stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      env: { ...process.env, ...(fresh && { LOCKSTEP_FRESH: '1' }) },
+      // These tests never wait, and a third worker would only load the same modules again.
+      env: { VITEST_MAX_WORKERS: '2', ...process.env, ...(fresh && { LOCKSTEP_FRESH: '1' }) },
     },
   );
   vitest.on('message', onProgress);
