@@ -139,7 +139,8 @@ async function withDevServer(
     [docusaurus, 'start', '--no-open', '--host', '127.0.0.1', '--port', `${port}`],
     {
       cwd: site,
-      env: { ...process.env, LOCKSTEP_EXERCISES: exercises },
+      // The nightly run sets a base path for its build, but a learner's dev server has none.
+      env: { ...process.env, LOCKSTEP_BASE_URL: '/', LOCKSTEP_EXERCISES: exercises },
       stdio: ['ignore', 'ignore', 'inherit'],
     },
   );
