@@ -109,7 +109,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
 
 const show = (name: string, ours: number, anchor: number, bound: number, unit: string) =>
   console.log(
-    `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  Sandpack ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${checkTarget(ours / anchor <= bound)}`,
+    `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  reference ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${checkTarget(ours / anchor <= bound)}`,
   );
 
 for (const [name, { bound, of }] of Object.entries(measures)) {
