@@ -9,6 +9,7 @@ import {
   open,
   openExercise,
   pressKeys,
+  recordConsoleErrors,
   recordRequests,
   replaceCode,
   setHash,
@@ -90,12 +91,7 @@ test('editing on the built site requests no file sync endpoint, and logs no erro
   for (const method of ['GET', 'PUT'])
     expect((await request.fetch(`__lockstep/exercises/${id}`, { method })).status(), method).toBe(404);
   const requests = recordRequests(page, /__lockstep|lockstep-disk/);
-  const errors: string[] = [];
-  page.on('console', (message) => {
-    // The test server leaves out the service worker and the type checker.
-    const isExpected = /when fetching the script|\/language\//.test(message.text() + message.location().url);
-    if (message.type() === 'error' && !isExpected) errors.push(message.text());
-  });
+  const errors = recordConsoleErrors(page);
   const editor = await openExercise(page, id);
   await submit(page, '// unfinished\n');
   await expect(verdict(page)).toContainText('does not compile');

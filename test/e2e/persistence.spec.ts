@@ -12,6 +12,7 @@ import {
   downloadFrom,
   loadEditor,
   openExercise,
+  recordConsoleErrors,
   replaceCode,
   solve,
   store,
@@ -59,15 +60,7 @@ test(
   'an exercise, a live example and a prediction survive leaving right after a keystroke',
   smoke,
   async ({ page }) => {
-    const consoleErrors: string[] = [];
-    page.on('console', (message) => {
-      // The test server has neither a service worker nor the type checker, so requests for them fail.
-      if (
-        message.type() === 'error' &&
-        !/when fetching the script|Failed to load resource/.test(message.text())
-      )
-        consoleErrors.push(message.text());
-    });
+    const consoleErrors = recordConsoleErrors(page);
     await replaceCode(await openExercise(page, id), '// my exercise');
     await page.goto(lessonPath(lesson!));
     const example = liveExample(page);

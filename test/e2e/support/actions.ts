@@ -134,3 +134,14 @@ export function freePort(): Promise<number> {
     });
   });
 }
+
+/** Collects the errors that a page logs from now on, except for the two files that the test server leaves out. */
+export function recordConsoleErrors(page: Page): readonly string[] {
+  const errors: string[] = [];
+  page.on('console', (message) => {
+    // The service worker and the type checker.
+    const isExpected = /when fetching the script|\/language\//.test(message.text() + message.location().url);
+    if (message.type() === 'error' && !isExpected) errors.push(message.text());
+  });
+  return errors;
+}
