@@ -68,20 +68,14 @@ export async function sendPayment(
   payment: TestPayment,
   lastResponse: () => RecordedResponse | undefined = () => undefined,
 ): Promise<PaymentOutcome> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<PaymentOutcome>(
-    (resolve) => (timer = setTimeout(resolve, requestTimeoutMs, 'unknown')),
-  );
   try {
-    const result = await Promise.race([config.pay(url, payment), timeout]);
+    const result = await withTimeout(config.pay(url, payment), requestTimeoutMs, () => 'unknown' as const);
     if (!(result instanceof Response)) return result ?? 'done';
     const { status, headers } = result;
     return classify({ status, headers: Object.fromEntries(headers), body: await result.text() });
   } catch {
     const response = lastResponse();
     return response && response.status >= 400 ? classify(response) : 'unknown';
-  } finally {
-    clearTimeout(timer);
   }
 }
 
@@ -93,16 +87,26 @@ const hookTimeoutsMs = { setup: 300_000, open: 60_000, balance: 60_000 };
  *
  * @throws Error if it takes too long, so that a request without a response can't hang the run
  */
-export async function awaitHook<Result>(
+export function awaitHook<Result>(
   name: keyof typeof hookTimeoutsMs,
-  result: Result,
-): Promise<Awaited<Result>> {
+  result: Result | Promise<Result>,
+): Promise<Result> {
   const ms = hookTimeoutsMs[name];
-  const message = `“${name}” didn’t return within ${ms / 1000} seconds. Look for a request that gets no response, or a promise that never settles`;
+  return withTimeout(result, ms, () => {
+    throw new Error(
+      `“${name}” didn’t return within ${ms / 1000} seconds. Look for a request that gets no response, or a promise that never settles`,
+    );
+  });
+}
+
+/** Settles like `result`, or like `onTimeout` if `ms` milliseconds pass first. */
+async function withTimeout<Result>(
+  result: Result | Promise<Result>,
+  ms: number,
+  onTimeout: () => NoInfer<Result>,
+): Promise<Result> {
   let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<never>(
-    (_, reject) => (timer = setTimeout(() => reject(new Error(message)), ms)),
-  );
+  const timeout = new Promise((resolve) => (timer = setTimeout(resolve, ms))).then(onTimeout);
   try {
     return await Promise.race([result, timeout]);
   } finally {
