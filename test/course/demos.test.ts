@@ -86,9 +86,9 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
         const sample = sampleOf(positions);
         const stored = JSON.parse(read(json)) as PrecomputedDemoData;
         const advice = 'Run npm run maintain -- examples, and read the difference';
-        expect(stored, advice).toMatchObject({
+        expect(stored, advice).toEqual({
           ...extractDisplayedCode(read(source)),
-          failingSeeds: findFailingSeeds(demo, false, sample),
+          failingSeeds: { ...stored.failingSeeds, ...findFailingSeeds(demo, false, sample) },
         });
         expect(Object.keys(stored.failingSeeds).toSorted(), advice).toEqual(
           seedVariation === undefined ? [] : positions.map(String).toSorted(),
