@@ -47,15 +47,26 @@ const disabledFeatures = [
   'PreconnectToSearch',
 ];
 
+const commonArguments = [
+  '--disable-gpu',
+  `--disable-features=${disabledFeatures.join()}`,
+  // On a slow connection, Docusaurus doesn't prefetch the pages behind visible links: dozens of scripts per visit.
+  '--force-effective-connection-type=2G',
+];
+
+/**
+ * The options for a test's browser.
+ *
+ * On a busy machine, Chromium 156 can stop painting any page that scrolls. It rasterizes off-screen tiles in
+ * best-effort tasks. If a frame comes to depend on such a task, and that task's worker then yields to other work,
+ * nothing wakes the worker that finishes the frame (`Run` in cc/raster/categorized_worker_pool.cc). Without
+ * best-effort tasks, a tile is rasterized when it becomes visible.
+ */
 export const launchOptions = (executablePath = findChromium()): LaunchOptions => ({
   executablePath,
-  args: [
-    '--disable-gpu',
-    `--disable-features=${disabledFeatures.join()}`,
-    // On a slow connection, Docusaurus doesn't prefetch the pages behind visible links: dozens of scripts per visit.
-    '--force-effective-connection-type=2G',
-  ],
+  args: [...commonArguments, '--disable-best-effort-tasks'],
 });
 
-/** Starts Chromium for a script or a benchmark. Tests get theirs from Playwright's fixtures. */
-export const launchChromium = (): Promise<Browser> => chromium.launch(launchOptions());
+/** Starts Chromium for a script or a benchmark. It keeps best-effort tasks, which a reader's browser runs too. */
+export const launchChromium = (): Promise<Browser> =>
+  chromium.launch({ executablePath: findChromium(), args: commonArguments });
