@@ -35,7 +35,8 @@ async function marked(text: string, lesson = 'elections', options = { terms, les
       const element = node as Element;
       if (element.name === 'Term') {
         marks.push(element);
-        read += `[${element.attributes![0]!.value}]`;
+        const [before, word, after] = element.attributes!.map(({ value }) => value);
+        read += `${before}[${word}]${after}`;
         return 'skip';
       }
       read += element.value ?? '';
@@ -60,6 +61,15 @@ it('marks several terms of one sentence, in any of their forms', async () => {
   expect(await read('While *ticking*, two quorums tick; then all is quiet.')).toBe(
     'While [ticking], two [quorums] tick; then all is quiet.',
   );
+});
+
+it('passes the adjacent punctuation to the term, which keeps it on the same line', async () => {
+  const { read, marks } = await marked('Wait (tick). The quorum’s size grows.');
+  expect(read).toBe('Wait ([tick]). The [quorum]’s size grows.');
+  expect(marks.map(({ attributes }) => attributes!.map(({ value }) => value))).toEqual([
+    ['(', 'tick', ').'],
+    ['', 'quorum', '’s'],
+  ]);
 });
 
 it('does not mark a term in its own lesson, nor before it', async () => {

@@ -72,18 +72,25 @@ function* bodyTexts(parent: Parent): Generator<{ readonly text: Text; readonly p
  * Splits the text node at the word, and inserts a `<Term>` there. The original node keeps the text before it.
  */
 function mark({ text, parent, word, at, term }: TermLocation, lesson: string): void {
-  const after: Text = { type: 'text', value: text.value.slice(at + word.length) };
+  const [head, tail] = [text.value.slice(0, at), text.value.slice(at + word.length)];
+  const before = /[([“]*$/.exec(head)![0];
+  const after = /^(?:['’]s\b)?[.,:;?!)\]”]*/.exec(tail)![0];
+  const rest: Text = { type: 'text', value: tail.slice(after.length) };
   const marked = {
     type: 'mdxJsxTextElement',
     name: 'Term',
-    attributes: [{ type: 'mdxJsxAttribute', name: 'word', value: word }],
+    attributes: Object.entries({ before, word, after }).map(([name, value]) => ({
+      type: 'mdxJsxAttribute',
+      name,
+      value,
+    })),
     children: [
       ...withCode(`${term.meaning} `),
       { type: 'link', url: `/${term.lesson}/`, children: [{ type: 'text', value: lesson }] },
     ],
   };
-  text.value = text.value.slice(0, at);
-  parent.children.splice(parent.children.indexOf(text) + 1, 0, marked as Node, after);
+  text.value = head.slice(0, at - before.length);
+  parent.children.splice(parent.children.indexOf(text) + 1, 0, marked as Node, rest);
 }
 
 const withCode = (markdown: string): PhrasingContent[] =>

@@ -1,17 +1,30 @@
 import { useId, type ReactNode } from 'react';
 import styles from './Term.module.css';
 
+interface TermProps {
+  readonly word: string;
+  /** The punctuation on each side of the word. Otherwise, a line could break between it and the button. */
+  readonly before: string;
+  readonly after: string;
+  /** The definition. */
+  readonly children: ReactNode;
+}
+
 /**
  * A glossary term with its definition in a native popover, which works without JavaScript.
  * src/plugins/remark-terms.ts inserts it at the term's first use.
  */
-export function Term({ word, children }: { word: string; children: ReactNode }) {
+export function Term({ word, before, after, children }: TermProps) {
   const meaning = useId();
   return (
     <>
-      <button type="button" className={styles.term} popoverTarget={meaning}>
-        {word}
-      </button>
+      <span className={styles.unbroken}>
+        {before}
+        <button type="button" className={styles.term} popoverTarget={meaning}>
+          {word}
+        </button>
+        {after}
+      </span>
       <span id={meaning} className={styles.meaning} popover="auto" role="note">
         {children}
       </span>
