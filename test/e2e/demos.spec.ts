@@ -72,6 +72,7 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   }
   if (choice) await button(view, choice.actions[0]).click();
   await expectText(demo.play({ at: fault?.start ?? 0, isFixed: false, seed: 0 }).headline);
+  if (demo.seedVariation !== undefined) await expectText('Select a square to see that run.');
 
   const figureOffset = () =>
     view.evaluate((section) =>

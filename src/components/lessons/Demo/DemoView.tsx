@@ -42,7 +42,8 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
   const { prediction, choice, fault, precomputed, time } = demo;
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
-  const width = useElementSize(frame)?.width ?? assumedWidth;
+  const size = useElementSize(frame);
+  const width = size?.width ?? assumedWidth;
   // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
   // <Answer> (src/plugins/remark-answers.ts).
   const { chosen, choose, storageWarning, isTeam } = usePrediction(
@@ -188,8 +189,8 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
                 />
               )}
               {demo.seedVariation !== undefined && (
-                // The server can't draw the squares. Without a prediction, they appear with the first change.
-                <div className={styles.otherRuns} data-waits={prediction || isMoved ? undefined : true}>
+                // The server can't draw the squares, so it only reserves their space.
+                <div className={styles.otherRuns} data-waits={size ? undefined : true}>
                   <p className={styles.count} data-fails={failureCount > 0}>
                     {failureCount === 0
                       ? 'All 100 other runs pass'
