@@ -1,4 +1,8 @@
 import type { Page } from '@playwright/test';
+import { checkTarget } from './exit-code.ts';
+
+/** The goal is 60 frames a second. This allows for a few dropped frames. */
+const minimumFrameRate = 55;
 
 export const median = (numbers: readonly number[]) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
 
@@ -26,5 +30,6 @@ export async function framesIn(page: Page, count = 180): Promise<string> {
   }, count);
   const busy = ((await worked()) - before) / spans.length;
   const average = spans.reduce((sum, span) => sum + span, 0) / spans.length;
-  return `${(1_000 / average).toFixed(1)} frames a second; ${busy.toFixed(1)} ms of work in each`;
+  const rate = 1_000 / average;
+  return `${rate.toFixed(1)} frames a second, ${busy.toFixed(1)} ms of work in each  at least ${minimumFrameRate}  ${checkTarget(rate >= minimumFrameRate)}`;
 }

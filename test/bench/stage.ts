@@ -1,8 +1,7 @@
 /**
  * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frame rate of playback with seven
  * servers and over 200 messages in flight. It needs Chromium and the built site (run `npm run build` first, with the same
- * LOCKSTEP_BASE_URL). The goal is 60 frames a second, but a lower rate doesn't change the exit code, because headless
- * Chromium renders without a GPU.
+ * LOCKSTEP_BASE_URL). Headless Chromium renders without a GPU, so a reader's browser can reach a higher frame rate.
  */
 import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
