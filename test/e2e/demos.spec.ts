@@ -72,7 +72,13 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   }
   if (choice) await button(view, choice.actions[0]).click();
   await expectText(demo.play({ at: fault?.start ?? 0, isFixed: false, seed: 0 }).headline);
-  if (demo.seedVariation !== undefined) await expectText('Select a square to see that run.');
+  if (demo.seedVariation !== undefined) {
+    await expectText('Select a square to see that run.');
+    const otherRuns = view.getByRole('slider', { name: 'other runs fail' });
+    await otherRuns.press('ArrowRight');
+    await button(view, 'Back to the first run').press('Enter');
+    await expect(otherRuns).toBeFocused();
+  }
 
   const figureOffset = () =>
     view.evaluate((section) =>

@@ -42,6 +42,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
   const { prediction, choice, fault, precomputed, time } = demo;
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
+  const otherRuns = useRef<HTMLDivElement>(null);
   const size = useElementSize(frame);
   const width = size?.width ?? assumedWidth;
   // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
@@ -190,7 +191,7 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
               )}
               {demo.seedVariation !== undefined && (
                 // The server can't draw the squares, so it only reserves their space.
-                <div className={styles.otherRuns} data-waits={size ? undefined : true}>
+                <div ref={otherRuns} className={styles.otherRuns} data-waits={size ? undefined : true}>
                   <p className={styles.count} data-fails={failureCount > 0}>
                     {failureCount === 0
                       ? 'All 100 other runs pass'
@@ -211,7 +212,14 @@ export function DemoView({ demo, lesson, hash, width: assumedWidth = 758 }: Demo
                     ) : (
                       <>
                         This is run {seed}.{' '}
-                        <Button look="link" onClick={() => change({ seed: 0 })}>
+                        <Button
+                          look="link"
+                          onClick={() => {
+                            change({ seed: 0 });
+                            // This button is about to disappear.
+                            otherRuns.current?.querySelector('canvas')?.focus({ preventScroll: true });
+                          }}
+                        >
                           Back to the first run
                         </Button>
                       </>
