@@ -3,7 +3,14 @@ import type { Page } from '@playwright/test';
 import { build } from 'esbuild';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
-import { holdRequests, hydrate, loadEditor, open, openExercise } from './support/actions.ts';
+import {
+  holdRequests,
+  hydrate,
+  loadEditor,
+  open,
+  openExercise,
+  recordConsoleErrors,
+} from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button, liveExample } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
@@ -38,16 +45,6 @@ const translate = (page: Page, method: (typeof methods)[number] = 'replace') =>
       if (method === 'reorder') parent!.prepend(font);
     }
   }, method);
-
-/** React logs the errors that it recovers from, so they aren't uncaught exceptions. */
-function recordReactErrors(page: Page): readonly string[] {
-  const errors: string[] = [];
-  page.on('console', (message) => {
-    if (message.type() === 'error' && /React|removeChild|insertBefore/.test(message.text()))
-      errors.push(message.text());
-  });
-  return errors;
-}
 
 test('a translated component shows the current text after every update', smoke, async ({ page, context }) => {
   const { outputFiles } = await build({
@@ -95,7 +92,7 @@ test('a translated component shows the current text after every update', smoke, 
 });
 
 test('the home page behaves the same when it’s translated', async ({ page }) => {
-  const errors = recordReactErrors(page);
+  const errors = recordConsoleErrors(page);
   async function headlinesAfterClicks(isTranslated: boolean) {
     await open(page, '');
     const headlines: string[] = [];
@@ -111,7 +108,7 @@ test('the home page behaves the same when it’s translated', async ({ page }) =
 });
 
 test('a translated exercise page shows its verdict', async ({ page }) => {
-  const errors = recordReactErrors(page);
+  const errors = recordConsoleErrors(page);
   await openExercise(page, 'payments/holds');
   await translate(page);
   await page.getByRole('button', { name: /^check/i }).click();
@@ -120,7 +117,7 @@ test('a translated exercise page shows its verdict', async ({ page }) => {
 });
 
 test('a translation from before hydration is kept', async ({ page }) => {
-  const errors = recordReactErrors(page);
+  const errors = recordConsoleErrors(page);
   const release = await holdRequests(page, '**/assets/js/**');
   await page.goto(lessonPath(readExamples()[0]!.lesson), { waitUntil: 'domcontentloaded' });
   // Some translators wrap each text in an element, and others change it in place.

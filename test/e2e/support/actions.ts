@@ -135,7 +135,10 @@ export function freePort(): Promise<number> {
   });
 }
 
-/** Collects the errors that a page logs from now on, except for the two files that the test server leaves out. */
+/**
+ * Collects the errors that a page logs from now on, including those that React recovers from. It ignores the two files
+ * that the test server leaves out.
+ */
 export function recordConsoleErrors(page: Page): readonly string[] {
   const errors: string[] = [];
   page.on('console', (message) => {
