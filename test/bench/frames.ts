@@ -8,7 +8,7 @@ export const median = (numbers: readonly number[]) => numbers.toSorted((a, b) =>
 
 /**
  * Measures a playing page: its frames a second, and how much processor time the page's thread takes for each. That time
- * hardly depends on what else the machine does.
+ * hardly depends on what else the machine does. Returns a line to print, and sets the exit code if the rate is too low.
  */
 export async function framesIn(page: Page, count = 180): Promise<string> {
   const session = await page.context().newCDPSession(page);

@@ -3,7 +3,7 @@ import styles from './Term.module.css';
 
 interface TermProps {
   readonly word: string;
-  /** The punctuation on each side of the word. Otherwise, a line could break between it and the button. */
+  /** The punctuation on each side of the word. Browsers can break a line next to a button, so the term keeps them together. */
   readonly before: string;
   readonly after: string;
   /** The definition. */
