@@ -111,6 +111,8 @@ export function transitiveExerciseDependencies(exercise: ExerciseId, root: strin
 
 /** The content of an exercise's `about.json`. */
 export interface ExerciseMetadata extends Pick<CatalogueExercise, 'title' | 'summary'> {
+  /** How long it takes a developer who is new to the subject, as estimated in a trial. */
+  readonly minutes?: number;
   /** A sample call that the page offers to run against the solution. */
   readonly try?: string;
   /** The course modules that a solution can import. */
