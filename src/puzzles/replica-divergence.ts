@@ -1,4 +1,4 @@
-import { joinAt, onMessage, type Message, type Receiver } from '#solution/total-ordering/in-order-delivery';
+import { joinAt, onMessage, type Message, type Receiver } from '../systems/ordering/sequenced/receiver.ts';
 import { run, type StateMachine } from '../systems/voting/index.ts';
 import { send, type Program } from '../sim/index.ts';
 import { formatList } from '../lib/text/format-list.ts';

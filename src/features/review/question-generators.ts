@@ -9,12 +9,12 @@ import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/
 import { readIndex } from '#solution/raft/read-index';
 import { backUp } from '#solution/raft/replicate-log';
 import { vote } from '#solution/state-machines/majority-vote';
-import { onMessage, type Receiver } from '#solution/total-ordering/in-order-delivery';
-import { receive } from '#solution/total-ordering/lamport-clock';
 import { highWatermark } from '#solution/total-ordering/partitioned-log';
-import { commitPosition } from '#solution/total-ordering/quorum-commit';
 import { newSequencer, onRequest } from '#solution/total-ordering/sequencer';
 import type { Random } from '../../sim/random.ts';
+import { receive } from '../../systems/ordering/lamport.ts';
+import { commitPosition } from '../../systems/ordering/quorum/commit-position.ts';
+import { onMessage, type Receiver } from '../../systems/ordering/sequenced/receiver.ts';
 import {
   randomBetween,
   formatList,

@@ -21,7 +21,7 @@ export { majorityOf } from './quorum/majority.ts';
 export { quorumMember, quorumSolution, type QuorumMemberState, type QuorumOptions } from './quorum/member.ts';
 export type { QuorumMessage } from './quorum/messages.ts';
 export { quorumSystem } from './quorum/system.ts';
-export { partitionFor } from '#solution/total-ordering/partitioned-log';
+export { partitionFor } from './kafka/partitioner.ts';
 export type { BrokerState } from './kafka/broker.ts';
 export type { Acks } from './kafka/messages.ts';
 export { kafkaSystem, type KafkaOptions } from './kafka/system.ts';

@@ -1,15 +1,34 @@
-import { compare, type Clock, type Stamp as Timestamp } from '#solution/total-ordering/lamport-clock';
+export interface LamportClock {
+  readonly process: string;
+  /** The time of the latest event in this process; 0 before the first. */
+  readonly time: number;
+}
 
-export {
-  compare as compareTimestamps,
-  newClock as lamportClock,
-  receive,
-  tick,
-  type Clock as LamportClock,
-  type Stamp as Timestamp,
-} from '#solution/total-ordering/lamport-clock';
+/** A message's timestamp: the sending process and its time. */
+export interface Timestamp {
+  readonly process: string;
+  readonly time: number;
+}
 
-export const timestampOf = ({ time, process }: Clock): Timestamp => ({ time, process });
+export const lamportClock = (process: string): LamportClock => ({ process, time: 0 });
+
+/** The clock after a local event, such as sending a message. */
+export const tick = (clock: LamportClock): LamportClock => ({ ...clock, time: clock.time + 1 });
+
+/** The clock after receiving a message. */
+export const receive = (clock: LamportClock, stamp: Timestamp): LamportClock => ({
+  ...clock,
+  time: Math.max(clock.time, stamp.time) + 1,
+});
+
+/** A comparator that orders by time, and then by process name. */
+export function compareTimestamps(one: Timestamp, other: Timestamp): number {
+  if (one.time !== other.time) return one.time - other.time;
+  if (one.process === other.process) return 0;
+  return one.process < other.process ? -1 : 1;
+}
+
+export const timestampOf = ({ time, process }: LamportClock): Timestamp => ({ time, process });
 
 /**
  * Whether no message with an earlier stamp can still arrive. This is certain once every process has sent this
@@ -23,4 +42,6 @@ export const isStable = (
   processes: readonly string[],
   latest: Readonly<Record<string, Timestamp>>,
 ): boolean =>
-  processes.every((process) => latest[process] !== undefined && compare(latest[process], stamp) >= 0);
+  processes.every(
+    (process) => latest[process] !== undefined && compareTimestamps(latest[process], stamp) >= 0,
+  );

@@ -1,4 +1,4 @@
-import { partitionFor } from '#solution/total-ordering/partitioned-log';
+import { partitionFor } from './partitioner.ts';
 import { reply, send, setTimer, type Effect, type NodeId, type Program } from '../../../sim/index.ts';
 import { sameRequest, type ClientRequest } from '../request.ts';
 import type { Acks, KafkaMessage, ProducerRecord } from './messages.ts';

@@ -1,4 +1,3 @@
-import { acknowledge, append, newLeader, type Leader } from '#solution/total-ordering/quorum-commit';
 import { run, type StateMachine } from '../../voting/index.ts';
 import {
   apply,
@@ -15,10 +14,11 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import { sameRequest, type Answer, type ClientRequest, type RedirectReply } from '../request.ts';
+import { acknowledge, append, newLeader, type Leader } from './commit-position.ts';
 import type { QuorumLog, QuorumMessage } from './messages.ts';
 import { majorityOf } from './majority.ts';
 
-/** The functions with which a leader counts acknowledgments: a solution to the exercise. */
+/** The functions with which a leader counts acknowledgments. An exercise can replace them. */
 export type QuorumSolution = typeof quorumSolution;
 export const quorumSolution = { newLeader, append, acknowledge };
 

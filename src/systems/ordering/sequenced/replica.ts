@@ -1,12 +1,3 @@
-import {
-  joinAt,
-  onHeartbeat,
-  onMessage,
-  onTimer,
-  type Message,
-  type Receiver,
-  type Step,
-} from '#solution/total-ordering/in-order-delivery';
 import type { Entry } from '#solution/total-ordering/sequencer';
 import {
   apply,
@@ -21,8 +12,17 @@ import {
 import { run, type StateMachine } from '../../voting/index.ts';
 import type { Answer, RedirectReply } from '../request.ts';
 import type { SequencerMessage } from './messages.ts';
+import {
+  joinAt,
+  onHeartbeat,
+  onMessage,
+  onTimer,
+  type Message,
+  type Receiver,
+  type Step,
+} from './receiver.ts';
 
-/** The functions with which a replica receives entries: a solution to the exercise. */
+/** The functions with which a replica receives entries. An exercise can replace them. */
 export type ReceiverSolution = typeof receiverSolution;
 export const receiverSolution = { joinAt, onMessage, onHeartbeat, onTimer };
 

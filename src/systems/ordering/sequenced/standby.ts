@@ -1,13 +1,7 @@
-import {
-  joinAt,
-  onHeartbeat,
-  onMessage,
-  onTimer,
-  type Receiver,
-} from '#solution/total-ordering/in-order-delivery';
 import { newSequencer, restart, type Entry } from '#solution/total-ordering/sequencer';
 import { append, note, persist, send, type Program } from '../../../sim/index.ts';
 import type { SequencerMessage } from './messages.ts';
+import { joinAt, onHeartbeat, onMessage, onTimer, type Receiver } from './receiver.ts';
 import type { SequencerState } from './sequencer.ts';
 
 export interface StandbyState {

@@ -7,7 +7,7 @@ import {
   takeSnapshot,
   type Ledger,
 } from '#solution/state-machines/snapshot-restore';
-import { joinAt } from '#solution/total-ordering/in-order-delivery';
+import { joinAt } from '#systems/ordering/sequenced/receiver';
 import { run, type StateMachine } from '#course/state-machines';
 import { sequencedReplica, sequencer, type ReplicaState } from '#course/ordering';
 import { keptUnless, note, persist, send, type NodeId, type Program, type World } from '#course/sim';
