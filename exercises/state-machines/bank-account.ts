@@ -1,74 +1,71 @@
 /**
- * Write the bank account: a state machine that applies one command at a time
- * and returns the next state and an outcome.
+ * Ana's account is kept on two servers, which must agree on every cent. Write
+ * the transition function that both run. It returns the next state, and an
+ * outcome that says whether the command was rejected, and why.
  *
- * - A new account rejects every command except `open`. Opening it sets the
- *   balance to 0. An account can be opened only once.
- * - Amounts are whole cents above 0. Any other amount is rejected.
- * - The balance is the deposits minus the withdrawals. A withdrawal above the
- *   balance is rejected.
- * - An account can be closed when its balance is 0. A closed account rejects
- *   every command, `open` included.
- * - An open account rejects a command of an unknown kind. Such a command may
- *   come from a newer version of the software.
- * - Never change the account that you are given. Return a new one instead. A
- *   rejected command changes nothing.
+ * ```text
+ * apply({ status: 'open', balance: 250 }, { kind: 'withdraw', cents: 300 })
+ *   → account: { status: 'open', balance: 250 }
+ *     outcome: 'insufficient-funds'
+ * ```
+ *
+ * - An account goes from new to open to closed, and never back. It can be
+ *   closed only when its balance is 0.
+ * - Money moves only in an open account. The amount must be valid, and the
+ *   balance never goes below 0.
+ * - `apply` is a pure function. Return a new account instead of changing the
+ *   one that you're given. A rejected command leaves the state as it was.
  */
 // Lesson: docs/01-state-machines/01-what-is-a-state-machine/index.mdx
 import { unfinished } from '#course/unfinished';
 
-/** Not opened yet, in use, or closed for good. */
-export type Account =
-  | { readonly status: 'new' }
-  | { readonly status: 'open'; readonly balance: number }
-  | { readonly status: 'closed' };
+export interface Account {
+  status: 'new' | 'open' | 'closed';
+  balance: number; // in cents
+}
 
 export type Command =
-  | { readonly kind: 'open' }
-  | { readonly kind: 'deposit'; readonly cents: number }
-  | { readonly kind: 'withdraw'; readonly cents: number }
-  | { readonly kind: 'close' };
+  | { kind: 'open' }
+  | { kind: 'deposit'; cents: number }
+  | { kind: 'withdraw'; cents: number }
+  | { kind: 'close' };
 
-export type Outcome = 'done' | Refusal;
-
-export type Refusal =
-  | 'not-open'
-  | 'already-open'
-  | 'closed'
-  | 'bad-amount'
-  | 'insufficient-funds'
-  | 'not-empty'
-  | 'unknown-command';
+/** If several reasons for a rejection apply, any of them is fine. */
+export type Outcome =
+  | 'done' // the command was accepted
+  | 'not-open' // the account is still new, and accepts only `open`
+  | 'already-open' // a second `open`
+  | 'closed' // a closed account rejects every command
+  | 'invalid-amount' // see `isValidAmount`
+  | 'insufficient-funds' // a withdrawal above the balance
+  | 'non-zero-balance'; // a `close` while there's money in the account
 
 export interface Transition {
-  readonly account: Account;
-  readonly outcome: Outcome;
+  account: Account;
+  outcome: Outcome;
 }
 
-export const newAccount: Account = { status: 'new' };
+export const newAccount: Account = { status: 'new', balance: 0 };
 
-/** True for an amount that can be deposited or withdrawn. */
-export function isAmount(cents: number): boolean {
-  unfinished('accept whole cents above 0, and nothing else');
-}
-
-/** Applies one command to an account that is open. */
-export function applyOpen(balance: number, command: Command): Transition {
-  const refuse = (outcome: Refusal): Transition => ({
-    account: { status: 'open', balance },
-    outcome,
-  });
-  if (command.kind === 'open') return refuse('already-open');
-  if (command.kind === 'deposit') {
-    if (!isAmount(command.cents)) return refuse('bad-amount');
-    return done({ status: 'open', balance: balance + command.cents });
-  }
-  unfinished('withdraw or close, and reject what is not allowed');
-}
-
-/** Applies one command, whatever the account's status. */
 export function apply(account: Account, command: Command): Transition {
-  unfinished('handle a new and a closed account, and pass an open one to applyOpen');
+  if (account.status === 'open') return applyToOpenAccount(account, command);
+  unfinished('handle a new account and a closed one');
 }
 
-const done = (account: Account): Transition => ({ account, outcome: 'done' });
+export function applyToOpenAccount(
+  account: Account,
+  command: Command,
+): Transition {
+  if (command.kind === 'open') return { account, outcome: 'already-open' };
+  if (command.kind === 'deposit') {
+    if (!isValidAmount(command.cents))
+      return { account, outcome: 'invalid-amount' };
+    const balance = account.balance + command.cents;
+    return { account: { status: 'open', balance }, outcome: 'done' };
+  }
+  unfinished('handle `withdraw` and `close`');
+}
+
+function isValidAmount(cents: number): boolean {
+  return Number.isInteger(cents) && cents > 0;
+}

@@ -19,7 +19,7 @@ const apply = async (commands: readonly unknown[]) =>
   );
 
 const first = "if (command.kind === 'open')";
-/** The reference solution with an extra statement in `applyOpen`. */
+/** The reference solution with an extra statement in `applyToOpenAccount`. */
 const withLine = (line: string) => solution.replace(first, `${line} ${first}`);
 
 it('applies commands to an account, and shows the outcome and the whole state', async () => {

@@ -23,7 +23,6 @@ const mistakes = [
     to: 'log[index]?.term === cur',
     row: /\d \d/,
   },
-  { id: 'state-machines/bank-account', from: ' && cents > 0', to: '', row: /result false true/ },
   { id: 'total-ordering/idempotent-consumer', from: 'offset + 1', to: 'offset', row: /offsets/ },
   { id: 'events/order-shipping', from: /^.*\?\.stage !== 'address'.*$/m, to: '', row: /shipments/ },
   {

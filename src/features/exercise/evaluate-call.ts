@@ -24,7 +24,7 @@ postResult(compareCall(solution, reference, '${name}', () => [${args}]));
 /**
  * Evaluates one function call with both the learner's solution and the reference, in the sandbox.
  *
- * @param call source code, such as `apply({ status: 'new' }, { kind: 'open' })`
+ * @param call source code, such as `apply({ status: 'new', balance: 0 }, { kind: 'open' })`
  * @param onResult receives the differences, or a sentence if there are none to show
  * @returns a function that stops the evaluation
  */

@@ -129,7 +129,10 @@ describe('the entry of an order', () => {
       expect({
         'a rejected transfer': recorded(pays, before, before),
         'a new account': recorded(opens, before, accounts({ Ana: 100, Ben: 0, Cem: 0 })),
-        'an account that is closed': recorded(closes, before, { ...before, Ben: { status: 'closed' } }),
+        'an account that is closed': recorded(closes, before, {
+          ...before,
+          Ben: { status: 'closed', balance: 0 },
+        }),
       }).toEqual({ 'a rejected transfer': null, 'a new account': null, 'an account that is closed': null });
     },
   );

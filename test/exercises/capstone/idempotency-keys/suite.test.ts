@@ -78,7 +78,7 @@ describe('a new order', { meta: { requirement: 1 } }, () => {
     },
     () => {
       /** Cem has closed his account, and Dee never had one. */
-      const before = { accounts: { ...accounts(10_000, 0), Cem: { status: 'closed' as const } } };
+      const before = { accounts: { ...accounts(10_000, 0), Cem: { status: 'closed' as const, balance: 0 } } };
       const refused = (command: Command, outcome: Receipt['outcome']) => {
         const sent = { id: 'a1', day: 10, command };
         expect(execute(book([], before), sent, 40)).toEqual({
@@ -88,7 +88,7 @@ describe('a new order', { meta: { requirement: 1 } }, () => {
         });
       };
       refused(pay(99_999), 'insufficient-funds');
-      refused(pay(0), 'bad-amount');
+      refused(pay(0), 'invalid-amount');
       refused({ kind: 'deposit', account: 'Cem', cents: 100 }, 'closed');
       refused({ kind: 'deposit', account: 'Dee', cents: 100 }, 'not-open');
       refused({ kind: 'open', account: 'Ana' }, 'already-open');

@@ -5,7 +5,7 @@ import { post, total, type Accounts, type Command, type Name } from '#exercise/c
 type Account = Accounts[Name];
 
 const open = (balance: number): Account => ({ status: 'open', balance });
-const closed: Account = { status: 'closed' };
+const closed: Account = { status: 'closed', balance: 0 };
 const transfer = (from: Name, to: Name, cents: number): Command => ({ kind: 'transfer', from, to, cents });
 const deposit = (account: Name, cents: number): Command => ({ kind: 'deposit', account, cents });
 const withdraw = (account: Name, cents: number): Command => ({ kind: 'withdraw', account, cents });
@@ -63,7 +63,7 @@ describe('a command for one account', () => {
         'deposit 1.00 to Cem': refused('closed'),
         'deposit 1.00 to Dee': refused('not-open'),
         'withdraw 20.01 from Ben': refused('insufficient-funds'),
-        'close Ben': refused('not-empty'),
+        'close Ben': refused('non-zero-balance'),
       });
     },
   );
@@ -140,10 +140,10 @@ describe('a transfer', () => {
         '40.00 to Dee': refused('not-open'),
         '40.00 from Cem': refused('closed'),
         '40.00 from Dee': refused('not-open'),
-        '0.00 to Ben': refused('bad-amount'),
-        '-0.30 to Ben': refused('bad-amount'),
-        'half a cent to Ben, for half a cent': refused('bad-amount'),
-        'NaN to Ben': refused('bad-amount'),
+        '0.00 to Ben': refused('invalid-amount'),
+        '-0.30 to Ben': refused('invalid-amount'),
+        'half a cent to Ben, for half a cent': refused('invalid-amount'),
+        'NaN to Ben': refused('invalid-amount'),
         '40.00 to Ben while fees is closed': { accounts: before(), outcome: 'closed' },
         '40.00 to Ben before fees is opened': { accounts: others, outcome: 'not-open' },
       });
@@ -225,7 +225,7 @@ describe('the bank', () => {
         'a transfer at the limit': post(bank({ Ben: open(most - 10_500) }), transfer('Ben', 'Ana', 100), 40),
       }).toEqual({
         'up to the limit': done({ Ben: open(most - 10_500) }),
-        'one cent more': refused('bad-amount'),
+        'one cent more': refused('invalid-amount'),
         'a transfer at the limit': done({ Ana: open(10_100), Ben: open(most - 10_640), fees: open(540) }),
       });
     },

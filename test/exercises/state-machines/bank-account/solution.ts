@@ -1,95 +1,84 @@
 /**
- * Write the bank account: a state machine that applies one command at a time
- * and returns the next state and an outcome.
+ * Ana's account is kept on two servers, which must agree on every cent. Write
+ * the transition function that both run. It returns the next state, and an
+ * outcome that says whether the command was rejected, and why.
  *
- * - A new account rejects every command except `open`. Opening it sets the
- *   balance to 0. An account can be opened only once.
- * - Amounts are whole cents above 0. Any other amount is rejected.
- * - The balance is the deposits minus the withdrawals. A withdrawal above the
- *   balance is rejected.
- * - An account can be closed when its balance is 0. A closed account rejects
- *   every command, `open` included.
- * - An open account rejects a command of an unknown kind. Such a command may
- *   come from a newer version of the software.
- * - Never change the account that you are given. Return a new one instead. A
- *   rejected command changes nothing.
+ * ```text
+ * apply({ status: 'open', balance: 250 }, { kind: 'withdraw', cents: 300 })
+ *   → account: { status: 'open', balance: 250 }
+ *     outcome: 'insufficient-funds'
+ * ```
+ *
+ * - An account goes from new to open to closed, and never back. It can be
+ *   closed only when its balance is 0.
+ * - Money moves only in an open account. The amount must be valid, and the
+ *   balance never goes below 0.
+ * - `apply` is a pure function. Return a new account instead of changing the
+ *   one that you're given. A rejected command leaves the state as it was.
  */
 
-/** Not opened yet, in use, or closed for good. */
-export type Account =
-  | { readonly status: 'new' }
-  | { readonly status: 'open'; readonly balance: number }
-  | { readonly status: 'closed' };
+export interface Account {
+  status: 'new' | 'open' | 'closed';
+  balance: number; // in cents
+}
 
 export type Command =
-  | { readonly kind: 'open' }
-  | { readonly kind: 'deposit'; readonly cents: number }
-  | { readonly kind: 'withdraw'; readonly cents: number }
-  | { readonly kind: 'close' };
+  | { kind: 'open' }
+  | { kind: 'deposit'; cents: number }
+  | { kind: 'withdraw'; cents: number }
+  | { kind: 'close' };
 
-export type Outcome = 'done' | Refusal;
-
-export type Refusal =
-  | 'not-open'
-  | 'already-open'
-  | 'closed'
-  | 'bad-amount'
-  | 'insufficient-funds'
-  | 'not-empty'
-  | 'unknown-command';
+/** If several reasons for a rejection apply, any of them is fine. */
+export type Outcome =
+  | 'done' // the command was accepted
+  | 'not-open' // the account is still new, and accepts only `open`
+  | 'already-open' // a second `open`
+  | 'closed' // a closed account rejects every command
+  | 'invalid-amount' // see `isValidAmount`
+  | 'insufficient-funds' // a withdrawal above the balance
+  | 'non-zero-balance'; // a `close` while there's money in the account
 
 export interface Transition {
-  readonly account: Account;
-  readonly outcome: Outcome;
+  account: Account;
+  outcome: Outcome;
 }
 
-export const newAccount: Account = { status: 'new' };
+export const newAccount: Account = { status: 'new', balance: 0 };
 
-/** True for an amount that can be deposited or withdrawn. */
-export function isAmount(cents: number): boolean {
-  // BEGIN SOLUTION: accept whole cents above 0, and nothing else
-  // Nobody can pay out half a cent, and two machines may round it differently.
-  return Number.isSafeInteger(cents) && cents > 0;
-  // END SOLUTION
-}
-
-/** Applies one command to an account that is open. */
-export function applyOpen(balance: number, command: Command): Transition {
-  const refuse = (outcome: Refusal): Transition => ({
-    account: { status: 'open', balance },
-    outcome,
-  });
-  if (command.kind === 'open') return refuse('already-open');
-  if (command.kind === 'deposit') {
-    if (!isAmount(command.cents)) return refuse('bad-amount');
-    return done({ status: 'open', balance: balance + command.cents });
-  }
-  // BEGIN SOLUTION: withdraw or close, and reject what is not allowed
-  if (command.kind === 'withdraw') {
-    if (!isAmount(command.cents)) return refuse('bad-amount');
-    if (command.cents > balance) return refuse('insufficient-funds');
-    return done({ status: 'open', balance: balance - command.cents });
-  }
-  // To TypeScript, no other kind is left. A newer version has more.
-  if (command.kind !== 'close') return refuse('unknown-command');
-  return balance === 0 ? done({ status: 'closed' }) : refuse('not-empty');
-  // END SOLUTION
-}
-
-/** Applies one command, whatever the account's status. */
 export function apply(account: Account, command: Command): Transition {
-  // BEGIN SOLUTION: handle a new and a closed account, and pass an open one to applyOpen
-  switch (account.status) {
-    case 'closed':
-      return { account, outcome: 'closed' };
-    case 'new':
-      return command.kind === 'open'
-        ? done({ status: 'open', balance: 0 })
-        : { account, outcome: 'not-open' };
-    case 'open':
-      return applyOpen(account.balance, command);
-  }
+  if (account.status === 'open') return applyToOpenAccount(account, command);
+  // BEGIN SOLUTION: handle a new account and a closed one
+  if (account.status === 'closed') return { account, outcome: 'closed' };
+  if (command.kind !== 'open') return { account, outcome: 'not-open' };
+  return { account: { status: 'open', balance: 0 }, outcome: 'done' };
   // END SOLUTION
 }
 
-const done = (account: Account): Transition => ({ account, outcome: 'done' });
+export function applyToOpenAccount(
+  account: Account,
+  command: Command,
+): Transition {
+  if (command.kind === 'open') return { account, outcome: 'already-open' };
+  if (command.kind === 'deposit') {
+    if (!isValidAmount(command.cents))
+      return { account, outcome: 'invalid-amount' };
+    const balance = account.balance + command.cents;
+    return { account: { status: 'open', balance }, outcome: 'done' };
+  }
+  // BEGIN SOLUTION: handle `withdraw` and `close`
+  if (command.kind === 'withdraw') {
+    // A negative withdrawal would pass the next check, and add money.
+    if (!isValidAmount(command.cents))
+      return { account, outcome: 'invalid-amount' };
+    const balance = account.balance - command.cents;
+    if (balance < 0) return { account, outcome: 'insufficient-funds' };
+    return { account: { status: 'open', balance }, outcome: 'done' };
+  }
+  if (account.balance > 0) return { account, outcome: 'non-zero-balance' };
+  return { account: { status: 'closed', balance: 0 }, outcome: 'done' };
+  // END SOLUTION
+}
+
+function isValidAmount(cents: number): boolean {
+  return Number.isInteger(cents) && cents > 0;
+}

@@ -1,193 +1,197 @@
-import { defineRandomizedTest } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  apply,
-  isAmount,
-  newAccount,
-  type Account,
-  type Command,
-} from '#exercise/state-machines/bank-account';
+import { dependentTest } from '#suite';
+import { assert } from 'vitest';
+import { apply, type Account, type Command, type Outcome } from '#exercise/state-machines/bank-account';
 
-const open = (balance: number): Account => ({ status: 'open', balance });
-const closed: Account = { status: 'closed' };
+const unopened: Account = { status: 'new', balance: 0 };
+const opened = (balance: number): Account => ({ status: 'open', balance });
+const closed: Account = { status: 'closed', balance: 0 };
+
+const open: Command = { kind: 'open' };
+const close: Command = { kind: 'close' };
 const deposit = (cents: number): Command => ({ kind: 'deposit', cents });
 const withdraw = (cents: number): Command => ({ kind: 'withdraw', cents });
 
-/** The result of `isAmount` for each of these numbers. */
-const judged = (...amounts: readonly number[]) =>
-  Object.fromEntries(amounts.map((cents) => [`isAmount(${cents})`, isAmount(cents)]));
+const formatAccount = ({ status, balance }: Account) => `${status} with ${balance} cents`;
+const formatCommand = (command: Command) =>
+  'cents' in command ? `${command.kind} ${command.cents}` : command.kind;
 
-describe('an amount', { meta: { requirement: 2 } }, () => {
-  it(
-    'is a whole number of cents above 0',
-    { meta: { hint: 'Number has functions that test for whole numbers.' } },
-    () => {
-      expect(judged(1, 50, 1_000_000)).toEqual({
-        'isAmount(1)': true,
-        'isAmount(50)': true,
-        'isAmount(1000000)': true,
-      });
-    },
+/** Applies the command to a copy, so that a solution that changes its argument fails only the test for that. */
+function send(before: Account, command: Command) {
+  const story = `Ana’s account is ${formatAccount(before)}, and she sends \`${formatCommand(command)}\`.`;
+  const result = apply({ ...before }, { ...command });
+  assert(result?.account, `${story} She gets no result: \`apply\` must return \`{ account, outcome }\`.`);
+  return { story, outcome: result.outcome, after: formatAccount(result.account) };
+}
+
+function checkAccepted(before: Account, command: Command, expected: Account): void {
+  const { story, outcome, after } = send(before, command);
+  assert(outcome === 'done', `${story} That’s allowed, but the outcome is \`${outcome}\`, not \`done\`.`);
+  assert(
+    after === formatAccount(expected),
+    `${story} It should now be ${formatAccount(expected)}, but it’s ${after}.`,
   );
+}
 
-  it('is not 0, and not negative', { meta: { hint: 'What is the smallest valid amount?' } }, () => {
-    expect(judged(0, -1, -500)).toEqual({
-      'isAmount(0)': false,
-      'isAmount(-1)': false,
-      'isAmount(-500)': false,
-    });
-  });
-
-  it(
-    'is not a fraction, NaN or Infinity',
-    { meta: { hint: "typeof NaN is 'number', so typeof does not help. Number.isSafeInteger does." } },
-    () => {
-      expect(judged(0.5, 99.99, NaN, Infinity)).toEqual({
-        'isAmount(0.5)': false,
-        'isAmount(99.99)': false,
-        'isAmount(NaN)': false,
-        'isAmount(Infinity)': false,
-      });
-    },
+function checkRejected(before: Account, command: Command, ...reasons: Outcome[]): void {
+  const { story, outcome, after } = send(before, command);
+  assert(
+    outcome !== 'done',
+    `${story} The bank should reject that, but accepts it. The account is now ${after}.`,
   );
-});
-
-describe('an account', () => {
-  it(
-    'has a balance of 0 when it is opened',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'A new account accepts one command only. What does the account look like afterwards?',
-      },
-    },
-    () => {
-      expect(apply(newAccount, { kind: 'open' })).toEqual({ account: open(0), outcome: 'done' });
-    },
+  assert(
+    reasons.includes(outcome),
+    `${story} She’s given the wrong reason: \`${outcome}\` instead of \`${reasons[0]}\`.`,
   );
+  assert(after === formatAccount(before), `${story} It’s rejected, and yet the account is now ${after}.`);
+}
 
-  it(
-    'rejects a second open command',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'An open account keeps its balance when somebody tries to open it again.',
-      },
+dependentTest(
+  'opens a new account, once',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What does the account look like after `open`?',
+        "Return `{ account: { status: 'open', balance: 0 }, outcome: 'done' }`.",
+      ],
     },
-    () => {
-      expect(apply(open(700), { kind: 'open' })).toEqual({ account: open(700), outcome: 'already-open' });
-    },
-  );
+  },
+  () => {
+    checkAccepted(unopened, open, opened(0));
+    checkRejected(opened(700), open, 'already-open');
+  },
+);
 
-  it(
-    'rejects other commands before it is opened',
-    { meta: { requirement: 1, hint: 'A new account accepts one command only, and rejects all others.' } },
-    () => {
-      const refused = { account: newAccount, outcome: 'not-open' };
-      expect({
-        deposit: apply(newAccount, deposit(100)),
-        withdrawal: apply(newAccount, withdraw(100)),
-        close: apply(newAccount, { kind: 'close' }),
-      }).toEqual({ deposit: refused, withdrawal: refused, close: refused });
+dependentTest(
+  'rejects every other command until the account is open',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which is the only command that a new account accepts?',
+        'For any other `command.kind`, return the same account with `not-open`.',
+      ],
     },
-  );
+  },
+  () => {
+    checkRejected(unopened, deposit(100), 'not-open');
+    checkRejected(unopened, withdraw(100), 'not-open', 'insufficient-funds');
+    checkRejected(unopened, close, 'not-open');
+  },
+);
 
-  it(
-    'adds a deposit, even to a large balance',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Return a new account. Its balance is the old balance plus the amount. Operators such as `|` and `>>` cut numbers to 32 bits.',
-      },
+dependentTest(
+  'adds deposits and subtracts withdrawals, down to the last cent',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'How much can Ana withdraw from 250 cents, and what’s left?',
+        'Follow the code for a deposit, but subtract. A balance of exactly 0 is allowed, and the account stays open.',
+      ],
     },
-    () => {
-      expect(apply(open(250), deposit(100))).toEqual({ account: open(350), outcome: 'done' });
-      const large = 3_000_000_000;
-      expect(apply(open(large), deposit(100))).toEqual({ account: open(large + 100), outcome: 'done' });
-    },
-  );
+  },
+  () => {
+    for (const balance of [250, 3_000_000_000]) {
+      checkAccepted(opened(balance), deposit(100), opened(balance + 100));
+      for (const cents of [100, 1, balance])
+        checkAccepted(opened(balance), withdraw(cents), opened(balance - cents));
+    }
+  },
+);
 
-  it(
-    'allows withdrawing the whole balance',
-    { meta: { requirement: 3, hint: 'A balance of 250 covers a withdrawal of 250.' } },
-    () => {
-      expect(apply(open(250), withdraw(250))).toEqual({ account: open(0), outcome: 'done' });
+dependentTest(
+  'rejects a withdrawal above the balance',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What would the balance be after this withdrawal?',
+        'If it would be below 0, return the account as it was, with `insufficient-funds`.',
+      ],
     },
-  );
+  },
+  () => {
+    checkRejected(opened(250), withdraw(300), 'insufficient-funds');
+    checkRejected(opened(250), withdraw(251), 'insufficient-funds');
+    checkRejected(opened(0), withdraw(1), 'insufficient-funds');
+  },
+);
 
-  it(
-    'rejects a withdrawal above the balance',
-    { meta: { requirement: 3, hint: 'Compare the amount with the balance before you subtract.' } },
-    () => {
-      expect(apply(open(250), withdraw(251))).toEqual({ account: open(250), outcome: 'insufficient-funds' });
+dependentTest(
+  'rejects an invalid amount',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What would a withdrawal of -100 do to the balance?',
+        'Check a withdrawal with `isValidAmount`, as the code for a deposit does.',
+      ],
     },
-  );
+  },
+  () => {
+    for (const cents of [-100, 0, 0.5])
+      for (const command of [withdraw(cents), deposit(cents)])
+        checkRejected(opened(250), command, 'invalid-amount');
+  },
+);
 
-  it(
-    'rejects a bad amount in a deposit and in a withdrawal',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'A negative deposit is a withdrawal that nobody checked. Call isAmount in both cases.',
-      },
+dependentTest(
+  'closes an account only when its balance is 0',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What would happen to the money in an account that is closed?',
+        'Reject `close` with `non-zero-balance` if there’s money left. Otherwise, return an account whose status is `closed`.',
+      ],
     },
-    () => {
-      const refused = { account: open(250), outcome: 'bad-amount' };
-      expect({
-        'deposit of -100': apply(open(250), deposit(-100)),
-        'withdrawal of -100': apply(open(250), withdraw(-100)),
-      }).toEqual({ 'deposit of -100': refused, 'withdrawal of -100': refused });
-    },
-  );
+  },
+  () => {
+    checkAccepted(opened(0), close, closed);
+    for (const balance of [250, 1]) checkRejected(opened(balance), close, 'non-zero-balance');
+  },
+);
 
-  it(
-    'closes only when it is empty',
-    { meta: { requirement: 4, hint: 'Reject `close` while the balance is above 0.' } },
-    () => {
-      expect({
-        'with 1 cent': apply(open(1), { kind: 'close' }),
-        'with 0 cents': apply(open(0), { kind: 'close' }),
-      }).toEqual({
-        'with 1 cent': { account: open(1), outcome: 'not-empty' },
-        'with 0 cents': { account: closed, outcome: 'done' },
-      });
+dependentTest(
+  'rejects every command once the account is closed',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does your code tell a closed account from a new one?',
+        'Look at the status before you look at the command.',
+      ],
     },
-  );
+  },
+  () => {
+    checkRejected(closed, open, 'closed', 'already-open');
+    checkRejected(closed, deposit(100), 'closed');
+    checkRejected(closed, withdraw(100), 'closed', 'insufficient-funds');
+    checkRejected(closed, close, 'closed');
+  },
+);
 
-  it(
-    'rejects every command once it is closed',
-    { meta: { requirement: 4, hint: 'Look at the status before you look at the command.' } },
-    () => {
-      const refused = { account: closed, outcome: 'closed' };
-      expect({
-        open: apply(closed, { kind: 'open' }),
-        deposit: apply(closed, deposit(100)),
-        close: apply(closed, { kind: 'close' }),
-      }).toEqual({ open: refused, deposit: refused, close: refused });
+dependentTest(
+  'doesn’t change the account that it’s given',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Does your code assign to `account.balance` or `account.status`?',
+        'Build a new object, as the code for a deposit does.',
+      ],
     },
-  );
-
-  it(
-    'rejects a command of an unknown kind, and does not change',
-    { meta: { requirement: 5, hint: 'The switch needs a default for a kind that has no case.' } },
-    () => {
-      const unknown = [{ kind: 'double' }, { kind: 'transfer', cents: 100 }, { kind: 'constructor' }];
-      const after = unknown.map((command) => [command.kind, apply(open(250), command as unknown as Command)]);
-      const refused = { account: open(250), outcome: 'unknown-command' };
-      expect(Object.fromEntries(after)).toEqual({ double: refused, transfer: refused, constructor: refused });
-    },
-  );
-
-  it(
-    'does not change the account that it was given',
-    { meta: { requirement: 6, hint: 'Build a new object. Do not assign to the one you were given.' } },
-    () => {
-      const before = Object.freeze({ status: 'open' as const, balance: 250 });
-      apply(before, deposit(100));
-      apply(before, withdraw(100));
-      expect(before).toEqual({ status: 'open', balance: 250 });
-    },
-  );
-});
-
-defineRandomizedTest();
+  },
+  () => {
+    for (const before of [unopened, opened(250), opened(0), closed])
+      for (const command of [open, deposit(100), withdraw(100), close]) {
+        const shared = { ...before };
+        apply(shared, command);
+        assert(
+          formatAccount(shared) === formatAccount(before),
+          `\`${formatCommand(command)}\` changed the account that was passed in, from ${formatAccount(before)} to ${formatAccount(shared)}. A second replica that starts from the same object now starts in the wrong state.`,
+        );
+      }
+  },
+);

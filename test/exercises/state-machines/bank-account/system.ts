@@ -9,10 +9,9 @@ import { votingSystem } from '#systems/harness/state-machines/voting-system';
 const reference = { apply };
 
 const machineWith = ({ apply }: typeof reference): StateMachine<Account, string, string> => ({
-  initial: { status: 'new' },
+  initial: { status: 'new', balance: 0 },
   apply(before, text) {
     const [kind, cents] = text.split(' ');
-    // Some commands deliberately have an unknown kind.
     const command = (cents === undefined ? { kind } : { kind, cents: Number(cents) }) as Command;
     const { account, outcome } = apply(before, command);
     return { state: account, output: outcome };
@@ -31,7 +30,6 @@ at 70ms client Ana sends open to sequencer
 at 130ms client Ana sends deposit 500 to sequencer
 at 190ms client Ana sends withdraw 900 to sequencer
 at 250ms client Ana sends deposit 0.5 to sequencer
-at 310ms client Ana sends freeze to sequencer
 at 370ms client Ana sends close to sequencer
 at 430ms client Ana sends withdraw 0 to sequencer
 at 490ms client Ana sends deposit 3000000000 to sequencer
@@ -65,12 +63,12 @@ until 1500ms`,
         if (at >= 0)
           return `For “${applied[at]!.command}”, r1 returned “${applied[at]!.output}”, but the other replicas returned “${expected[at]!.output}”.`;
         const account = expected.at(-1)?.state ?? referenceMachine.initial;
-        if (formatValues(machine) === formatValues(account)) return undefined;
-        return `After “${applied.at(-1)!.command}”, r1’s account is “${formatValues(machine)}”, but the other replicas have “${formatValues(account)}”.`;
+        if (formatAccount(machine) === formatAccount(account)) return undefined;
+        return `After “${applied.at(-1)!.command}”, r1’s account is “${formatAccount(machine)}”, but the other replicas have “${formatAccount(account)}”.`;
       },
     } satisfies System;
   },
 };
 
 /** `open 500` */
-const formatValues = (data: object): string => Object.values(data).join(' ');
+const formatAccount = ({ status, balance }: Account): string => `${status} ${balance}`;

@@ -1,4 +1,4 @@
-import { applyOpen, type Command } from '#solution/state-machines/bank-account';
+import { applyToOpenAccount, type Command } from '#solution/state-machines/bank-account';
 import { vote, type Balances } from '#solution/state-machines/majority-vote';
 import {
   apply,
@@ -37,15 +37,19 @@ const load = ({ position, balances, seen }: Saved): Ledger => ({
 });
 
 /** For `2 withdraw 30`, the account computes the new balance, and the ledger records it under ID 2. */
-const bankWith = (account: { applyOpen: typeof applyOpen }): StateMachine<Saved, string, number> => ({
+const bankWith = (account: {
+  applyToOpenAccount: typeof applyToOpenAccount;
+}): StateMachine<Saved, string, number> => ({
   initial: save(newLedger()),
   apply(saved, text) {
     const [id, kind, cents] = text.split(' ');
     const ledger = load(saved);
     const before = ledger.balances.get('ana') ?? 0;
-    const { account: after } = account.applyOpen(before, { kind, cents: Number(cents) } as Command);
-    const balance = after.status === 'open' ? after.balance : before;
-    apply(ledger, { id: Number(id), account: 'ana', cents: balance - before });
+    const { account: after } = account.applyToOpenAccount({ status: 'open', balance: before }, {
+      kind,
+      cents: Number(cents),
+    } as Command);
+    apply(ledger, { id: Number(id), account: 'ana', cents: after.balance - before });
     return { state: save(ledger), output: ledger.balances.get('ana')! };
   },
 });
@@ -115,7 +119,7 @@ at 400ms ${replicas.map((name) => `restart ${name}`).join('\n')}`,
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
   build(own, onFallback) {
-    const bank = bankWith(withReferenceFallback(own, { applyOpen }, () => {}));
+    const bank = bankWith(withReferenceFallback(own, { applyToOpenAccount }, () => {}));
     const parts = withReferenceFallback(own, snapshots, onFallback);
     const programs: Readonly<Record<NodeId, unknown>> = {
       sequencer: sequencer({ receivers: replicas }),
@@ -143,7 +147,7 @@ function wrongBalance(world: World): string | undefined {
   const commands = entriesIn(world)
     .slice(0, decision.position)
     .map(({ command }) => String(command));
-  const expected = run(bankWith({ applyOpen }), commands).at(-1)!.output;
+  const expected = run(bankWith({ applyToOpenAccount }), commands).at(-1)!.output;
   const reported = decision.state['ana'];
   return reported === expected
     ? undefined
