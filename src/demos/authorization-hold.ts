@@ -1,4 +1,3 @@
-import { apply, available, type Account, type Outcome } from '#solution/payments/holds';
 import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Program, type System, type Time } from '../sim/index.ts';
@@ -74,7 +73,7 @@ export default {
           level: {
             name: 'available',
             legend: 'available balance in euros',
-            of: (state) => available(state as Account) / 100,
+            of: (state) => available(state as Account),
             max: initialBalance,
           },
         });
@@ -98,29 +97,30 @@ const labelBand =
       : [];
   };
 
-/** The account from the lesson's exercise, plus refunds. */
+/** An account with at most one hold. Amounts are in euros. */
+interface Account {
+  readonly balance: number;
+  readonly held: number;
+}
+
+const available = ({ balance, held }: Account): number => balance - held;
+
 const account: Program<Account, never> = {
-  init: () => ({ now: 0, balance: initialBalance * 100, holds: [] }),
+  init: () => ({ balance: initialBalance, held: 0 }),
   step(before, input) {
     if (input.kind !== 'request') return { state: before, effects: [] };
     const [verb, euros] = String(input.command).split(' ');
-    const cents = Number(euros) * 100;
-    const { account, outcome } = execute(before, verb!, cents, input.clock);
-    return { state: account, effects: [reply(input, outcome)] };
+    const [state, outcome] = execute(before, verb!, Number(euros));
+    return { state, effects: [reply(input, outcome)] };
   },
 };
 
-function execute(
-  before: Account,
-  verb: string,
-  cents: number,
-  at: Time,
-): { account: Account; outcome: Outcome | 'back' } {
-  const id = 'pump';
-  if (verb === 'refund') return { account: { ...before, balance: before.balance + cents }, outcome: 'back' };
-  if (verb === 'hold') return apply(before, { kind: 'hold', id, cents, lasts: 7 * day, at });
-  if (verb === 'capture') return apply(before, { kind: 'capture', id, cents, at });
-  return apply(before, { kind: 'pay', cents, at });
+function execute(before: Account, verb: string, euros: number): [Account, outcome: string] {
+  const { balance, held } = before;
+  if (verb === 'refund') return [{ balance: balance + euros, held }, 'refunded'];
+  if (verb === 'capture') return [{ balance: balance - euros, held: 0 }, 'captured'];
+  if (euros > available(before)) return [before, 'insufficient-funds'];
+  return verb === 'hold' ? [{ balance, held: euros }, 'open'] : [{ balance: balance - euros, held }, 'paid'];
 }
 
 const bank = { nodes: ['account'], program: () => account } as unknown as System;

@@ -1,4 +1,3 @@
-import { apply, emptyBank, type Bank, type Entry } from '#solution/payments/crypto-shredding';
 import type { LaneStateBand, Lane } from '../figures/lanes/lanes.ts';
 import type { Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
@@ -85,19 +84,36 @@ export default {
   },
 } satisfies Demo;
 
-const log: readonly Entry[] = [
-  { kind: 'opened', account: 'ana', person: 'p1', name: 'Ana', mayOwe: 5_000 },
-  { kind: 'opened', account: 'ben', person: 'p2', name: 'Ben', mayOwe: 0 },
-  { kind: 'pay', from: 'ana', to: 'ben', cents: 3_000, text: 'for the concert' },
-];
-const withoutEntries = log.filter((entry) => entry.kind === 'opened' && entry.person !== 'p1');
-const withoutKey = log.map((entry): Entry => {
-  if (entry.kind === 'opened') return entry.person === 'p1' ? { ...entry, name: null } : entry;
-  return entry.kind === 'pay' ? { ...entry, text: null } : entry;
-});
+/** A name is null once its key has been deleted. */
+type Entry =
+  | { readonly kind: 'opened'; readonly account: string; readonly name: string | null }
+  | { readonly kind: 'paid'; readonly from: string; readonly to: string; readonly euros: number };
 
-const replay = (entries: readonly Entry[]): Bank => entries.reduce(apply, emptyBank);
-const eurosOf = ({ accounts }: Bank, account: string): number => (accounts[account]?.cents ?? 0) / 100;
+type Bank = ReadonlyMap<string, { readonly name: string | null; readonly euros: number }>;
+
+const log: readonly Entry[] = [
+  { kind: 'opened', account: 'ana', name: 'Ana' },
+  { kind: 'opened', account: 'ben', name: 'Ben' },
+  { kind: 'paid', from: 'ana', to: 'ben', euros: 30 },
+];
+const withoutEntries = log.filter((entry) => entry.kind === 'opened' && entry.account !== 'ana');
+const withoutKey = log.map((entry) =>
+  entry.kind === 'opened' && entry.account === 'ana' ? { ...entry, name: null } : entry,
+);
+
+function replay(entries: readonly Entry[]): Bank {
+  const accounts = new Map<string, { name: string | null; euros: number }>();
+  for (const entry of entries) {
+    if (entry.kind === 'opened') accounts.set(entry.account, { name: entry.name, euros: 0 });
+    else {
+      accounts.get(entry.from)!.euros -= entry.euros;
+      accounts.get(entry.to)!.euros += entry.euros;
+    }
+  }
+  return accounts;
+}
+
+const eurosOf = (bank: Bank, account: string): number => bank.get(account)?.euros ?? 0;
 
 type Interval = Pick<LaneStateBand, 'from' | 'to'>;
 
@@ -107,23 +123,18 @@ function intervalsOf(...cuts: readonly Time[]): readonly Interval[] {
 }
 
 const logBands = (entries: readonly Entry[], part: Interval): readonly LaneStateBand[] => {
-  const ana = replay(entries).accounts['ana']?.name ?? 'erased';
+  const ana = replay(entries).get('ana')?.name ?? 'erased';
   return entries.map((entry, index) => ({
     ...part,
-    words:
-      entry.kind === 'pay'
-        ? `${ana} pays Ben 30`
-        : entry.kind === 'opened'
-          ? `open ${entry.name ?? ana}`
-          : '',
-    hue: entry.kind === 'opened' && entry.person === 'p2' ? 2 : 1,
+    words: entry.kind === 'paid' ? `${ana} pays Ben 30` : `open ${entry.name ?? ana}`,
+    hue: entry.kind === 'opened' && entry.account === 'ben' ? 2 : 1,
     layer: { nth: index, of: log.length },
   }));
 };
 
 const balanceBands = (bank: Bank, part: Interval): readonly LaneStateBand[] =>
   ['ana', 'ben'].flatMap((account, index) => {
-    const owned = bank.accounts[account];
+    const owned = bank.get(account);
     if (!owned) return [];
     const euros = eurosOf(bank, account);
     return [
