@@ -17,7 +17,6 @@ const invariants: Readonly<Record<string, string>> = {
   'aeron-cluster/retry-after-failover':
     'unique(it.bids, "correlationId") && sorted(it.bids, "correlationId")',
   'capstone/statement': 'Object.values(it.lines ?? {}).every((lines) => sorted(lines, "position"))',
-  'events/command-journal': 'unique(it.journal, "id") && !(it.marked > it.journal?.length)',
   'events/event-carried-state': 'unique(it.settled)',
   'events/read-your-writes': 'unique(it.waiting, "id")',
   'beyond-the-log/fencing': 'unique(it.jobs, "id")',

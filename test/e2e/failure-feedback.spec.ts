@@ -24,7 +24,6 @@ const mistakes = [
     row: /\d \d/,
   },
   { id: 'total-ordering/idempotent-consumer', from: 'offset + 1', to: 'offset', row: /offsets/ },
-  { id: 'events/order-shipping', from: /^.*\?\.stage !== 'address'.*$/m, to: '', row: /shipments/ },
   {
     id: 'events/projection',
     from: /^.*<= checkpoint\) continue;\n[^]*?checkpoint \+ 1\) break;$/m,

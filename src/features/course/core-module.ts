@@ -25,9 +25,9 @@ export const coreModuleOutline = {
   'aeron-cluster': { 'aeron-cluster/from-raft-to-aeron-cluster': [] },
   events: {
     'events/commands-events-and-queries': [],
-    'events/event-notification': ['events/order-shipping'],
+    'events/event-notification': ['events/ship-paid-order', 'events/ship-exactly-once'],
     'events/event-sourcing': ['events/event-sourced-order'],
-    'events/command-sourcing': ['events/command-journal'],
+    'events/command-sourcing': ['events/charge-once', 'events/deterministic-replay'],
     'events/cqrs': ['events/projection'],
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, readonly ExerciseId[]>>>>;

@@ -5,9 +5,7 @@ import { system as aeronClusterAuctionServiceSystem } from '../../../test/exerci
 import { system as aeronClusterAuctionTimersSystem } from '../../../test/exercises/aeron-cluster/auction-timers/system.ts';
 import { system as aeronClusterServiceSnapshotSystem } from '../../../test/exercises/aeron-cluster/service-snapshot/system.ts';
 import { system as capstoneFaultInjectionSystem } from '../../../test/exercises/capstone/fault-injection/system.ts';
-import { system as eventsCommandJournalSystem } from '../../../test/exercises/events/command-journal/system.ts';
 import { system as eventsEventCarriedStateSystem } from '../../../test/exercises/events/event-carried-state/system.ts';
-import { system as eventsOrderShippingSystem } from '../../../test/exercises/events/order-shipping/system.ts';
 import { system as eventsProjectionSystem } from '../../../test/exercises/events/projection/system.ts';
 import { system as eventsReadYourWritesSystem } from '../../../test/exercises/events/read-your-writes/system.ts';
 import { system as paymentsHoldsSystem } from '../../../test/exercises/payments/holds/system.ts';
@@ -38,9 +36,7 @@ export const systems: readonly RegisteredSystem[] = [
   { exercise: 'aeron-cluster/auction-timers', ...aeronClusterAuctionTimersSystem },
   { exercise: 'aeron-cluster/service-snapshot', ...aeronClusterServiceSnapshotSystem },
   { exercise: 'capstone/fault-injection', ...capstoneFaultInjectionSystem },
-  { exercise: 'events/command-journal', ...eventsCommandJournalSystem },
   { exercise: 'events/event-carried-state', ...eventsEventCarriedStateSystem },
-  { exercise: 'events/order-shipping', ...eventsOrderShippingSystem },
   { exercise: 'events/projection', ...eventsProjectionSystem },
   { exercise: 'events/read-your-writes', ...eventsReadYourWritesSystem },
   { exercise: 'payments/holds', ...paymentsHoldsSystem },

@@ -1,0 +1,66 @@
+/**
+ * Ana buys a lamp in March, and the shop restarts in July. `Checkout` has never
+ * been through a restart. Write `recover`, and then fix what it exposes.
+ *
+ * ```text
+ * placeOrder({ customer: 'Ana', cents: 4760 }), a restart, recover()
+ *   → the ledger says 4760 for Ana, and her card was charged once
+ * ```
+ *
+ * - Rebuild the ledger from the command log. `recover` runs at every start,
+ *   before any order. Only the store and the bank survive a restart.
+ * - Charge each logged order exactly once. Months can pass between an order and
+ *   a restart, but the bank remembers an idempotency key for only 24 hours.
+ * - Survive a crash after any call, even in `recover`. After a crash, the shop
+ *   is always back within an hour.
+ *
+ * Orders arrive one at a time, and no call throws.
+ */
+// Lesson: docs/05-events/06-command-sourcing/index.mdx
+import { unfinished } from '#course/unfinished';
+
+export interface Order {
+  customer: string;
+  cents: number;
+}
+
+export interface Entry extends Order {
+  position: number; // 1 for the first entry
+}
+
+export interface Store {
+  append(order: Order): Promise<Entry>;
+  readLog(): Promise<Entry[]>;
+  readCheckpoint(): Promise<number>; // 0 until you write one
+  writeCheckpoint(position: number): Promise<void>;
+}
+
+export interface Bank {
+  /** The key is optional. If the bank remembers it, this does nothing. */
+  charge(order: Order, idempotencyKey?: string): Promise<void>;
+}
+
+export class Checkout {
+  ledger = new Map<string, number>(); // customer → cents spent
+  private store: Store;
+  private bank: Bank;
+
+  constructor(store: Store, bank: Bank) {
+    this.store = store;
+    this.bank = bank;
+  }
+
+  async placeOrder(order: Order): Promise<void> {
+    await this.execute(await this.store.append(order));
+  }
+
+  async recover(): Promise<void> {
+    unfinished('rebuild the ledger from the log');
+  }
+
+  private async execute(entry: Entry): Promise<void> {
+    const spent = this.ledger.get(entry.customer) ?? 0;
+    this.ledger.set(entry.customer, spent + entry.cents);
+    await this.bank.charge({ customer: entry.customer, cents: entry.cents });
+  }
+}

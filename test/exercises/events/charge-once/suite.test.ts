@@ -1,0 +1,241 @@
+import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import { assert } from 'vitest';
+import { Checkout, type Entry, type Order } from '#exercise/events/charge-once';
+
+const euros = (cents: number) => `€${(cents / 100).toFixed(2)}`;
+const lamp: Order = { customer: 'Ana', cents: 4760 };
+const chair: Order = { customer: 'Mia', cents: 8900 };
+const table: Order = { customer: 'Bob', cents: 19_900 };
+
+/** A store and a bank, and a checkout process that is replaced at every restart. */
+function createShop() {
+  const log: Entry[] = [];
+  let checkpoint = 0;
+  const charges: Order[] = [];
+  const keys = new Set<string>();
+  const checkout = createProcess(
+    (connect) =>
+      new Checkout(
+        connect('store', {
+          append({ customer, cents }: Order) {
+            log.push({ customer, cents, position: log.length + 1 });
+            return log.at(-1)!;
+          },
+          readLog: () => log,
+          readCheckpoint: () => checkpoint,
+          writeCheckpoint: (position: number) => void (checkpoint = position),
+        }),
+        connect('bank', {
+          charge({ customer, cents }: Order, key?: string) {
+            if (key !== undefined && keys.has(key)) return recordStep('The bank ignores that as a duplicate');
+            if (key !== undefined) keys.add(key);
+            charges.push({ customer, cents });
+          },
+        }),
+      ),
+  );
+
+  const of = (orders: readonly Order[], name: string) => orders.filter(({ customer }) => customer === name);
+  const total = (orders: readonly Order[]) => orders.reduce((sum, { cents }) => sum + cents, 0);
+  const times = (count: number) => ['never', 'once', 'twice'][count] ?? `${count} times`;
+
+  return {
+    start(fault?: InjectedFault) {
+      checkout.restart();
+      const step = log.length === 0 ? 'The shop starts' : 'The shop restarts';
+      return checkout.run(step, (instance) => instance.recover(), fault);
+    },
+    order: (order: Order, fault?: InjectedFault) =>
+      checkout.run(
+        `${order.customer} places an order`,
+        (instance) => instance.placeOrder({ ...order }),
+        fault,
+      ),
+    waitFourMonths() {
+      recordStep('Four months pass, and the bank forgets its keys');
+      keys.clear();
+    },
+    checkLedger() {
+      for (const { customer } of log) {
+        const [spent, shown] = [total(of(log, customer)), checkout.instance.ledger.get(customer) ?? 0];
+        assert(
+          shown === spent,
+          `${customer} has spent ${euros(spent)}, but the ledger says ${euros(shown)}.`,
+        );
+      }
+    },
+    checkCharges() {
+      for (const { customer } of [lamp, chair, table]) {
+        const [orders, paid] = [of(log, customer), of(charges, customer)];
+        const ordered = orders.length === 0 ? 'has no order in the log' : `ordered ${times(orders.length)}`;
+        const charged = paid.length === 0 ? 'never charged' : `charged ${times(paid.length)}`;
+        assert(paid.length === orders.length, `${customer} ${ordered}, but was ${charged}.`);
+        assert(
+          total(paid) === total(orders),
+          `${customer} owed ${euros(total(orders))}, but paid ${euros(total(paid))}.`,
+        );
+      }
+    },
+  };
+}
+
+/** Bob's order crashes after its first call, then in another run after its second, and so on. */
+const afterEveryCrash = (test: (shop: ReturnType<typeof createShop>) => Promise<void>) =>
+  forEachFault('crash', async (crash) => {
+    const shop = createShop();
+    await shop.start();
+    await shop.order(lamp);
+    await shop.order(chair);
+    shop.waitFourMonths();
+    await shop.order(table, crash);
+    await test(shop);
+  });
+
+dependentTest(
+  'rebuilds the ledger after a restart',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'The ledger is only in memory. Which entries does it take to rebuild it?',
+        'Add every entry of the log to the ledger once, even one that needs no charge.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.start();
+    for (const order of [lamp, table, { ...lamp, cents: 900 }]) await shop.order(order);
+    shop.checkLedger();
+    await shop.start();
+    shop.checkLedger();
+  },
+);
+
+dependentTest(
+  'doesn’t charge again at a restart months later',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The bank no longer knows that it has charged Ana. Who else could remember?',
+        'Store how far the charges have got, with `writeCheckpoint`, and don’t charge up to there.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.start();
+    await shop.order(lamp);
+    await shop.order(chair);
+    shop.waitFourMonths();
+    await shop.start();
+    shop.checkCharges();
+  },
+);
+
+dependentTest(
+  'charges for each of two identical orders',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What tells two identical orders apart, and is the same in every replay?',
+        'Derive the key from the entry’s position.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.start();
+    await shop.order(lamp);
+    await shop.start();
+    await shop.order(lamp);
+    shop.checkCharges();
+  },
+);
+
+dependentTest(
+  'after a crash at any point of an order, charges exactly once',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find CRASH in the list. Can the new process tell whether Bob has been charged?',
+        'It can’t, so it has to send the charge again, in a way that the bank recognizes.',
+        'Derive the key from the entry’s position, and move the checkpoint only after the charge.',
+      ],
+    },
+  },
+  () =>
+    afterEveryCrash(async (shop) => {
+      await shop.start();
+      shop.checkCharges();
+      shop.checkLedger();
+    }),
+);
+
+dependentTest(
+  'after a crash and a recovery, doesn’t charge again months later',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'The recovery completed Bob’s charge. What does the next recovery know about that?',
+        'Move the checkpoint after a charge in `recover` too.',
+      ],
+    },
+  },
+  () =>
+    afterEveryCrash(async (shop) => {
+      await shop.start();
+      shop.waitFourMonths();
+      await shop.start();
+      shop.checkCharges();
+    }),
+);
+
+dependentTest(
+  'after a crash during a restart, doesn’t charge old orders again',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find CRASH in the list. Where was the checkpoint before the restart, and where is it now?',
+        'Never move the checkpoint backward: don’t write it for an entry that it already covers.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('crash', async (crash) => {
+      const shop = createShop();
+      await shop.start();
+      for (const order of [lamp, chair, table]) await shop.order(order);
+      shop.waitFourMonths();
+      await shop.start(crash);
+      await shop.start();
+      shop.checkCharges();
+    }),
+);
+
+dependentTest(
+  'after a second crash during recovery, charges exactly once',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find the last CRASH in the list. Does the checkpoint at that moment match what has been charged?',
+        'Move the checkpoint only forward, and only after the charge, even in `recover`.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('crash', (secondCrash) =>
+      afterEveryCrash(async (shop) => {
+        await shop.start(secondCrash);
+        await shop.start();
+        shop.checkCharges();
+        shop.checkLedger();
+      }),
+    ),
+);

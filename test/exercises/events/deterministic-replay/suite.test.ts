@@ -1,0 +1,225 @@
+import {
+  createProcess,
+  dependentTest,
+  forEachFault,
+  recordCalls,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
+import { assert } from 'vitest';
+import { Checkout, type Entry } from '#exercise/events/deterministic-replay';
+
+const euros = (cents: number) => `€${(cents / 100).toFixed(2)}`;
+const months = { March: 3, April: 4, July: 7, October: 10, November: 11, December: 12 };
+
+/** A log, a rate service and a clock, and a checkout process that is replaced at every restart. */
+async function startShop(firstMonth: keyof typeof months, firstRate: number) {
+  const log: Entry[] = [];
+  let [month, rate] = [0, 0];
+  let isVolatile = false;
+  let areRatesDown = false;
+  const outage = new Error('The exchange rate service is down.');
+
+  const checkout = createProcess(
+    (connect) =>
+      new Checkout({
+        log: connect('log', { append: (entry: Entry) => void log.push(entry), read: () => log }),
+        rates: connect('rates', {
+          eurosPerDollar() {
+            if (areRatesDown) throw outage;
+            return isVolatile ? (rate = Math.round(rate * 1000 + 10) / 1000) : rate;
+          },
+        }),
+        clock: recordCalls('clock', { month: () => (isVolatile && month < 11 ? month++ : month) }),
+      }),
+  );
+
+  const spentBy = (customer: string) => checkout.instance.ledger.get(customer) ?? 0;
+
+  const shop = {
+    spentBy,
+    moveTo(name: keyof typeof months, newRate: number) {
+      recordStep(`It’s ${name}, and a dollar costs ${newRate} euros`);
+      [month, rate, isVolatile] = [months[name], newRate, false];
+    },
+    changeAtEveryRead() {
+      recordStep('The rate changes with every query, and November is a moment away');
+      isVolatile = true;
+    },
+    stopRates() {
+      recordStep('The exchange rate service goes down');
+      areRatesDown = true;
+    },
+    order: (customer: string, fault?: InjectedFault) =>
+      checkout.run(
+        `${customer} buys a $50 lamp`,
+        (instance) => instance.placeOrder({ customer, usdCents: 5000 }),
+        fault,
+      ),
+    async restart(step = 'The shop restarts') {
+      checkout.restart();
+      try {
+        await checkout.run(step, (instance) => instance.recover());
+      } catch (error) {
+        assert(error !== outage, 'The shop can’t start, because `recover` needs the exchange rate service.');
+        throw error;
+      }
+    },
+    async checkRestart() {
+      const before = ['Ana', 'Bob'].map((customer) => ({ customer, cents: spentBy(customer) }));
+      await shop.restart();
+      for (const { customer, cents } of before)
+        assert(
+          spentBy(customer) === cents,
+          `The ledger said that ${customer} had spent ${euros(cents)}. After a restart, it says ${euros(spentBy(customer))}.`,
+        );
+    },
+    async checkPrice(customer: string, cents: number) {
+      const before = spentBy(customer);
+      await shop.order(customer);
+      const added = spentBy(customer) - before;
+      assert(
+        added === cents,
+        Math.round(added) === cents
+          ? `The ledger has a fraction of a cent: ${customer}’s lamp added ${added} instead of ${cents}.`
+          : `${customer}’s lamp costs ${euros(cents)} today, but it added ${euros(added)} to the ledger.`,
+      );
+    },
+  };
+  shop.moveTo(firstMonth, firstRate);
+  await shop.restart('The shop starts');
+  return shop;
+}
+
+dependentTest(
+  'prices each new order at the current rate and discount',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which rate and which month did your code use for the last order in the list?',
+        'Read both for each new order. Don’t keep them in a field.',
+      ],
+    },
+  },
+  async () => {
+    const shop = await startShop('March', 0.952);
+    await shop.checkPrice('Ana', 4760);
+    shop.moveTo('March', 0.94);
+    await shop.checkPrice('Ana', 4700);
+    shop.moveTo('November', 0.9);
+    await shop.checkPrice('Bob', 4050);
+  },
+);
+
+dependentTest(
+  'rebuilds the same ledger after the rate has changed',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Where could a replay in July find the rate that each order had?',
+        'Only in the log. Fetch the rate before you append the entry, store it there, and execute with that one.',
+      ],
+    },
+  },
+  async () => {
+    const shop = await startShop('March', 0.952);
+    await shop.order('Ana');
+    shop.moveTo('April', 0.94);
+    await shop.order('Bob');
+    shop.moveTo('July', 0.928);
+    await shop.checkRestart();
+    await shop.checkPrice('Ana', 4640);
+    shop.moveTo('October', 0.9);
+    await shop.checkRestart();
+  },
+);
+
+dependentTest(
+  'rebuilds the same ledger in another month',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The rate hasn’t changed. What else does a price depend on that isn’t in the log?',
+        'The clock is external data too. Store the month in the entry.',
+      ],
+    },
+  },
+  async () => {
+    const shop = await startShop('October', 0.952);
+    await shop.order('Ana');
+    shop.moveTo('November', 0.952);
+    await shop.order('Bob');
+    await shop.checkRestart();
+    shop.moveTo('December', 0.952);
+    await shop.checkRestart();
+  },
+);
+
+dependentTest(
+  'rebuilds the same ledger if the rate or the month changes during an order',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Compare the values in the entry with those that the first execution used. Are they from the same call?',
+        'Read each value once, and execute a new order from its entry, as a replay does.',
+      ],
+    },
+  },
+  async () => {
+    const shop = await startShop('October', 0.9);
+    shop.changeAtEveryRead();
+    await shop.order('Ana');
+    await shop.checkRestart();
+  },
+);
+
+dependentTest(
+  'recovers while the exchange rate service is down',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'What does a replay need today’s rate for?',
+        'Nothing. Query `rates` only in `placeOrder`, and not in code that `recover` calls.',
+      ],
+    },
+  },
+  async () => {
+    const shop = await startShop('March', 0.952);
+    await shop.order('Ana');
+    shop.stopRates();
+    await shop.checkRestart();
+  },
+);
+
+dependentTest(
+  'after a crash at any point of an order, every restart rebuilds the same ledger',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find CRASH in the list. Does the log have everything that it takes to price Ana’s order?',
+        'Append the order and its external data together, as one entry.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('crash', async (crash) => {
+      const shop = await startShop('March', 0.952);
+      await shop.order('Bob');
+      shop.moveTo('April', 0.94);
+      await shop.order('Ana', crash);
+      await shop.restart();
+      // The order is lost if the crash came before its append. Ana got no response, so that's correct.
+      assert(
+        [0, 4700].includes(shop.spentBy('Ana')),
+        `Ana’s lamp cost €47.00, but after a restart, the ledger says ${euros(shop.spentBy('Ana'))}.`,
+      );
+      shop.moveTo('November', 0.9);
+      await shop.checkRestart();
+    }),
+);

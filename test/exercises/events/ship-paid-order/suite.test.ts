@@ -1,0 +1,231 @@
+import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import { assert } from 'vitest';
+import { OrderShipping, type Order, type OrderEvent, type Shipment } from '#exercise/events/ship-paid-order';
+
+/** A shop in which Ana has paid for orders 7 and 9, and Bob for order 8. */
+function createShop() {
+  const orders = new Map<number, Order>([
+    [7, { status: 'paid', userId: 'ana', item: 'lamp' }],
+    [8, { status: 'paid', userId: 'bob', item: 'table' }],
+    [9, { status: 'paid', userId: 'ana', item: 'chair' }],
+  ]);
+  const addresses = new Map([
+    ['ana', 'Berlin'],
+    ['bob', 'Bonn'],
+  ]);
+  const shipments: Shipment[] = [];
+  const published: OrderEvent[] = [];
+
+  function find<Key, Value>(rows: Map<Key, Value>, key: Key, what: string): Value {
+    assert(rows.has(key), `Your query failed, because there is no ${what} with the ID ${String(key)}.`);
+    return rows.get(key)!;
+  }
+
+  const shipping = createProcess(
+    (connect) =>
+      new OrderShipping({
+        orders: connect('orders', { get: (id: number) => find(orders, id, 'order') }),
+        users: connect('users', { get: (id: string) => ({ address: find(addresses, id, 'user') }) }),
+        store: connect('store', { insertShipment: (shipment: Shipment) => void shipments.push(shipment) }),
+        bus: connect('bus', { publish: (event: OrderEvent) => void published.push(event) }),
+      }),
+  );
+
+  return {
+    shipments,
+    published,
+    moveAna(address: string) {
+      recordStep(`Ana moves to ${address}`);
+      addresses.set('ana', address);
+    },
+    cancel(orderId: number) {
+      recordStep(`Ana cancels order ${orderId}`);
+      orders.get(orderId)!.status = 'canceled';
+    },
+    /** @returns whether the handler finished without throwing */
+    async deliver(type: OrderEvent['type'], orderId: number, fault?: InjectedFault): Promise<boolean> {
+      let hasReturned = false;
+      await shipping.run(
+        `${type} arrives for order ${orderId}`,
+        async (instance) => {
+          await instance.onEvent({ type, orderId });
+          hasReturned = true;
+        },
+        fault,
+      );
+      return hasReturned;
+    },
+  };
+}
+
+const isBilled = (published: OrderEvent[]) => published.some(({ type }) => type === 'OrderShipped');
+
+dependentTest(
+  'ships each paid order to its customer',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'The event has only an order ID. Who knows the item, and who knows the address?',
+        'Start with `const order = await orders.get(event.orderId)`. The order names its user.',
+      ],
+    },
+  },
+  async () => {
+    const { deliver, shipments } = createShop();
+    for (const [orderId, name, item, address] of [
+      [7, 'Ana', 'lamp', 'Berlin'],
+      [8, 'Bob', 'table', 'Bonn'],
+    ] as const) {
+      await deliver('OrderPaid', orderId);
+      const parcels = shipments.filter((shipment) => shipment.orderId === orderId);
+      assert(parcels.length > 0, `${name} paid for order ${orderId}, but it was never shipped.`);
+      assert(parcels.length === 1, `Order ${orderId} was shipped ${parcels.length} times.`);
+      const parcel = parcels[0]!;
+      assert(parcel.item === item, `${name} ordered a ${item}, but the parcel contains “${parcel.item}”.`);
+      assert(
+        parcel.address === address,
+        `${name} lives in ${address}, but the ${item} went to “${parcel.address}”.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'announces a shipment with OrderShipped',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Invoicing doesn’t read your store. How does it learn about the parcel?',
+        'Call `bus.publish` with the type `OrderShipped` and the order’s ID.',
+      ],
+    },
+  },
+  async () => {
+    const { deliver, published } = createShop();
+    for (const id of [7, 8]) {
+      await deliver('OrderPaid', id);
+      assert(
+        published.some(({ type, orderId }) => type === 'OrderShipped' && orderId === id),
+        `Order ${id} was shipped but never billed, because no \`OrderShipped\` was published for it.`,
+      );
+    }
+    assert(published.length === 2, `Two parcels left, but ${published.length} events were published.`);
+  },
+);
+
+dependentTest(
+  'doesn’t ship an order that was canceled while its event was on the way',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        '`OrderPaid` says that the order was paid at some point. What tells you whether it still is?',
+        'Look at the `status` in the response from `orders`.',
+      ],
+    },
+  },
+  async () => {
+    const { cancel, deliver, shipments, published } = createShop();
+    cancel(7);
+    await deliver('OrderPaid', 7);
+    await deliver('OrderCanceled', 7);
+    assert(
+      shipments.length === 0,
+      'Ana canceled order 7 and got her money back, but the lamp was shipped anyway.',
+    );
+    assert(!isBilled(published), 'Ana was billed for order 7, which she had canceled and never received.');
+  },
+);
+
+dependentTest(
+  'ships nothing for other events, even if the order is paid by then',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'A late `OrderPlaced` also leads you to an order whose status is `paid`. What tells the two events apart?',
+        'Return early unless `event.type` is `OrderPaid`.',
+      ],
+    },
+  },
+  async () => {
+    const { deliver, shipments, published } = createShop();
+    await deliver('OrderPaid', 7);
+    for (const type of ['OrderPlaced', 'OrderShipped'] as const) {
+      await deliver(type, 7);
+      assert(
+        shipments.length === 1,
+        `Order 7 was shipped twice: for \`OrderPaid\`, and again for \`${type}\`.`,
+      );
+      assert(
+        published.length === 1,
+        `No parcel left for \`${type}\`, but you published \`${published.at(-1)?.type}\` in response to it.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'ships to the new address after a move',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What would tell shipping that a saved address is stale?',
+        'Nothing would, so query `users` for each order.',
+      ],
+    },
+  },
+  async () => {
+    const { deliver, moveAna, shipments } = createShop();
+    await deliver('OrderPaid', 7);
+    moveAna('Kiel');
+    await deliver('OrderPaid', 9);
+    const address = shipments.find(({ orderId }) => orderId === 9)?.address;
+    assert(address !== undefined, 'Ana paid for a second order, but it was never shipped.');
+    assert(address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
+  },
+);
+
+dependentTest(
+  'announces nothing if the shipment can’t be stored',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'An event reports something that has already happened. Which call has to succeed first?',
+        'Wait for `insertShipment`, and only then publish.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('error', async (error) => {
+      const { deliver, shipments, published } = createShop();
+      await deliver('OrderPaid', 7, error);
+      assert(
+        shipments.length > 0 || !isBilled(published),
+        'Ana was billed for a lamp that never left the warehouse.',
+      );
+    }),
+);
+
+dependentTest(
+  'lets an error propagate',
+  {
+    meta: {
+      requirement: 3,
+      hint: ['If `onEvent` returns normally, what does its caller conclude?', 'Don’t catch the error.'],
+    },
+  },
+  () =>
+    forEachFault('error', async (error) => {
+      const { deliver, shipments, published } = createShop();
+      if (!(await deliver('OrderPaid', 7, error))) return;
+      const hidden = 'and nobody will find out, because `onEvent` hid the error.';
+      assert(shipments.length > 0, `Ana’s lamp wasn’t shipped, ${hidden}`);
+      assert(isBilled(published), `Ana wasn’t billed for her lamp, ${hidden}`);
+      assert(shipments.length === 1, `After an error, order 7 was shipped ${shipments.length} times.`);
+    }),
+);
