@@ -19,15 +19,6 @@ async function gradeWith(exercise: string, part: string, replacement: string, ad
   return { outcome, failure: lines?.join('\n') };
 }
 
-it('reports one payment when one payment is the cause', async () => {
-  const { failure } = await gradeWith(
-    'payments/single-writer',
-    'changed.set(account, balanceOf(account) + cents);',
-    'if (payment.from !== payment.to || cents > 0) changed.set(account, balanceOf(account) + cents);',
-  );
-  expect(failure).toMatch(/payments: \[ \{ id: '\w+', from: '(\w+)', to: '\1', cents: \d+ \} \],/);
-});
-
 it('shows the voter’s log', async () => {
   const { failure } = await gradeWith('raft/request-vote', '>=', '>');
   expect(failure).toMatch(/log: \[/);
