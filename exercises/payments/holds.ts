@@ -1,88 +1,54 @@
 /**
- * Write an account that supports holds: a hotel reserves €200, and later
- * captures what the guest owes. Several replicas apply the same commands, so
- * the account must be deterministic.
+ * Ana has €200, and a fuel pump needs a guarantee for up to €150. Write the
+ * account that reserves it. Merchants retry, and the network reorders their
+ * commands. Holds don't expire in this exercise.
  *
- * - Held money can't be spent. Reject a payment or a new hold that exceeds the
- *   available balance: the balance minus all open holds.
- * - A capture takes money, and a release takes none. Both end the hold, which
- *   makes the rest available again. Reject a capture that exceeds the hold, and
- *   leave the hold open.
- * - A hold ends once. After that, a capture, a release or a duplicate `hold`
- *   changes nothing and returns how the hold ended. A duplicate `hold` for an
- *   open hold changes nothing and returns `open`.
- * - A command can overtake its hold. A capture with an unknown ID changes
- *   nothing and returns `unknown-hold`. A release with an unknown ID adds a hold
- *   that's already `released`, so that the late `hold` reserves nothing.
- * - Time advances only through a command's timestamp, `at`. Before executing
- *   the command, expire every open hold whose `until` has been reached. A
- *   rejected or duplicate command advances the time too.
- * - Time never goes backward. A new leader can have a slower clock, so keep the
- *   latest time that the account has seen, and start new holds from that time.
- * - Don't mutate the account. Return a new one.
+ * ```text
+ * hold('pump', 15000)     → 'open'      posted 20000, available  5000
+ * capture('pump', 6000)   → 'captured'  posted 14000, available 14000
+ * release('pump')         → 'captured'  posted 14000, available 14000
+ * ```
+ *
+ * - Money can be reserved only once. Reject a new hold that exceeds the
+ *   available balance: the posted balance minus all open holds.
+ * - A capture or a release ends a hold. Only the captured amount leaves the
+ *   account. Reject a capture that exceeds the hold, and leave the hold open.
+ * - A hold opens once and ends once. A duplicate `hold`, or any command for a
+ *   hold that has ended, changes nothing and returns its status, however late.
+ * - A command can overtake its hold. An early release succeeds, and the money
+ *   is never reserved. An early capture gets `unknown-hold`, and can be retried.
  */
 // Lesson: docs/08-payments/02-holds/index.mdx
 import { unfinished } from '#course/unfinished';
 
-/** In milliseconds. */
-export type Time = number;
+export type Status = 'open' | 'captured' | 'released';
 
-/** If a hold was released before it arrived, `cents` and `until` don't matter. */
-export interface Hold {
-  /** Any string. */
-  readonly id: string;
-  readonly cents: number;
-  readonly until: Time;
-  readonly status: 'open' | 'captured' | 'released' | 'expired';
-}
+/** Amounts are in cents. Unless it's rejected, a command returns the status. */
+export class Account {
+  private balance: number;
+  // The holds:
 
-export interface Account {
-  /** The latest command timestamp seen so far. */
-  readonly now: Time;
-  /** The posted balance, including held money. */
-  readonly balance: number;
-  /** Includes all holds that have ended, however long ago. */
-  readonly holds: readonly Hold[];
-}
+  constructor(balance: number) {
+    this.balance = balance;
+  }
 
-/** Amounts are whole cents above 0. */
-export type Command = { readonly at: Time } & (
-  | { readonly kind: 'pay'; readonly cents: number }
-  | {
-      readonly kind: 'hold';
-      readonly id: string;
-      readonly cents: number;
-      /** How long until the hold expires: 0 or more. */
-      readonly lasts: Time;
-    }
-  | { readonly kind: 'capture'; readonly id: string; readonly cents: number }
-  | { readonly kind: 'release'; readonly id: string }
-);
+  postedBalance(): number {
+    return this.balance;
+  }
 
-export type Outcome =
-  | 'paid'
-  /** The hold's status after the command. */
-  | Hold['status']
-  | 'insufficient-funds'
-  | 'more-than-held'
-  | 'unknown-hold';
+  availableBalance(): number {
+    unfinished('return the money that is not reserved');
+  }
 
-export interface Transition {
-  readonly account: Account;
-  readonly outcome: Outcome;
-}
+  hold(id: string, cents: number): Status | 'insufficient-funds' {
+    unfinished('reserve the money');
+  }
 
-/** The available balance, in cents. */
-export function available({ balance, holds }: Account): number {
-  unfinished('subtract the open holds');
-}
+  capture(id: string, cents: number): Status | 'exceeds-hold' | 'unknown-hold' {
+    unfinished('take the final amount, and end the hold');
+  }
 
-/** Advances the account to a command's timestamp. */
-export function tellTime(account: Account, at: Time): Account {
-  unfinished('advance the time, and expire holds');
-}
-
-/** Executes a command. */
-export function apply(before: Account, command: Command): Transition {
-  unfinished('advance the time, then pay, hold, capture or release');
+  release(id: string): Status {
+    unfinished('end the hold without taking money');
+  }
 }

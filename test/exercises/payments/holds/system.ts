@@ -1,44 +1,47 @@
-import { apply, type Account, type Command, type Outcome } from '#solution/payments/holds';
+import { Account } from '#solution/payments/holds';
 import { reply, type Program, type System, type World } from '#course/sim';
-import { withReferenceFallback } from '#systems/harness/reference-fallback';
+import { dedupeFallbackReports, isUnfinished } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
-const reference = { apply };
-
+/** A simulated node's state is plain data, so the bank keeps its commands and replays them on a new account. */
 interface Bank {
-  readonly account: Account;
-  /** Every command and its outcome, for the invariant. The solution doesn't see it. */
-  readonly log: readonly { readonly command: Command; readonly outcome: Outcome }[];
+  /** For example `capture pump 30`, in euros. */
+  readonly log: readonly string[];
+  readonly response: string;
+  readonly posted: number;
+  readonly available: number;
 }
 
-/** A command before the server has added its timestamp. */
-type UntimedCommand = Omit<Command, 'at'>;
+const opened: Bank = { log: [], response: '', posted: 200, available: 200 };
 
-const opened: Account = { now: 0, balance: 200, holds: [] };
-
-const serverWith = ({ apply }: typeof reference): Program<Bank, never, UntimedCommand, Outcome> => ({
-  init: () => ({ account: opened, log: [] }),
-  step(before, input) {
-    if (input.kind !== 'request') return { state: before, effects: [] };
-    const command = { ...input.command, at: input.clock } as Command;
-    const { account, outcome } = apply(before.account, command);
-    const log = [...before.log, { command, outcome }];
-    return { state: { account, log }, effects: [reply(input, outcome)] };
-  },
-});
+function replay(Class: typeof Account, log: readonly string[]): Bank {
+  const account = new Class(opened.posted * 100);
+  let response = '';
+  for (const command of log) {
+    const [verb, id = '', euros = 0] = command.split(' ');
+    if (verb === 'release') response = account.release(id);
+    else if (verb === 'hold' || verb === 'capture') response = account[verb](id, Number(euros) * 100);
+    else response = 'invalid-command';
+  }
+  return {
+    log,
+    response,
+    posted: account.postedBalance() / 100,
+    available: account.availableBalance() / 100,
+  };
+}
 
 export const system: ExerciseSystem = {
-  about: 'A hotel and a fuel pump place holds on Ana’s account, which has 200 cents.',
+  about: 'A hotel, a fuel pump and a taxi app place holds on Ana’s account, which has €200.',
   runsOn: ['bank'],
-  does: 'pays, holds, captures and releases',
+  does: 'holds, captures and releases',
   scenario: `seed 1
-at 10ms client Hotel sends hold hotel 150 300 to bank
-at 60ms client Ana sends pay 100 to bank
-at 110ms client Pump sends hold pump 50 200 to bank
+at 10ms client Hotel sends hold hotel 100 to bank
+at 60ms client Pump sends hold pump 50 to bank
 at 160ms client Pump sends capture pump 30 to bank
-at 210ms client Support sends release pump to bank
-at 500ms client Hotel sends capture hotel 150 to bank
-at 600ms client Ana sends pay 170 to bank
+at 300ms client Taxi sends hold taxi 40 to bank
+at 400ms client Support sends release taxi to bank
+at 600ms client Hotel sends capture hotel 80 to bank
 until 1500ms`,
   faults: [
     {
@@ -47,55 +50,49 @@ until 1500ms`,
       on: true,
     },
     {
-      name: 'Let a server with a slow clock assign timestamps',
-      lines: 'at 250ms clock of bank is 200ms behind',
+      name: 'Delay the taxi’s hold until after its release',
+      lines: 'at 0ms latency 200ms on Taxi -> bank',
+      on: true,
     },
   ],
   build(own, onFallback) {
-    const server = serverWith(withReferenceFallback(own, reference, onFallback));
+    const report = dedupeFallbackReports(onFallback);
+    /** The learner chooses the fields, so the reference can replace only the whole class. */
+    function replayOnSolution(log: readonly string[]): Bank {
+      try {
+        if (own['Account']) return replay(own['Account'] as typeof Account, log);
+      } catch (error) {
+        if (!isUnfinished(error)) throw error;
+      }
+      report('Account');
+      return replay(Account, log);
+    }
+    const server: Program<Bank, never, string, string> = {
+      init: () => opened,
+      step(before, input) {
+        if (input.kind !== 'request') return { state: before, effects: [] };
+        const state = replayOnSolution([...before.log, input.command]);
+        return { state, effects: [reply(input, state.response)] };
+      },
+    };
     return {
       nodes: ['bank'],
       program: () => server as Program<unknown, unknown>,
       clients: { retryAfter: 100, insists: true, tries: 40 },
-      readCommand(text) {
-        const [kind, first = '', cents, lasts] = text.split(' ');
-        if (kind === 'pay') return { kind, cents: Number(first) };
-        return {
-          kind,
-          id: first,
-          ...(cents !== undefined && { cents: Number(cents) }),
-          ...(lasts !== undefined && { lasts: Number(lasts) }),
-        };
-      },
+      readCommand: (text) => text,
       always: compareWithReference,
     } satisfies System;
   },
 };
 
-/** Replays the commands on the reference, and reports the first difference. */
 function compareWithReference(world: World): string | undefined {
-  const { account, log } = world.state('bank') as Bank;
-  let expected = opened;
-  for (const { command, outcome } of log) {
-    const next = apply(expected, command);
-    if (next.outcome !== outcome)
-      return `For “${formatCommand(command)}”, expected “${next.outcome}” but received “${outcome}”.`;
-    expected = next.account;
-  }
-  if (account.balance !== expected.balance)
-    return `After “${formatCommand(log.at(-1)!.command)}”, the account has ${account.balance} cents, and should have ${expected.balance}.`;
-  if (account.now !== expected.now)
-    return `The account’s time is ${account.now} ms, but the latest command timestamp is ${expected.now} ms.`;
-  const mismatch = expected.holds.find(({ id, until, status }) => {
-    const own = account.holds.find((hold) => hold.id === id);
-    // A release that overtook its hold can record any deadline.
-    return own?.status !== status || (status !== 'released' && own.until !== until);
-  });
-  return (
-    mismatch &&
-    `The hold of the ${mismatch.id} should be ${mismatch.status}, and last until ${mismatch.until} ms.`
-  );
+  const { log, response, posted, available } = world.state('bank') as Bank;
+  const expected = replay(Account, log);
+  const after = `After “${log.at(-1)}”`;
+  if (posted !== expected.posted) return `${after}, Ana has €${posted}. She should have €${expected.posted}.`;
+  if (available !== expected.available)
+    return `${after}, Ana can spend €${available}. She should have €${expected.available} available.`;
+  if (response !== expected.response)
+    return `${after}, the response was “${response}” instead of “${expected.response}”.`;
+  return undefined;
 }
-
-/** `capture hotel 150` */
-const formatCommand = ({ at: _, ...command }: Command): string => Object.values(command).join(' ');
