@@ -1,67 +1,48 @@
 /**
- * An acquiring bank charges cards for you, and sends a settlement file every
- * morning. Match it against your ledger (`books`), and report the discrepancies
- * that a person has to investigate.
+ * Ana's card was charged €20, and the money isn't in her account. The totals
+ * still match, because Ben's €20 missed the cutoff. Write the job that reports
+ * Ana's charge, without raising a false alarm about Ben's.
  *
- * - Process each file once. Files are numbered consecutively. A duplicate, or a
- *   file that arrives before its predecessor, changes nothing.
- * - Match a payment by its ID and its amount. Two customers can pay the same
- *   amount on the same day.
- * - A payment that isn't in the file keeps waiting, because it could be in the
- *   next one. After `patience` files without it, report it once as `missing`.
- *   If its line arrives later, match it anyway.
- * - Report a line that doesn't match, and never correct it: `unknown` if the
- *   ledger has no such payment, `again` if the payment was already matched
- *   (whatever the amount), and otherwise `amount` if the amounts differ. Only
- *   `amount` changes the payment's state, to `reported`. After `again`, it
- *   stays `matched`. A bank can charge a card twice, even months apart.
- * - Don't mutate `books`. Return a new object.
+ * ```text
+ * ledger   mia-1 5000 (day 1),  ben-1 2000 (day 1)
+ * lines    mia-1 5000,          ana-1 2000
+ * today    2   →   [{ id: 'ana-1', reason: 'unknown' }]
+ * ```
+ *
+ * - Every line needs a payment with its ID. Report the line as `unknown` if
+ *   there's none, and as `amount-mismatch` if the amounts differ at all.
+ * - Every payment needs a line, but the line can be late. Report the payment as
+ *   `missing` only if it has none and is more than `GRACE_DAYS` days old.
+ * - A card must be charged only once. Report an ID that's on several lines as
+ *   `duplicate`, whatever else is wrong with it.
+ * - Report each ID at most once, in any order. Don't correct the ledger.
  */
 // Lesson: docs/08-payments/03-reconciliation/index.mdx
 import { unfinished } from '#course/unfinished';
 
-/** A line of the settlement file. */
-export interface Line {
-  /** The ID that you gave the payment before sending it. Any string. */
-  readonly id: string;
-  /** Negative for a refund, and 0 for a card check. */
-  readonly cents: number;
+export const GRACE_DAYS = 3;
+
+export interface Payment {
+  id: string; // unique in the ledger
+  cents: number; // negative for a refund
+  day: number;
 }
 
-export interface BankFile {
-  readonly number: number;
-  readonly lines: readonly Line[];
+export interface SettlementLine {
+  id: string;
+  cents: number;
 }
 
-export interface Payment extends Line {
-  /** A reported payment needs a person to investigate it. */
-  readonly state: 'waiting' | 'matched' | 'reported';
-  /** How many files have arrived without it while it was waiting. */
-  readonly missedBy: number;
+export interface Discrepancy {
+  id: string;
+  reason: 'unknown' | 'amount-mismatch' | 'missing' | 'duplicate';
 }
 
-export interface Books {
-  /** The number of the last file that was processed. */
-  readonly lastFile: number;
-  readonly payments: readonly Payment[];
-}
-
-export interface Report {
-  readonly id: string;
-  readonly why: 'missing' | 'amount' | 'unknown' | 'again';
-}
-
-export interface Step {
-  readonly books: Books;
-  readonly reports: readonly Report[];
-}
-
-/** Matches one line of a file that is being processed. */
-export function onLine(books: Books, line: Line): Step {
-  unfinished('find the payment, and match or report it');
-}
-
-/** Processes a settlement file. */
-export function onFile(books: Books, file: BankFile, patience: number): Step {
-  unfinished('match every line, then check the payments still waiting');
+/** `lines` has the lines of all settlement files so far, in any order. */
+export function reconcile(
+  ledger: Payment[],
+  lines: SettlementLine[],
+  today: number,
+): Discrepancy[] {
+  unfinished('compare the ledger with the lines');
 }

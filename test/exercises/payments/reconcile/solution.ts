@@ -1,97 +1,66 @@
 /**
- * An acquiring bank charges cards for you, and sends a settlement file every
- * morning. Match it against your ledger (`books`), and report the discrepancies
- * that a person has to investigate.
+ * Ana's card was charged €20, and the money isn't in her account. The totals
+ * still match, because Ben's €20 missed the cutoff. Write the job that reports
+ * Ana's charge, without raising a false alarm about Ben's.
  *
- * - Process each file once. Files are numbered consecutively. A duplicate, or a
- *   file that arrives before its predecessor, changes nothing.
- * - Match a payment by its ID and its amount. Two customers can pay the same
- *   amount on the same day.
- * - A payment that isn't in the file keeps waiting, because it could be in the
- *   next one. After `patience` files without it, report it once as `missing`.
- *   If its line arrives later, match it anyway.
- * - Report a line that doesn't match, and never correct it: `unknown` if the
- *   ledger has no such payment, `again` if the payment was already matched
- *   (whatever the amount), and otherwise `amount` if the amounts differ. Only
- *   `amount` changes the payment's state, to `reported`. After `again`, it
- *   stays `matched`. A bank can charge a card twice, even months apart.
- * - Don't mutate `books`. Return a new object.
+ * ```text
+ * ledger   mia-1 5000 (day 1),  ben-1 2000 (day 1)
+ * lines    mia-1 5000,          ana-1 2000
+ * today    2   →   [{ id: 'ana-1', reason: 'unknown' }]
+ * ```
+ *
+ * - Every line needs a payment with its ID. Report the line as `unknown` if
+ *   there's none, and as `amount-mismatch` if the amounts differ at all.
+ * - Every payment needs a line, but the line can be late. Report the payment as
+ *   `missing` only if it has none and is more than `GRACE_DAYS` days old.
+ * - A card must be charged only once. Report an ID that's on several lines as
+ *   `duplicate`, whatever else is wrong with it.
+ * - Report each ID at most once, in any order. Don't correct the ledger.
  */
 
-/** A line of the settlement file. */
-export interface Line {
-  /** The ID that you gave the payment before sending it. Any string. */
-  readonly id: string;
-  /** Negative for a refund, and 0 for a card check. */
-  readonly cents: number;
+export const GRACE_DAYS = 3;
+
+export interface Payment {
+  id: string; // unique in the ledger
+  cents: number; // negative for a refund
+  day: number;
 }
 
-export interface BankFile {
-  readonly number: number;
-  readonly lines: readonly Line[];
+export interface SettlementLine {
+  id: string;
+  cents: number;
 }
 
-export interface Payment extends Line {
-  /** A reported payment needs a person to investigate it. */
-  readonly state: 'waiting' | 'matched' | 'reported';
-  /** How many files have arrived without it while it was waiting. */
-  readonly missedBy: number;
+export interface Discrepancy {
+  id: string;
+  reason: 'unknown' | 'amount-mismatch' | 'missing' | 'duplicate';
 }
 
-export interface Books {
-  /** The number of the last file that was processed. */
-  readonly lastFile: number;
-  readonly payments: readonly Payment[];
-}
+/** `lines` has the lines of all settlement files so far, in any order. */
+export function reconcile(
+  ledger: Payment[],
+  lines: SettlementLine[],
+  today: number,
+): Discrepancy[] {
+  // BEGIN SOLUTION: compare the ledger with the lines
+  const payments = new Map(ledger.map((payment) => [payment.id, payment]));
+  const reasons = new Map<string, Discrepancy['reason']>();
+  const settled = new Set<string>();
 
-export interface Report {
-  readonly id: string;
-  readonly why: 'missing' | 'amount' | 'unknown' | 'again';
-}
-
-export interface Step {
-  readonly books: Books;
-  readonly reports: readonly Report[];
-}
-
-/** Matches one line of a file that is being processed. */
-export function onLine(books: Books, line: Line): Step {
-  // BEGIN SOLUTION: find the payment, and match or report it
-  const { id, cents } = line;
-  const report = (why: Report['why']) => [{ id, why }];
-  const payment = books.payments.find((each) => each.id === id);
-  if (!payment) return { books, reports: report('unknown') };
-  if (payment.state === 'matched') return { books, reports: report('again') };
-  const isEqual = payment.cents === cents;
-  const state = isEqual ? 'matched' : 'reported';
-  const payments = books.payments.map((each) =>
-    each === payment ? ({ ...each, state } as const) : each,
-  );
-  return {
-    books: { ...books, payments },
-    reports: isEqual ? [] : report('amount'),
-  };
-  // END SOLUTION
-}
-
-/** Processes a settlement file. */
-export function onFile(books: Books, file: BankFile, patience: number): Step {
-  // BEGIN SOLUTION: match every line, then check the payments still waiting
-  if (file.number !== books.lastFile + 1) return { books, reports: [] };
-  let now = books;
-  const reports: Report[] = [];
-  for (const line of file.lines) {
-    const step = onLine(now, line);
-    now = step.books;
-    reports.push(...step.reports);
+  for (const { id, cents } of lines) {
+    const payment = payments.get(id);
+    if (settled.has(id)) reasons.set(id, 'duplicate');
+    else if (!payment) reasons.set(id, 'unknown');
+    else if (payment.cents !== cents) reasons.set(id, 'amount-mismatch');
+    settled.add(id);
   }
-  const payments = now.payments.map((payment): Payment => {
-    if (payment.state !== 'waiting') return payment;
-    const missedBy = payment.missedBy + 1;
-    if (missedBy < patience) return { ...payment, missedBy };
-    reports.push({ id: payment.id, why: 'missing' });
-    return { ...payment, missedBy, state: 'reported' };
-  });
-  return { books: { lastFile: file.number, payments }, reports };
+
+  // A recent payment without a line is only a timing difference.
+  for (const { id, day } of ledger) {
+    const isOverdue = today - day > GRACE_DAYS;
+    if (isOverdue && !settled.has(id)) reasons.set(id, 'missing');
+  }
+
+  return [...reasons].map(([id, reason]) => ({ id, reason }));
   // END SOLUTION
 }
