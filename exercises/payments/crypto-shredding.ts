@@ -1,98 +1,86 @@
 /**
- * Write the state machine of a bank that uses crypto-shredding. Its log never
- * changes. Each person's name and payment notes are encrypted with that
- * person's key, and erasing the person deletes the key. Anyone who reads the
- * log after that gets `null` for those fields.
+ * Ana asks to be erased, so the bank deletes her key and then logs `erased`.
+ * One replica had already read her data, and another replays the log later.
+ * `Bank` works until somebody is erased. Fix it.
  *
- * - Balances never depend on an encrypted field. Every replay produces the same
- *   balances, whichever keys remain. Reject a payment that would exceed the
- *   account's overdraft limit, `mayOwe`.
- * - Erasure leaves no personal data in the state. When the log says that a
- *   person was erased, remove her name and the notes (`text`) of the payments
- *   that she made. A search no longer finds her, but still finds others with
- *   the same name.
- * - Her payments stay. The bank must retain the amounts, and each payment also
- *   belongs to another customer.
- * - A later replay reaches the same state. One replica read her name and then
- *   the erasure. Another reads the same log today, without her key. After the
- *   last entry, their states are equal.
- * - A statement shows every payment of an account. In place of an erased name,
- *   it says “a former customer”.
- * - Don't mutate the state. Return a new one.
+ * ```text
+ * Ana (p1) pays Ben (p2) €30 from her overdraft, and is erased. On both replicas:
+ *   balanceOf('p2')  → 3000          search('Ana') → []
+ *   paymentsTo('p2') → [{ from: 'p1', to: 'p2', cents: 3000, note: null }]
+ * ```
+ *
+ * - An erasure moves no money. Every replica has the same balances and
+ *   payments as before, whichever keys it could read.
+ * - Her personal data is gone. After `erased`, no field of `Bank` contains her
+ *   name, or a note that she wrote, in plaintext.
+ * - Other customers lose nothing. That includes the notes that they wrote, and
+ *   a customer with the same name.
  */
 // Lesson: docs/08-payments/05-crypto-shredding/index.mdx
-import { unfinished } from '#course/unfinished';
 
-/** An opaque ID that reveals nothing about the person, such as `p1`. */
-export type Person = string;
-export type Account = string;
+export interface KeyStore {
+  /** Returns null if the key has been deleted. */
+  decrypt(ciphertext: string): string | null;
+}
 
-/** Null if the key was deleted. It can also be an empty string. */
-export type Text = string | null;
+export interface Opened {
+  kind: 'opened';
+  id: string;
+  name: string; // encrypted
+  birthYear: string; // encrypted
+  overdraftLimit: number; // in cents, as granted on that day
+}
 
 export type Entry =
-  | {
-      readonly kind: 'opened';
-      readonly account: Account;
-      /** Each person has one account. */
-      readonly person: Person;
-      readonly name: Text;
-      /** The overdraft limit in cents, decided when the account was opened. */
-      readonly mayOwe: number;
+  | Opened
+  // The note is encrypted with the sender's key.
+  | { kind: 'paid'; from: string; to: string; cents: number; note: string }
+  | { kind: 'erased'; id: string };
+
+type Payment = { from: string; to: string; cents: number; note: string | null };
+
+export class Bank {
+  private accounts = new Map<string, { balance: number; limit: number }>();
+  private idsByName = new Map<string, string[]>();
+  private payments: Payment[] = [];
+
+  apply(entry: Entry, keys: KeyStore): void {
+    if (entry.kind === 'opened') return this.open(entry, keys);
+    if (entry.kind === 'erased') return this.erase(entry.id);
+    const { from, to, cents } = entry;
+    const sender = this.accounts.get(from)!;
+    if (cents > sender.balance + sender.limit) return;
+    sender.balance -= cents;
+    this.accounts.get(to)!.balance += cents;
+    this.payments.push({ from, to, cents, note: keys.decrypt(entry.note) });
+  }
+
+  private open(entry: Opened, keys: KeyStore): void {
+    const birthYear = keys.decrypt(entry.birthYear);
+    const limit = birthYear !== null && Number(birthYear) < 2008 ? 5000 : 0;
+    this.accounts.set(entry.id, { balance: 0, limit });
+    const name = keys.decrypt(entry.name);
+    if (name === null) return;
+    this.idsByName.set(name, [...this.search(name), entry.id]);
+  }
+
+  private erase(id: string): void {
+    this.payments = this.payments.filter((payment) => payment.from !== id);
+    for (const [name, ids] of this.idsByName) {
+      const others = ids.filter((other) => other !== id);
+      this.idsByName.set(name, others);
     }
-  | {
-      readonly kind: 'pay';
-      readonly from: Account;
-      readonly to: Account;
-      readonly cents: number;
-      /** A note, written by the owner of `from`. */
-      readonly text: Text;
-    }
-  /** The person's key was deleted. No later entry comes from her. */
-  | { readonly kind: 'forgotten'; readonly person: Person };
+  }
 
-export interface Owned {
-  readonly person: Person;
-  readonly name: Text;
-  readonly cents: number;
-  readonly mayOwe: number;
-}
+  balanceOf(id: string): number {
+    return this.accounts.get(id)!.balance;
+  }
 
-export interface Payment {
-  readonly from: Account;
-  readonly to: Account;
-  readonly cents: number;
-  readonly text: Text;
-}
+  paymentsTo(id: string): Payment[] {
+    return this.payments.filter((payment) => payment.to === id);
+  }
 
-export interface Bank {
-  readonly accounts: Readonly<Record<Account, Owned>>;
-  /** The accepted payments, in log order. */
-  readonly payments: readonly Payment[];
-  /** The search index: name → the people who have it. */
-  readonly byName: ReadonlyMap<string, readonly Person[]>;
-}
-
-export const emptyBank: Bank = {
-  accounts: {},
-  payments: [],
-  byName: new Map(),
-};
-
-/** Applies the next log entry. A payment has two accounts. */
-export function apply(bank: Bank, entry: Entry): Bank {
-  unfinished('open an account, execute a payment, or erase a person');
-}
-
-export interface Line {
-  /** Negative if the money went out. */
-  readonly cents: number;
-  /** The other party's name, or “a former customer”. */
-  readonly other: string;
-  readonly text: Text;
-}
-
-/** The payments from and to this account, in log order. */
-export function statement(bank: Bank, account: Account): readonly Line[] {
-  unfinished('show every payment, with or without a name');
+  search(name: string): string[] {
+    return this.idsByName.get(name) ?? [];
+  }
 }

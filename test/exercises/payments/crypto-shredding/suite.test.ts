@@ -1,268 +1,257 @@
-import { defineRandomizedTest, edgeCase, longHistory, requireEarlierTests } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  apply,
-  emptyBank,
-  statement,
-  type Bank,
-  type Entry,
-  type Person,
-} from '#exercise/payments/crypto-shredding';
+import { dependentTest, longHistory, recordStep } from '#suite';
+import { assert } from 'vitest';
+import { Bank, type Entry } from '#exercise/payments/crypto-shredding';
 
-const opened = (account: string, person: Person, name: string, mayOwe = 0): Entry => ({
-  kind: 'opened',
-  account,
-  person,
-  name,
-  mayOwe,
-});
-const pay = (from: string, to: string, cents: number, text = ''): Entry => ({
-  kind: 'pay',
-  from,
-  to,
-  cents,
-  text,
-});
-const forgotten = (person: Person): Entry => ({ kind: 'forgotten', person });
+const euros = (cents: number) => `${cents < 0 ? '−' : ''}€${(Math.abs(cents) / 100).toFixed(2)}`;
+const [ana, ben, cleo] = ['p1', 'p2', 'p3'];
 
-const replay = (log: readonly Entry[]): Bank => log.reduce((bank, entry) => apply(bank, entry), emptyBank);
-
-/** The log as it reads without these people's encryption keys. */
-const without = (people: readonly Person[], log: readonly Entry[]): readonly Entry[] => {
-  const owners = new Map(
-    log.flatMap((entry) => (entry.kind === 'opened' ? [[entry.account, entry.person]] : [])),
-  );
-  return log.map((entry) => {
-    if (entry.kind === 'opened' && people.includes(entry.person)) return { ...entry, name: null };
-    if (entry.kind === 'pay' && people.includes(owners.get(entry.from)!)) return { ...entry, text: null };
-    return entry;
-  });
-};
-
-const balances = ({ accounts }: Bank) =>
-  Object.fromEntries(Object.entries(accounts).map(([account, { cents }]) => [account, cents]));
-
-/** Ana owes 50.00, pays Ben 30.00, and asks to be forgotten. */
-const log: readonly Entry[] = [
-  opened('shop', 'p0', 'Tom', 100_000),
-  opened('a1', 'p1', 'Ana', 5_000),
-  opened('a2', 'p2', 'Ben'),
-  pay('a1', 'a2', 3_000, 'for the concert'),
-  pay('a2', 'a1', 1_000, 'half of it back'),
-];
-const closed = [...log, forgotten('p1')];
-
-const onceOthersPass = requireEarlierTests('This follows once no other test fails.');
-
-describe('money', { meta: { requirement: 1 } }, () => {
-  it(
-    'moves from one account to the other',
-    { meta: { hint: 'Subtract the amount from the balance of `from`, and add it to the balance of `to`.' } },
-    () => {
-      expect(balances(replay(log))).toEqual({ shop: 0, a1: -2_000, a2: 2_000 });
+/** A log and a key store, and a replica that applies each entry as it's appended. */
+function createCluster() {
+  const log: Entry[] = [];
+  const names = new Map<string, string>();
+  const secrets = new Map<string, { owner: string; text: string }>();
+  const erased = new Set<string>();
+  const keys = {
+    decrypt(ciphertext: string) {
+      const secret = secrets.get(ciphertext);
+      return secret && !erased.has(secret.owner) ? secret.text : null;
     },
-  );
-
-  it(
-    'can be spent up to the overdraft limit, and no further',
-    { meta: { hint: 'An account with 0.00 and a limit of 50.00 can pay 50.00, but not a cent more.' } },
-    () => {
-      const paid = (cents: number) => replay([...log.slice(0, 3), pay('a1', 'a2', cents)]).payments.length;
-      expect({ '50.00': paid(5_000), '50.01': paid(5_001) }).toEqual({ '50.00': 1, '50.01': 0 });
-    },
-  );
-
-  it(
-    'moves the same way, whichever keys remain',
-    {
-      meta: {
-        hint: 'Any name or note can be null. Execute the payment anyway, and base no decision on those fields.',
-      },
-    },
-    () => {
-      const full = balances(replay(log));
-      for (const people of [['p1'], ['p2'], ['p0', 'p1', 'p2']])
-        expect(balances(replay(without(people, log)))).toEqual(full);
-    },
-  );
-});
-
-describe('an erased person', () => {
-  it(
-    'has no name in the state',
-    { meta: { requirement: 2, hint: 'Set the name to null, which is what a replay without the key reads.' } },
-    () => {
-      expect(replay(closed).accounts['a1']?.name).toBeNull();
-    },
-  );
-
-  it(
-    'has no payment notes, while other people keep theirs',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The owner of `from` wrote the note. Find the payments sent from her account.',
-      },
-    },
-    () => {
-      const texts = replay(closed).payments.map(({ text }) => text);
-      expect(texts).not.toContain('for the concert');
-      expect(texts).toContain('half of it back');
-    },
-  );
-
-  it(
-    'is removed from the search index, along with her name',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'In byName, the name itself is the key. If no one else has that name, delete the key too.',
-      },
-    },
-    () => {
-      expect([...replay(closed).byName.keys()].sort()).toEqual(['Ben', 'Tom']);
-    },
-  );
-
-  it(
-    'does not hide another person with the same name',
-    { meta: { requirement: 2, hint: 'Remove one person from the list for this name, and keep the others.' } },
-    (context) => {
-      onceOthersPass(context);
-      const twoAnas = [opened('a3', 'p3', 'Ana'), ...closed];
-      expect(replay(twoAnas).byName.get('Ana')).toEqual(['p3']);
-    },
-  );
-
-  it(
-    'keeps her balance and all payments',
-    { meta: { requirement: 3, hint: 'The amounts stay. Only names and notes are removed.' } },
-    () => {
-      const bank = replay(closed);
-      expect({ balances: balances(bank), payments: bank.payments.map(({ cents }) => cents) }).toEqual({
-        balances: { shop: 0, a1: -2_000, a2: 2_000 },
-        payments: [3_000, 1_000],
+  };
+  function encrypt(owner: string, text: string): string {
+    const ciphertext = `0x${(0xc000 + secrets.size).toString(16)}`;
+    secrets.set(ciphertext, { owner, text });
+    return ciphertext;
+  }
+  const running = new Bank();
+  function append(entry: Entry): void {
+    log.push(entry);
+    running.apply({ ...entry }, keys);
+  }
+  return {
+    open(id: string, name: string, birthYear: number, overdraftLimit: number): void {
+      recordStep(
+        `${name} (${id}), born in ${birthYear}, opens an account with an overdraft limit of ${euros(overdraftLimit)}`,
+      );
+      names.set(id, name);
+      append({
+        kind: 'opened',
+        id,
+        name: encrypt(id, name),
+        birthYear: encrypt(id, `${birthYear}`),
+        overdraftLimit,
       });
     },
-  );
-});
-
-describe('a replay without her key', { meta: { requirement: 4 } }, () => {
-  it(
-    'indexes nobody under the name “null”',
-    { meta: { hint: "If the name is null, don't add it to the index." } },
-    () => {
-      expect([...replay(without(['p1'], log)).byName.keys()].sort()).toEqual(['Ben', 'Tom']);
+    pay(from: string, to: string, cents: number, note: string, times = 1): void {
+      recordStep(
+        `${names.get(from)} sends ${names.get(to)} ${euros(cents)}, “${note}”${times > 1 ? `, ${times} times` : ''}`,
+      );
+      for (let count = 0; count < times; count++)
+        append({ kind: 'paid', from, to, cents, note: encrypt(from, note) });
     },
-  );
-
-  it(
-    'reaches the same state as a replica that read her data',
-    {
-      meta: {
-        hint: 'Compare two replays of the same log field by field: one with her name and notes, and one with null in their place.',
-      },
+    erase(id: string): void {
+      recordStep(`The key of ${names.get(id)} (${id}) is deleted, and \`erased\` is logged`);
+      erased.add(id);
+      append({ kind: 'erased', id });
     },
-    (context) => {
-      onceOthersPass(context);
-      expect(replay(without(['p1'], closed))).toEqual(replay(closed));
+    /** The running replica, and one that replays the log now. Each comes with the start of a sentence. */
+    replicas(): [Bank, string][] {
+      const restarted = new Bank();
+      for (const entry of log) restarted.apply({ ...entry }, keys);
+      return [
+        [running, 'On the replica that kept running'],
+        [restarted, 'On a replica that replays the log'],
+      ];
     },
-  );
-});
+  };
+}
 
-describe('a statement', { meta: { requirement: 5 } }, () => {
-  it(
-    'shows incoming and outgoing payments, with the other party',
-    { meta: { hint: 'Include payments from and to the account, each with the name on the other account.' } },
-    () => {
-      expect(statement(replay(log), 'a2')).toEqual([
-        { cents: 3_000, other: 'Ana', text: 'for the concert' },
-        { cents: -1_000, other: 'Ana', text: 'half of it back' },
-      ]);
-    },
-  );
+/** Ana pays Ben €30 from her overdraft, and her second payment is rejected. Ben returns €5. */
+function createStory() {
+  const cluster = createCluster();
+  cluster.open(ana, 'Ana', 1990, 50_00);
+  cluster.open(ben, 'Ben', 2012, 0);
+  cluster.pay(ana, ben, 30_00, 'for the concert');
+  cluster.pay(ana, ben, 25_00, 'for dinner');
+  cluster.pay(ben, ana, 5_00, 'your change');
+  return cluster;
+}
 
-  it(
-    'also shows the payments of a former customer',
-    { meta: { hint: 'The name is null, but the payment still happened.' } },
-    (context) => {
-      onceOthersPass(context);
-      expect(statement(replay(closed), 'a2').map(({ cents, other }) => ({ cents, other }))).toEqual([
-        { cents: 3_000, other: 'a former customer' },
-        { cents: -1_000, other: 'a former customer' },
-      ]);
-    },
-  );
+function expectBalances([bank, where]: [Bank, string]): void {
+  for (const [name, id, cents] of [
+    ['Ben', ben, 25_00],
+    ['Ana', ana, -25_00],
+  ] as const) {
+    const balance = bank.balanceOf(id);
+    assert(balance === cents, `${where}, ${name} has ${euros(balance)} instead of ${euros(cents)}.`);
+  }
+}
 
-  it(
-    'does not treat an empty name as erased',
-    { meta: { hint: 'Only null means erased. An empty string is a valid name.' } },
-    () => {
-      const bank = replay([opened('a4', 'p4', ''), opened('a5', 'p5', 'Mia', 100), pay('a5', 'a4', 1)]);
-      expect(statement(bank, 'a5')[0]?.other).toBe('');
-    },
+function expectPayment([bank, where]: [Bank, string], to: string, cents: number, note: string | null): void {
+  const [receiver, sender, from] = to === ben ? ['Ben', 'Ana', ana] : ['Ana', 'Ben', ben];
+  const payments = bank.paymentsTo(to).filter((payment) => payment.from === from);
+  assert(
+    payments.length === 1 && payments[0]!.cents === cents,
+    `${where}, ${receiver}’s statement should show one payment of ${euros(cents)} from ${sender} (${from}), but shows ${payments.map((each) => euros(each.cents)).join(' and ') || 'none'}.`,
   );
-});
+  const [actual, expected] = [payments[0]!.note, note].map((text) =>
+    typeof text === 'string' ? `“${text}”` : `\`${text}\``,
+  );
+  assert(
+    actual === expected,
+    `${where}, the note on ${sender}’s payment is ${actual} instead of ${expected}.`,
+  );
+}
 
-it(
-  'does not mutate the state',
+function expectSearch([bank, where]: [Bank, string], name: string, ids: string[]): void {
+  const [found, expected] = [bank.search(name), ids].map((each) => each.toSorted().join(' and ') || 'nobody');
+  assert(found === expected, `${where}, a search for “${name}” finds ${found}. It should find ${expected}.`);
+}
+
+/** Whether a text occurs anywhere in a value, including the keys of its maps. */
+function contains(value: unknown, text: string, seen = new Set<unknown>()): boolean {
+  if (typeof value === 'string') return value.includes(text);
+  if (typeof value !== 'object' || value === null || seen.has(value)) return false;
+  seen.add(value);
+  const inner = value instanceof Map || value instanceof Set ? [...value] : Object.entries(value);
+  return inner.flat().some((each) => contains(each, text, seen));
+}
+
+dependentTest(
+  'works as before while nobody is erased',
   {
     meta: {
-      requirement: 6,
-      hint: 'Build new objects, arrays and maps. `byName.set` mutates the map that you were given.',
+      requirement: 3,
+      hint: 'Which of your changes also affects customers who still have a key? Overdraft limits, notes and the search must keep working for them.',
     },
   },
   () => {
-    const before = replay(log);
-    const copy = structuredClone(before);
-    for (const entry of [opened('a6', 'p6', 'Ana'), pay('a2', 'a1', 1), forgotten('p1')])
-      apply(before, entry);
-    expect(before).toEqual(copy);
+    for (const replica of createStory().replicas()) {
+      expectBalances(replica);
+      expectPayment(replica, ben, 30_00, 'for the concert');
+      expectSearch(replica, 'Ana', [ana]);
+    }
   },
 );
 
-edgeCase(
-  'a statement still shows the first of thousands of payments',
-  { meta: { requirement: 5, hint: 'Keep every payment. The bank must retain them, however old they are.' } },
+dependentTest(
+  'keeps the balances, even in a replay without the key',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Whether Ana’s payment is accepted must be the same in every replay. Which of its inputs did she have a key for?',
+        'Without her key, her year of birth is null. Use the limit that the log records, and keep her account.',
+      ],
+    },
+  },
   () => {
-    const bank = replay(log);
-    const others = Array.from({ length: longHistory }, () => ({
-      from: 'shop',
-      to: 'a1',
-      cents: 1,
-      text: '',
-    }));
-    const after = apply({ ...bank, payments: [...bank.payments, ...others] }, pay('shop', 'a1', 1));
-    if (statement(after, 'a2').length !== 2)
-      expect.fail(`Ben's statement lost his payments after ${longHistory} later ones. Keep every payment.`);
+    const cluster = createStory();
+    cluster.erase(ana);
+    cluster.replicas().forEach(expectBalances);
+    recordStep('Another bank starts');
+    const other = createCluster();
+    other.open(ben, 'Ben', 2012, 0);
+    other.open(ana, 'Ana', 1990, 50_00);
+    other.pay(ben, ana, 10_00, 'for a game');
+    other.erase(ben);
+    for (const [bank, where] of other.replicas())
+      assert(
+        bank.balanceOf(ana) === 0,
+        `${where}, Ana has ${euros(bank.balanceOf(ana))} instead of €0.00. Ben had no overdraft, so his payment was rejected.`,
+      );
   },
 );
 
-edgeCase(
-  'an empty name or note is stored and erased like any other',
+dependentTest(
+  'keeps her payments, without her notes',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Ana’s payment is also Ben’s. Which part of it is her personal data, and what does a replay store for that part?',
+        'Keep the payment, and set its note to null.',
+      ],
+    },
+  },
+  () => {
+    const cluster = createStory();
+    cluster.erase(ana);
+    for (const replica of cluster.replicas()) expectPayment(replica, ben, 30_00, null);
+  },
+);
+
+dependentTest(
+  'leaves her name and notes in no field',
   {
     meta: {
       requirement: 2,
-      hint: 'Only `null` means that a field is erased. An empty string is falsy, so compare with `=== null`.',
+      hint: [
+        'What would a heap dump or a snapshot of the bank show? Look at the keys of each map, as well as its values.',
+        'When no customer has a name any more, remove that name with `this.idsByName.delete(name)`.',
+      ],
     },
   },
   () => {
-    const blank = [opened('a4', 'p4', '', 100), opened('a5', 'p5', 'Mia'), pay('a4', 'a5', 1, '')];
-    const personal = ({ accounts, payments, byName }: Bank) => ({
-      name: accounts['a4']?.name,
-      note: payments[0]?.text,
-      found: byName.get('') ?? [],
-    });
-    expect(personal(replay(blank)), 'An empty string is not an erased field').toEqual({
-      name: '',
-      note: '',
-      found: ['p4'],
-    });
-    expect(
-      personal(replay([...blank, forgotten('p4')])),
-      'A replay without her key reads null here, so the erasure must write null too',
-    ).toEqual({ name: null, note: null, found: [] });
+    const cluster = createStory();
+    cluster.erase(ana);
+    for (const replica of cluster.replicas()) {
+      expectSearch(replica, 'Ana', []);
+      const [bank, where] = replica;
+      for (const text of ['Ana', 'for the concert', 'for dinner'])
+        for (const [field, value] of Object.entries(bank))
+          assert(
+            !contains(value, text),
+            `${where}, “${text}” is still in \`${field}\`, so the next snapshot will contain it.`,
+          );
+    }
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'keeps the data of other customers',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Whose key encrypted each note? And can two customers have the same name?',
+        'Clear only the notes that she sent. Remove her ID from the search index, and the name only if no other ID is left.',
+      ],
+    },
+  },
+  () => {
+    const cluster = createStory();
+    cluster.open(cleo, 'Ana', 1975, 50_00);
+    cluster.erase(ana);
+    for (const replica of cluster.replicas()) {
+      expectPayment(replica, ana, 5_00, 'your change');
+      expectSearch(replica, 'Ana', [cleo]);
+      expectSearch(replica, 'Ben', [ben]);
+    }
+  },
+);
+
+dependentTest(
+  'erases all of her notes, however many and however old',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Does your code reach every payment that she made? Go through all of them, and keep each one.',
+    },
+  },
+  () => {
+    const cluster = createStory();
+    cluster.open(cleo, 'Cleo', 1975, 50_00);
+    cluster.pay(ana, cleo, 1, 'for coffee', 2);
+    cluster.open('p4', 'Dora', 1980, longHistory);
+    cluster.pay('p4', cleo, 1, 'a tip', longHistory);
+    cluster.erase(ana);
+    for (const replica of cluster.replicas()) {
+      expectPayment(replica, ben, 30_00, null);
+      const [bank, where] = replica;
+      assert(
+        bank.paymentsTo(cleo).every(({ note }) => note !== 'for coffee'),
+        `${where}, Cleo’s statement still shows Ana’s note “for coffee”.`,
+      );
+    }
+  },
+);
