@@ -1,10 +1,9 @@
-import { AuctionClusteredService } from '#solution/aeron-cluster/auction-service';
 import { describe, expect, it } from 'vitest';
 import type { Application } from './cluster.ts';
 import { drill } from './determinism-check.ts';
 import type { ClientSession, Cluster, ClusteredService, ExclusivePublication, Image } from './service.ts';
 import { ExpandableArrayBuffer, type DirectBuffer } from './buffer.ts';
-import { auction, auctionProtocol } from './services/auction.ts';
+import { auction, AuctionClusteredService, auctionProtocol } from './services/auction.ts';
 
 const requests = [100, 90, 120, 130, 130, 110, 150, 160].map(
   (price, index) => `bid ${price} by ${index % 3}`,

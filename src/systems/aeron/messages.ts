@@ -1,4 +1,3 @@
-import type { NewLeaderEvent, SessionEvent } from '#solution/aeron-cluster/retry-after-failover';
 import type { AeronLog, Payload } from './log.ts';
 
 /** Messages between members, with the names and fields of Aeron's consensus protocol. Only the sender's id is missing: the network adds it. */
@@ -82,9 +81,27 @@ export type IngressMessage =
       readonly leadershipTermId: number;
     };
 
+interface SessionEvent {
+  readonly kind: 'SessionEvent';
+  readonly code: 'OK' | 'ERROR' | 'REDIRECT' | 'CLOSED';
+  readonly clusterSessionId: number;
+  /** Identifies the connect request. Not meaningful for `CLOSED`. */
+  readonly correlationId: number;
+  readonly leadershipTermId: number;
+  readonly leaderMemberId: number;
+  readonly detail: string;
+}
+
+interface NewLeaderEvent {
+  readonly kind: 'NewLeaderEvent';
+  readonly clusterSessionId: number;
+  readonly leadershipTermId: number;
+  readonly leaderMemberId: number;
+}
+
 /** From a member to a client. */
 export type EgressMessage =
-  | (SessionEvent & { readonly detail: string })
+  | SessionEvent
   | NewLeaderEvent
   /** A message that a service has offered to the session. */
   | {

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { drill } from '../determinism-check.ts';
 import { runCluster } from '../testing.ts';
-import { EXTENSION } from '#solution/aeron-cluster/auction-timers';
-import { timedAuction, timedAuctionProtocol } from './timed-auction.ts';
+import { EXTENSION, timedAuction, timedAuctionProtocol } from './timed-auction.ts';
 import { ExpandableArrayBuffer } from '../buffer.ts';
 
 const requestLine = (at: number, text: string) => `at ${at}ms client ana sends "${text}" to client`;

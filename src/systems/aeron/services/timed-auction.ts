@@ -1,7 +1,194 @@
-import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
-import type { DirectBuffer } from '../buffer.ts';
+import { ExpandableArrayBuffer, type DirectBuffer } from '../buffer.ts';
 import type { ClientMessageCodec } from '../client.ts';
 import type { Application } from '../cluster.ts';
+import {
+  ADMIN_ACTION,
+  BACK_PRESSURED,
+  type ClientSession,
+  type Cluster,
+  type ClusteredService,
+  type ExclusivePublication,
+  type Image,
+} from '../service.ts';
+
+/** In milliseconds, like all times in this file. */
+export const EXTENSION = 300;
+
+/** The request types, stored in a request's second long. */
+const OPEN = 1;
+const BID = 2;
+const WITHDRAW = 3;
+
+/** How many times a response is offered before it is dropped. */
+const MAX_ATTEMPTS = 3;
+
+interface Auction {
+  readonly isOpen: boolean;
+  readonly deadline: number;
+  /** 0 before the first bid. */
+  readonly bestPrice: number;
+  /** The customer with the highest bid; -1 before the first bid. */
+  readonly winner: number;
+}
+
+class AuctionHouse implements ClusteredService {
+  /** By ID. An auction that is over stays here. */
+  private readonly auctions = new Map<number, Auction>();
+  private cluster!: Cluster;
+
+  /** @returns false if there is, or was, an auction with this ID */
+  private open(id: number, duration: number, timestamp: number): boolean {
+    if (this.auctions.has(id)) return false;
+    const deadline = timestamp + duration;
+    this.auctions.set(id, { isOpen: true, deadline, bestPrice: 0, winner: -1 });
+    this.schedule(id, deadline);
+    return true;
+  }
+
+  /** @returns whether the bid was accepted */
+  private bid(id: number, price: number, customerId: number, timestamp: number): boolean {
+    const auction = this.inTime(id, timestamp);
+    if (!auction || price <= auction.bestPrice) return false;
+    const deadline = Math.max(auction.deadline, timestamp + EXTENSION);
+    const taken = { bestPrice: price, winner: customerId };
+    this.auctions.set(id, { ...auction, ...taken, deadline });
+    if (deadline !== auction.deadline) this.schedule(id, deadline);
+    return true;
+  }
+
+  /** @returns whether the auction has been withdrawn */
+  private withdraw(id: number, timestamp: number): boolean {
+    const auction = this.inTime(id, timestamp);
+    if (!auction) return false;
+    const nobody = { bestPrice: 0, winner: -1 };
+    this.auctions.set(id, { ...auction, ...nobody, isOpen: false });
+    const { cluster } = this;
+    cluster.idleStrategy.reset();
+    while (!cluster.cancelTimer(id)) cluster.idleStrategy.idle();
+    return true;
+  }
+
+  /** The auction, if it accepts bids at that time. */
+  private inTime(id: number, timestamp: number): Auction | undefined {
+    const auction = this.auctions.get(id);
+    return auction?.isOpen && timestamp < auction.deadline ? auction : undefined;
+  }
+
+  private schedule(id: number, deadline: number): void {
+    const { cluster } = this;
+    cluster.idleStrategy.reset();
+    while (!cluster.scheduleTimer(id, deadline)) cluster.idleStrategy.idle();
+  }
+
+  onTimerEvent(correlationId: number, timestamp: number): void {
+    const auction = this.auctions.get(correlationId);
+    if (!auction?.isOpen) return;
+    if (timestamp < auction.deadline) {
+      this.schedule(correlationId, auction.deadline);
+      return;
+    }
+    this.auctions.set(correlationId, { ...auction, isOpen: false });
+    this.tellAll(correlationId);
+  }
+
+  /** Tells every session the state of the auction. */
+  private tellAll(id: number): void {
+    for (const session of this.cluster.clientSessions()) this.tell(session, -1, true, id);
+  }
+
+  onStart(cluster: Cluster, snapshotImage: Image | null): void {
+    this.cluster = cluster;
+    if (snapshotImage !== null) this.loadSnapshot(snapshotImage);
+  }
+
+  onSessionMessage(
+    session: ClientSession | null,
+    timestamp: number,
+    buffer: DirectBuffer,
+    offset: number,
+    length: number,
+  ): void {
+    const [correlationId, kind, id, ...amounts] = readLongs(buffer, offset, length);
+    if (correlationId === undefined || id === undefined) return;
+    const [one = 0, other = 0] = amounts;
+    let isDone = false;
+    if (kind === OPEN) isDone = this.open(id, one, timestamp);
+    if (kind === BID) isDone = this.bid(id, one, other, timestamp);
+    if (kind === WITHDRAW) isDone = this.withdraw(id, timestamp);
+    if (session !== null) this.tell(session, correlationId, isDone, id);
+  }
+
+  /**
+   * Sends the correlation ID, 1 for success, and the auction: its ID, 1 if it's
+   * open, its deadline, best price and winner.
+   */
+  private tell(session: ClientSession, correlationId: number, isDone: boolean, id: number): void {
+    const longs = [correlationId, isDone ? 1 : 0, ...this.longsOf(id)];
+    const buffer = bufferOf(longs);
+    this.cluster.idleStrategy.reset();
+    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
+      const result = session.offer(buffer, 0, 8 * longs.length);
+      if (result !== BACK_PRESSURED && result !== ADMIN_ACTION) return;
+      this.cluster.idleStrategy.idle();
+    }
+  }
+
+  private longsOf(id: number): number[] {
+    const auction = this.auctions.get(id);
+    if (!auction) return [id, 0, 0, 0, -1];
+    const { isOpen, deadline, bestPrice, winner } = auction;
+    return [id, isOpen ? 1 : 0, deadline, bestPrice, winner];
+  }
+
+  onTakeSnapshot(snapshotPublication: ExclusivePublication): void {
+    for (const id of this.auctions.keys()) {
+      const longs = this.longsOf(id);
+      const buffer = bufferOf(longs);
+      const offer = () => snapshotPublication.offer(buffer, 0, 8 * longs.length);
+      if (this.untilTaken(offer) < 0) throw new Error('No snapshot was written.');
+    }
+  }
+
+  /** Retries without a limit, so use it only for snapshots. */
+  private untilTaken(offer: () => number): number {
+    for (;;) {
+      const result = offer();
+      if (result !== BACK_PRESSURED && result !== ADMIN_ACTION) return result;
+      this.cluster.idleStrategy.idle();
+    }
+  }
+
+  private loadSnapshot(snapshotImage: Image): void {
+    while (!snapshotImage.isEndOfStream) {
+      const fragments = snapshotImage.poll((buffer, offset, length) => {
+        const longs = readLongs(buffer, offset, length);
+        const [id = 0, open, deadline = 0, bestPrice = 0, winner = -1] = longs;
+        this.auctions.set(id, {
+          isOpen: open === 1,
+          deadline,
+          bestPrice,
+          winner,
+        });
+      }, 1);
+      this.cluster.idleStrategy.idle(fragments);
+    }
+  }
+
+  onSessionOpen(): void {}
+  onSessionClose(): void {}
+  onRoleChange(): void {}
+  onTerminate(): void {}
+}
+
+/** Reads as many complete longs as fit in `length`. */
+const readLongs = (buffer: DirectBuffer, offset: number, length: number): number[] =>
+  Array.from({ length: length >> 3 }, (_, at) => buffer.getLong(offset + 8 * at));
+
+function bufferOf(longs: readonly number[]): ExpandableArrayBuffer {
+  const buffer = new ExpandableArrayBuffer(8 * longs.length);
+  longs.forEach((long, at) => buffer.putLong(8 * at, long));
+  return buffer;
+}
 
 const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
   [/^open (\d+) for (\d+)ms$/, (auction, duration) => [1, auction!, duration!]],
@@ -22,7 +209,7 @@ export const timedAuctionProtocol: ClientMessageCodec = {
     return 8 * longs.length;
   },
   decode(buffer) {
-    const [correlationId = 0, isDone, ...auction] = readLongs(buffer, 7);
+    const [correlationId = 0, isDone, ...auction] = readLongs(buffer, 0, 7 * 8);
     const text = formatAuction(auction);
     return correlationId < 0
       ? { correlationId: null, words: text }
@@ -37,10 +224,7 @@ function formatAuction([id, isOpen, deadline, price, winner]: readonly number[])
   return price ? `auction ${id} is sold for ${best}` : `auction ${id} is over, ${best}`;
 }
 
-const readLongs = (buffer: DirectBuffer, count: number): readonly number[] =>
-  Array.from({ length: count }, (_, at) => buffer.getLong(8 * at));
-
-/** Auctions that a timer of the cluster ends: the reference solution of the exercise. */
+/** Auctions that are closed by cluster timers. */
 export const timedAuction: Application = {
   service: () => new AuctionHouse(),
   protocol: timedAuctionProtocol,
