@@ -1,16 +1,31 @@
-import type { RecordingLog, TermEntry } from '#solution/aeron-cluster/recovery-plan';
-
 /**
  * What a member knows about its log: where each leadership term begins, and which snapshots exist. This is Aeron's
- * `RecordingLog`, stored in `recording.log`. Entries are appended and marked invalid, but never deleted. Its types, and
- * the plan by which a member recovers, are those of the exercise.
+ * `RecordingLog`, stored in `recording.log`. Entries are appended and marked invalid, but never deleted.
  */
-export type {
-  RecordingLog,
-  RecordingLogEntry,
-  SnapshotEntry,
-  TermEntry,
-} from '#solution/aeron-cluster/recovery-plan';
+export type RecordingLog = readonly RecordingLogEntry[];
+
+export type RecordingLogEntry = TermEntry | SnapshotEntry;
+
+export interface TermEntry {
+  readonly type: 'TERM';
+  readonly leadershipTermId: number;
+  /** Where the term begins in the log, in bytes. Later terms begin later. */
+  readonly termBaseLogPosition: number;
+  readonly timestamp: number;
+  readonly isValid: boolean;
+}
+
+export interface SnapshotEntry {
+  readonly type: 'SNAPSHOT';
+  readonly leadershipTermId: number;
+  readonly termBaseLogPosition: number;
+  /** The snapshot includes every entry up to this position. */
+  readonly logPosition: number;
+  readonly timestamp: number;
+  /** -1 is the consensus module; services count from 0. */
+  readonly serviceId: number;
+  readonly isValid: boolean;
+}
 
 export const consensusModuleServiceId = -1;
 

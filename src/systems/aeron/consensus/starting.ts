@@ -1,7 +1,7 @@
-import { createRecoveryPlan } from '#solution/aeron-cluster/recovery-plan';
 import { isTorn, type Disk, type NodeId } from '../../../sim/index.ts';
 import { appendPositionOf, truncate, type AeronLog, type AeronLogEntry } from '../log.ts';
 import { invalidate, type RecordingLog, type RecordingLogEntry } from '../recording-log.ts';
+import { createRecoveryPlan } from '../recovery-plan.ts';
 import { callbackContextOf, snapshotKey, type MemberSnapshot } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { lead } from './leading.ts';
