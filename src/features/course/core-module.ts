@@ -22,7 +22,7 @@ export const coreModuleOutline = {
     'raft/log-replication': ['raft/append-entries'],
     'raft/safety': ['raft/advance-commit'],
   },
-  'aeron-cluster': { 'aeron-cluster/from-raft-to-aeron-cluster': [] },
+  'aeron-cluster': { 'aeron-cluster/from-raft-to-aeron-cluster': ['aeron-cluster/first-service'] },
   events: {
     'events/commands-events-and-queries': [],
     'events/event-notification': ['events/ship-paid-order', 'events/ship-exactly-once'],

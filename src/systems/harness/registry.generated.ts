@@ -3,6 +3,7 @@ import type { ModelCheckSpec } from './model-spec.ts';
 import type { RegisteredSystem } from './exercise-system.ts';
 import { system as aeronClusterAuctionServiceSystem } from '../../../test/exercises/aeron-cluster/auction-service/system.ts';
 import { system as aeronClusterAuctionTimersSystem } from '../../../test/exercises/aeron-cluster/auction-timers/system.ts';
+import { system as aeronClusterFirstServiceSystem } from '../../../test/exercises/aeron-cluster/first-service/system.ts';
 import { system as aeronClusterServiceSnapshotSystem } from '../../../test/exercises/aeron-cluster/service-snapshot/system.ts';
 import { system as capstoneFaultInjectionSystem } from '../../../test/exercises/capstone/fault-injection/system.ts';
 import { system as eventsEventCarriedStateSystem } from '../../../test/exercises/events/event-carried-state/system.ts';
@@ -34,6 +35,7 @@ import { modelCheckSpec as totalOrderingSequencerSpec } from '../../../test/exer
 export const systems: readonly RegisteredSystem[] = [
   { exercise: 'aeron-cluster/auction-service', ...aeronClusterAuctionServiceSystem },
   { exercise: 'aeron-cluster/auction-timers', ...aeronClusterAuctionTimersSystem },
+  { exercise: 'aeron-cluster/first-service', ...aeronClusterFirstServiceSystem },
   { exercise: 'aeron-cluster/service-snapshot', ...aeronClusterServiceSnapshotSystem },
   { exercise: 'capstone/fault-injection', ...capstoneFaultInjectionSystem },
   { exercise: 'events/event-carried-state', ...eventsEventCarriedStateSystem },

@@ -1,0 +1,60 @@
+/**
+ * Ben bids €50 for a painting, Ana bids €90, and the leader crashes. Write the
+ * service that still knows that Ana is winning. All three members run it.
+ *
+ * ```text
+ * request  { correlationId: 3, bidderId: 2 (Ben), price: 60 }
+ * response { correlationId: 3, bidderId: 1 (Ana), price: 90 }
+ * ```
+ *
+ * - Respond to every bid with the one that's now winning. That's the highest
+ *   so far, or the earlier of two equal ones. Echo the correlation ID.
+ * - Bidding closes at `CLOSING_TIME`. A bid that the leader logs at that time
+ *   or later can't win. If no bid has won, respond with bidder 0 and price 0.
+ * - Crashes don't change the winner. A follower can take over at any time, and
+ *   a member that restarts replays the whole log into a new service.
+ *
+ * Send with `session.offer(this.response, 0, MESSAGE_LENGTH)`, and ignore its
+ * result for now.
+ */
+// Lesson: docs/04-aeron-cluster/01-from-raft-to-aeron-cluster/index.mdx
+import { unfinished } from '#course/unfinished';
+import {
+  ExpandableArrayBuffer,
+  type ClientSession,
+  type ClusteredService,
+  type DirectBuffer,
+  type Role,
+} from '#course/aeron';
+
+export const CLOSING_TIME = 3_000; // in milliseconds
+
+// Requests and responses are three longs: use `getLong` and `putLong`.
+const CORRELATION_ID_OFFSET = 0;
+const BIDDER_ID_OFFSET = 8;
+const PRICE_OFFSET = 16;
+const MESSAGE_LENGTH = 24;
+
+export class AuctionService implements ClusteredService {
+  private response = new ExpandableArrayBuffer();
+  // The state of the auction:
+
+  /** Called for each committed request, in log order. */
+  onSessionMessage(
+    session: ClientSession,
+    timestamp: number, // when the leader logged the request
+    buffer: DirectBuffer,
+    offset: number, // where in the buffer the request starts
+  ): void {
+    unfinished('read the bid, update the winner, and respond');
+  }
+
+  // Aeron requires these too. Nobody takes a snapshot in this exercise.
+  onStart(): void {}
+  onRoleChange(_newRole: Role): void {}
+  onSessionOpen(): void {}
+  onSessionClose(): void {}
+  onTimerEvent(): void {}
+  onTakeSnapshot(): void {}
+  onTerminate(): void {}
+}

@@ -1,0 +1,24 @@
+import type { ClientMessageCodec } from '../client.ts';
+
+/** The people in the exercises' stories, by ID. */
+export const people = ['nobody', 'Ana', 'Ben', 'Cleo'];
+
+export const nameOf = (id: number): string => people[id] ?? `customer ${id}`;
+
+/**
+ * The protocol of the exercises with one auction. A request is `Ana 90`, and a response is `Ana at €90`. Both are
+ * three longs: correlation ID, bidder ID and price.
+ */
+export const bidProtocol: ClientMessageCodec = {
+  encode(text, correlationId, buffer) {
+    const [name = '', price] = text.split(' ');
+    [correlationId, people.indexOf(name), Number(price)].forEach((value, at) =>
+      buffer.putLong(8 * at, value),
+    );
+    return 24;
+  },
+  decode: (buffer) => ({
+    correlationId: buffer.getLong(0),
+    words: `${nameOf(buffer.getLong(8))} at €${buffer.getLong(16)}`,
+  }),
+};

@@ -1,0 +1,212 @@
+import { dependentTest, recordStep } from '#suite';
+import { assert } from 'vitest';
+import {
+  bufferOf,
+  bytesOf,
+  clusterSystem,
+  createSolo,
+  ExpandableArrayBuffer,
+  type ClusteredService,
+} from '#course/aeron';
+import { bidProtocol as protocol } from '#course/aeron-services';
+import { parseScenario, runScenario } from '#course/sim';
+import { AuctionService } from '#exercise/aeron-cluster/first-service';
+
+const closingTime = 3_000;
+
+const service = (): ClusteredService => new AuctionService();
+
+/** A new auction on a leader without followers, where the test chooses each timestamp. */
+function createLeader() {
+  let correlationId = 40;
+  let response = { length: 0, correlationId: 0 as number | null, words: '' };
+  const member = createSolo({
+    service,
+    describe(bytes) {
+      const length = bytes.length / 2;
+      response = { ...protocol.decode(bufferOf(bytes.padEnd(48, '0')), length), length };
+      return response.words;
+    },
+  });
+  return {
+    /** @returns the winning bid, according to the response */
+    bid(name: string, price: number, timestamp: number): string {
+      const request = new ExpandableArrayBuffer();
+      const length = protocol.encode(`${name} ${price}`, ++correlationId, request);
+      recordStep(`${timestamp} ms: ${name} bids €${price}`);
+      const payload = { bytes: bytesOf(request, 0, length), says: `${name} ${price}` };
+      const sent = member.take({ kind: 'SessionMessage', clusterSessionId: 1, payload }, timestamp);
+      const count = sent['session 1 receives']?.length ?? 0;
+      assert(count > 0, `${name} bid €${price} and never got a response.`);
+      assert(count === 1, `${name} bid once and got ${count} responses.`);
+      assert(
+        response.length === 24,
+        `${name} can’t read the response: it has ${response.length} bytes, not 24.`,
+      );
+      assert(
+        response.correlationId === correlationId,
+        `${name}’s client ignored the response: its correlation ID is ${response.correlationId}, but the request’s was ${correlationId}.`,
+      );
+      recordStep(`Response: ${response.words}`);
+      return response.words;
+    },
+  };
+}
+
+/** Runs a scenario on three members, of which m1 is elected first. Its last bid is the one that's checked. */
+function checkLastResponse(lines: string, expected: string, consequence: (received: string) => string): void {
+  const system = clusterSystem({ service, protocol }, { members: 3, retries: true });
+  const { trace, failure } = runScenario(
+    system,
+    parseScenario(`seed 5\nlatency 1ms to 5ms\n${lines}`, system),
+  );
+  let received: string | undefined;
+  for (const event of trace.events) {
+    const at = `${Math.round(event.at)} ms:`;
+    if (event.kind === 'note' && event.text.includes('becomes leader'))
+      recordStep(`${at} ${event.node} becomes the leader`);
+    if (event.kind === 'stop') recordStep(`${at} ${event.node} crashes`);
+    if (event.kind === 'start' && event.at > 0) recordStep(`${at} ${event.node} restarts`);
+    if (event.kind === 'invoke') {
+      received = undefined;
+      recordStep(`${at} ${String(event.command).replace(' ', ' bids €')}`);
+    }
+    if (event.kind === 'return') {
+      received = String(event.reply);
+      recordStep(`Response: ${received}`);
+    }
+  }
+  assert(!failure, failure?.sentence ?? '');
+  assert(received !== undefined, 'The last bid never got a response.');
+  assert(received === expected, consequence(received));
+}
+
+dependentTest(
+  'responds to the first bid',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Where in its buffer does the request start, and where does your response?',
+        'Read with `buffer.getLong(offset + PRICE_OFFSET)`, and write with `this.response.putLong(PRICE_OFFSET, …)`.',
+      ],
+    },
+  },
+  () => {
+    const { bid } = createLeader();
+    const winner = bid('Ben', 50, 400);
+    assert(
+      winner === 'Ben at €50',
+      `Ben’s €50 is the only bid, but he was told that the winner is ${winner}.`,
+    );
+  },
+);
+
+dependentTest(
+  'responds with the highest bid, or the earlier of two equal ones',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What does the service have to remember from one bid to the next?',
+        'Keep the winning bidder and price in fields of the service, not in static or top-level variables, and replace them only for a higher price.',
+      ],
+    },
+  },
+  () => {
+    const { bid } = createLeader();
+    const first = bid('Cleo', 10, 400);
+    assert(
+      first === 'Cleo at €10',
+      `Cleo’s €10 is the only bid in a new auction, but the winner is ${first}.`,
+    );
+    const higher = bid('Ana', 90, 500);
+    assert(higher === 'Ana at €90', `Ana bid the most, €90, but she was told that the winner is ${higher}.`);
+    const lower = bid('Ben', 60, 600);
+    assert(
+      lower === 'Ana at €90',
+      `Ben’s €60 doesn’t beat Ana’s €90, but he was told that the winner is ${lower}.`,
+    );
+    const equal = bid('Ben', 90, 700);
+    assert(equal === 'Ana at €90', `Ana bid €90 first, but Ben matched it and the winner is now ${equal}.`);
+    const record = bid('Cleo', 5_000_000_000, 800);
+    assert(
+      record === 'Cleo at €5000000000',
+      `Cleo bid €5000000000, which needs a long, but the winner is ${record}.`,
+    );
+  },
+);
+
+dependentTest(
+  'keeps the winner when the leader crashes',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'The new leader was a follower when Ana bid. What did your service do with her bid there?',
+        'Every member must do the same with every request, whatever its role. Aeron discards a follower’s responses for you.',
+      ],
+    },
+  },
+  () =>
+    checkLastResponse(
+      `at 400ms client ben sends "Ben 50" to client
+     at 500ms client ana sends "Ana 90" to client
+     at 600ms stop m1
+     at 700ms client ben sends "Ben 60" to client
+     until 2500ms`,
+      'Ana at €90',
+      (winner) => `Ana’s €90 was confirmed, but after the failover the painting goes to ${winner}.`,
+    ),
+);
+
+dependentTest(
+  'accepts bids until the closing time, and none from then on',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What should a bidder be told if `timestamp` is exactly `CLOSING_TIME`?',
+        'A late bid changes nothing, but it still gets a response.',
+      ],
+    },
+  },
+  () => {
+    const { bid } = createLeader();
+    const inTime = bid('Ana', 90, closingTime - 1);
+    assert(inTime === 'Ana at €90', `Ana’s bid was logged just in time, but the winner is ${inTime}.`);
+    for (const timestamp of [closingTime, closingTime + 500]) {
+      const late = bid('Ben', 200, timestamp);
+      assert(
+        late === 'Ana at €90',
+        `Ben bid after the auction had closed, but the painting goes to ${late}.`,
+      );
+    }
+    recordStep('Another auction starts');
+    const unsold = createLeader();
+    const winner = unsold.bid('Ben', 200, closingTime);
+    assert(winner === 'nobody at €0', `Nobody bid in time, but the painting goes to ${winner}.`);
+  },
+);
+
+dependentTest(
+  'keeps the winner when the members replay the log after closing time',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Ana’s bid is processed twice: once at about 400 ms, and again after the restart. What does your code see differently the second time?',
+        'The clock has moved on, but `timestamp` is part of the log.',
+      ],
+    },
+  },
+  () =>
+    checkLastResponse(
+      `at 400ms client ana sends "Ana 90" to client
+     ${['m0', 'm1', 'm2'].map((member) => `at 3100ms stop ${member}\nat 3200ms restart ${member}`).join('\n')}
+     at 4500ms client ben sends "Ben 60" to client
+     until 7s`,
+      'Ana at €90',
+      (winner) => `Ana had won with €90, but after a restart the same log gives the painting to ${winner}.`,
+    ),
+);
