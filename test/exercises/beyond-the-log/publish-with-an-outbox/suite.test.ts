@@ -1,0 +1,241 @@
+import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import { assert } from 'vitest';
+import { OrderService, type Order, type OrderEvent } from '#exercise/beyond-the-log/publish-with-an-outbox';
+
+interface Tables {
+  orders: Order[];
+  outbox: OrderEvent[];
+}
+
+/** A database and a broker, and an order service that is replaced whenever it crashes. */
+function createShop(fault?: InjectedFault) {
+  let committed: Tables = { orders: [], outbox: [] };
+  const published: number[] = [];
+  const publishedEarly: number[] = [];
+  const confirmedToCustomer: Order[] = [];
+  let isBrokerDown = false;
+  const savedAs = (orderId: number) => committed.orders.filter((order) => order.orderId === orderId);
+
+  const service = createProcess((connect) => {
+    // This belongs to the connection, so a crash rolls it back.
+    let uncommitted: Tables | undefined;
+    const tables = () => uncommitted ?? committed;
+    const { commit } = connect('db', { commit: () => void (committed = tables()) });
+    return new OrderService(
+      connect('db', {
+        insertOrder: (order: Order) => void tables().orders.push(order),
+        insertIntoOutbox: (event: OrderEvent) => void tables().outbox.push(event),
+        readOutbox: () => tables().outbox,
+        deleteFromOutbox({ orderId }: OrderEvent) {
+          tables().outbox = tables().outbox.filter((event) => event.orderId !== orderId);
+        },
+        async transaction(work: () => Promise<void>) {
+          if (uncommitted) return work();
+          uncommitted = { orders: [...committed.orders], outbox: [...committed.outbox] };
+          try {
+            await work();
+            await commit();
+          } finally {
+            uncommitted = undefined;
+          }
+        },
+      }),
+      connect('broker', {
+        publish({ type, orderId }: OrderEvent) {
+          if (isBrokerDown) throw new Error('The broker is down.');
+          if (type !== 'OrderPlaced') return;
+          published.push(orderId);
+          if (savedAs(orderId).length === 0) publishedEarly.push(orderId);
+        },
+      }),
+    );
+  });
+
+  const run = (step: string, call: (instance: OrderService) => Promise<void>) =>
+    service.run(step, call, fault).catch((error: unknown) => {
+      if (!isBrokerDown || (error instanceof Error && error.name === 'AssertionError')) throw error;
+    });
+  const tick = () => run('The timer calls `relay`', (instance) => instance.relay());
+
+  return {
+    published,
+    tick,
+    /** @returns whether the request succeeded */
+    async order(orderId: number, item: string): Promise<boolean> {
+      await run(`Ana orders a ${item}`, async (instance) => {
+        await instance.placeOrder({ orderId, item });
+        confirmedToCustomer.push({ orderId, item });
+      });
+      return confirmedToCustomer.at(-1)?.orderId === orderId;
+    },
+    setBrokerDown(isDown: boolean) {
+      recordStep(isDown ? 'The broker goes down' : 'The broker is back');
+      isBrokerDown = isDown;
+    },
+    restart() {
+      recordStep('The service restarts');
+      service.restart();
+    },
+    /** Runs the relay until the outbox is empty, or clearly never will be. A relay can take one event at a time. */
+    async settle() {
+      let runsLeft = committed.outbox.length + 2;
+      do await tick();
+      while (committed.outbox.length > 0 && --runsLeft > 0);
+    },
+    checkSaved() {
+      for (const { orderId, item } of confirmedToCustomer) {
+        const saved = savedAs(orderId);
+        assert(
+          saved.length > 0,
+          `Ana was told that order ${orderId} succeeded, but it isn’t in the database.`,
+        );
+        assert(saved.length === 1, `Order ${orderId} was saved ${saved.length} times.`);
+        assert(saved[0]!.item === item, `Ana ordered a ${item}, but the database says “${saved[0]!.item}”.`);
+      }
+    },
+    checkPublished() {
+      for (const orderId of publishedEarly)
+        assert.fail(
+          savedAs(orderId).length > 0
+            ? `Ana was thanked for order ${orderId} before it was committed, so a crash could still have undone it.`
+            : `Ana was thanked for order ${orderId}, which isn’t in the database.`,
+        );
+      for (const { orderId } of committed.orders)
+        assert(
+          published.includes(orderId),
+          `Order ${orderId} is saved, but Ana never gets her email, because its \`OrderPlaced\` didn’t reach the broker.`,
+        );
+    },
+  };
+}
+
+/** Takes two orders and relays them, once for each call that the solution makes, with the fault at that call. */
+const atEveryCall = (kind: InjectedFault['kind']) =>
+  forEachFault(kind, async (fault) => {
+    const shop = createShop(fault);
+    await shop.order(7, 'lamp');
+    await shop.order(8, 'chair');
+    await shop.settle();
+    shop.checkSaved();
+    shop.checkPublished();
+  });
+
+dependentTest(
+  'saves an order',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What has to be in the database when `placeOrder` returns?',
+        'Start with `await this.db.insertOrder(order)`.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.order(7, 'lamp');
+    shop.checkSaved();
+  },
+);
+
+dependentTest(
+  'publishes an event for each order after it’s saved',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Follow `OrderPlaced` from start to end. What records that it’s due, and what publishes it?',
+        'Insert it into the outbox in `placeOrder`. In `relay`, publish every event that you find there.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.order(8, 'chair');
+    await shop.order(9, 'table');
+    await shop.settle();
+    shop.checkPublished();
+    await shop.order(7, 'lamp');
+    await shop.settle();
+    shop.checkSaved();
+    shop.checkPublished();
+  },
+);
+
+dependentTest(
+  'stops publishing an event that the broker has confirmed',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'How can the next run of the relay tell that an event is no longer due, even after a restart?',
+        'Delete it from the outbox.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.order(7, 'lamp');
+    await shop.settle();
+    const count = shop.published.length;
+    await shop.tick();
+    assert(shop.published.length === count, 'The email service receives order 7 every second, forever.');
+    shop.restart();
+    await shop.tick();
+    assert(
+      shop.published.length === count,
+      'The email service receives order 7 after every restart, forever.',
+    );
+  },
+);
+
+dependentTest(
+  'after a crash at any point, there is an order and its event, or neither',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find CRASH in the list. At that moment, does the outbox have exactly the events that are still due?',
+        'Save the order and its outbox row in one transaction, and delete the row only after it’s published.',
+      ],
+    },
+  },
+  () => atEveryCall('crash'),
+);
+
+dependentTest(
+  'takes orders while the broker is down, and publishes them later',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which of your two methods needs the broker, and what does it leave behind when `publish` throws?',
+        'Publish only from the relay, and keep an event in the outbox until `publish` has succeeded.',
+      ],
+    },
+  },
+  async () => {
+    const shop = createShop();
+    shop.setBrokerDown(true);
+    assert(await shop.order(7, 'lamp'), 'Ana’s request failed, only because the broker is down.');
+    shop.checkSaved();
+    for (let second = 0; second < 12; second++) await shop.tick();
+    shop.setBrokerDown(false);
+    await shop.settle();
+    shop.checkPublished();
+  },
+);
+
+dependentTest(
+  'after a call that throws, there is an order and its event, or neither',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find the call that throws. What did your code do, although that call had no effect?',
+        'Let the error propagate. That rolls back the transaction, and tells Ana that her order failed.',
+      ],
+    },
+  },
+  () => atEveryCall('error'),
+);
