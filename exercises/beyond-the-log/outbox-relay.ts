@@ -1,91 +1,70 @@
 /**
- * Write a change data capture relay. It reads a database's write-ahead log, and
- * publishes the rows of the `outbox` table as events. It can crash at any
- * moment, losing its memory, and then restarts from its saved checkpoint (its
- * `place`).
+ * The bank has replaced polling with a relay that reads the write-ahead log. It
+ * worked for weeks. Then the relay restarted, and Ana's lamp was never shipped,
+ * although her payment had committed. Fix `CdcRelay`.
  *
- * - Publish only committed rows, in commit order. Entries of different
- *   transactions are interleaved in the log. Send a transaction's rows as one
- *   batch when you read its commit. Send nothing for a transaction that rolled
- *   back or has no outbox rows.
- * - Never lose an event. A batch can be lost until the broker acknowledges it.
- *   So the checkpoint must not pass anything that the relay would need after a
- *   restart: an unacknowledged batch, or a transaction that is still open.
- * - Don't resend an acknowledged batch. After a restart, the relay can read it
- *   in the log again, and must skip it.
- * - The database can delete its log up to the checkpoint. If the relay needs no
- *   earlier entry, the checkpoint is the next entry. It must advance even when
- *   only other tables are written, or the disk eventually fills up.
- * - Don't mutate the relay. Return a new one.
+ * ```text
+ * 1: transaction 1 writes 'Ana paid'    3: transaction 2 commits
+ * 2: transaction 2 writes 'Ben paid'    4: transaction 1 commits
+ *   → publishes 'Ben paid', and then 'Ana paid'
+ * ```
+ *
+ * - Publish the committed rows of the `outbox` table, in commit order.
+ * - Lose no event in a crash. The relay can crash after any call, and an error
+ *   restarts it too. Consumers ignore events that they've already received.
+ * - Don't let the log fill the disk. Transactions can overlap all day, but as
+ *   long as each is short, the database must retain fewer than 100 entries.
  */
 // Lesson: docs/06-beyond-the-log/02-change-data-capture/index.mdx
-import { unfinished } from '#course/unfinished';
 
-/** The first entry of the log has position 1. */
-export type Position = number;
-
-export type Entry =
-  /** A transaction wrote a row to the outbox. */
-  | { readonly kind: 'row'; readonly tx: number; readonly event: string }
-  /** A transaction wrote to another table. */
-  | { readonly kind: 'other'; readonly tx: number }
-  | { readonly kind: 'commit' | 'rollback'; readonly tx: number };
-
-/** The checkpoint, which is persisted and survives a crash. */
-export interface Place {
-  /** The position from which the relay reads after a restart. */
-  readonly readFrom: Position;
-  /** The last commit that the broker has acknowledged, or 0. */
-  readonly confirmed: Position;
+export interface Write {
+  type: 'write';
+  position: number; // 1 for the first entry of the log
+  txId: number;
+  table: string;
+  row: string;
 }
 
-export interface Relay {
-  /** The position of the next entry to read. */
-  readonly next: Position;
-  readonly confirmed: Position;
-  /** Unfinished transactions that have outbox rows. */
-  readonly open: readonly Transaction[];
-  /** Batches that are sent but not acknowledged, ordered by ID. */
-  readonly sent: readonly Batch[];
+export interface TransactionEnd {
+  type: 'commit' | 'rollback';
+  position: number;
+  txId: number;
 }
 
-export interface Transaction {
-  readonly tx: number;
-  /** The position of its first row. */
-  readonly first: Position;
-  readonly events: readonly string[];
+export interface ReplicationSlot {
+  /**
+   * The database deletes its log up to and including this position, which is 0
+   * at first. After a restart, the relay receives the entries that follow it.
+   */
+  saveCheckpoint(position: number): Promise<void>;
 }
 
-export interface Batch {
-  /** The position of the commit, so a resent batch has the same ID. */
-  readonly id: Position;
-  /** The position of its transaction's first row. */
-  readonly first: Position;
-  readonly events: readonly string[];
+export interface Broker {
+  publish(event: string): Promise<void>;
 }
 
-export interface Step {
-  readonly relay: Relay;
-  /** The batch to send now, if any. */
-  readonly send: Batch | null;
-}
+export class CdcRelay {
+  private slot: ReplicationSlot;
+  private broker: Broker;
+  private buffered: Write[] = [];
 
-/** Starts the relay, or restarts it after a crash. */
-export function start(place: Place): Relay {
-  unfinished('start from the checkpoint');
-}
+  constructor(slot: ReplicationSlot, broker: Broker) {
+    this.slot = slot;
+    this.broker = broker;
+  }
 
-/** Processes the entry at `relay.next`. */
-export function read(relay: Relay, entry: Entry): Step {
-  unfinished('collect the rows, and send them at the commit');
-}
+  /** Receives the entries of the log in order, one at a time. */
+  async onEntry(entry: Write | TransactionEnd): Promise<void> {
+    if (entry.type === 'write') {
+      if (entry.table === 'outbox') this.buffered.push(entry);
+      return;
+    }
 
-/** The broker has acknowledged this batch and all earlier ones. */
-export function confirm(relay: Relay, id: Position): Relay {
-  unfinished('drop the acknowledged batches');
-}
-
-/** The latest checkpoint from which a restart loses no event. */
-export function placeOf(relay: Relay): Place {
-  unfinished('find the first entry that is still needed');
+    const writes = this.buffered.filter(({ txId }) => txId === entry.txId);
+    this.buffered = this.buffered.filter(({ txId }) => txId !== entry.txId);
+    if (entry.type === 'commit') {
+      for (const write of writes) await this.broker.publish(write.row);
+    }
+    await this.slot.saveCheckpoint(entry.position);
+  }
 }

@@ -22,7 +22,6 @@ const invariants: Readonly<Record<string, string>> = {
   'beyond-the-log/fencing': 'unique(it.jobs, "id")',
   'operations/group-commit': 'unique([...(it.syncing ?? []), ...(it.waiting ?? [])], "id")',
   'operations/quorum-loss-recovery': `${logOfTerm} && ${committed}`,
-  'beyond-the-log/outbox-relay': 'unique(it.open, "tx") && unique(it.sent, "id") && sorted(it.sent, "id")',
   'raft/advance-commit': `${logOfTerm} && ${committed} && unique(it.members)`,
   'raft/append-entries': `${logOfTerm} && ${committed} && sorted(it.entries, "term") && !(it.prevLogTerm > it.term)`,
   'raft/membership-change': `${logOfTerm} && ${committed} && unique(it.initialMembers)`,

@@ -1,263 +1,306 @@
-import { defineRandomizedTest, edgeCase, longHistory, requireEarlierTests } from '#suite';
-import { describe, expect, it } from 'vitest';
 import {
-  confirm,
-  placeOf,
-  read,
-  start,
-  type Batch,
-  type Entry,
-  type Place,
-  type Relay,
-} from '#exercise/beyond-the-log/outbox-relay';
+  createProcess,
+  dependentTest,
+  forEachFault,
+  longHistory,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
+import { assert } from 'vitest';
+import { CdcRelay, type TransactionEnd, type Write } from '#exercise/beyond-the-log/outbox-relay';
 
-const row = (tx: number, event: string): Entry => ({ kind: 'row', tx, event });
-const other = (tx: number): Entry => ({ kind: 'other', tx });
-const commit = (tx: number): Entry => ({ kind: 'commit', tx });
-const rollback = (tx: number): Entry => ({ kind: 'rollback', tx });
+type Entry = Write | TransactionEnd;
 
-const beginning: Place = { readFrom: 1, confirmed: 0 };
+/** `logOf` assigns the positions. */
+const write = (txId: number, row: string, table = 'outbox'): Entry => ({
+  type: 'write',
+  position: 0,
+  txId,
+  table,
+  row,
+});
+const update = (txId: number) => write(txId, 'a new balance', 'account');
+const commit = (txId: number): Entry => ({ type: 'commit', position: 0, txId });
+const rollback = (txId: number): Entry => ({ type: 'rollback', position: 0, txId });
+const logOf = (entries: Entry[]) => entries.map((entry, index) => ({ ...entry, position: index + 1 }));
 
-/** Reads a log from a saved position to its end. */
-function readAll(log: readonly Entry[], from: Place = beginning) {
-  const sent: Batch[] = [];
-  let relay: Relay = start(from);
-  for (const entry of log.slice(from.readFrom - 1)) {
-    const step = read(relay, entry);
-    relay = step.relay;
-    if (step.send) sent.push(step.send);
-  }
-  return { relay, sent, events: sent.flatMap(({ events }) => events) };
+/** The entries of transactions 2, 3 and so on. */
+const repeat = (count: number, entriesOf: (txId: number) => Entry[]) =>
+  Array.from({ length: count }, (_, index) => entriesOf(index + 2)).flat();
+
+function describeEntry(entry: Entry): string {
+  const action =
+    entry.type === 'write'
+      ? `writes “${entry.row}” to \`${entry.table}\``
+      : { commit: 'commits', rollback: 'rolls back' }[entry.type];
+  return `Entry ${entry.position}: transaction ${entry.txId} ${action}`;
 }
 
-/** Ana’s transaction begins first, and ends last. */
-const log: readonly Entry[] = [
-  row(1, 'Ana paid'), // 1
-  row(2, 'Ben paid'), // 2
-  row(1, 'Ana got a receipt'), // 3
-  commit(2), // 4
-  commit(1), // 5
-];
+/** A database with this log, a broker, and a relay that resumes from its checkpoint after each crash. */
+function createBank(entries: Entry[]) {
+  const log = logOf(entries);
+  /** Event → the entry at which it was first published. */
+  const received = new Map<string, number>();
+  let checkpoint = 0;
+  let resumedAt = 1;
+  /** The last entry that the current relay has received. */
+  let position = 0;
 
-const onceOthersPass = requireEarlierTests('This follows once no other test fails.');
+  const committedRows = (end: number) => {
+    const rowsByTx = new Map<number, string[]>();
+    return log.slice(0, end).flatMap((entry) => {
+      const rows = rowsByTx.get(entry.txId) ?? [];
+      if (entry.type === 'write' && entry.table === 'outbox') rowsByTx.set(entry.txId, [...rows, entry.row]);
+      return entry.type === 'commit' ? [rows] : [];
+    });
+  };
 
-describe('an event', { meta: { requirement: 1 } }, () => {
-  it(
-    'is sent when its transaction commits, and not before',
-    { meta: { hint: "Collect each transaction's rows in relay.open. Send them when you read its commit." } },
-    () => {
-      const sentAfter = (entries: number) => readAll(log.slice(0, entries)).events.length;
-      expect({ 'before a commit': sentAfter(3), 'after one': sentAfter(4) }).toEqual({
-        'before a commit': 0,
-        'after one': 1,
-      });
-    },
+  const relay = createProcess(
+    (connect) =>
+      new CdcRelay(
+        connect('slot', {
+          saveCheckpoint(saved: number) {
+            assert(
+              Number.isInteger(saved) && saved <= position,
+              `The relay has read up to entry ${position}, so ${saved} can’t be its checkpoint.`,
+            );
+            if (saved < checkpoint) recordStep(`The log is already deleted up to entry ${checkpoint}`);
+            checkpoint = Math.max(checkpoint, saved);
+          },
+        }),
+        connect('broker', {
+          publish(event: string) {
+            if (!received.has(event)) received.set(event, position);
+          },
+        }),
+      ),
   );
 
-  it(
-    'is never sent if its transaction was rolled back',
-    { meta: { hint: "A rollback also ends the transaction, but there's nothing to send." } },
-    (context) => {
-      onceOthersPass(context);
-      expect(readAll([row(1, 'Ana paid'), row(2, 'Ben paid'), rollback(1), commit(2)]).events).toEqual([
-        'Ben paid',
-      ]);
-    },
-  );
+  function restart(): void {
+    recordStep(`The relay restarts, and resumes at entry ${checkpoint + 1}`);
+    relay.restart();
+    position = checkpoint;
+    resumedAt = checkpoint + 1;
+  }
 
-  it(
-    'is sent in commit order, with the rest of its transaction',
-    {
-      meta: {
-        hint: "Ana's transaction started first, but Ben's commit is earlier in the log. A batch's ID is the position of its commit.",
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      expect(readAll(log).sent.map(({ id, events }) => ({ id, events }))).toEqual([
-        { id: 4, events: ['Ben paid'] },
-        { id: 5, events: ['Ana paid', 'Ana got a receipt'] },
-      ]);
-    },
-  );
-});
-
-it(
-  'sends nothing for a transaction with no outbox rows',
-  { meta: { requirement: 1, hint: "Such a transaction isn't in relay.open when you read its commit." } },
-  () => {
-    expect(readAll([other(1), commit(1)]).sent).toEqual([]);
-  },
-);
-
-describe('the checkpoint', { meta: { requirement: 4 } }, () => {
-  it(
-    'is the next entry if everything is acknowledged',
-    { meta: { hint: 'With no open transaction and no unacknowledged batch, no earlier entry is needed.' } },
-    () => {
-      const { relay } = readAll(log);
-      expect(placeOf(confirm(relay, 5))).toEqual({ readFrom: 6, confirmed: 5 });
-    },
-  );
-
-  it(
-    'advances when only other tables are written',
-    {
-      meta: {
-        hint: "If nothing is sent, no acknowledgment arrives. The checkpoint must follow what you've read.",
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const busy = Array.from({ length: 100 }, (_, nth) => [other(nth), commit(nth)]).flat();
-      expect(placeOf(readAll(busy).relay).readFrom).toBe(201);
-    },
-  );
-
-  it(
-    'advances after a rollback',
-    { meta: { hint: 'Remove the transaction from relay.open, or the database retains its log forever.' } },
-    (context) => {
-      onceOthersPass(context);
-      expect(placeOf(readAll([row(1, 'Ana paid'), rollback(1)]).relay).readFrom).toBe(3);
-    },
-  );
-});
-
-describe('after a crash, the relay', () => {
-  it(
-    'does not resend an acknowledged batch',
-    {
-      meta: {
-        requirement: 3,
-        hint: "You restart at Ana's first row, and read Ben's commit again. Its position tells you whether the broker already has it.",
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const { relay } = readAll(log.slice(0, 4));
-      expect(readAll(log, placeOf(confirm(relay, 4))).events).not.toContain('Ben paid');
-    },
-  );
-
-  it(
-    'resends an unacknowledged batch with the same ID',
-    {
-      meta: {
-        requirement: 2,
-        hint: "Until the broker acknowledges a batch, you might have to reread its rows, so the checkpoint can't pass them.",
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const two = [row(1, 'Ana paid'), commit(1), row(2, 'Ben paid'), commit(2)];
-      const { relay } = readAll(two);
-      expect(readAll(two, placeOf(confirm(relay, 2))).sent.map(({ id }) => id)).toEqual([4]);
-    },
-  );
-
-  it(
-    'recovers all rows of a transaction that was open',
-    {
-      meta: {
-        requirement: 2,
-        hint: "Ana's first row is before Ben's commit. You can still need entries from before the last acknowledged commit.",
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const { relay } = readAll(log.slice(0, 4));
-      expect(readAll(log, placeOf(confirm(relay, 4))).events).toEqual(['Ana paid', 'Ana got a receipt']);
-    },
-  );
-
-  it(
-    'loses no event, whenever the crash happens',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'This test crashes the relay after every entry and every acknowledgment. Check the checkpoint that was saved.',
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const long = [
-        ...log,
-        other(3),
-        row(4, 'Mia paid'),
-        commit(3),
-        row(5, 'Tom paid'),
-        rollback(5),
-        commit(4),
-      ];
-      for (let cut = 0; cut <= long.length; cut++) {
-        const { relay, sent } = readAll(long.slice(0, cut));
-        for (let stored = 0; stored <= sent.length; stored++) {
-          const last = sent[stored - 1];
-          const place = placeOf(last ? confirm(relay, last.id) : relay);
-          const before = sent.slice(0, stored).flatMap(({ events }) => events);
-          expect([...before, ...readAll(long, place).events]).toEqual(readAll(long).events);
-        }
+  return {
+    restart,
+    retained: () => position - checkpoint,
+    async readUpTo(end = log.length, fault?: InjectedFault) {
+      while (position < end) {
+        const entry = log[position++]!;
+        let hasReturned = false;
+        await relay.run(
+          describeEntry(entry),
+          async (instance) => {
+            await instance.onEntry({ ...entry });
+            hasReturned = true;
+          },
+          fault,
+        );
+        if (!hasReturned) restart();
       }
     },
-  );
-});
-
-it(
-  'does not mutate the relay',
-  {
-    meta: {
-      requirement: 5,
-      hint: 'Build new arrays and objects. push and splice mutate the ones that you were given.',
+    checkEvents() {
+      for (const [event, readUpTo] of received)
+        assert(
+          committedRows(readUpTo).flat().includes(event),
+          `The shop received “${event}”, which at that point wasn’t a committed row of \`outbox\`.`,
+        );
+      const transactions = committedRows(log.length);
+      for (const event of transactions.flat().filter((row) => !received.has(row))) {
+        const at = log.findIndex((entry) => entry.type === 'write' && entry.row === event) + 1;
+        const why =
+          at < resumedAt ? ` Its row is entry ${at}, and the relay resumed at entry ${resumedAt}.` : '';
+        assert.fail(`“${event}” was committed, but the shop never received it.${why}`);
+      }
+      const commitOrderOf = (event: string) => transactions.findIndex((rows) => rows.includes(event));
+      const events = [...received.keys()];
+      for (const [index, event] of events.slice(1).entries())
+        assert(
+          commitOrderOf(events[index]!) <= commitOrderOf(event),
+          `The shop received “${events[index]}” before “${event}”, which was committed first.`,
+        );
     },
-  },
-  () => {
-    const { relay } = readAll(log.slice(0, 4));
-    const copy = structuredClone(relay);
-    for (const entry of [row(1, 'Ana left'), row(3, 'Mia paid'), commit(1)]) read(relay, entry);
-    confirm(relay, 4);
-    placeOf(relay);
-    expect(relay).toEqual(copy);
-  },
-);
+  };
+}
 
-edgeCase(
-  'the checkpoint waits for the oldest of thousands of unacknowledged batches',
-  {
-    meta: {
-      requirement: 2,
-      hint: 'Keep every batch until the broker acknowledges it. If you drop one, the checkpoint passes it, and a crash loses its events.',
-    },
-  },
-  () => {
-    const sent = Array.from({ length: longHistory }, (_, nth) => ({
-      id: 2 * nth + 2,
-      first: 2 * nth + 1,
-      events: ['Ana paid'],
-    }));
-    let relay: Relay = { ...start(beginning), next: 2 * longHistory + 1, sent };
-    for (const entry of [row(1, 'Ben paid'), commit(1)]) ({ relay } = read(relay, entry));
-    if (placeOf(relay).readFrom !== 1)
-      expect.fail(
-        `The broker has acknowledged none of ${longHistory} batches, but the checkpoint has passed the first one. A crash would lose its events.`,
-      );
-  },
-);
+async function checkRetention(entries: Entry[]): Promise<void> {
+  const bank = createBank(entries);
+  for (let end = 1; end <= entries.length; end++) {
+    if (end === 120) bank.restart();
+    await bank.readUpTo(end);
+    assert(
+      bank.retained() < 100,
+      `The disk is filling up: every transaction is short, but at entry ${end}, the checkpoint is still ${end - bank.retained()}.`,
+    );
+  }
+  bank.checkEvents();
+}
 
-edgeCase(
-  'an empty event or transaction 0 is not treated as missing',
+/** Ana’s transaction begins first, and commits last. */
+const example = [write(1, 'Ana paid'), write(2, 'Ben paid'), commit(2), commit(1)];
+
+/** Several open transactions with several rows. The one with the lowest ID isn’t the first to write a row. */
+const busyLog = [
+  update(1),
+  write(2, 'Ana paid'),
+  write(3, 'Ben paid'),
+  write(1, 'Mia paid'),
+  write(2, 'Ana got a receipt'),
+  write(4, 'Tom paid'),
+  commit(3),
+  rollback(4),
+  commit(2),
+  write(5, 'Eve paid'),
+  commit(5),
+  commit(1),
+];
+
+dependentTest(
+  'publishes committed outbox rows in commit order',
   {
     meta: {
       requirement: 1,
-      hint: "An empty string and 0 are falsy, but they're valid values. Use `kind` to tell the entries apart.",
+      hint: [
+        'When you read a write, do you know yet whether its transaction will commit?',
+        'Buffer the `outbox` rows of each transaction. Publish them at its commit, and discard them at its rollback.',
+      ],
     },
   },
-  () => {
-    expect(
-      readAll([row(0, ''), row(0, 'Ana paid'), commit(0)]).events,
-      'Transaction 0 commits two rows',
-    ).toEqual(['', 'Ana paid']);
+  async () => {
+    const bank = createBank(busyLog);
+    await bank.readUpTo();
+    bank.checkEvents();
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'loses no event of a transaction that is open during a restart',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Where is “Ana paid” when the relay restarts, and where does the new relay begin to read?',
+        'The checkpoint must stay before every row that exists only in the relay’s memory.',
+      ],
+    },
+  },
+  async () => {
+    const bank = createBank(example);
+    await bank.readUpTo(3);
+    bank.restart();
+    await bank.readUpTo();
+    bank.checkEvents();
+  },
+);
+
+dependentTest(
+  'loses no event after a crash at any point',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find CRASH in the list. Which unpublished row is at or before the checkpoint?',
+        'Publish first. Then save the position before the oldest row of any transaction that is still open.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('crash', async (crash) => {
+      const bank = createBank(busyLog);
+      await bank.readUpTo(busyLog.length, crash);
+      bank.checkEvents();
+    }),
+);
+
+dependentTest(
+  'loses no event after a call that throws',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find the call that throws. What would make the relay try that event again?',
+        'A restart would. Let the error propagate, and don’t save a checkpoint after it.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('error', async (error) => {
+      const bank = createBank(busyLog);
+      await bank.readUpTo(busyLog.length, error);
+      bank.checkEvents();
+    }),
+);
+
+dependentTest(
+  'advances the checkpoint while transactions always overlap',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Some transaction is always open here. Which entries would a restart really need?',
+        'Only those from the oldest buffered row onward. Save the position before that row.',
+      ],
+    },
+  },
+  () =>
+    checkRetention([
+      write(1, 'Payment 1'),
+      ...repeat(120, (txId) => [write(txId, `Payment ${txId}`), commit(txId - 1)]),
+    ]),
+);
+
+dependentTest(
+  'advances the checkpoint while only other tables are written',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'These transactions publish nothing. Does your checkpoint still move?',
+        'Save it at the end of every transaction. If nothing is buffered, it’s the current position.',
+      ],
+    },
+  },
+  () =>
+    checkRetention([write(1, 'Ana paid'), commit(1), ...repeat(120, (txId) => [update(txId), commit(txId)])]),
+);
+
+dependentTest(
+  'advances the checkpoint past rollbacks',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'These transactions will never commit. What still holds the checkpoint back?',
+        'At a rollback, forget the transaction and save the checkpoint, as you do at a commit.',
+      ],
+    },
+  },
+  () => checkRetention(repeat(120, (txId) => [write(txId, `Payment ${txId}`), rollback(txId)])),
+);
+
+dependentTest(
+  'loses no event of a transaction that stays open for thousands of entries',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Can a transaction still commit, however old it is?',
+        'It can, so its rows hold the checkpoint back until it ends. The limit of 100 entries is only for short transactions.',
+      ],
+    },
+  },
+  async () => {
+    // Mostly writes, for which few solutions make a call, so that the test is quick.
+    const others = repeat(longHistory / 100, (txId) => [
+      ...Array.from({ length: 99 }, () => update(txId)),
+      commit(txId),
+    ]);
+    const bank = createBank([write(1, 'Ana paid'), ...others, commit(1)]);
+    await bank.readUpTo(others.length + 1);
+    bank.restart();
+    await bank.readUpTo();
+    bank.checkEvents();
+  },
+);
