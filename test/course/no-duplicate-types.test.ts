@@ -8,8 +8,6 @@ import { readText } from '../../src/lib/node/read-text.ts';
 const allowedDuplicates: Readonly<Record<string, string>> = {
   'src/systems/ordering/request.ts ClientRequest': 'has a command of any kind',
   'src/systems/ordering/sequenced/messages.ts SequencerMessage': 'is one of several messages',
-  'src/systems/harness/events/event-source.ts MessageFromSource': 'has an event of any kind',
-  'src/systems/harness/events/event-source.ts MessageToSource': 'has an event of any kind',
   'src/systems/raft/types.ts EntryContent': 'has a command of any kind',
   'src/systems/raft/types.ts RaftClientSession': 'belongs to a node, and has an output of any kind',
   'src/sim/program.ts SendEffect': 'has a message of any kind',

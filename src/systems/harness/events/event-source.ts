@@ -3,17 +3,18 @@ import { cancelTimer, reply, send, setTimer, type NodeId, type Program } from '.
 export interface EventSourceState<Event> {
   /** All recorded events, in order. */
   readonly events: readonly Event[];
-  /** The IDs of the events that other nodes have published to this one. */
-  readonly kept: readonly string[];
 }
 
-export type MessageFromSource<Event> =
-  | { readonly kind: 'event'; readonly id: string; readonly event: Event }
-  | { readonly kind: 'kept'; readonly id: string };
+export interface MessageFromSource<Event> {
+  readonly kind: 'event';
+  readonly id: string;
+  readonly event: Event;
+}
 
-export type MessageToSource =
-  | { readonly kind: 'acknowledge'; readonly id: string }
-  | { readonly kind: 'publish'; readonly id: string; readonly event: unknown };
+export interface MessageToSource {
+  readonly kind: 'acknowledge';
+  readonly id: string;
+}
 
 const redeliveryDelayMs = 120;
 
@@ -25,7 +26,7 @@ export const eventSource = <Event>(
   to: NodeId,
   parseEvent: (command: string, events: readonly Event[]) => Event,
 ): Program<EventSourceState<Event>, MessageFromSource<Event> | MessageToSource, string, string> => ({
-  init: () => ({ events: [], kept: [] }),
+  init: () => ({ events: [] }),
   step(state, input) {
     const deliver = (event: Event, id: string) => [
       send(to, { kind: 'event', id, event } as const),
@@ -35,7 +36,7 @@ export const eventSource = <Event>(
       const event = parseEvent(input.command, state.events);
       const events = [...state.events, event];
       return {
-        state: { ...state, events },
+        state: { events },
         effects: [reply(input, 'recorded'), ...deliver(event, `event-${events.length}`)],
       };
     }
@@ -44,11 +45,7 @@ export const eventSource = <Event>(
         state,
         effects: deliver(state.events[Number(input.timer.slice('event-'.length)) - 1]!, input.timer),
       };
-    if (input.kind !== 'message') return { state, effects: [] };
-    const { message, from } = input;
-    if (message.kind === 'acknowledge') return { state, effects: [cancelTimer(message.id)] };
-    if (message.kind !== 'publish') return { state, effects: [] };
-    const kept = [...new Set([...state.kept, message.id])];
-    return { state: { ...state, kept }, effects: [send(from, { kind: 'kept', id: message.id })] };
+    if (input.kind !== 'message' || input.message.kind !== 'acknowledge') return { state, effects: [] };
+    return { state, effects: [cancelTimer(input.message.id)] };
   },
 });
