@@ -17,7 +17,7 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 const expectedStates: Readonly<Record<string, number>> = {
   'beyond-the-log/fencing': 9_747,
   'raft/append-entries': 12_458,
-  'raft/client-sessions': 23_027,
+  'raft/client-sessions': 19_943,
   'raft/request-vote': 10_201,
   'raft/persist-before-reply': 4_575,
   'raft/run-election': 15_014,

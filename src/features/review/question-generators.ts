@@ -3,10 +3,8 @@ import { ask as askGate, newGate } from '#solution/events/read-your-writes';
 import { handle } from '#solution/beyond-the-log/fencing';
 import { advanceCommitIndex, majorityIndex } from '#solution/raft/advance-commit';
 import { conflictAt, handleAppendEntries, isConsistent } from '#solution/raft/append-entries';
-import { decideChange } from '#solution/raft/membership-change';
-import { applyEntry, newReplica, type Entry } from '#solution/raft/client-sessions';
+import { ClientSessions } from '#solution/raft/client-sessions';
 import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/request-vote';
-import { readIndex } from '#solution/raft/read-index';
 import { backUp } from '#solution/raft/replicate-log';
 import { vote } from '#solution/state-machines/majority-vote';
 import { highWatermark } from '#solution/total-ordering/partitioned-log';
@@ -176,27 +174,23 @@ function logRepairQuestion(random: Random): GeneratedQuestion | undefined {
 
 function clientSessionQuestion(random: Random): GeneratedQuestion {
   const [first, second] = [randomBetween(random, 1, 9) * 10, randomBetween(random, 1, 9) * 10];
-  const command = (request: number, cents: number): Entry => ({
-    kind: 'command',
-    client: 1,
-    request,
-    command: { account: 'ana', cents },
-  });
   const [request, cents] = random.pick([
     [1, first],
     [2, second],
     [2, second],
     [3, first],
   ] as const);
-  const log: Entry[] = [{ kind: 'register' }, command(1, first), command(2, second), command(request, cents)];
-  let replica = newReplica;
-  let answer = '';
-  for (const entry of log) {
-    const applied = applyEntry(replica, entry, 10);
-    replica = applied.replica;
-    const { reply } = applied;
-    answer = reply?.kind === 'done' ? `The balance is ${reply.output.balance}` : 'The request is rejected';
-  }
+  let balance = 0;
+  const sessions = new ClientSessions(
+    { pay: ({ euros }) => ({ status: 'paid', balance: (balance += euros) }) },
+    1,
+  );
+  const clientId = sessions.applyRegistration(1);
+  sessions.applyPayment(2, { clientId, seq: 1, euros: first });
+  sessions.applyPayment(3, { clientId, seq: 2, euros: second });
+  const result = sessions.applyPayment(4, { clientId, seq: request, euros: cents });
+  const answer =
+    result.status === 'rejected' ? 'The request is rejected' : `The balance is ${result.balance}`;
   const sum = first + second;
   return {
     facts: [
@@ -461,33 +455,24 @@ function membershipQuestion(random: Random): GeneratedQuestion | undefined {
     [...members, fourth, 'n7'],
   ]);
   const currentTerm = randomBetween(random, 4, 7);
-  const commitIndex = randomBetween(random, 1, 3);
-  const leader = {
-    self: 'n1',
-    currentTerm,
-    log: [
-      { kind: 'no-op', term: currentTerm - 1 } as const,
-      { kind: 'configuration', term: currentTerm - 1, members } as const,
-      { kind: 'no-op', term: currentTerm } as const,
-    ],
-    commitIndex,
-    initialMembers: ['n1', 'n2'],
-  };
-  const decision = decideChange(leader, next);
+  const commitIndex = randomBetween(random, 2, 3);
+  const isTooMuch = next.includes(fourth) && next.length !== members.length + 1;
   // Two reasons to reject would make two answers correct.
-  const isTooMuch = decideChange({ ...leader, commitIndex: 3 }, next).kind === 'refused';
-  if (decision.kind === 'unchanged' || (isTooMuch && commitIndex < 3)) return undefined;
+  if (isTooMuch && commitIndex < 3) return undefined;
+  const [change, noOp] = [`members ${formatList(members)}`, `no-op from term ${currentTerm}`];
+  const [second, third, waitsFor] = random.pick([
+    [change, noOp, 'nothing-committed-in-term'],
+    [noOp, change, 'latest-not-committed'],
+  ] as const);
+  const rejection = isTooMuch ? 'more-than-one-server' : commitIndex < 3 && waitsFor;
   return {
     facts: [
-      [
-        'n1’s log',
-        `1: no-op from term ${currentTerm - 1}. 2: members ${formatList(members)}. 3: no-op from term ${currentTerm}`,
-      ],
+      ['n1’s log', `1: no-op from term ${currentTerm - 1}. 2: ${second}. 3: ${third}`],
       ['n1', `is the leader in term ${currentTerm} and has committed up to entry ${commitIndex}`],
       ['operator', `wants to change the members to ${formatList(next)}`],
     ],
     ask: 'Can n1 append this change now?',
-    right: decision.kind === 'allowed' ? 'Yes' : changeRejections[decision.why],
+    right: rejection ? changeRejections[rejection] : 'Yes',
     wrong: ['Yes', ...Object.values(changeRejections)],
     because:
       'A change can add or remove only one server. The previous change must be committed first, and so must an entry from the leader’s current term.',
@@ -499,18 +484,6 @@ function readIndexQuestion(random: Random): GeneratedQuestion | undefined {
   const firstOfTerm = terms.indexOf(4) + 1;
   if (firstOfTerm === 0) return undefined;
   const [commitIndex, lastApplied] = [randomBetween(random, 2, terms.length), randomBetween(random, 1, 2)];
-  const leader = {
-    self: 'n1',
-    members: serverNames,
-    currentTerm: 4,
-    log: entries(terms),
-    commitIndex,
-    lastApplied,
-    machine: {},
-    round: 0,
-    acknowledged: {},
-    reads: [],
-  };
   return {
     facts: [
       ['n1', `is the leader in term 4 and has ${describeLog(terms)}`],
@@ -518,7 +491,7 @@ function readIndexQuestion(random: Random): GeneratedQuestion | undefined {
       ['applied', `up to entry ${lastApplied}`],
     ],
     ask: 'Up to which index must n1 apply the log before it serves a read?',
-    ...numbers(readIndex(leader), [commitIndex, firstOfTerm, terms.length, lastApplied]),
+    ...numbers(Math.max(commitIndex, firstOfTerm), [commitIndex, firstOfTerm, terms.length, lastApplied]),
     because: `The read index is the commit index or the first entry of n1’s own term (entry ${firstOfTerm}), whichever is higher. Until that entry is committed, n1 might not know everything that earlier leaders committed.`,
   };
 }

@@ -1,157 +1,125 @@
-import {
-  applyEntry,
-  executeOnce,
-  newReplica,
-  openSession,
-  restore,
-  takeSnapshot,
-  type ClientId,
-  type Command,
-  type Entry,
-  type Replica,
-  type Reply,
-  type Snapshot,
-} from '#solution/raft/client-sessions';
-import { persist, send, type NodeId, type Program } from '#course/sim';
-import { withReferenceFallback } from '#systems/harness/reference-fallback';
+import { ClientSessions, type Payment, type Result } from '#solution/raft/client-sessions';
+import { send, type NodeId, type Program } from '#course/sim';
+import { runDeterministic } from '#systems/events/determinism-guard';
+import { withReferenceMethods } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
-const reference = { openSession, executeOnce, takeSnapshot, restore };
-
-type Solution = typeof reference;
-type Message = Entry | { readonly kind: 'answer'; readonly request: number; readonly reply: Reply };
+type Entry = { readonly kind: 'register' } | ({ readonly kind: 'pay' } & Payment);
+type Response =
+  | { readonly kind: 'registered'; readonly clientId: number }
+  | ({ readonly kind: 'result'; readonly seq: number } & Result);
+type Log = readonly { readonly from: NodeId; readonly entry: Entry; readonly response: Response }[];
+type CreateSessions = (...args: ConstructorParameters<typeof ClientSessions>) => ClientSessions;
 
 /** One per client, so a client that registers twice evicts another's session. */
 const maxSessions = 2;
 
-/** Each client's commands by request number, with a deliberate gap. */
-const commands: Readonly<Record<NodeId, Readonly<Record<number, Command>>>> = {
-  Ana: { 8: { account: 'rent', cents: 50 }, 10: { account: 'rent', cents: -80 } },
-  Bob: { 8: { account: 'rent', cents: 40 } },
-};
+/** The amount for each sequence number, with a deliberate gap. The last payment is declined. */
+const amounts: Readonly<Record<number, number>> = { 1: 10, 3: 500 };
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'three payments',
   within: 'two clients, one duplicated message',
   worlds(own, onFallback) {
-    const bank = bankWith(withReferenceFallback(own, reference, onFallback)) as Program<unknown, unknown>;
+    const Sessions = (own['ClientSessions'] ?? ClientSessions) as typeof ClientSessions;
+    const bank = bankWith((...args) =>
+      withReferenceMethods(new Sessions(...args), new ClientSessions(...args), onFallback),
+    ) as Program<unknown, unknown>;
     const world = (
       faults: ModelInstance['faults'],
-      requests: Readonly<Record<NodeId, readonly number[]>>,
+      payments: Readonly<Record<NodeId, readonly number[]>>,
     ) => ({
       nodes: {
         bank,
-        ...Object.fromEntries(Object.entries(requests).map(([name, numbers]) => [name, clientWith(numbers)])),
+        ...Object.fromEntries(Object.entries(payments).map(([name, seqs]) => [name, clientWith(seqs)])),
       },
       faults,
-      broken: ({ nodes }: GlobalState) => compareWithReference(nodes['bank']!.state as Bank),
+      broken: ({ nodes }: GlobalState) => compareWithReference(nodes['bank']!.state as Log),
     });
-    return [
-      world({ copies: 1 }, { Ana: [8, 10], Bob: [8] }),
-      world({ copies: 1, crashes: { bank: 1 } }, { Ana: [8, 10], Bob: [] }),
-      world({ copies: 2 }, { Ana: [8, 10], Bob: [] }),
-    ];
+    return [world({ copies: 1 }, { Ana: [1, 3], Ben: [1] }), world({ copies: 2 }, { Ana: [1, 3], Ben: [] })];
   },
 };
 
 interface Client {
-  readonly session: ClientId | null;
-  /** The request numbers that have no response yet. */
+  readonly clientId: number | null;
+  /** The sequence numbers that have no response yet. */
   readonly open: readonly number[];
 }
 
-/** Opens a session, and sends one command after another. */
-const clientWith = (open: readonly number[]): Program<unknown, unknown> => ({
-  init: (self): Client & { readonly self: NodeId } => ({ self, session: null, open }),
+/** Registers, and sends one payment after another. */
+const clientWith = (seqs: readonly number[]): Program<unknown, unknown> => ({
+  init: (): Client => ({ clientId: null, open: seqs }),
   step(before, input) {
-    const state = before as Client & { readonly self: NodeId };
-    const sendNext = (session: ClientId, open: readonly number[]) => ({
-      state: { ...state, session, open },
-      effects: open.slice(0, 1).map((request) =>
-        send('bank', {
-          kind: 'command',
-          client: session,
-          request,
-          command: commands[state.self]![request]!,
-        }),
-      ),
+    const state = before as Client;
+    const sendNext = (clientId: number, open: readonly number[]) => ({
+      state: { clientId, open },
+      effects: open
+        .slice(0, 1)
+        .map((seq) => send('bank', { kind: 'pay', clientId, seq, euros: amounts[seq]! })),
     });
     if (input.kind === 'start') return { state, effects: [send('bank', { kind: 'register' })] };
-    const { request, reply } = (input as { readonly message: Message & { readonly kind: 'answer' } }).message;
-    if (reply.kind === 'registered' && state.session === null) return sendNext(reply.client, state.open);
-    if (request === state.open[0] && state.session !== null)
-      return sendNext(state.session, state.open.slice(1));
+    const { message } = input as { readonly message: Response };
+    if (message.kind === 'registered' && state.clientId === null)
+      return sendNext(message.clientId, state.open);
+    if (message.kind === 'result' && message.seq === state.open[0] && state.clientId !== null)
+      return sendNext(state.clientId, state.open.slice(1));
     return { state, effects: [] };
   },
 });
 
-interface Bank {
-  readonly replica: Replica;
-  /** The log, with the reply to each entry. */
-  readonly log: readonly { readonly from: NodeId; readonly entry: Entry; readonly reply: Reply | null }[];
+/** Returns a function that applies the next entry to a new replica, whose clients share an account with €100. */
+function createReplica(createSessions: CreateSessions): (entry: Entry) => Response {
+  let balance = 100;
+  let index = 0;
+  const pay = ({ euros }: Payment): Result =>
+    euros > balance ? { status: 'declined', balance } : { status: 'paid', balance: (balance -= euros) };
+  const sessions = createSessions({ pay }, maxSessions);
+  return (entry) =>
+    entry.kind === 'register'
+      ? { kind: 'registered', clientId: sessions.applyRegistration(++index) }
+      : { kind: 'result', seq: entry.seq, ...sessions.applyPayment(++index, { ...entry }) };
 }
 
-/** Stands in for a cluster's leader: it logs requests in arrival order, and restarts from a snapshot. */
-const bankWith = (solution: Solution): Program<Bank, Message> => ({
-  init: () => ({ replica: newReplica, log: [] }),
-  step(before, input) {
-    if (input.kind === 'start') {
-      const { snapshot, log } = input.disk as { readonly snapshot?: Snapshot; readonly log?: Bank['log'] };
-      return { state: snapshot ? { replica: solution.restore(snapshot), log: log! } : before, effects: [] };
-    }
-    if (input.kind !== 'message' || input.message.kind === 'answer') return { state: before, effects: [] };
-    const { from, message: entry } = input;
-    const { replica, reply } = applyWith(solution, before.replica, entry);
-    const log = [...before.log, { from, entry, reply }];
-    const request = entry.kind === 'command' ? entry.request : 0;
-    return {
-      state: { replica, log },
-      effects: [
-        persist('log', log),
-        persist('snapshot', solution.takeSnapshot(replica)),
-        ...(reply ? [send(from, { kind: 'answer', request, reply } as const)] : []),
-      ],
+/**
+ * Stands in for a cluster's leader, which logs requests in arrival order. The model checker can't copy an instance
+ * of a class, so the state is the log, and each step replays it.
+ */
+const bankWith = (createSessions: CreateSessions): Program<Log, Entry | Response> => ({
+  init: () => [],
+  step(log, input) {
+    if (input.kind !== 'message') return { state: log, effects: [] };
+    const [from, entry] = [input.from, input.message as Entry];
+    const replay = () => {
+      const apply = createReplica(createSessions);
+      for (const earlier of log) apply(earlier.entry);
+      return apply(entry);
     };
+    const response = runDeterministic('ClientSessions', replay, 'use only what is in the log');
+    return { state: [...log, { from, entry, response }], effects: [send(from, response)] };
   },
 });
 
-const applyWith = (
-  { openSession, executeOnce }: Solution,
-  { lastApplied, ...rest }: Replica,
-  entry: Entry,
-) => {
-  const replica = { ...rest, lastApplied: lastApplied + 1 };
-  if (entry.kind === 'register') return openSession(replica, maxSessions);
-  if (entry.kind === 'no-op') return { replica, reply: null };
-  return executeOnce(replica, entry.client, entry.request, entry.command);
-};
-
-/** Compares the account and the replies with the reference's for the same log. Session IDs can differ. */
-function compareWithReference({ replica: own, log }: Bank): string | null {
-  let wrong: string | null = null;
-  const ids = new Map<string, ClientId>();
-  let replica = newReplica;
-  for (const { from, entry, reply } of log) {
-    const session = entry.kind === 'command' ? (ids.get(`${from} ${entry.client}`) ?? entry.client) : 0;
-    const expected = applyEntry(
-      replica,
-      entry.kind === 'command' ? { ...entry, client: session } : entry,
-      maxSessions,
+/** The task determines every result, but not the client IDs. */
+function compareWithReference(log: Log): string | null {
+  const apply = createReplica((...args) => new ClientSessions(...args));
+  const referenceIds = new Map<number, number>();
+  for (const { from, entry, response } of log) {
+    const expected = apply(
+      entry.kind === 'pay' ? { ...entry, clientId: referenceIds.get(entry.clientId)! } : entry,
     );
-    replica = expected.replica;
-    if (reply?.kind === 'registered' && expected.reply?.kind === 'registered')
-      ids.set(`${from} ${reply.client}`, expected.reply.client);
-    else if (describeReply(reply) !== describeReply(expected.reply))
-      wrong ??= `Expected the bank to send ${from} “${describeReply(expected.reply)}”, but it sent “${describeReply(reply)}”.`;
+    if (response.kind === 'registered' && expected.kind === 'registered') {
+      if (referenceIds.has(response.clientId))
+        return `${from} was given client ID ${response.clientId}, which an earlier session has already used.`;
+      referenceIds.set(response.clientId, expected.clientId);
+    } else if (inWords(response) !== inWords(expected))
+      return `${from} was told “${inWords(response)}” instead of “${inWords(expected)}”.`;
   }
-  const [actualBalance, expectedBalance] = [own, replica].map(({ machine }) => machine['rent'] ?? 0);
-  return actualBalance === expectedBalance
-    ? wrong
-    : `Expected a balance of ${expectedBalance} cents, but the account holds ${actualBalance}.`;
+  return null;
 }
 
-const describeReply = (reply: Reply | null): string => {
-  if (reply?.kind !== 'done') return reply?.kind ?? 'nothing';
-  const { done, balance } = reply.output ?? {};
-  return `${done ? 'done' : 'not enough money'}, the balance is ${balance}`;
-};
+function inWords(response: Response): string {
+  if (response.kind === 'registered') return 'registered';
+  return response.balance === undefined
+    ? response.status
+    : `${response.status}, balance €${response.balance}`;
+}

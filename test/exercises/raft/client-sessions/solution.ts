@@ -1,192 +1,93 @@
 /**
- * Implement client sessions, so that each command takes effect once. A client
- * that gets no response retries, so the log can contain a command twice.
- * Sessions are part of the replicated state: all replicas apply the same log,
- * so they all have the same sessions.
+ * Ana pays €10, gets no response, and retries. Raft commits both entries, and
+ * each replica's `ClientSessions` skips the second. That worked until the table
+ * filled up. Now payments are repeated or lost, and replicas disagree. Fix it.
  *
- * - Each session has a unique ID. A client opens a session with a `register`
- *   entry, and the index of that entry is the session's ID.
- * - A client's sequence numbers (`request`) increase from 1. It has one request
- *   outstanding at a time, so once it sends a higher number, it's no longer
- *   waiting for earlier responses. Numbers can be skipped, because a request
- *   can be lost before it reaches the log.
- * - A retried command isn't executed again. Return the saved response, even if
- *   the bank declined the command. Reject a command whose sequence number is
- *   lower than the session's latest.
- * - Reject a command whose session isn't in the table. It might have been
- *   executed before the session was evicted.
- * - The table holds at most `maxSessions` sessions. When another is opened,
- *   evict the least recently used one. Opening a session counts as a use, and
- *   so does every command in it, even a retried or rejected one. Sessions
- *   never expire for any other reason.
- * - All replicas return the same responses, including one that restarts from a
- *   snapshot. Use only the order of the log, never a clock.
- * - Don't mutate the replica that you're given.
+ * ```text
+ * entry 1: Ana registers                     → client ID 1
+ * entry 2: client 1, seq 1, pay €10 of €100  → paid, balance 90
+ * entry 3: client 1, seq 1 again             → paid, balance 90
+ * ```
+ *
+ * - Execute each payment once. A retry of a client's latest `seq` gets the
+ *   saved result, and a lower `seq` is rejected. Numbers can be skipped.
+ * - Keep at most `maxSessions` sessions. To make room for a new one, evict the
+ *   one whose latest log entry, of any kind, is the oldest.
+ * - Reject every payment from an evicted client, whoever has registered since.
+ * - Replicas that apply the same log return the same IDs and results.
  */
 
-/** The first entry has index 1. */
-export type LogIndex = number;
+export interface Payment {
+  clientId: number;
+  seq: number; // at least 1
+  euros: number;
+}
 
-/** The index of the entry that opened the client's session. */
-export type ClientId = LogIndex;
+export interface Result {
+  status: 'paid' | 'declined' | 'rejected';
+  balance?: number;
+}
 
-export type Entry =
-  /** A client opens a session. */
-  | { readonly kind: 'register' }
-  | {
-      readonly kind: 'command';
-      readonly client: ClientId;
-      /** 1 for the first request of the session. */
-      readonly request: number;
-      readonly command: Command;
+export interface Bank {
+  /** Executes the payment, or declines it if the balance is too low. */
+  pay(payment: Payment): Result;
+}
+
+interface Session {
+  lastSeq: number;
+  lastResult: Result;
+  lastUsed: number;
+}
+
+const REJECTED: Result = { status: 'rejected' };
+
+/** A replica calls one method for each committed entry, in log order. */
+export class ClientSessions {
+  private sessions = new Map<number, Session>(); // by client ID
+  private bank: Bank;
+  private maxSessions: number;
+
+  constructor(bank: Bank, maxSessions: number) {
+    this.bank = bank;
+    this.maxSessions = maxSessions;
+  }
+
+  /** Returns the new client's ID. `index` is the entry's place in the log. */
+  applyRegistration(index: number): number {
+    // BEGIN SOLUTION: open a session
+    if (this.sessions.size >= this.maxSessions) this.evict();
+    // No other entry has this index, so no other client ever has this ID.
+    const clientId = index;
+    const session = { lastSeq: 0, lastResult: REJECTED, lastUsed: index };
+    this.sessions.set(clientId, session);
+    return clientId;
+    // END SOLUTION
+  }
+
+  applyPayment(index: number, payment: Payment): Result {
+    // BEGIN SOLUTION: execute the payment once
+    const session = this.sessions.get(payment.clientId);
+    // The payment might have been executed before the session was evicted.
+    if (!session) return REJECTED;
+    // Unlike a clock, the index is the same on every replica.
+    session.lastUsed = index;
+    if (payment.seq < session.lastSeq) return REJECTED;
+    if (payment.seq === session.lastSeq) return session.lastResult;
+    session.lastSeq = payment.seq;
+    session.lastResult = this.bank.pay(payment);
+    return session.lastResult;
+    // END SOLUTION
+  }
+
+  private evict(): void {
+    let oldestId = 0;
+    let oldestUse = Infinity;
+    for (const [clientId, session] of this.sessions) {
+      if (session.lastUsed < oldestUse) {
+        oldestId = clientId;
+        oldestUse = session.lastUsed;
+      }
     }
-  /** Each new leader appends one. */
-  | { readonly kind: 'no-op' };
-
-/** A deposit, or a withdrawal if `cents` is negative. */
-export interface Command {
-  readonly account: string;
-  readonly cents: number;
-}
-
-/** The bank's response. `done` is false if the balance was too low. */
-export interface Output {
-  readonly done: boolean;
-  readonly balance: number;
-}
-
-/** Account → cents. An account is missing until its first deposit. */
-export type Machine = Readonly<Record<string, number>>;
-
-/** A client's latest request, and the response to it. */
-export interface Session {
-  readonly client: ClientId;
-  /** The latest sequence number, or 0 before the first request. */
-  readonly request: number;
-  /** The response to it, or null before the first request. */
-  readonly output: Output | null;
-}
-
-/** The same on all replicas that have applied the same entries. */
-export interface Replica {
-  readonly lastApplied: LogIndex;
-  readonly machine: Machine;
-  /** The least recently used session comes first. */
-  readonly sessions: readonly Session[];
-}
-
-export interface Snapshot {
-  readonly last: { readonly index: LogIndex };
-  readonly machine: Machine;
-  readonly sessions: readonly Session[];
-}
-
-/** The response to the client. */
-export type Reply =
-  | { readonly kind: 'registered'; readonly client: ClientId }
-  | { readonly kind: 'done'; readonly output: Output }
-  /** The request is not executed. `why` gives the reason. */
-  | { readonly kind: 'refused'; readonly why: string };
-
-export interface Applied {
-  readonly replica: Replica;
-  /** Null if no client is waiting for a response. */
-  readonly reply: Reply | null;
-}
-
-export const newReplica: Replica = {
-  lastApplied: 0,
-  machine: {},
-  sessions: [],
-};
-
-/** Given: applies the next entry of the log. */
-export function applyEntry(
-  { lastApplied, ...rest }: Replica,
-  entry: Entry,
-  maxSessions: number,
-): Applied {
-  const replica = { ...rest, lastApplied: lastApplied + 1 };
-  if (entry.kind === 'register') return openSession(replica, maxSessions);
-  if (entry.kind === 'no-op') return { replica, reply: null };
-  return executeOnce(replica, entry.client, entry.request, entry.command);
-}
-
-/** Given: executes a command, even if it was executed before. */
-export function execute(
-  machine: Machine,
-  { account, cents }: Command,
-): { readonly machine: Machine; readonly output: Output } {
-  const balance = machine[account] ?? 0;
-  const after = balance + cents;
-  if (after < 0) return { machine, output: { done: false, balance } };
-  return {
-    machine: { ...machine, [account]: after },
-    output: { done: true, balance: after },
-  };
-}
-
-/** Applies the entry at `lastApplied`, which opens a session. */
-export function openSession(replica: Replica, maxSessions: number): Applied {
-  // BEGIN SOLUTION: add a session, and evict the least recently used one if the table is full
-  const client = replica.lastApplied;
-  const opened: Session = { client, request: 0, output: null };
-  const sessions = [...replica.sessions, opened].slice(-maxSessions);
-  return {
-    replica: { ...replica, sessions },
-    reply: { kind: 'registered', client },
-  };
-  // END SOLUTION
-}
-
-/** Applies the entry at `lastApplied`, which is a command from this client. */
-export function executeOnce(
-  replica: Replica,
-  client: ClientId,
-  request: number,
-  command: Command,
-): Applied {
-  // BEGIN SOLUTION: execute a new command, and return the saved response for a retry
-  const session = replica.sessions.find((each) => each.client === client);
-  if (!session) {
-    return refuse(replica, `There is no session ${client}. Open a new one.`);
+    this.sessions.delete(oldestId);
   }
-  const others = replica.sessions.filter((each) => each !== session);
-  if (request < session.request) {
-    const used = { ...replica, sessions: [...others, session] };
-    return refuse(used, `Request ${session.request} came before ${request}.`);
-  }
-  if (request === session.request) {
-    return {
-      replica: { ...replica, sessions: [...others, session] },
-      reply: { kind: 'done', output: session.output! },
-    };
-  }
-  const { machine, output } = execute(replica.machine, command);
-  const sessions = [...others, { client, request, output }];
-  return {
-    replica: { ...replica, machine, sessions },
-    reply: { kind: 'done', output },
-  };
-  // END SOLUTION
-}
-
-/** Given: rejects a command without executing it. */
-function refuse(replica: Replica, why: string): Applied {
-  return { replica, reply: { kind: 'refused', why } };
-}
-
-export function takeSnapshot(replica: Replica): Snapshot {
-  // BEGIN SOLUTION: store everything that affects how the replica continues
-  const { lastApplied, machine, sessions } = replica;
-  return { last: { index: lastApplied }, machine, sessions };
-  // END SOLUTION
-}
-
-/** The replica after a restart, before it applies any later entry. */
-export function restore(snapshot: Snapshot): Replica {
-  // BEGIN SOLUTION: restore everything in the snapshot
-  const { last, machine, sessions } = snapshot;
-  return { lastApplied: last.index, machine, sessions };
-  // END SOLUTION
 }
