@@ -1,372 +1,260 @@
-import { defineRandomizedTest } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  answerReads,
-  onAcknowledgement,
-  onRead,
-  readIndex,
-  stepDown,
-  type Entry,
-  type Leader,
-} from '#exercise/raft/read-index';
+import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { assert } from 'vitest';
+import { ReadQueue, type HeartbeatAck, type Leader } from '#exercise/raft/read-index';
 
-const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
-const log = (...terms: readonly number[]): readonly Entry[] =>
-  terms.map((term, i) => ({ term, command: `entry ${i + 1}` }));
-
-/** Leader `a` in term 5. It has committed and applied an entry from its own term, and has sent seven rounds. */
-const leaderOf = (members: number, more: Partial<Leader> = {}): Leader => ({
-  self: 'a',
-  members: names.slice(0, members),
-  currentTerm: 5,
-  log: log(1, 3, 5),
-  commitIndex: 3,
-  lastApplied: 3,
-  machine: { rent: 100 },
-  round: 7,
-  acknowledged: {},
-  reads: [],
-  ...more,
-});
-
-const read = (leader: Leader, client = 'ana', command = 'rent', request = 1) =>
-  onRead(leader, { client, request, command });
-const beginRound = (leader: Leader): Leader => ({ ...leader, round: leader.round + 1 });
-const answered = (leader: Leader) => answerReads(leader).answers.map(({ client }) => client);
-
-/** Delivers these members' acknowledgments of a round, in the leader's term. */
-const hear = (leader: Leader, from: readonly string[], round = leader.round) =>
-  from.reduce(
-    (before, member) => onAcknowledgement(before, member, { term: 5, heartbeatTerm: 5, round }),
-    leader,
+/** n1, which leads term 2 and is in round 7. By default, it has applied all that is committed. */
+function createLeader(servers: number, change: Partial<Leader> = {}) {
+  const followers = Array.from({ length: servers - 1 }, (_, at) => `n${at + 2}`);
+  const leader = {
+    followers,
+    currentTerm: 2,
+    noOpIndex: 3,
+    commitIndex: 4,
+    lastApplied: 4,
+    round: 7,
+    ...change,
+  };
+  recordStep(
+    `n1 leads ${servers} servers in term 2, with round ${leader.round}, noOpIndex ${leader.noOpIndex}, commitIndex ${leader.commitIndex} and lastApplied ${leader.lastApplied}`,
   );
+  const queue = new ReadQueue(leader);
+  const served = new Set<string>();
+  function take(): string[] {
+    const ready = [...queue.takeReadyReads()];
+    recordStep(`takeReadyReads() → [${ready.slice(0, 5).join(', ')}${ready.length > 5 ? ', …' : ''}]`);
+    for (const id of ready) {
+      assert(!served.has(id), `The read “${id}” was served twice.`);
+      served.add(id);
+    }
+    return ready;
+  }
+  return {
+    queue,
+    read(id: string) {
+      recordStep(`The read “${id}” arrives`);
+      queue.onRead(id);
+    },
+    startRound: () => recordStep(`Round ${++leader.round} starts`),
+    advance(commitIndex: number, lastApplied: number) {
+      Object.assign(leader, { commitIndex, lastApplied });
+      recordStep(`commitIndex is now ${commitIndex}, and lastApplied is ${lastApplied}`);
+    },
+    ack(follower: string, round: number, { term = 2, heartbeatTerm = 2 }: Partial<HeartbeatAck> = {}) {
+      const terms =
+        term === 2 && heartbeatTerm === 2 ? '' : ` of term ${heartbeatTerm}, from its term ${term}`;
+      recordStep(`${follower} replies to round ${round}${terms}`);
+      queue.onHeartbeatAck({ follower, term, heartbeatTerm, round });
+    },
+    /** Exactly `ids` must be ready. `danger` says why any other read isn't. */
+    expectReady(ids: readonly string[], danger = 'It isn’t waiting in this queue.') {
+      const ready = take();
+      const early = ready.find((id) => !ids.includes(id));
+      assert(early === undefined, `The read “${early}” was served, and could see Ana’s old limit. ${danger}`);
+      const late = ids.find((id) => !ready.includes(id));
+      assert(
+        late === undefined,
+        `The read “${late}” wasn’t served, although a majority has acknowledged heartbeats that were sent after it arrived, and its read index is applied.`,
+      );
+    },
+  };
+}
 
-/** A group of this size, in which some members besides the leader have answered the round that began after the read. */
-const answeredWith = (members: number, others: number) =>
-  answered(hear(beginRound(read(leaderOf(members))), names.slice(1, 1 + others)));
+const noMajority = (acks: number, servers: number) =>
+  `Only ${acks} of ${servers} servers, including n1, confirmed its leadership after that read arrived, so the others could have elected a new leader.`;
 
-/** Starts a round that all members acknowledge. */
-const confirm = (leader: Leader) => hear(beginRound(leader), leader.members.slice(1));
-
-describe('a read is confirmed', () => {
-  it(
-    'as soon as a majority has acknowledged, including the leader',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Count the leader, although it sends itself no heartbeat. With three members, one acknowledgment is enough.',
-      },
-    },
-    () => {
-      expect({
-        'a leader alone': answeredWith(1, 0),
-        '3 members, the leader and 1 more': answeredWith(3, 1),
-        '5 members, the leader and 2 more': answeredWith(5, 2),
-        '4 members, the leader and 2 more': answeredWith(4, 2),
-        '3 members, the second is the leader, and the first has responded': answered(
-          hear(beginRound(read(leaderOf(3, { self: 'b' }))), ['a']),
-        ),
-      }).toEqual({
-        'a leader alone': ['ana'],
-        '3 members, the leader and 1 more': ['ana'],
-        '5 members, the leader and 2 more': ['ana'],
-        '4 members, the leader and 2 more': ['ana'],
-        '3 members, the second is the leader, and the first has responded': ['ana'],
-      });
-    },
-  );
-
-  it(
-    'but not when half or fewer have acknowledged',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'More than half of five is three, and more than half of four is three as well. Count the leader once.',
-      },
-    },
-    () => {
-      expect({
-        '3 members, the leader alone': answeredWith(3, 0),
-        '5 members, the leader and 1 more': answeredWith(5, 1),
-        '4 members, the leader and 1 more': answeredWith(4, 1),
-      }).toEqual({
-        '3 members, the leader alone': [],
-        '5 members, the leader and 1 more': [],
-        '4 members, the leader and 1 more': [],
-      });
-    },
-  );
-
-  it(
-    'by a round that started after the read arrived, and by no earlier one',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'An earlier round proves only that this server was the leader back then. If the latest round is 7, the read needs round 8 or later. A member that hasn’t acknowledged anything doesn’t count.',
-      },
-    },
-    () => {
-      const asked = beginRound(beginRound(read(beginRound(leaderOf(3)))));
-      const after = (round: number) => answered(hear(asked, ['b', 'c'], round));
-      expect({
-        'reads served before any member has acknowledged round 1': answered(
-          beginRound(read(leaderOf(3, { round: 0 }))),
-        ),
-        'reads served after round 7': after(7),
-        'reads served after round 8': after(8),
-        'reads served after round 9, the first since': after(9),
-        'reads served after round 10': after(10),
-      }).toEqual({
-        'reads served before any member has acknowledged round 1': [],
-        'reads served after round 7': [],
-        'reads served after round 8': [],
-        'reads served after round 9, the first since': ['ana'],
-        'reads served after round 10': ['ana'],
-      });
-    },
-  );
-
-  it(
-    'by acknowledgments from the leader’s current term only',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Round numbers restart in every term. Compare the term before you look at the round.',
-      },
-    },
-    () => {
-      const asked = beginRound(read(leaderOf(3)));
-      const after = (term: number) =>
-        answered(onAcknowledgement(asked, 'b', { term, heartbeatTerm: Math.min(term, 5), round: 8 }));
-      const late = onAcknowledgement(asked, 'b', { term: 4, heartbeatTerm: 4, round: 8 });
-      expect({
-        'a response from term 4': after(4),
-        'a response from term 6': after(6),
-        'a response from term 4, then one from term 5': answered(hear(late, ['b', 'c'])),
-      }).toEqual({
-        'a response from term 4': [],
-        'a response from term 6': [],
-        'a response from term 4, then one from term 5': ['ana'],
-      });
-    },
-  );
-
-  it(
-    'by a reply to a heartbeat of the current term, and not to one of an earlier term',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'A member replies to a delayed heartbeat with its current term, but the round number belongs to the heartbeat’s term. Ignore the acknowledgment unless `heartbeatTerm` is the leader’s current term too. If your `Acknowledgement` has no such field, add `readonly heartbeatTerm: Term`.',
-      },
-    },
-    () => {
-      // `a` also led term 3. `b` is in term 5 by the time a heartbeat from term 3 reaches it.
-      const afterDelayed = (leader: Leader, round: number) =>
-        onAcknowledgement(leader, 'b', { term: 5, heartbeatTerm: 3, round });
-      const waiting = beginRound(read(leaderOf(3)));
-      expect({
-        'round 8 of term 3, while a read waits for round 8': answered(afterDelayed(waiting, 8)),
-        'round 20 of term 3, before a read arrives': answered(
-          beginRound(read(afterDelayed(leaderOf(3), 20))),
-        ),
-        'round 20 of term 3, then round 8 of term 5': answered(hear(afterDelayed(waiting, 20), ['b', 'c'])),
-      }).toEqual({
-        'round 8 of term 3, while a read waits for round 8': [],
-        'round 20 of term 3, before a read arrives': [],
-        'round 20 of term 3, then round 8 of term 5': ['ana'],
-      });
-    },
-  );
-
-  it(
-    'by a member’s latest acknowledgment, even if an older one arrives after it',
-    { meta: { requirement: 3, hint: 'Messages can be reordered. Keep the highest round.' } },
-    () => {
-      const asked = hear(beginRound(read(leaderOf(3))), ['b', 'c'], 8);
-      expect(answered(hear(asked, ['b', 'c'], 6))).toEqual(['ana']);
-    },
-  );
-
-  it(
-    'by members only, and each member counts once',
-    { meta: { requirement: 3, hint: 'Count members, not messages.' } },
-    () => {
-      const asked = beginRound(read(leaderOf(5)));
-      expect({
-        'b and two strangers': answered(hear(asked, ['b', 'x', 'y'])),
-        'b and the leader': answered(hear(asked, ['b', 'a'])),
-        'b, and b again': answered(hear(asked, ['b', 'b'])),
-      }).toEqual({ 'b and two strangers': [], 'b and the leader': [], 'b, and b again': [] });
-    },
-  );
-});
-
-describe('a read', () => {
-  it(
-    'waits until the state machine has applied everything that may have been committed when it arrived',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'An entry can be committed but not yet applied. And a new leader’s commit index can lag behind its predecessor’s, so also wait for the first entry of the leader’s own term.',
-      },
-    },
-    () => {
-      const old = confirm(read(leaderOf(3, { log: log(1, 3, 5, 5, 5), commitIndex: 5 })));
-      // Its predecessor may have committed entry 4, and may have confirmed it to a client.
-      const fresh = confirm(read(leaderOf(3, { log: log(1, 3, 3, 3, 5) })));
-      expect({
-        'entry 5 is committed and not applied': answered({ ...old, lastApplied: 4 }),
-        'a new leader has committed nothing': answered(fresh),
-        'a new leader has committed entry 5, and not applied it': answered({ ...fresh, commitIndex: 5 }),
-      }).toEqual({
-        'entry 5 is committed and not applied': [],
-        'a new leader has committed nothing': [],
-        'a new leader has committed entry 5, and not applied it': [],
-      });
-    },
-  );
-
-  it(
-    'does not wait for entries that are committed later',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Record the read index when the read arrives. A read that waits for the end of a busy log might wait forever.',
-      },
-    },
-    () => {
-      const waiting = confirm(read(leaderOf(3, { log: log(1, 3, 5, 5, 5) })));
-      const fresh = confirm(read(leaderOf(3, { log: log(1, 3, 3, 3, 5) })));
-      expect({
-        'entries 4 and 5 are not committed': answered(waiting),
-        'entries 4 and 5 are committed since': answered({ ...waiting, commitIndex: 5 }),
-        'a new leader has applied entry 5': answered({ ...fresh, commitIndex: 5, lastApplied: 5 }),
-      }).toEqual({
-        'entries 4 and 5 are not committed': ['ana'],
-        'entries 4 and 5 are committed since': ['ana'],
-        'a new leader has applied entry 5': ['ana'],
-      });
-    },
-  );
-
-  it(
-    'is served from the state machine’s current state',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Look up the balance when you respond, not when the read arrives. An account with a balance of 0 still exists.',
-      },
-    },
-    () => {
-      const answer = (account: string) => {
-        const asked = confirm(read(leaderOf(3, { log: log(1, 3, 5, 5) }), 'ana', account));
-        return answerReads({ ...asked, commitIndex: 4, lastApplied: 4, machine: { rent: 250, gas: 0 } })
-          .answers;
-      };
-      expect({
-        rent: answer('rent'),
-        'nothing left': answer('gas'),
-        'no such account': answer('food'),
-      }).toEqual({
-        rent: [{ client: 'ana', request: 1, reply: { kind: 'done', output: 250 } }],
-        'nothing left': [{ client: 'ana', request: 1, reply: { kind: 'done', output: 0 } }],
-        'no such account': [{ client: 'ana', request: 1, reply: { kind: 'done', output: null } }],
-      });
-    },
-  );
-
-  it(
-    'shares its round with all reads that arrived before the round started',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Every read waits for the next round. So a thousand reads need only one round of heartbeats.',
-      },
-    },
-    () => {
-      const clients = ['ana', 'bo', 'cy'];
-      const all = clients.reduce((leader, client) => read(leader, client), leaderOf(3));
-      expect(answered(confirm(all)).sort()).toEqual(clients);
-    },
-  );
-
-  it(
-    'stays pending until it is served, once, even if its client has other reads',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Return a leader with exactly the reads that are still pending. A client can have several, so check each read separately.',
-      },
-    },
-    () => {
-      const none = answerReads(read(leaderOf(3)));
-      const first = answerReads(read(confirm(none.leader), 'ana', 'rent', 2));
-      const second = answerReads(confirm(first.leader));
-      const third = answerReads(confirm(second.leader));
-      const fourth = answerReads(confirm(third.leader));
-      const answers = [none, first, second, third, fourth].flatMap((each) => each.answers);
-      expect(answers.map(({ request }) => request).sort(), 'the requests that are served').toEqual([1, 2]);
-    },
-  );
-
-  it(
-    'appends nothing to the log',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'Avoiding the log entry and its disk write is the purpose of ReadIndex.',
-      },
-    },
-    () => {
-      const { log: entries, commitIndex } = answerReads(confirm(read(leaderOf(3)))).leader;
-      expect({ entries, commitIndex }).toEqual({ entries: log(1, 3, 5), commitIndex: 3 });
-    },
-  );
-});
-
-describe('a leader that steps down', () => {
-  it(
-    'redirects every pending read to its successor, even a confirmed one',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'Without a response, the client waits until it times out. In this exercise, a leader that steps down serves no reads, not even confirmed ones.',
-      },
-    },
-    () => {
-      const waiting = read(hear(beginRound(read(leaderOf(3), 'ana')), ['b']), 'ana', 'gas', 2);
-      const sentTo = (leader: string | null) => [
-        { client: 'ana', request: 1, reply: { kind: 'not-leader', leader } },
-        { client: 'ana', request: 2, reply: { kind: 'not-leader', leader } },
-      ];
-      const told = (successor: string | null) =>
-        stepDown(waiting, successor).toSorted((a, b) => a.request - b.request);
-      expect({ 'c leads': told('c'), 'nobody is known to lead': told(null) }).toEqual({
-        'c leads': sentTo('c'),
-        'nobody is known to lead': sentTo(null),
-      });
-    },
-  );
-});
-
-it(
-  'does not mutate the leader that it is given',
+dependentTest(
+  'serves a read once, after the next round is acknowledged',
   {
     meta: {
-      requirement: 6,
-      hint: 'Build a new leader with new arrays instead of pushing onto the existing ones.',
+      requirement: 4,
+      hint: [
+        'What do you have to remember about each read, and about each follower?',
+        'Store the round and the index that each read waits for, and each follower’s latest round. Two of three servers are a majority, and the leader is one of them.',
+      ],
     },
   },
   () => {
-    const before = read(hear(beginRound(read(leaderOf(5))), ['b', 'c']), 'cy');
-    const was = structuredClone(before);
-    readIndex(before);
-    read(before, 'bo');
-    hear(before, ['c', 'd'], 9);
-    answerReads(before);
-    stepDown(before, 'b');
-    expect(before).toEqual(was);
+    const { read, startRound, ack, expectReady } = createLeader(3);
+    read('shop');
+    read('cafe');
+    expectReady([], noMajority(1, 3));
+    startRound();
+    ack('n2', 8);
+    expectReady(['shop', 'cafe']);
+    ack('n3', 8);
+    expectReady([]);
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'doesn’t count a heartbeat that was sent before the read arrived',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'n2 can acknowledge round 7, and vote for a new leader while its reply is on the way. Which round proves more?',
+        'A read that arrives during round 7 needs round 8 or later. Each read has its own round.',
+      ],
+    },
+  },
+  () => {
+    const { read, startRound, ack, expectReady } = createLeader(3);
+    const sentEarlier = (round: number) =>
+      `Round ${round} was sent before that read arrived, so n1 could have been replaced in between.`;
+    read('shop');
+    ack('n2', 7);
+    expectReady([], sentEarlier(7));
+    startRound();
+    ack('n3', 7);
+    expectReady([], sentEarlier(7));
+    read('cafe');
+    startRound();
+    ack('n2', 8);
+    expectReady(['shop'], sentEarlier(8));
+    ack('n3', 9);
+    expectReady(['cafe']);
+  },
+);
+
+dependentTest(
+  'needs more than half of the servers, and counts each one once',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'How many servers are there, including the leader? Count different servers, not messages. In JavaScript, `5 / 2` is 2.5.',
+    },
+  },
+  () => {
+    for (const servers of [5, 4]) {
+      const { read, startRound, ack, expectReady } = createLeader(servers);
+      read('shop');
+      startRound();
+      ack('n2', 8);
+      expectReady([], noMajority(2, servers));
+      ack('n2', 8);
+      startRound();
+      ack('n2', 9);
+      expectReady([], noMajority(2, servers));
+      ack('n3', 9);
+      expectReady(['shop']);
+    }
+  },
+);
+
+dependentTest(
+  'waits until the writes before the read are applied, but not for later ones',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The read sees only what is applied. Which entries could have been confirmed to Ana before it arrived?',
+        'Record the read index in `onRead`, and compare it with `lastApplied` later.',
+      ],
+    },
+  },
+  () => {
+    const { read, startRound, ack, advance, expectReady } = createLeader(3, { commitIndex: 5 });
+    const unapplied = (index: number) =>
+      `Entry ${index} was committed when that read arrived, but isn’t applied yet.`;
+    read('shop');
+    advance(6, 4);
+    read('cafe');
+    startRound();
+    ack('n2', 8);
+    expectReady([], unapplied(5));
+    advance(9, 5);
+    expectReady(['shop'], unapplied(6));
+    advance(9, 7);
+    expectReady(['cafe']);
+  },
+);
+
+dependentTest(
+  'waits for the no-op of a new leader',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The previous leader committed entry 2 and crashed. Does this leader’s `commitIndex` show that?',
+        'The read index is `commitIndex` or `noOpIndex`, whichever is higher.',
+      ],
+    },
+  },
+  () => {
+    const { read, startRound, ack, advance, expectReady } = createLeader(3, {
+      commitIndex: 1,
+      lastApplied: 1,
+    });
+    const danger = 'n1 hasn’t applied its no-op, entry 3. The previous leader might have confirmed entry 2.';
+    read('shop');
+    startRound();
+    ack('n2', 8);
+    expectReady([], danger);
+    advance(3, 1);
+    expectReady([], danger);
+    advance(3, 3);
+    expectReady(['shop']);
+  },
+);
+
+dependentTest(
+  'copes with lost and reordered acknowledgments',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'What does an acknowledgment of round 9 prove about a read that waits for round 8? Keep each follower’s highest round, whenever it arrives.',
+    },
+  },
+  () => {
+    const { read, startRound, ack, expectReady } = createLeader(5);
+    read('shop');
+    startRound();
+    startRound();
+    ack('n2', 9);
+    ack('n2', 7);
+    expectReady([], noMajority(2, 5));
+    ack('n3', 8);
+    expectReady(['shop']);
+  },
+);
+
+dependentTest(
+  'counts only replies in this term to heartbeats of this term',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'A follower also replies to a heartbeat that it rejects. Which two terms does its reply carry?',
+        'Ignore it unless both `term` and `heartbeatTerm` are the leader’s current term.',
+      ],
+    },
+  },
+  () => {
+    const { read, startRound, ack, expectReady } = createLeader(3);
+    const leftOver = 'n2 replied to a heartbeat from term 1, which was sent long before that read arrived.';
+    read('shop');
+    startRound();
+    ack('n2', 20, { term: 1, heartbeatTerm: 1 });
+    expectReady([], leftOver);
+    ack('n2', 8, { heartbeatTerm: 1 });
+    expectReady([], leftOver);
+    ack('n3', 8, { term: 3 });
+    expectReady([], 'n3 is in term 3, so its reply rejects n1’s heartbeat.');
+    ack('n2', 8);
+    expectReady(['shop']);
+  },
+);
+
+edgeCase(
+  'serves every read after a long wait',
+  { meta: { requirement: 4, hint: 'Does your queue have a limit? No read should be dropped.' } },
+  () => {
+    const { queue, startRound, ack, expectReady } = createLeader(3);
+    const ids = Array.from({ length: longReplay }, (_, at) => `shop ${at + 1}`);
+    for (const id of ids) queue.onRead(id);
+    recordStep(`${ids.length} reads arrive`);
+    startRound();
+    ack('n2', 8);
+    expectReady(ids);
+  },
+);
