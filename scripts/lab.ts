@@ -8,7 +8,13 @@
  */
 import { accountWorkload, bankWorkload } from '../src/labs/choose-workload.ts';
 import { installClientPackages } from '../src/labs/install-client-packages.ts';
-import { engines, formatEngineList, requirePrerequisites } from '../src/labs/engine-registry.ts';
+import {
+  engines,
+  formatEngineList,
+  javaStarterLab,
+  requirePrerequisites,
+} from '../src/labs/engine-registry.ts';
+import { runJavaStarterLab } from '../src/labs/java-starter-lab.ts';
 import { runLab } from '../src/labs/run-lab.ts';
 import { labCliSpec, parseLabArguments } from '../src/labs/options.ts';
 import { setpriv, strace } from '../src/labs/prerequisites.ts';
@@ -16,7 +22,8 @@ import { runSlowLeaderLab } from '../src/labs/slow-leader.ts';
 import { terminalWidth, printLine, printWarning } from '../src/lib/node/terminal.ts';
 import { parseCommandLine } from './command-line.ts';
 
-const names = engines.map(({ name }) => name);
+const labs = [...engines, javaStarterLab];
+const names = labs.map(({ name }) => name);
 const {
   engine: name,
   capstone,
@@ -24,7 +31,7 @@ const {
   slowDisk,
   ...plan
 } = parseCommandLine(labCliSpec, () => parseLabArguments(process.argv.slice(2), names));
-const engine = engines.find((each) => each.name === name);
+const engine = labs.find((each) => each.name === name);
 if (!engine) {
   console.log(formatEngineList(terminalWidth()));
   process.exit(0);
@@ -35,6 +42,8 @@ try {
     process.exit((await runSlowLeaderLab(slowDisk, engine.megabytes, printLine)) ? 0 : 1);
   }
   requirePrerequisites(engine);
+  if (engine === javaStarterLab)
+    process.exit((await runJavaStarterLab({ ...engine, keep }, printLine)) ? 0 : 1);
   const workload = await (capstone ? bankWorkload(plan.commands) : accountWorkload());
   if (engine.client) installClientPackages();
   const owner = workload.owner === 'own' ? 'your' : 'the reference';

@@ -843,6 +843,18 @@ export const glossary: readonly Term[] = [
     lesson: 'aeron-cluster/from-raft-to-aeron-cluster',
   },
   {
+    term: 'keep-alive',
+    meaning:
+      'A message that only tells a server that an idle client is still there, so that its session isn’t closed.',
+    lesson: 'aeron-cluster/your-first-java-service',
+  },
+  {
+    term: 'Simple Binary Encoding',
+    meaning:
+      'A message format, abbreviated SBE, in which each field has a fixed offset. A tool generates the encoders and decoders from a schema.',
+    lesson: 'aeron-cluster/your-first-java-service',
+  },
+  {
     term: 'client failover',
     meaning:
       'How a client carries on after a leader change: it finds the new leader and resends any request that has no response.',

@@ -4,7 +4,9 @@ import {
   etcdServer,
   findPrerequisite,
   java,
+  jdk,
   kafkaLibraries,
+  maven,
   natsServer,
   currentPlatform,
   type Prerequisite,
@@ -61,11 +63,21 @@ export const engines: readonly EngineInfo[] = [
     name: 'aeron',
     title: 'Aeron Cluster',
     about: 'a Raft-based Java cluster that passes each command to your state machine',
-    programs: [java, aeronJar],
+    programs: [jdk, aeronJar],
     client: false,
     megabytes: 1_000,
   },
 ];
+
+/** It isn't an engine for the learner's code, and has no module in `engines/`: see java-starter-lab.ts. */
+export const javaStarterLab: EngineInfo = {
+  name: 'aeron-java',
+  title: 'The Java starter project',
+  about: 'which runs its own bank account on Aeron Cluster',
+  programs: [jdk, maven],
+  client: false,
+  megabytes: 200,
+};
 
 /** The output of `npm run lab`: which engines are ready, and how to install the others. */
 export const formatEngineList = (columns: number): string =>
@@ -74,12 +86,12 @@ export const formatEngineList = (columns: number): string =>
       'npm run lab -- <engine> runs your bank account on three real servers and kills one of them. With --capstone, it runs the capstone bank and audits its balances.',
       columns,
     ),
-    ...engines.flatMap(({ name, title, about, programs }) => {
+    ...[...engines, javaStarterLab].flatMap(({ name, title, about, programs }) => {
       const missing = programs.filter((program) => findPrerequisite(program) === undefined);
       const state = missing.length === 0 ? 'ready' : 'missing';
       return [
         '',
-        formatColumns([[`${name.padEnd(6)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
+        formatColumns([[`${name.padEnd(10)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
         ...missing.map(installInstructions),
       ];
     }),

@@ -20,6 +20,7 @@ export const labCliSpec = {
       'npm run lab -- nats',
       'runs your bank account on three real servers, and kills the leader halfway through',
     ],
+    ['npm run lab -- aeron-java', 'runs the Java starter project of the chapter on Aeron Cluster'],
   ],
   options: {
     capstone: { type: 'boolean', default: false, about: 'runs the capstone bank instead' },
@@ -53,6 +54,9 @@ export function parseLabArguments(args: readonly string[], engines: readonly str
     throw new Error(`There is no lab “${engine}”. Choose one of ${engines.join(', ')}.`);
   if (more.length > 0)
     throw new Error(`A lab runs one engine at a time. For example: npm run lab -- ${engine}`);
+  const unsupported = args.find((argument) => argument.startsWith('-') && argument !== '--keep');
+  if (engine === 'aeron-java' && unsupported !== undefined)
+    throw new Error(`The aeron-java lab doesn’t support ${unsupported}. Run: npm run lab -- aeron-java`);
   const { kill } = values;
   if (!isKill(kill)) throw new Error(`--kill takes one of ${killTargets.join(', ')}, not “${kill}”.`);
   const times = wholeNumber('times', values.times, 1, 20);

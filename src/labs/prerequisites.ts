@@ -99,6 +99,35 @@ export const java: Prerequisite = {
   },
 };
 
+/** Java with its compiler. A runtime alone, such as Debian's `default-jre`, has none. */
+export const jdk: Prerequisite = {
+  ...java,
+  name: 'JDK 17 or newer',
+  works: (path) =>
+    java.works!(path) &&
+    spawnSync(path, ['--list-modules'], { encoding: 'utf8' }).stdout.includes('jdk.compiler'),
+};
+
+/** The folder that `JAVA_HOME` should name for this `java`. Its path doesn't tell, because on macOS it's a stub. */
+export const javaHomeOf = (path: string): string | undefined =>
+  /java\.home = (.+)/.exec(spawnSync(path, ['-XshowSettings', '-version'], { encoding: 'utf8' }).stderr)?.[1];
+
+const mavenScript = process.platform === 'win32' ? 'mvn.cmd' : 'mvn';
+
+export const maven: Prerequisite = {
+  name: 'Maven',
+  variable: 'MAVEN_HOME',
+  candidatePaths: () =>
+    [...fromEnv('MAVEN_HOME').map((home) => `${home}/bin`), ...pathFolders()].map(
+      (folder) => `${folder}/${mavenScript}`,
+    ),
+  installCommands: {
+    macOS: 'brew install maven',
+    Linux: 'sudo apt install maven',
+    Windows: 'scoop install maven',
+  },
+};
+
 const kafkaFolder = '.lockstep/engines/kafka';
 const kafkaArchive = 'https://archive.apache.org/dist/kafka/4.4.0/kafka_2.13-4.4.0.tgz';
 
@@ -156,9 +185,10 @@ const fromEnv = (variable: string): readonly string[] =>
 const executable = (path: string): readonly string[] =>
   process.platform === 'win32' ? [`${path}.exe`] : [path];
 
+const pathFolders = (): readonly string[] =>
+  (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');
+
 const onPath = (name: string): readonly string[] =>
-  (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .filter((folder) => folder !== '')
+  pathFolders()
     .flatMap((folder) => executable(`${folder}/${name}`))
     .filter((path) => existsSync(path));

@@ -9,6 +9,7 @@ import exercisesPlugin from './exercise-pages.ts';
 import { expandFactTags } from './engine-facts.ts';
 import fontsPlugin from './font-subsets.ts';
 import { expandGlossaryTag } from './glossary.ts';
+import { expandListingTags } from './listings.ts';
 import offlinePlugin from './offline.ts';
 import remarkAnswers from './remark-answers.ts';
 import remarkLessonFiles from './remark-lesson-files.ts';
@@ -17,6 +18,7 @@ import remarkTerms from './remark-terms.ts';
 import revealAnswersPlugin from './reveal-answers-script.ts';
 import reviewPlugin from './review-cards-data.ts';
 import sandboxBundlesPlugin from './sandbox-bundles.ts';
+import starterDownloadPlugin from './starter-download.ts';
 import typecheckWorkerPlugin from './typecheck-worker.ts';
 
 export { movedPageRedirects } from '../features/course/renamed-lessons.ts';
@@ -36,6 +38,7 @@ export const plugins = [
   offlinePlugin,
   revealAnswersPlugin,
   reviewPlugin,
+  starterDownloadPlugin,
 ] as PluginModule[];
 
 export const remarkPlugins = [remarkAnswers, remarkMermaid, remarkLessonFiles, remarkTerms];
@@ -50,5 +53,7 @@ export const preprocessMarkdown = ({
 }: {
   fileContent: string;
   filePath: string;
-}): string =>
-  expandFactTags(expandGlossaryTag(expandChapterSummaryTag(fileContent.replaceAll('\r\n', '\n'), filePath)));
+}): string => {
+  const text = expandListingTags(fileContent.replaceAll('\r\n', '\n'), filePath);
+  return expandFactTags(expandGlossaryTag(expandChapterSummaryTag(text, filePath)));
+};

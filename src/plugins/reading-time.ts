@@ -14,6 +14,7 @@ import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons } from '../features/course/core-module.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import { visibleLineCount } from '../features/course/example-folding.ts';
+import { expandListingTags } from './listings.ts';
 import { toPlainLesson } from './plain-text-lessons.ts';
 
 interface Work {
@@ -36,7 +37,12 @@ const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
  * @param file relative to the repository root
  */
 export function minutesOfLesson(file: string): number {
-  const text = readText(`${repoRoot}/${file}`).replace(/^<Exercise\s.*$/gm, '');
+  // A reader reads only one of two tabs.
+  const source = readText(`${repoRoot}/${file}`).replace(
+    /^<Exercise\s.*$|^<Listing\s.*\s+<\/JavaTabs>/gm,
+    '',
+  );
+  const text = expandListingTags(source, file);
   const fences = text.match(/^```[\s\S]*?^```/gm) ?? [];
   const programs = [...text.matchAll(/<LiveExample\s[^>]*?files="([^\s,"]+)/g)].map(([, entry]) =>
     readText(`${repoRoot}/${dirname(file)}/${entry}`),

@@ -13,7 +13,7 @@ import {
   type RunEnvironment,
   type SubscribeToLog,
 } from '../engine-interface.ts';
-import { aeronJar, java, prerequisitePath } from '../prerequisites.ts';
+import { aeronJar, jdk, prerequisitePath } from '../prerequisites.ts';
 import { serverFolder, createServerGroup } from '../server-group.ts';
 import { preciseUnixTimeMs, pause, pollUntil } from '../wait.ts';
 
@@ -31,7 +31,7 @@ interface PendingAppend {
 
 export const open: OpenEngine = (environment, processes) => {
   const running = createServerGroup(environment, processes, (server) => ({
-    command: prerequisitePath(java),
+    command: prerequisitePath(jdk),
     args: [...jvmOptions(environment, memberSettings(environment, server)), 'Member'],
   }));
   const killedAt = new Map<number, number>();
@@ -61,7 +61,7 @@ export const open: OpenEngine = (environment, processes) => {
         await compile(environment);
         serverNumbers.forEach(running.start);
         client = spawn(
-          prerequisitePath(java),
+          prerequisitePath(jdk),
           [...jvmOptions(environment, clientSettings(environment)), 'Client'],
           {
             stdio: ['pipe', 'pipe', openSync(`${environment.folder}/client.log`, 'a')],
@@ -127,7 +127,7 @@ const positionFile = (environment: RunEnvironment, server: number) =>
   `${serverFolder(environment, server)}/position`;
 
 const compile = ({ folder }: RunEnvironment) =>
-  promisify(execFile)(prerequisitePath(java), [
+  promisify(execFile)(prerequisitePath(jdk), [
     ...[
       '--module',
       'jdk.compiler/com.sun.tools.javac.Main',

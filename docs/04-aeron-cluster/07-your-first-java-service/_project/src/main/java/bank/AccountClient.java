@@ -1,0 +1,144 @@
+package bank;
+
+import bank.Account.Receipt;
+import io.aeron.cluster.client.AeronCluster;
+import io.aeron.cluster.client.EgressListener;
+import io.aeron.driver.MediaDriver;
+import io.aeron.exceptions.AeronException;
+import io.aeron.logbuffer.Header;
+import java.util.concurrent.TimeoutException;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
+
+/**
+ * Sends one command at a time. Use it from one thread, and keep calling
+ * {@link #poll} between commands.
+ */
+final class AccountClient implements EgressListener, AutoCloseable {
+  private static final long KEEP_ALIVE_MS = 1_000;
+  private static final long RECONNECT_MS = 1_000;
+  private static final long RESEND_MS = 2_000;
+  private static final long GIVE_UP_MS = 60_000;
+
+  private final MutableDirectBuffer request = new ExpandableArrayBuffer();
+  private final IdleStrategy idle = Config.idleStrategy();
+  private final long clientId;
+  private final String host;
+  private final MediaDriver driver;
+  private AeronCluster cluster;
+  private Receipt latest;
+  private long sendAt;
+  private long keepAliveAt = now();
+  private long connectAt = now();
+
+  /**
+   * @param clientId must be unique among the clients of the cluster
+   * @param host this machine's address, to which members send responses
+   */
+  AccountClient(long clientId, String host) {
+    this.clientId = clientId;
+    this.host = host;
+    driver = MediaDriver.launch(Config.mediaDriver("client-" + clientId));
+  }
+
+  /**
+   * Retries until there's a receipt. Each new command needs a higher
+   * correlation ID than this client ID has ever used, even before a restart.
+   *
+   * @param amount in cents
+   * @throws TimeoutException if the outcome is still unknown after a minute.
+   *     Call again with the same arguments.
+   */
+  Receipt deposit(long correlationId, long amount) throws TimeoutException {
+    var deposit = new DepositEncoder()
+        .wrapAndApplyHeader(request, 0, new MessageHeaderEncoder())
+        .clientId(clientId)
+        .correlationId(correlationId)
+        .amount(amount);
+    return send(correlationId, deposit.limit());
+  }
+
+  private Receipt send(long correlationId, int length)
+      throws TimeoutException {
+    long deadline = now() + GIVE_UP_MS;
+    latest = null;
+    sendAt = now();
+    while (latest == null || latest.correlationId() != correlationId) {
+      if (now() > deadline) {
+        throw new TimeoutException("No response to " + correlationId);
+      }
+      // A positive result means "in the send buffer", not "committed".
+      boolean isDue = hasSession() && now() >= sendAt;
+      if (isDue && cluster.offer(request, 0, length) > 0) {
+        sendAt = now() + RESEND_MS;
+      }
+      idle.idle(poll());
+    }
+    return latest;
+  }
+
+  /**
+   * Receives responses, keeps the session open and replaces a closed one.
+   *
+   * @return 0 if there was nothing to do
+   */
+  int poll() {
+    if (!hasSession() && now() >= connectAt) connect();
+    if (!hasSession()) return 0;
+    if (now() >= keepAliveAt && cluster.sendKeepAlive()) {
+      keepAliveAt = now() + KEEP_ALIVE_MS;
+    }
+    return cluster.pollEgress();
+  }
+
+  private void connect() {
+    try {
+      cluster = AeronCluster.connect(new AeronCluster.Context()
+          .aeronDirectoryName(driver.aeronDirectoryName())
+          .ingressChannel("aeron:udp")
+          .ingressEndpoints(Config.INGRESS_ENDPOINTS)
+          .egressChannel("aeron:udp?endpoint=" + host + ":0")
+          .egressListener(this)
+          .idleStrategy(idle));
+    } catch (AeronException error) {
+      // There's no leader yet, or the cluster has reached its session limit.
+      String reason = error.getMessage().split("[:\n]")[0];
+      System.err.println("Can't connect yet, and will retry: " + reason);
+      connectAt = now() + RECONNECT_MS;
+    }
+  }
+
+  @Override
+  public void onMessage(
+      long sessionId, long timestamp,
+      DirectBuffer buffer, int offset, int length, Header header) {
+    latest = Messages.decodeReceipt(buffer, offset);
+  }
+
+  @Override
+  public void onNewLeader(
+      long sessionId, long termId, int leaderId, String endpoints) {
+    sendAt = now(); // Aeron switches to the new leader, but resends nothing
+  }
+
+  /** The ID of the member that this client last knew as the leader. */
+  int leader() {
+    return cluster.leaderMemberId();
+  }
+
+  boolean hasSession() {
+    return cluster != null && !cluster.isClosed();
+  }
+
+  private static long now() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public void close() {
+    CloseHelper.closeAll(cluster, driver);
+  }
+}

@@ -1,0 +1,76 @@
+package bank;
+
+import io.aeron.archive.Archive;
+import io.aeron.archive.ArchiveThreadingMode;
+import io.aeron.cluster.ClusterMember;
+import io.aeron.cluster.ClusteredMediaDriver;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusteredServiceContainer;
+import java.io.File;
+import org.agrona.ErrorHandler;
+import org.agrona.concurrent.AgentTerminationException;
+import org.agrona.concurrent.ShutdownSignalBarrier;
+
+/** Runs the four components of one member in one process. */
+public final class Member {
+  public static void main(String[] args) {
+    if (args.length != 2 || !args[0].matches("\\d{1,2}")) {
+      exit("Pass a member ID and a data folder: bank.Member 0 data/0");
+    }
+    int id = Integer.parseInt(args[0]);
+    var member =
+        ClusterMember.findMember(ClusterMember.parse(Config.MEMBERS), id);
+    if (member == null) {
+      exit("There is no member " + id + " in " + Config.MEMBERS);
+    }
+    File clusterDir = new File(args[1], "cluster");
+    String archiveChannel = "aeron:udp?endpoint=" + member.archiveEndpoint();
+    String anyPort = archiveChannel.replaceFirst(":\\d+$", ":0");
+
+    var stop = new ShutdownSignalBarrier();
+    ErrorHandler onError = error -> {
+      error.printStackTrace();
+      // A component has ended, for example because onStart threw. Otherwise
+      // the process would stay up without it, and look healthy.
+      if (error instanceof AgentTerminationException) stop.signal();
+    };
+
+    var driver = Config.mediaDriver("member-" + id)
+        .errorHandler(onError);
+    var archive = new Archive.Context()
+        .archiveDir(new File(args[1], "archive"))
+        .controlChannel(archiveChannel)
+        .replicationChannel(anyPort)
+        .threadingMode(ArchiveThreadingMode.SHARED)
+        .idleStrategySupplier(Config::idleStrategy)
+        .segmentFileLength(1024 * 1024);
+    var consensus = new ConsensusModule.Context()
+        .clusterDir(clusterDir)
+        .clusterMemberId(id)
+        .clusterMembers(Config.MEMBERS)
+        .ingressChannel("aeron:udp")
+        .logChannel("aeron:udp?term-length=64k")
+        .replicationChannel(anyPort)
+        .idleStrategySupplier(Config::idleStrategy)
+        .errorHandler(onError);
+    var service = new ClusteredServiceContainer.Context()
+        .clusterDir(clusterDir)
+        .aeronDirectoryName(driver.aeronDirectoryName())
+        .clusteredService(new AccountService())
+        .idleStrategySupplier(Config::idleStrategy)
+        .errorHandler(onError);
+
+    try (stop;
+        var cluster = ClusteredMediaDriver.launch(
+            driver, archive, consensus.terminationHook(stop::signal));
+        var container = ClusteredServiceContainer.launch(
+            service.terminationHook(stop::signal))) {
+      stop.await();
+    }
+  }
+
+  private static void exit(String problem) {
+    System.err.println(problem);
+    System.exit(2);
+  }
+}

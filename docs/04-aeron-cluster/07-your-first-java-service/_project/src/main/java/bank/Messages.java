@@ -1,0 +1,41 @@
+package bank;
+
+import bank.Account.Receipt;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/** Helpers for the classes that SBE generates from messages.xml. */
+final class Messages {
+  /**
+   * The size of a command's fields in version 0 of the schema. The generated
+   * BLOCK_LENGTH grows with new fields, and would reject old log entries.
+   */
+  private static final int MIN_COMMAND_BYTES = 24;
+
+  /** Whether the message uses our schema, and is long enough to decode. */
+  static boolean isCommand(DirectBuffer buffer, int offset, int length) {
+    if (length < MessageHeaderDecoder.ENCODED_LENGTH) return false;
+    var header = new MessageHeaderDecoder().wrap(buffer, offset);
+    return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
+        && header.blockLength() >= MIN_COMMAND_BYTES
+        && length >= header.encodedLength() + header.blockLength();
+  }
+
+  /** Writes at offset 0, and returns the length in bytes. */
+  static int encode(Receipt receipt, MutableDirectBuffer buffer) {
+    return new ReceiptEncoder()
+        .wrapAndApplyHeader(buffer, 0, new MessageHeaderEncoder())
+        .clientId(receipt.clientId())
+        .correlationId(receipt.correlationId())
+        .status(receipt.status())
+        .balance(receipt.balance())
+        .limit();
+  }
+
+  static Receipt decodeReceipt(DirectBuffer buffer, int offset) {
+    var in = new ReceiptDecoder()
+        .wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder());
+    return new Receipt(
+        in.clientId(), in.correlationId(), in.status(), in.balance());
+  }
+}

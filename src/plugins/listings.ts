@@ -1,0 +1,50 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, extname, relative, resolve } from 'node:path';
+import { readText } from '../lib/node/read-text.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+
+/**
+ * Replaces each `<Listing file="…" from="…" to="…" />` with a code fence that quotes the file, so that a lesson
+ * can't drift from code that's compiled and run. `file` is relative to the page. See `extractListing` for the rest.
+ *
+ * @param page the page's file, absolute or relative to the repository root
+ * @throws Error with the page and the tag, if the file or the lines can't be found
+ */
+export const expandListingTags = (text: string, page: string): string =>
+  text.replace(/^<Listing\s(?:"[^"]*"|[^">])*\/>$/gm, (tag) => {
+    const [file, from, to] = ['file', 'from', 'to'].map(
+      (name) => new RegExp(`\\s${name}="([^"]+)"`).exec(tag)?.[1],
+    );
+    const pagePath = resolve(repoRoot, page);
+    try {
+      if (file === undefined || from === undefined) throw new Error('Give it both file="…" and from="…".');
+      const path = resolve(dirname(pagePath), file);
+      if (!existsSync(path)) throw new Error(`${file} doesn’t exist. Write its path relative to the page.`);
+      const code = extractListing(readText(path), from, to);
+      return `\`\`\`${extname(file).slice(1)} title="${basename(file)}"\n${code}\n\`\`\``;
+    } catch (error) {
+      throw new Error(`${relative(repoRoot, pagePath)}: ${tag}: ${(error as Error).message}`, {
+        cause: error,
+      });
+    }
+  });
+
+/**
+ * Some lines of a source file, without their common indent.
+ *
+ * @param from text that only the first line contains
+ * @param to text in the last line. By default, the listing ends with the brace that closes the first line's block.
+ */
+export function extractListing(source: string, from: string, to?: string): string {
+  const lines = source.split('\n');
+  const matches = lines.filter((line) => line.includes(from)).length;
+  if (matches !== 1) throw new Error(`${matches} lines contain “${from}”. Choose text that only one has.`);
+  const rest = lines.slice(lines.findIndex((line) => line.includes(from)));
+  const indent = /^ */.exec(rest[0]!)![0];
+  const last = rest.findIndex((line) => (to === undefined ? line === `${indent}}` : line.includes(to)));
+  if (last < 0) throw new Error(`No later line has “${to ?? '}'}”. Give the last line’s text in to="…".`);
+  return rest
+    .slice(0, last + 1)
+    .map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line))
+    .join('\n');
+}
