@@ -19,13 +19,13 @@ it('ends a listing with the brace that closes its first line', () => {
 
 it('ends a listing at the first line that has the given text', () => {
   expect(extractListing(source, 'if (x)', 'y()')).toBe('if (x) {\n  y();');
-  expect(extractListing(source, 'void b', 'void b')).toBe('void b() {}');
+  expect(extractListing(source, 'void b')).toBe('void b() {}');
 });
 
 it.each([
   ['void c', undefined, '0 lines contain “void c”'],
   ['void', undefined, '2 lines contain “void”'],
-  ['void b', 'y()', 'No later line has “y()”'],
+  ['void b', 'y()', 'No later line contains “y()”'],
 ])('rejects a listing from “%s” to “%s”', (from, to, problem) => {
   expect(() => extractListing(source, from, to)).toThrow(problem);
 });

@@ -33,16 +33,22 @@ export const expandListingTags = (text: string, page: string): string =>
  * Some lines of a source file, without their common indent.
  *
  * @param from text that only the first line contains
- * @param to text in the last line. By default, the listing ends with the brace that closes the first line's block.
+ * @param to text in the last line, by default the first one. If that line begins a method or a block, the listing
+ *   continues to its closing brace.
  */
-export function extractListing(source: string, from: string, to?: string): string {
+export function extractListing(source: string, from: string, to = from): string {
   const lines = source.split('\n');
   const matches = lines.filter((line) => line.includes(from)).length;
   if (matches !== 1) throw new Error(`${matches} lines contain “${from}”. Choose text that only one has.`);
   const rest = lines.slice(lines.findIndex((line) => line.includes(from)));
   const indent = /^ */.exec(rest[0]!)![0];
-  const last = rest.findIndex((line) => (to === undefined ? line === `${indent}}` : line.includes(to)));
-  if (last < 0) throw new Error(`No later line has “${to ?? '}'}”. Give the last line’s text in to="…".`);
+  let last = rest.findIndex((line) => line.includes(to));
+  if (last < 0) throw new Error(`No later line contains “${to}”. Correct to="…".`);
+  if (/[({]$/.test(rest[last]!)) {
+    const closingBrace = `${/^ */.exec(rest[last]!)![0]}}`;
+    last = rest.indexOf(closingBrace, last);
+    if (last < 0) throw new Error(`The block at “${to}” doesn’t end with a brace on a line of its own.`);
+  }
   return rest
     .slice(0, last + 1)
     .map((line) => (line.startsWith(indent) ? line.slice(indent.length) : line))

@@ -34,10 +34,10 @@ class BoxOffice implements ClusteredService {
   ): void {
     const correlationId = request.getLong(offset);
     this.sold += 1;
-    if (session !== null) this.answer(session, correlationId);
+    if (session !== null) this.respond(session, correlationId);
   }
 
-  private answer(session: ClientSession, correlationId: number): void {
+  private respond(session: ClientSession, correlationId: number): void {
     this.buffer.putLong(0, correlationId); // echo the request ID
     this.buffer.putLong(8, this.sold);
     // Bounded, so that a client that has stopped reading can't block the rest.
@@ -48,7 +48,7 @@ class BoxOffice implements ClusteredService {
   }
 
   /** Retries without a limit, so use it only for snapshots. */
-  private untilTaken(offer: () => number): number {
+  private offerWithRetry(offer: () => number): number {
     const { idleStrategy } = this.cluster;
     idleStrategy.reset();
     let result = offer();
@@ -62,7 +62,7 @@ class BoxOffice implements ClusteredService {
   /** Writes all of the state. */
   onTakeSnapshot(snapshot: ExclusivePublication): void {
     this.buffer.putLong(0, this.sold);
-    const result = this.untilTaken(() => snapshot.offer(this.buffer, 0, 8));
+    const result = this.offerWithRetry(() => snapshot.offer(this.buffer, 0, 8));
     if (result < 0) throw new Error('No snapshot was written.');
   }
 
