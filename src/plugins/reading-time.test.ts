@@ -1,14 +1,9 @@
 import { expect, it } from 'vitest';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
-import { minutesOfExercise, minutesOfLesson } from './reading-time.ts';
+import { minutesOfLesson } from './reading-time.ts';
 
 it('no lesson takes longer than 20 minutes without its exercises', () => {
   const long = lessonFiles(repoRoot).filter((file) => minutesOfLesson(file) > 20);
   expect(long.filter((file) => !file.startsWith('docs/glossary'))).toEqual([]);
-});
-
-it('an exercise takes longer, the more there is to write', () => {
-  expect(minutesOfExercise('raft/request-vote')).toBeLessThan(minutesOfExercise('raft/run-election'));
-  expect(minutesOfExercise('raft/run-election')).toBeLessThan(minutesOfExercise('raft/raft-node'));
 });

@@ -1,13 +1,6 @@
 import { dirname } from 'node:path';
-import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import {
-  exerciseIds,
-  lessonFiles,
-  readExerciseMetadata,
-  readStub,
-  readStubSource,
-} from '../grading/cli/catalogue.ts';
+import { exerciseIds, lessonFiles, readExerciseMetadata } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
@@ -20,14 +13,13 @@ import { toPlainLesson } from './plain-text-lessons.ts';
 interface Work {
   readonly words?: number;
   readonly linesToRead?: number;
-  readonly linesToWrite?: number;
   /** The number of interactive elements: predictions, demos, scenes, live examples and collapsed boxes. */
   readonly questions?: number;
 }
 
 /** Estimates the time that a careful reader needs. */
-const minutes = ({ words = 0, linesToRead = 0, linesToWrite = 0, questions = 0 }: Work) =>
-  Math.ceil(words / 200 + linesToRead / 15 + linesToWrite / 2 + questions / 2);
+const minutes = ({ words = 0, linesToRead = 0, questions = 0 }: Work) =>
+  Math.ceil(words / 200 + linesToRead / 15 + questions / 2);
 
 const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
 
@@ -55,14 +47,8 @@ export function minutesOfLesson(file: string): number {
   });
 }
 
-export function minutesOfExercise(id: ExerciseId): number {
-  const parts = [...readStubSource(id, repoRoot).matchAll(/BEGIN SOLUTION.*\n([\s\S]*?)\n.*END SOLUTION/g)];
-  const written = parts.map(([, code]) => code!.replace(/^[\s\S]*\/\/ GIVEN.*/, ''));
-  const lines = written.flatMap((code) => code.split('\n').filter((line) => line.trim() !== ''));
-  // A bug hunt's solution is short, but each line takes much longer to find.
-  const linesToWrite = lines.length * (isScenarioExercise(id) ? 6 : 1);
-  return 5 * Math.ceil(minutes({ words: countWords(readStub(id, repoRoot)), linesToWrite }) / 5);
-}
+/** The estimate in the exercise's `about.json`, or 0 if it has none. */
+export const minutesOfExercise = (id: ExerciseId): number => readExerciseMetadata(id, repoRoot).minutes ?? 0;
 
 /** The estimated minutes for a chapter's lessons, keyed by path, and its exercises, keyed by ID. */
 export const chapterMinutesByItem = (chapter: string): Readonly<Record<string, number>> =>
