@@ -52,7 +52,7 @@ export function apply(account: Account, command: Command): Transition {
   unfinished('handle a new account and a closed one');
 }
 
-export function applyToOpenAccount(
+function applyToOpenAccount(
   account: Account,
   command: Command,
 ): Transition {

@@ -1,77 +1,67 @@
 /**
- * Write a deterministic state machine that holds seats for ten minutes.
+ * Ben holds seat A1, the server restarts and replays its log, and now the seat
+ * is Ana's. This service works until the same log is applied a second time.
+ * Find everything that can differ between two runs, and fix it.
  *
- * An older version read the clock to find out whether a hold had expired,
- * generated each hold's ID with Math.random, and listed the seats in the order
- * in which they were taken. Its replicas kept diverging.
+ * ```text
+ *                    live    replayed at 20:13
+ * 20:00 Ana asks     held    held
+ * 20:11 Ben asks     held    rejected   ← must be the same
+ * ```
  *
- * - `stamp` gets one timestamp and one ID from `edge`, and writes both into the
- *   input. It runs once, at the edge, before a request enters the log.
- * - `apply` uses only the timestamp and the ID in its input. It runs on
- *   every replica.
- * - A hold expires at `at + holdMs`. From that moment on the seat is free.
- *   Every input, even a rejected one, first drops all holds that have expired at
- *   the time in the input.
- * - A free seat can be held. A request for a held seat is rejected, even if it
- *   comes from the holder, and the hold stays as it is.
- * - Only the holder can release a seat. Releasing a free seat changes nothing.
- *   The outcome may be `released` or `not-yours`.
- * - `report` lists every hold that it is given. The seats are in the order that
- *   `sort` gives without a comparator.
- * - Never change the request or the bookings that you are given. Return a new
- *   input, and new bookings.
+ * - A hold lasts ten minutes from when its request arrived at the edge. Until
+ *   then, other requests for the seat are rejected.
+ * - Each hold has its own ID. Customers quote it when they pay.
+ * - The guest list is in alphabetical order. Letters such as Ä can go anywhere.
+ * - The same log gives the same results, on any server and at any time. That
+ *   includes the guest list. The log stores each command as JSON.
  */
 // Lesson: docs/01-state-machines/04-sources-of-nondeterminism/index.mdx
-import { unfinished } from '#course/unfinished';
 
-export const holdMs = 600_000;
+export interface Request {
+  seat: string;
+  customer: string;
+}
+
+/** A log entry. You can change its fields. */
+export interface Command {
+  seat: string;
+  customer: string;
+}
 
 export interface Hold {
-  readonly id: string;
-  readonly holder: string;
-  /** The first moment at which the seat is free again. */
-  readonly until: number;
+  id: string;
+  customer: string;
+  expiresAt: number; // in milliseconds, like `Date.now()`
 }
 
-/** Seat → hold. */
-export type Bookings = Readonly<Record<string, Hold>>;
+const HOLD_DURATION_MS = 10 * 60 * 1000;
 
-/** A client's request. */
-export interface Request {
-  readonly kind: 'hold' | 'release';
-  readonly seat: string;
-  readonly holder: string;
+/** Runs once per request, at the edge. Its result is appended to the log. */
+export function toCommand(request: Request): Command {
+  return { seat: request.seat, customer: request.customer };
 }
 
-/** An entry of the log: the request, with a timestamp and an ID from the edge. */
-export interface Input extends Request {
-  /** Milliseconds since 1970. */
-  readonly at: number;
-  readonly id: string;
-}
+/** Runs on every replica. After a restart, a new one replays the whole log. */
+export class BookingService {
+  private readonly holds = new Map<string, Hold>(); // by seat
 
-/** The clock and the ID generator. Call each once per request. */
-export interface Edge {
-  now(): number;
-  newId(): string;
-}
+  /** Returns the new hold, or null if the request is rejected. */
+  apply(command: Command): Hold | null {
+    const current = this.holds.get(command.seat);
+    if (current && Date.now() < current.expiresAt) return null;
+    const hold = {
+      id: crypto.randomUUID(),
+      customer: command.customer,
+      expiresAt: Date.now() + HOLD_DURATION_MS,
+    };
+    this.holds.set(command.seat, hold);
+    return hold;
+  }
 
-export type Outcome = 'held' | 'taken' | 'released' | 'not-yours';
-
-/** Turns a request into an input. Runs once, on one machine. */
-export function stamp(request: Request, edge: Edge): Input {
-  unfinished('add a timestamp and an ID, calling each method of the edge once');
-}
-
-/** Applies one input. Runs on every replica, and again on every replay. */
-export function apply(
-  bookings: Bookings,
-  input: Input,
-): { readonly bookings: Bookings; readonly outcome: Outcome } {
-  unfinished('hold or release the seat, using only the input and the bookings');
-}
-
-/** Lists seats and holders, for example `A1 ana, B2 bo`. */
-export function report(bookings: Bookings): string {
-  unfinished('list seats and holders in an order that is always the same');
+  /** The latest customer to hold each seat, even if that hold has expired. */
+  guestList(): string[] {
+    const names = [...this.holds.values()].map((hold) => hold.customer);
+    return names.sort((a, b) => a.localeCompare(b));
+  }
 }

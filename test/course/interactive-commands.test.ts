@@ -19,7 +19,7 @@ const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
 const ids = exerciseIds(repoRoot);
 const [account, vote] = ['state-machines/bank-account', 'state-machines/majority-vote'];
 const solution = readReferenceSolution(vote, repoRoot);
-const buggy = solution.replace('Math.floor(replicas / 2) + 1', 'Math.ceil(replicas / 2)');
+const buggy = solution.replace('Math.floor(groupSize / 2) + 1', 'groupSize + 1');
 const keys = { down: '\u001b[B', enter: '\r', ctrlC: '\u0003' };
 
 const pathOf = (id: string) => exerciseFilePaths(id, course).answer;
@@ -96,7 +96,7 @@ describe('npm run watch', () => {
     save(vote, buggy);
     const failed = await watch.waitFor(/^.*✗ \d+ of \d+ tests pass[^]*q quit$/);
     expect(failed.match(/^✗ Failed: /gm)).toHaveLength(1);
-    expect(failed).toMatch(/field +expected +received[^]*2 more tests fail:/);
+    expect(failed).toMatch(/field +expected +received[^]*1 more test fails:/);
     watch.type('h');
     await watch.waitFor(/Hint for/);
 

@@ -97,7 +97,7 @@ describe('npx vitest run', () => {
   it('reports wrong and partial solutions, and replaces unsolved dependencies as the grader does', async () => {
     const [vote, hunt] = ['state-machines/majority-vote', 'hunts/ferry'];
     const [dependency, dependent] = ['state-machines/bank-account', 'capstone/ledger'];
-    const wrongVote = stub(vote).replace(/unfinished\('return the smallest.*/, 'return replicas / 2;');
+    const wrongVote = stub(vote).replace(/unfinished\('return the smallest.*/, 'return groupSize / 2;');
     const files: Record<string, string> = {
       [vote]: wrongVote,
       [hunt]: stub(hunt).replace(/# To do.*/, 'this is not a command'),
@@ -110,7 +110,7 @@ describe('npx vitest run', () => {
     expect(code).toBe(1);
     expect(ran).toEqual([dependent, hunt, vote]);
     expect(statuses(vote)).toEqual(['failed', 'skipped']);
-    expect(firstFailure(vote)).toMatch(/Last call: majority\([^]*Your solution: \S+majority-vote\.ts\n/);
+    expect(firstFailure(vote)).toMatch(/Last call: majoritySize\([^]*Your solution: \S+majority-vote\.ts\n/);
     expect(firstFailure(hunt)).toContain(`ferry.scenario:${lineOf(files[hunt]!, 'not a command')}`);
     expect(statuses(dependent)).toEqual(['passed']);
     expect(output).toContain(`Using the reference solution for ${dependency}`);
@@ -161,7 +161,7 @@ interface InspectorMessage {
 it('npm test -- <exercise> --debug stops at a breakpoint that is set by file and line', async () => {
   const id = 'state-machines/majority-vote';
   const folder = createExercises(solution);
-  const lineNumber = lineOf(solution(id), 'Math.floor(replicas / 2)') - 1;
+  const lineNumber = lineOf(solution(id), 'Math.floor(groupSize / 2)') - 1;
   const { child, exitCode, output } = startNode(folder, [
     ...['--inspect-port=0', '--import', 'tsx'],
     ...['scripts/test.ts', id, '--debug'],
@@ -200,9 +200,9 @@ it('npm test -- <exercise> --debug stops at a breakpoint that is set by file and
 
   const { hitBreakpoints, callFrames } = await continueWith('Debugger.resume');
   expect(hitBreakpoints).toEqual([breakpointId]);
-  expect(callFrames[0]).toMatchObject({ functionName: 'majority', location: { lineNumber } });
+  expect(callFrames[0]).toMatchObject({ functionName: 'majoritySize', location: { lineNumber } });
   const { callFrameId } = callFrames[0]!;
-  const { result } = await send('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'replicas' });
+  const { result } = await send('Debugger.evaluateOnCallFrame', { callFrameId, expression: 'groupSize' });
   expect(result!.value).toBe(1);
 
   socket.close();

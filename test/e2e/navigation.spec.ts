@@ -61,9 +61,13 @@ test('Next follows the core module, even if Begin was clicked before hydration',
   release();
   await hydrate(page);
   await expect(page.getByText(`lesson 1 of ${coreLessons.length}`)).toBeVisible();
-  await next.click();
-  await expect(page).toHaveURL(`${coreLessons[1]}/`);
+  // The core module first leaves the full course's order at the end of chapter 1.
+  const firstSkip = coreLessons.findIndex((lesson) => lesson.startsWith('total-ordering/'));
+  for (const lesson of coreLessons.slice(1, firstSkip + 1)) {
+    await next.click();
+    await expect(page).toHaveURL(`${lesson}/`);
+  }
   await page.getByRole('button', { name: 'Follow the full course instead' }).click();
   await expect(next).toBeFocused();
-  await expect(page.locator('.pagination-nav__link--prev')).toContainText('1.2 Idempotent');
+  await expect(page.locator('.pagination-nav__link--prev')).toContainText('2.1 ');
 });

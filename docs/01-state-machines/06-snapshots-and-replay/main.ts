@@ -15,7 +15,7 @@ for (const payment of log) {
       state: balance,
     })),
   );
-  const suspects = decision.outcome === 'agreed' ? decision.suspects : [];
+  const suspects = decision.outcome === 'majority' ? decision.suspects : [];
   const day = payment.day.padEnd(9);
   if (suspects.length > 0) console.warn(day, balances, 'suspect:', suspects);
   else console.log(day, balances);

@@ -37,9 +37,9 @@ export function ReplicatedHeadline({ onBegin, onInteract }: ReplicatedHeadlinePr
   const votes = correctWords.map((_, wordIndex) =>
     vote(servers.map((replica) => ({ replica, position: 0, state: copies[replica - 1]![wordIndex]! }))),
   );
-  const majorityWords = votes.map((decision) => (decision.outcome === 'agreed' ? decision.state : ''));
+  const majorityWords = votes.map((decision) => (decision.outcome === 'majority' ? decision.state : ''));
   const isOutvoted = (server: number) =>
-    votes.some((decision) => decision.outcome === 'agreed' && decision.suspects.includes(server));
+    votes.some((decision) => decision.outcome === 'majority' && decision.suspects.includes(server));
   return (
     <>
       <h1 className={styles.headline}>

@@ -7,8 +7,9 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 export const coreModuleOutline = {
   'state-machines': {
     'state-machines/what-is-a-state-machine': ['state-machines/bank-account'],
-    'state-machines/state-machine-replication': ['state-machines/transition-table'],
-    'state-machines/sources-of-nondeterminism': [],
+    'state-machines/idempotent-commands': ['state-machines/deduplicate-payments'],
+    'state-machines/state-machine-replication': [],
+    'state-machines/sources-of-nondeterminism': ['state-machines/remove-nondeterminism'],
     'state-machines/replicas-and-voting': ['state-machines/majority-vote'],
   },
   'total-ordering': {

@@ -341,10 +341,10 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
   const reports = [1, 2, 3, 4, 5].map((replica) => ({
     replica,
     position: random.pick([70, 70, 70, 60]),
-    state: { ana: random.pick([10, 10, 10, 12]) },
+    state: new Map([['Ana', random.pick([10, 10, 10, 12])]]),
   }));
   const decision = vote(reports);
-  const differ = reports.filter(({ state }) => state.ana !== 10).map(({ replica }) => replica);
+  const differ = reports.filter(({ state }) => state.get('Ana') !== 10).map(({ replica }) => replica);
   const behind = reports.filter(({ position }) => position < 70).map(({ replica }) => replica);
   const none = 'No replica';
   const describe = (replicas: readonly number[]) => (replicas.length === 0 ? none : formatList(replicas));
@@ -352,10 +352,10 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
   return {
     facts: reports.map(({ replica, position, state }) => [
       `replica ${replica}`,
-      `at position ${position}, Ana’s balance is ${state.ana}`,
+      `at position ${position}, Ana’s balance is ${state.get('Ana')}`,
     ]),
     ask: 'Which replicas does the vote identify as faulty?',
-    right: decision.outcome === 'agreed' ? describe(decision.suspects) : open,
+    right: decision.outcome === 'majority' ? describe(decision.suspects) : open,
     wrong: [open, describe(differ), describe(behind), none],
     because:
       'A majority of all replicas must report the same state at the same position. A replica with a different state at that position is faulty. A replica at another position can’t be compared.',

@@ -16,7 +16,7 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
         title: 'State machines',
         exercises: [
           row('bank-account', [{ name: 'opens', state: 'passed' }]),
-          row('transition-table', [
+          row('snapshot-restore', [
             { name: 'steps', state: 'passed' },
             { name: 'runs', state: 'todo', todo: 'run the inputs' },
           ]),
@@ -40,11 +40,11 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
     style,
   );
   expect(text).toContain('● bank-account             solved\n');
-  expect(text).toContain('◐ transition-table         1 of 2 tests pass\n      to do: run the inputs');
+  expect(text).toContain('◐ snapshot-restore         1 of 2 tests pass\n      to do: run the inputs');
   expect(text).toContain(
     '✗ Failed: Agrees.\n        Expected `reply.term` to be `2`, but received `1`.\n\n        field       expected  received\n        reply.term  2         1\n',
   );
-  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/transition-table.ts');
+  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/snapshot-restore.ts');
 });
 
 it('summarizes an untouched chapter in one line, and lists a started one', () => {

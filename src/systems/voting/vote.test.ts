@@ -3,7 +3,7 @@ import { vote } from './vote.ts';
 
 const reports = <State>(...states: readonly State[]) =>
   states.map((state, nth) => ({ replica: nth + 1, position: 3, state }));
-const agreed = { outcome: 'agreed', position: 3, lagging: [] };
+const agreed = { outcome: 'majority', position: 3, lagging: [] };
 
 it('votes on states of any kind', () => {
   expect(vote(reports(7, 8, 8))).toEqual({ ...agreed, state: 8, suspects: [1] });
@@ -12,5 +12,5 @@ it('votes on states of any kind', () => {
     state: { a: [1] },
     suspects: [3],
   });
-  expect(vote(reports('a', 'b'))).toEqual({ outcome: 'undecidable', lagging: [] });
+  expect(vote(reports('a', 'b'))).toEqual({ outcome: 'no-majority', lagging: [] });
 });

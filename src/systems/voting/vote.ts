@@ -1,7 +1,7 @@
 import {
   vote as voteOnBalances,
   type Decision as DecisionOnBalances,
-  type Report as ReportOfBalances,
+  type ReplicaReport as ReportOfBalances,
 } from '#solution/state-machines/majority-vote';
 import { deepEqual } from '../../lib/data/deep-equal.ts';
 
@@ -20,8 +20,8 @@ type WithState<Type, State> = Type extends { readonly state: unknown }
 export function vote<State>(reports: readonly ReplicaReport<State>[]): VoteDecision<State> {
   const firstLike = (state: State) => reports.findIndex((other) => deepEqual(other.state, state));
   const decision = voteOnBalances(
-    reports.map((report) => ({ ...report, state: { first: firstLike(report.state) } })),
+    reports.map((report) => ({ ...report, state: new Map([['first', firstLike(report.state)]]) })),
   );
-  if (decision.outcome === 'undecidable') return decision;
-  return { ...decision, state: reports[decision.state['first']!]!.state };
+  if (decision.outcome === 'no-majority') return decision;
+  return { ...decision, state: reports[decision.state.get('first')!]!.state };
 }

@@ -14,7 +14,7 @@ export interface VoterState<Output> {
   /** The results for the latest position, by replica number. */
   readonly reports: readonly ReplicaReport<Output>[];
   /** Null while these results have no majority. */
-  readonly decision: Extract<VoteDecision<Output>, { outcome: 'agreed' }> | null;
+  readonly decision: Extract<VoteDecision<Output>, { outcome: 'majority' }> | null;
   readonly repliedAt: Time | null;
 }
 
@@ -49,7 +49,7 @@ export function voter<Output>(
             },
         ),
       );
-      const decision = result.outcome === 'agreed' && result.position === position ? result : null;
+      const decision = result.outcome === 'majority' && result.position === position ? result : null;
       const state = { ...round, reports, decision };
       if (!decision || (round.repliedAt !== null && input.clock < round.repliedAt + stragglerWindowMs))
         return { state, effects: [] };

@@ -11,7 +11,7 @@ export function describeDecision(
   const size = reports.length;
   if (delivered === 0) return `Nothing has been applied. The balance is 0${size > 1 ? ' everywhere' : ''}.`;
   const lagging = describeReplicas(decision.lagging, 'lagging');
-  if (decision.outcome === 'undecidable') return `No majority. ${whyUndecidable(reports)}${lagging}`;
+  if (decision.outcome === 'no-majority') return `No majority. ${whyNoMajority(reports)}${lagging}`;
 
   const { position, state, suspects } = decision;
   if (size === 1)
@@ -33,7 +33,7 @@ export function describeDecision(
 
 /** Says whether the decision is correct, which the voter itself can't know. */
 export function describeVoteCorrectness(decision: VoteDecision<Cents>, truth: readonly Cents[]): string {
-  if (decision.outcome === 'undecidable') {
+  if (decision.outcome === 'no-majority') {
     return `The correct balance is ${formatEuros(truth.at(-1)!)}, but the voter only sees the reports.`;
   }
   const correct = truth[decision.position]!;
@@ -50,7 +50,7 @@ function names(replicas: readonly number[]): string {
   return `replicas ${replicas.slice(0, -1).join(', ')} and ${last}`;
 }
 
-function whyUndecidable(reports: readonly ReplicaReport<Cents>[]): string {
+function whyNoMajority(reports: readonly ReplicaReport<Cents>[]): string {
   const furthest = Math.max(...reports.map(({ position }) => position));
   const there = reports.filter(({ position }) => position === furthest);
   const states = new Set(there.map(({ state }) => state));

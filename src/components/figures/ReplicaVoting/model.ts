@@ -131,7 +131,7 @@ function histories(group: Group, delivered: number): Cents[][] {
 
 function opinionOf(decision: VoteDecision<Cents>, replica: number, position: number): ReplicaVoteStatus {
   if (decision.lagging.includes(replica)) return 'lagging';
-  if (decision.outcome === 'undecidable') return 'undecided';
+  if (decision.outcome === 'no-majority') return 'undecided';
   if (decision.suspects.includes(replica)) return 'suspect';
   return position > decision.position ? 'ahead' : 'agrees';
 }

@@ -54,10 +54,7 @@ export function apply(account: Account, command: Command): Transition {
   // END SOLUTION
 }
 
-export function applyToOpenAccount(
-  account: Account,
-  command: Command,
-): Transition {
+function applyToOpenAccount(account: Account, command: Command): Transition {
   if (command.kind === 'open') return { account, outcome: 'already-open' };
   if (command.kind === 'deposit') {
     if (!isValidAmount(command.cents))

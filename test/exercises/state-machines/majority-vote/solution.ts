@@ -1,89 +1,78 @@
 /**
- * Write the voter. Every replica of a group applies the same log to the same
- * bank, and reports its position in the log and its state there. The list has
- * exactly one report for each replica in the group: its latest one, even if the
- * replica has been silent since.
+ * Two replicas say that Ana has €95, and the third says €115. The bank's
+ * monitor shuts the third one down, although it was only two commands behind.
+ * Write a voter that tells a faulty replica from a lagging one.
  *
- * - Two reports are equal only if both position and state are the same.
- * - A state is agreed if more than half of the whole group report it at the
- *   same position.
- * - A suspect reports a different state at the agreed position. A lagging
- *   replica is at an earlier position. A replica at a later one is neither.
- * - If no state is agreed, the vote is undecidable. Then nobody is a suspect,
- *   and every replica that is behind the one furthest ahead is lagging.
- * - List suspects and lagging replicas in the order of the reports. Do not
- *   change the reports.
+ * ```text
+ * replicas 1 and 2: €95 at position 5;  replica 3: €115 at position 3
+ *   → a majority for €95 at position 5, suspects: [], lagging: [3]
+ * ```
+ *
+ * - Accept a state only if a majority reports it at the same position. That's
+ *   more than half of all replicas, wherever the others are in the log.
+ * - A suspect reports a different state at the majority's position. A replica
+ *   at any other position can't be judged.
+ * - A replica is lagging if it's behind the majority's position. Without a
+ *   majority, it's lagging if it's behind any other replica.
  */
 
-/** Account name → balance in cents. */
-export type Balances = Readonly<Record<string, number>>;
+/** Account name → balance in euros. Compare two of them with `sameState`. */
+export type Balances = Map<string, number>;
 
-export interface Report {
-  readonly replica: number;
-  /** How many log entries the replica has applied. */
-  readonly position: number;
-  readonly state: Balances;
+export interface ReplicaReport {
+  replica: number;
+  position: number; // how many log entries it has applied
+  state: Balances;
 }
 
+/** `suspects` and `lagging` are replica numbers, in any order. */
 export type Decision =
   | {
-      readonly outcome: 'agreed';
-      readonly position: number;
-      readonly state: Balances;
-      readonly suspects: readonly number[];
-      readonly lagging: readonly number[];
+      outcome: 'majority';
+      position: number;
+      state: Balances;
+      suspects: number[];
+      lagging: number[];
     }
-  | { readonly outcome: 'undecidable'; readonly lagging: readonly number[] };
+  | { outcome: 'no-majority'; lagging: number[] };
 
-/** Given: true if both have the same accounts with the same balances. */
-export function sameState(one: Balances, other: Balances): boolean {
-  const accounts = Object.keys(one);
-  return (
-    accounts.length === Object.keys(other).length &&
-    accounts.every((account) => one[account] === other[account])
-  );
-}
-
-/** The smallest number of replicas that is more than half of the group. */
-export function majority(replicas: number): number {
-  // BEGIN SOLUTION: return the smallest whole number that is more than half of the replicas
-  // Half of four is two, and the other two may report something else. Two
-  // majorities always share a replica.
-  return Math.floor(replicas / 2) + 1;
+/** The smallest number of replicas that is a majority of the group. */
+export function majoritySize(groupSize: number): number {
+  // BEGIN SOLUTION: return the smallest whole number above half of the group
+  // Half isn't enough: the other half could report something else.
+  return Math.floor(groupSize / 2) + 1;
   // END SOLUTION
 }
 
-/** Decides which state is agreed, if any, and which replicas differ or lag. */
-export function vote(reports: readonly Report[]): Decision {
-  // BEGIN SOLUTION: find the agreed state, and list the suspects and the lagging replicas
-  // More than half of the whole group: a lagging replica still has a vote.
-  const needed = majority(reports.length);
-  const winner = reports.find(
-    ({ position, state }) =>
-      reports.filter(
-        (other) => other.position === position && sameState(other.state, state),
-      ).length >= needed,
-  );
-  const behind = (position: number) =>
-    namesOf(reports.filter((report) => report.position < position));
+/** @param reports the latest report of every replica in the group */
+export function vote(reports: ReplicaReport[]): Decision {
+  // BEGIN SOLUTION: find the majority, the suspects and the lagging replicas
+  const replicasWhere = (test: (report: ReplicaReport) => boolean) =>
+    reports.filter(test).map((report) => report.replica);
 
-  if (!winner) {
-    const furthest = Math.max(...reports.map((report) => report.position));
-    return { outcome: 'undecidable', lagging: behind(furthest) };
+  for (const { position, state } of reports) {
+    const votes = replicasWhere(
+      (other) => other.position === position && sameState(other.state, state),
+    );
+    // Of the whole group, or the fastest replica could decide alone.
+    if (votes.length < majoritySize(reports.length)) continue;
+    const suspects = replicasWhere(
+      (other) => other.position === position && !sameState(other.state, state),
+    );
+    const lagging = replicasWhere((other) => other.position < position);
+    return { outcome: 'majority', position, state, suspects, lagging };
   }
-  const { position, state } = winner;
-  const differ = reports.filter(
-    (report) => report.position === position && !sameState(report.state, state),
-  );
-  return {
-    outcome: 'agreed',
-    position,
-    state,
-    suspects: namesOf(differ),
-    lagging: behind(position),
-  };
+
+  const furthest = Math.max(...reports.map((report) => report.position));
+  const lagging = replicasWhere((report) => report.position < furthest);
+  return { outcome: 'no-majority', lagging };
   // END SOLUTION
 }
 
-const namesOf = (reports: readonly Report[]) =>
-  reports.map(({ replica }) => replica);
+/** Whether both have the same accounts, with the same balances. */
+export function sameState(one: Balances, other: Balances): boolean {
+  return (
+    one.size === other.size &&
+    [...one].every(([account, euros]) => other.get(account) === euros)
+  );
+}

@@ -1,255 +1,246 @@
-import { defineRandomizedTest, edgeCase } from '#suite';
-import { describe, expect, it } from 'vitest';
-import { majority, vote, type Balances, type Report } from '#exercise/state-machines/majority-vote';
+import { dependentTest } from '#suite';
+import { assert, expect, it } from 'vitest';
+import { majoritySize, vote, type Balances } from '#exercise/state-machines/majority-vote';
 
-const right: Balances = { alice: 120_00, bob: 30_00 };
-const wrong: Balances = { alice: 110_00, bob: 30_00 };
-const alsoWrong: Balances = { alice: 120_00, bob: 0 };
-const early: Balances = { alice: 100_00, bob: 50_00 };
+/** A replica's position, and either Ana's balance or all balances. */
+type Report = readonly [position: number, state: number | Record<string, number>];
 
-/** Replica 1 reports the first position and the first state, replica 2 the second, and so on. */
-const reports = (...all: readonly (readonly [position: number, state: Balances])[]): Report[] =>
-  all.map(([position, state], index) => ({ replica: index + 1, position, state: { ...state } }));
+const toBalances = (state: Report[1]): Balances =>
+  new Map(Object.entries(typeof state === 'number' ? { Ana: state } : state));
 
-const agreed = (position: number, state: Balances, suspects: number[] = [], lagging: number[] = []) => ({
-  outcome: 'agreed',
-  position,
-  state,
-  suspects,
-  lagging,
-});
-const undecidable = (lagging: number[] = []) => ({ outcome: 'undecidable', lagging });
+/** Equal states have the same text. */
+const formatState = (state: Balances) =>
+  [...state]
+    .map(([account, euros]) => `${account} €${euros}`)
+    .sort()
+    .join(', ') || 'no accounts';
 
-describe('majority', () => {
-  it(
-    'is more than half, for groups of an odd and of an even size',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'For an even group, half is not enough: four replicas need three. Which whole number comes next after half?',
-      },
-    },
-    () => {
-      const sizes = [1, 2, 3, 4, 5, 6, 7];
-      expect(Object.fromEntries(sizes.map((size) => [`majority(${size})`, majority(size)]))).toEqual({
-        'majority(1)': 1,
-        'majority(2)': 2,
-        'majority(3)': 2,
-        'majority(4)': 3,
-        'majority(5)': 3,
-        'majority(6)': 4,
-        'majority(7)': 4,
-      });
-    },
+const formatReport = ({ position, state }: { position: number; state: Balances }) =>
+  `“${formatState(state)}” at position ${position}`;
+
+/** Checks the vote on these reports against the rules of the task. Replicas are numbered from 1 by default. */
+function checkVote(group: readonly Report[], numbers = group.map((_, index) => index + 1)): void {
+  const createReports = () =>
+    group.map(([position, state], index) => ({
+      replica: numbers[index]!,
+      position,
+      state: toBalances(state),
+    }));
+  const reports = createReports();
+  const history = reports.map((report) => `Replica ${report.replica} reports ${formatReport(report)}`);
+  function check(isOk: unknown, sentence: string): asserts isOk {
+    assert(isOk, [sentence, ...history].join('\n'));
+  }
+  const votesFor = (text: string) => reports.filter((report) => formatReport(report) === text).length;
+  const majority = reports.find((report) => 2 * votesFor(formatReport(report)) > reports.length);
+
+  const decision = vote(createReports());
+  check(
+    decision?.outcome === 'majority' || decision?.outcome === 'no-majority',
+    'The bank gets no decision: `vote` must return an `outcome` of `majority` or `no-majority`.',
   );
-});
+  const listed = (list: number[], name: string) => {
+    check(
+      Array.isArray(list) &&
+        list.every((each) => numbers.includes(each)) &&
+        new Set(list).size === list.length,
+      `The bank can’t tell which replicas you mean: \`${name}\` must list each \`replica\` number at most once, but it’s ${JSON.stringify(list)}.`,
+    );
+    return list;
+  };
 
-describe('vote', () => {
-  it(
-    'agrees when every replica reports the same state at the same position',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The decision holds the position and the state that the majority reports, and two lists that are empty here.',
-      },
-    },
-    () => {
-      expect(vote(reports([5, right], [5, right], [5, right]))).toEqual(agreed(5, right));
-      expect(vote(reports([0, {}], [0, {}], [0, {}]))).toEqual(agreed(0, {}));
-    },
-  );
+  if (decision.outcome === 'majority') {
+    check(decision.state instanceof Map, 'The bank gets no balances: `state` must be a report’s `state`.');
+    const accepted = formatReport(decision);
+    check(
+      2 * votesFor(accepted) > reports.length,
+      `The voter accepts ${accepted}, which has only ${votesFor(accepted)} of ${reports.length} votes.`,
+    );
+    const suspects = listed(decision.suspects, 'suspects');
+    for (const report of reports) {
+      const { replica, position } = report;
+      const isComparable = position === decision.position;
+      if (isComparable && formatReport(report) !== accepted)
+        check(
+          suspects.includes(replica),
+          `Replica ${replica} keeps serving a wrong state: it contradicts the majority at position ${position}, but isn’t a suspect.`,
+        );
+      else
+        check(
+          !suspects.includes(replica),
+          `Replica ${replica} is shut down as a suspect, although ${isComparable ? 'it agrees with the majority' : `it’s at position ${position}, and can’t be compared with the majority at ${decision.position}`}.`,
+        );
+    }
+  } else if (majority) {
+    const agreed = formatReport(majority);
+    check(
+      false,
+      `Ana can’t get her money: the voter finds no majority, although ${votesFor(agreed)} of ${reports.length} replicas report ${agreed}.`,
+    );
+  }
 
-  it(
-    'suspects the replica that differs from the other two',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Find a report that enough others match. Then look for replicas with a different state at the same position.',
-      },
-    },
-    () => {
-      expect(vote(reports([5, right], [5, wrong], [5, right]))).toEqual(agreed(5, right, [2]));
-    },
-  );
+  const mark = majority?.position ?? Math.max(...reports.map(({ position }) => position));
+  const reference = majority ? `the majority is at ${mark}` : `the furthest replica is at ${mark}`;
+  const lagging = listed(decision.lagging, 'lagging');
+  for (const { replica, position } of reports)
+    check(
+      lagging.includes(replica) === position < mark,
+      `Replica ${replica} ${position < mark ? 'isn’t' : 'is'} listed as lagging, although it’s at position ${position} and ${reference}.`,
+    );
+}
 
-  it(
-    'suspects nobody when two replicas differ, because either may be the wrong one',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'One of two is not more than half. Neither report wins, whichever comes first in the list.',
-      },
-    },
-    () => {
-      expect(vote(reports([5, right], [5, wrong]))).toEqual(undecidable());
-    },
-  );
-
-  it(
-    'cannot decide two against two',
-    { meta: { requirement: 4, hint: 'Two of four is half, and half is not more than half.' } },
-    () => {
-      expect(vote(reports([5, right], [5, right], [5, wrong], [5, wrong]))).toEqual(undecidable());
-    },
-  );
-
-  it(
-    'cannot decide when the votes split three ways or more, even if one state has the most',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Having the most votes is not the same as having more than half. Two of five is the largest group here, and it is too small.',
-      },
-    },
-    () => {
-      expect(vote(reports([5, right], [5, wrong], [5, alsoWrong]))).toEqual(undecidable());
-      expect(vote(reports([5, right], [5, right], [5, wrong], [5, alsoWrong], [5, early]))).toEqual(
-        undecidable(),
-      );
-    },
-  );
-
-  it(
-    'cannot decide without reports',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'An empty list has no first report. The vote is undecidable, and no replica is lagging.',
-      },
-    },
-    () => {
-      expect(vote([])).toEqual(undecidable());
-    },
-  );
-
-  it(
-    'lists a replica that is behind as lagging, and never as a suspect',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Replica 3 has not applied entry 5 yet, so its state says nothing about entry 5. Only replicas at the agreed position can be suspects.',
-      },
-    },
-    () => {
-      const all = reports([5, right], [5, right], [5, right], [4, early], [2, early]);
-      expect(vote(all)).toEqual(agreed(5, right, [], [4, 5]));
-      expect(vote(reports([9, right], [10, wrong], [10, alsoWrong]))).toEqual(undecidable([1]));
-    },
-  );
-
-  it(
-    'counts no vote from another position, even when the state happens to be the same',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'A balance can return to an earlier value. Which two things must be equal before two reports count as the same?',
-      },
-    },
-    () => {
-      expect(vote(reports([5, right], [5, wrong], [4, right]))).toEqual(undecidable([3]));
-    },
-  );
-
-  it(
-    'needs more than half of the whole group, not of the replicas that are furthest ahead',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Five replicas are in the group, so three must match. Counting only those at position 9 would let two broken ones win.',
-      },
-    },
-    () => {
-      expect(vote(reports([9, wrong], [9, wrong], [8, right], [8, right], [7, early]))).toEqual(
-        undecidable([3, 4, 5]),
-      );
-    },
-  );
-
-  it(
-    'agrees at an earlier position if the majority is there, and does not judge a replica that is ahead',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'The agreed position need not be the highest one. A replica lags if it is behind the position of the majority.',
-      },
-    },
-    () => {
-      expect(vote(reports([6, right], [5, early], [5, early]))).toEqual(agreed(5, early));
-    },
-  );
-
-  it(
-    'treats equal balances as the same state, in whatever order the accounts were opened',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Neither === nor JSON.stringify helps here: === is true only for the same object, and JSON.stringify depends on the order of the keys. Use the helper that is given.',
-      },
-    },
-    () => {
-      const reordered: Balances = { bob: 30_00, alice: 120_00 };
-      expect(vote(reports([5, right], [5, reordered], [5, wrong]))).toEqual(agreed(5, right, [3]));
-    },
-  );
-
-  it(
-    'accepts two replicas that share a bug, because it counts and cannot know the truth',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The voter sees reports and nothing else. Two matching reports of three win, wrong or not.',
-      },
-    },
-    () => {
-      expect(vote(reports([5, wrong], [5, right], [5, wrong]))).toEqual(agreed(5, wrong, [2]));
-    },
-  );
-
-  it(
-    'lists every suspect by its replica number, in the order of the reports',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'The number of a replica is in its report, and differs from its place in the list. List all that differ from the agreed state, and do not sort their numbers.',
-      },
-    },
-    () => {
-      const numbers = [30, 12, 7, 10, 31];
-      const all = reports([5, wrong], [5, right], [5, right], [5, early], [5, right]);
-      const decision = vote(all.map((report, at) => ({ ...report, replica: numbers[at]! })));
-      expect(decision).toEqual(agreed(5, right, [30, 10]));
-    },
-  );
-
-  it(
-    'does not change the reports',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'If you sort, sort a copy. Lagging and suspect replicas are listed in the order of the reports.',
-      },
-    },
-    () => {
-      const all = reports([4, early], [5, right], [5, wrong]);
-      const before = structuredClone(all);
-      expect(vote(all)).toEqual(undecidable([1]));
-      expect(all).toEqual(before);
-    },
-  );
-});
-
-edgeCase(
-  'replica 0 and position 0 are not treated as missing',
+it(
+  'a majority is more than half of the group',
   {
     meta: {
-      requirement: 3,
-      hint: "0 is falsy, but it's a valid replica number and position. Filter the reports, and not the numbers.",
+      requirement: 1,
+      hint: [
+        'Could two groups of this size, with no replica in common, report different states?',
+        'Halve the group, round down and add one. In JavaScript, `3 / 2` is 1.5, so use `Math.floor`.',
+      ],
     },
   },
   () => {
-    const reports = [0, 1, 2].map((replica) => ({ replica, position: replica === 0 ? 0 : 4, state: {} }));
-    expect(vote(reports).lagging, 'Replica 0 has applied nothing yet').toEqual([0]);
+    for (let size = 1; size <= 7; size++) {
+      const [actual, expected] = [majoritySize(size), Math.floor(size / 2) + 1];
+      expect(actual, `In a group of ${size}, the smallest majority is ${expected}, not ${actual}.`).toBe(
+        expected,
+      );
+    }
   },
 );
 
-defineRandomizedTest();
+it(
+  'accepts the state that all replicas report',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'How do you find out that two reports have the same state? `===` and the keys of a `Map` compare objects by identity, unlike `equals` in Java.',
+        'For each report, count the reports with the same position and `sameState`. Accept one that reaches `majoritySize`.',
+      ],
+    },
+  },
+  () => checkVote([[5, 95], [5, 95], [5, 95]]), // oxfmt-ignore
+);
+
+dependentTest(
+  'suspects the replicas that contradict the majority',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Can the faulty replica be the first in the list? Can there be two?',
+        'Find the majority first. Then collect the `replica` of every report that has its position and another state.',
+      ],
+    },
+  },
+  // oxfmt-ignore
+  () => {
+    checkVote([[5, 102], [5, 95], [5, 95]]);
+    checkVote([[5, 95], [5, 95], [5, 102]]);
+    checkVote([[5, 95], [5, 102], [5, 95], [5, 88], [5, 95]], [7, 3, 12, 0, 5]);
+  },
+);
+
+dependentTest(
+  'lists a replica that’s behind as lagging, and doesn’t suspect it',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Do “€115 after three commands” and “€95 after five” contradict each other?',
+        'Compare states only at the same position. A report with a lower position than the majority’s is lagging.',
+      ],
+    },
+  },
+  // oxfmt-ignore
+  () => {
+    checkVote([[5, 95], [5, 95], [3, 115]]);
+    checkVote([[5, 95], [5, 95], [0, {}]], [2, 1, 0]);
+  },
+);
+
+dependentTest(
+  'accepts nothing without a majority of the whole group',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'How many of all the replicas report this state at this very position?',
+        'A vote needs the same position and the same state, and the threshold comes from `reports.length`. If nothing reaches it, return `no-majority`, with every replica that’s behind the highest position. Use `Math.max` for that: `sort()` orders numbers as text.',
+      ],
+    },
+  },
+  // oxfmt-ignore
+  () => {
+    checkVote([[5, 102], [4, 175], [5, 95]]);
+    checkVote([[5, 102], [5, 95]]);
+    checkVote([[5, 102], [5, 102], [5, 95], [5, 95]]);
+    checkVote([[5, 102], [5, 102], [5, 95], [4, 175], [3, 115]]);
+    checkVote([[9, 95], [10, 95], [8, 40]]);
+  },
+);
+
+dependentTest(
+  'doesn’t judge a replica that’s ahead of the majority',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Does the majority have to be at the highest position? What do you know about a replica that’s further on?',
+        'Look for a majority at every position. A replica at a later one is neither a suspect nor lagging.',
+      ],
+    },
+  },
+  // oxfmt-ignore
+  () => {
+    checkVote([[5, 95], [4, 175], [4, 175]]);
+    checkVote([[4, 175], [5, 95], [4, 175], [3, 115], [4, 175]]);
+  },
+);
+
+dependentTest(
+  'compares all accounts, in any order',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Does your comparison notice an extra account with €0, and ignore the order of the accounts?',
+        'Use `sameState`. `JSON.stringify` turns every `Map` into `{}`.',
+      ],
+    },
+  },
+  // oxfmt-ignore
+  () => {
+    checkVote([[5, { Ana: 95, Ben: 20 }], [5, { Ben: 20, Ana: 95 }], [5, { Ana: 95, Ben: 27 }]]);
+    checkVote([[5, { Ana: 95, Ben: 20 }], [5, { Ana: 20, Ben: 95 }], [5, { Ana: 95, Ben: 20 }]]);
+    checkVote([[5, 95], [5, 95], [5, { Ana: 95, Ben: 0 }]]);
+    checkVote([[5, 95], [5, { Ana: 95, Ben: 0 }], [5, { Ana: 95, Ben: 0 }]]);
+  },
+);
+
+dependentTest(
+  'decides correctly for every group of up to five replicas',
+  {
+    meta: {
+      hint: [
+        'Work through these reports by hand. At which step does your code do something else?',
+        'Position 0 and a bank without accounts count like any others. In JavaScript, `if (0)` is false.',
+      ],
+    },
+  },
+  () => {
+    const possible = [0, 9, 10].flatMap((position): Report[] => [
+      [position, {}],
+      [position, 95],
+    ]);
+    let groups: Report[][] = [[]];
+    for (let size = 1; size <= 5; size++) {
+      // The fifth replica has fewer choices, which keeps the test fast.
+      const choices = size < 5 ? possible : possible.slice(3, 5);
+      groups = groups.flatMap((group) => choices.map((report) => [...group, report]));
+      for (const group of groups) checkVote(group);
+    }
+  },
+);

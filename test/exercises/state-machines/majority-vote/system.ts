@@ -1,12 +1,12 @@
-import { sameState, vote, type Balances, type Decision } from '#solution/state-machines/majority-vote';
-import type { StateMachine } from '#course/state-machines';
+import { vote, type StateMachine, type VoteDecision } from '#course/state-machines';
 import type { System } from '#course/sim';
-import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { learnerVote, type PlainBalances } from '#systems/harness/state-machines/learner-vote';
 import { votingSystem, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
+import { deepEqual } from '../../../../src/lib/data/deep-equal.ts';
 
 /** A command is an account and an amount to add: `ana -200`. */
-const bank: StateMachine<Balances, string, number> = {
+const bank: StateMachine<PlainBalances, string, number> = {
   initial: {},
   apply(balances, command) {
     const [account = '', cents] = command.split(' ');
@@ -36,16 +36,16 @@ until 1500ms`,
     { name: 'Flip a third bit in the memory of r1', lines: 'at 360ms fire bit-flip of r1' },
   ],
   build(own, onFallback) {
-    const system = votingSystem<Balances>({
+    const system = votingSystem<PlainBalances>({
       replicas,
       machineOf: () => bank,
-      vote: withReferenceFallback(own, { vote }, onFallback).vote,
+      vote: learnerVote(own, onFallback),
       flip: (balances, replica) => ({ ...balances, ana: (balances['ana'] ?? 0) + 2 ** replica }),
     });
     return {
       ...system,
       always(world) {
-        const { reports, decision } = world.state('voter') as VoterNodeState<Balances>;
+        const { reports, decision } = world.state('voter') as VoterNodeState<PlainBalances>;
         return decision === null ? undefined : describeDifference(decision, vote(reports));
       },
     } satisfies System;
@@ -53,15 +53,18 @@ until 1500ms`,
 };
 
 /** Describes the first difference between the solution's decision and the reference's. */
-function describeDifference(own: Decision, expected: Decision): string | undefined {
-  if (expected.outcome === 'undecidable') {
-    if (own.outcome === 'agreed')
+function describeDifference(
+  own: VoteDecision<PlainBalances>,
+  expected: VoteDecision<PlainBalances>,
+): string | undefined {
+  if (expected.outcome === 'no-majority') {
+    if (own.outcome === 'majority')
       return `The voter agreed on a state after entry ${own.position}, which only a minority of the replicas reports.`;
   } else {
     const { position, state } = expected;
-    if (own.outcome !== 'agreed')
+    if (own.outcome !== 'majority')
       return `The voter cannot decide, although a majority reports the same state after entry ${position}.`;
-    if (own.position !== position || !sameState(own.state, state))
+    if (own.position !== position || !deepEqual(own.state, state))
       return `The voter chose a state after entry ${own.position}, but the majority reports another one after entry ${position}.`;
     const falselyFlagged = own.suspects.find((replica) => !expected.suspects.includes(replica));
     if (falselyFlagged !== undefined)

@@ -1,21 +1,24 @@
-import { defineRandomizedTest, edgeCase } from '#suite';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import {
-  apply,
-  holdMs,
-  report,
-  stamp,
-  type Bookings,
-  type Edge,
-  type Input,
-} from '#exercise/state-machines/remove-nondeterminism';
+import { dependentTest, longHistory, recordStep } from '#suite';
+import { afterEach, assert, beforeEach, vi } from 'vitest';
+import { BookingService, toCommand, type Hold } from '#exercise/state-machines/remove-nondeterminism';
 
-const noon = Date.UTC(2026, 10, 24, 12);
+const eightPm = Date.UTC(2026, 10, 24, 20);
+const minutes = (count: number) => eightPm + count * 60_000;
+const formatTime = (time: number) =>
+  Number.isFinite(time)
+    ? new Date(time).toISOString().slice(11, 23).replace(':00.000', '')
+    : `\`${JSON.stringify(time)}\`, which isn’t a number of milliseconds`;
+
+/** The default locale of the server that is running the solution. */
+let locale = 'de';
 
 beforeEach(() => {
   vi.useFakeTimers();
-  vi.setSystemTime(noon);
-  vi.spyOn(Math, 'random').mockReturnValue(0.5);
+  // Every call returns another value, as on a real server, but each run of the test is the same.
+  let draws = 0;
+  vi.spyOn(Math, 'random').mockImplementation(() => (++draws * 0.6180339887) % 1);
+  vi.spyOn(crypto, 'randomUUID').mockImplementation(() => `${1000 + ++draws}-4f1c-4b2a-9d3e-7a6c`);
+  locale = 'de';
 });
 
 afterEach(() => {
@@ -23,230 +26,232 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const input = (seat: string, holder: string, more: Partial<Input> = {}): Input => ({
-  kind: 'hold',
-  seat,
-  holder,
-  at: noon,
-  id: 'h1',
-  ...more,
-});
-const held = (holder: string, until = noon + holdMs) => ({ id: 'h0', holder, until });
-const holders = (bookings: Bookings) =>
-  Object.fromEntries(Object.entries(bookings).map(([seat, { holder }]) => [seat, holder]));
-
-/** Runs on a replica with another time and other random numbers. */
-function elsewhere<Result>(run: () => Result): Result {
-  vi.setSystemTime(noon + 3_600_000);
-  vi.mocked(Math.random).mockReturnValue(0.25);
-  return run();
+/** Makes `locale` the default for comparing strings, while `work` runs. */
+function withLocale<Result>(work: () => Result): Result {
+  const { Collator } = Intl;
+  const { localeCompare } = String.prototype;
+  /* oxlint-disable no-extend-native */
+  String.prototype.localeCompare = function (other: string, named?: string, options?: Intl.CollatorOptions) {
+    return new Collator(named ?? locale, options).compare(String(this), other);
+  };
+  Intl.Collator = function (named?: string, options?: Intl.CollatorOptions) {
+    return new Collator(named ?? locale, options);
+  } as typeof Collator;
+  try {
+    return work();
+  } finally {
+    String.prototype.localeCompare = localeCompare;
+    Intl.Collator = Collator;
+  }
+  /* oxlint-enable no-extend-native */
 }
 
-function edge(): Edge & { asked: string[] } {
-  const asked: string[] = [];
+const guestListOf = (service: BookingService) => withLocale(() => service.guestList()).join(', ');
+const formatResult = (hold: Hold | null) => (hold ? `held until ${formatTime(hold.expiresAt)}` : 'rejected');
+
+/** An edge, its log, and a replica that applies each command as soon as it's logged. */
+function createTheater() {
+  const live = new BookingService();
+  const log: { json: string; name: string; result: Hold | null }[] = [];
   return {
-    asked,
-    now: () => (asked.push('now'), noon + asked.length),
-    newId: () => (asked.push('newId'), `id-${asked.length}`),
+    live,
+    request(time: number, customer: string, seat: string, isRecorded = true): Hold | null {
+      vi.setSystemTime(time);
+      const json = JSON.stringify(toCommand({ seat, customer }));
+      const hold = live.apply(JSON.parse(json));
+      const result = hold ? { ...hold } : null;
+      log.push({ json, name: `${customer}’s request for ${seat}`, result });
+      if (isRecorded) recordStep(`${formatTime(time)} ${customer} asks for ${seat}: ${formatResult(result)}`);
+      return result;
+    },
+    /** Applies the log to a new service, and returns both results of each entry. */
+    replay(time: number) {
+      vi.setSystemTime(time);
+      recordStep(`${formatTime(time)} Another replica applies the same log`);
+      const service = new BookingService();
+      const entries = log.map(({ json, name, result }) => {
+        const hold = service.apply(JSON.parse(json));
+        return { name, first: result, second: hold ? { ...hold } : null };
+      });
+      return { service, entries };
+    },
   };
 }
 
-describe('the edge', { meta: { requirement: 1 } }, () => {
-  it(
-    'writes the time and the id into the input, and keeps the request',
-    { meta: { hint: 'Spread the request and add two fields.' } },
-    () => {
-      const request = { kind: 'release', seat: 'A1', holder: 'ana' } as const;
-      const given = { ...request };
-      const stamped = stamp(given, { now: () => 17, newId: () => 'x' });
-      expect({ input: stamped, 'request that was given': given }).toEqual({
-        input: { ...request, at: 17, id: 'x' },
-        'request that was given': request,
-      });
-    },
-  );
-
-  it(
-    'reads the clock once and generates one ID for each request',
-    { meta: { hint: 'Call `now` and `newId` once each, and use the values that they return.' } },
-    () => {
-      const world = edge();
-      stamp({ kind: 'hold', seat: 'A1', holder: 'ana' }, world);
-      const times = (question: string) => world.asked.filter((each) => each === question).length;
-      expect({ 'calls of now()': times('now'), 'calls of newId()': times('newId') }).toEqual({
-        'calls of now()': 1,
-        'calls of newId()': 1,
-      });
-    },
-  );
-});
-
-describe('the machine', () => {
-  it(
-    'holds a free seat, and rejects one that is held',
-    { meta: { requirement: 4, hint: 'Look the seat up before you write it.' } },
-    () => {
-      expect(apply({}, input('A1', 'ana')).outcome).toBe('held');
-      const bookings = { A1: held('ana', noon + 1) };
-      for (const holder of ['bo', 'ana'])
-        expect(apply(bookings, input('A1', holder))).toEqual({ bookings, outcome: 'taken' });
-    },
-  );
-
-  it(
-    'releases a seat for its holder, and for nobody else',
-    { meta: { requirement: 5, hint: 'Compare the holder in the bookings with the holder in the input.' } },
-    () => {
-      const release = (holder: string) =>
-        apply({ A1: held('ana') }, input('A1', holder, { kind: 'release' }));
-      expect(release('ana')).toEqual({ bookings: {}, outcome: 'released' });
-      expect(release('bo')).toEqual({ bookings: { A1: held('ana') }, outcome: 'not-yours' });
-    },
-  );
-
-  it(
-    'changes no other hold',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'An input changes at most the seat that it names. The other holds keep their id, holder and `until`, even if the same person has them.',
-      },
-    },
-    () => {
-      const before = { A1: held('ana', noon + 5_000), B2: held('ana') };
-      expect(apply(before, input('C3', 'ana')).bookings).toMatchObject(before);
-      expect(apply(before, input('B2', 'ana', { kind: 'release' })).bookings).toEqual({ A1: before.A1 });
-    },
-  );
-
-  it(
-    'keeps a hold until its last millisecond, and no longer',
-    { meta: { requirement: 3, hint: '`until` is the first moment at which the seat is free.' } },
-    () => {
-      const bookings = { A1: held('ana', noon) };
-      vi.setSystemTime(noon - 1);
-      expect(apply(bookings, input('A1', 'bo', { at: noon - 1 })).outcome).toBe('taken');
-      vi.setSystemTime(noon);
-      expect(apply(bookings, input('A1', 'bo', { at: noon })).outcome).toBe('held');
-    },
-  );
-
-  it(
-    'drops the expired holds at every input',
-    { meta: { requirement: 3, hint: 'Filter the bookings first, then decide.' } },
-    () => {
-      const after = (next: Input) => holders(apply({ A1: held('ana', noon), B2: held('bo') }, next).bookings);
-      expect(after(input('C3', 'cy'))).toEqual({ B2: 'bo', C3: 'cy' });
-      expect(after(input('B2', 'cy'))).toEqual({ B2: 'bo' });
-      expect(after(input('C3', 'cy', { kind: 'release' }))).toEqual({ B2: 'bo' });
-    },
-  );
-
-  it(
-    'starts a hold at the time in the input, whatever the clock of the replica says',
-    { meta: { requirement: 2, hint: 'The input holds the time of the request. Add holdMs to it.' } },
-    () => {
-      const here = apply({}, input('A1', 'ana')).bookings['A1']?.until;
-      const there = elsewhere(() => apply({}, input('A1', 'ana')).bookings['A1']?.until);
-      expect({ 'until, here': here, 'until, on a replica that is an hour later': there }).toEqual({
-        'until, here': noon + holdMs,
-        'until, on a replica that is an hour later': noon + holdMs,
-      });
-    },
-  );
-
-  it(
-    'compares a hold with the time in the input, whatever the clock of the replica says',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'A replica may apply the input an hour late, and must still find the seat held. Compare `until` with the time in the input.',
-      },
-    },
-    () => {
-      const bookings = { A1: held('ana') };
-      const there = elsewhere(() => apply(bookings, input('A1', 'bo')));
-      expect(there.outcome).toBe('taken');
-    },
-  );
-
-  it(
-    'takes the id from the input, whatever random number the replica would generate',
-    { meta: { requirement: 2, hint: 'The ID was generated once, at the edge.' } },
-    () => {
-      const { bookings } = apply({}, input('A1', 'ana', { id: 'from-the-log' }));
-      expect(bookings['A1']?.id).toBe('from-the-log');
-    },
-  );
-
-  it(
-    'does not change the bookings that it was given',
-    {
-      meta: {
-        requirement: 7,
-        hint: 'Build new bookings. Do not assign to the old ones, and do not delete from them.',
-      },
-    },
-    () => {
-      const before = Object.freeze({ A1: Object.freeze(held('ana')) });
-      apply(before, input('B2', 'bo'));
-      apply(before, input('A1', 'ana', { kind: 'release' }));
-      expect(holders(before)).toEqual({ A1: 'ana' });
-    },
-  );
-});
-
-describe('the report', { meta: { requirement: 6 } }, () => {
-  it(
-    'names each seat with its holder',
-    { meta: { hint: 'Write the seat, a space and the holder. Put a comma and a space between two seats.' } },
-    () => {
-      expect(report({ A1: held('ana'), B2: held('bo', noon - 1) })).toBe('A1 ana, B2 bo');
-    },
-  );
-
-  it(
-    'is the same in whatever order the seats were taken',
-    {
-      meta: {
-        hint: 'The order of an object’s keys depends on the order in which they were added. Sort them.',
-      },
-    },
-    () => {
-      expect(report({ B2: held('bo'), A1: held('ana') })).toBe(report({ A1: held('ana'), B2: held('bo') }));
-    },
-  );
-
-  it(
-    'orders by code unit, so that no locale can change it',
-    {
-      meta: {
-        hint: 'localeCompare depends on the server’s locale. The operator < does not, nor does sort without a comparator.',
-      },
-    },
-    () => {
-      const bookings = { A10: held('di'), A9: held('ana'), B2: held('bo'), a1: held('cy') };
-      expect(report(bookings)).toBe('A10 di, A9 ana, B2 bo, a1 cy');
-    },
-  );
-});
-
-edgeCase(
-  'a timestamp of 0 or an empty holder is not treated as missing',
+dependentTest(
+  'holds a seat for ten minutes',
   {
     meta: {
-      hint: "0 and an empty string are falsy, but they're valid values. A seat is free only if it has no hold.",
+      requirement: 1,
+      hint: [
+        'Does the time of the request reach `apply`, and is it still a number after the log has stored it as JSON?',
+        'Put `Date.now()` in the command. A seat is free again from exactly `expiresAt`.',
+      ],
     },
   },
   () => {
-    let now = 0;
-    const input = stamp({ kind: 'hold', seat: 'A1', holder: '' }, { now: () => now++, newId: () => 'h1' });
-    expect(input.at, 'The clock returned 0').toBe(0);
-    expect(
-      apply(apply({}, input).bookings, { ...input, holder: 'bo', id: 'h2' }).outcome,
-      'The seat is held, although its holder has an empty name',
-    ).toBe('taken');
+    const { request } = createTheater();
+    for (const [time, customer, seat, expiresAt] of [
+      [minutes(0), 'Ana', 'A1', minutes(10)],
+      [minutes(2), 'Ana', 'A2', minutes(12)],
+      [minutes(5), 'Ana', 'A1', null],
+      [minutes(10) - 1, 'Ben', 'A1', null],
+      [minutes(10), 'Ben', 'A1', minutes(20)],
+      [minutes(11), 'Cleo', 'A2', null],
+      [minutes(12), 'Cleo', 'A2', minutes(22)],
+    ] as const) {
+      const hold = request(time, customer, seat);
+      const expected = expiresAt === null ? 'rejected' : `held until ${formatTime(expiresAt)}`;
+      assert(
+        formatResult(hold) === expected,
+        `At ${formatTime(time)}, ${customer} should see “${expected}” for ${seat}, but sees “${formatResult(hold)}”.`,
+      );
+      assert(!hold || hold.customer === customer, `${customer}’s seat is held for ${hold?.customer}.`);
+    }
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'gives the seat to the same customer, until the same time, in a replay',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Which values in `apply` are different when it runs again later? Which part of the service runs only once per request?',
+        'Read the clock in `toCommand`, add the time to `Command`, and use it for every `Date.now()` in `apply`.',
+      ],
+    },
+  },
+  () => {
+    const { request, replay } = createTheater();
+    request(minutes(0), 'Ana', 'A1');
+    request(minutes(11), 'Ben', 'A1');
+    request(minutes(12), 'Cleo', 'A1');
+    for (const time of [minutes(13), minutes(90)]) {
+      const { entries } = replay(time);
+      // A seat that changes hands matters more than an expiry time that moves.
+      const flipped = entries.filter(({ first, second }) => !first !== !second);
+      for (const { name, first, second } of [...flipped, ...entries])
+        assert(
+          formatResult(first) === formatResult(second),
+          `The result of ${name} was “${formatResult(first)}”, but in a replay it’s “${formatResult(second)}”.`,
+        );
+    }
+  },
+);
+
+dependentTest(
+  'gives a hold the same ID in a replay',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Where does the ID come from, and what does a second replica get there?',
+        'Generate the ID in `toCommand`, or count the holds in a field of the service.',
+      ],
+    },
+  },
+  () => {
+    const { request, replay } = createTheater();
+    request(minutes(0), 'Ana', 'A1');
+    request(minutes(1), 'Ben', 'A2');
+    for (const { first, second } of replay(minutes(3)).entries)
+      assert(
+        first?.id === second?.id,
+        `${first?.customer} can’t pay after a failover: the hold’s ID was ${first?.id}, but the other replica knows it as ${second?.id}.`,
+      );
+  },
+);
+
+dependentTest(
+  'gives each hold its own ID',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Two requests can arrive in the same millisecond, and a seat can be held again. Is your ID different every time?',
+        'Use a random ID from the edge, or a counter in the service that only goes up.',
+      ],
+    },
+  },
+  () => {
+    const { request } = createTheater();
+    const owners = new Map<string, string>();
+    for (const [time, customer, seat] of [
+      [minutes(0), 'Ana', 'A1'],
+      [minutes(0), 'Ana', 'A2'],
+      [minutes(11), 'Ana', 'A1'],
+      [minutes(11), 'Ben', 'A2'],
+    ] as const) {
+      const id = request(time, customer, seat)?.id;
+      const name = `${customer}’s hold on ${seat} at ${formatTime(time)}`;
+      assert(id !== undefined, `${name} has no ID, so nobody can pay for it.`);
+      assert(!owners.has(id), `${name} has the same ID as ${owners.get(id)}: ${id}.`);
+      owners.set(id, name);
+    }
+  },
+);
+
+dependentTest(
+  'lists the guests in alphabetical order',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Does the list still have a name for every seat, and is it still sorted?',
+        '`names.sort()` sorts strings. Leave expired holds in the list.',
+      ],
+    },
+  },
+  () => {
+    const { request, live } = createTheater();
+    request(minutes(0), 'Zoe', 'A1');
+    request(minutes(1), 'Ana', 'A2');
+    request(minutes(20), 'Ben', 'A3');
+    const list = guestListOf(live);
+    assert(list === 'Ana, Ben, Zoe', `The guest list should be “Ana, Ben, Zoe”, but it’s “${list}”.`);
+  },
+);
+
+dependentTest(
+  'prints the same guest list on every server',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'The two servers have the same holds. Which call in `guestList` depends on a setting of the server?',
+        '`localeCompare` uses the server’s locale. `names.sort()`, without a comparator, doesn’t.',
+      ],
+    },
+  },
+  () => {
+    const { request, replay, live } = createTheater();
+    request(minutes(0), 'Zoe', 'A1');
+    request(minutes(1), 'Ärla', 'A2');
+    request(minutes(2), 'Ben', 'A3');
+    const berlin = guestListOf(live);
+    locale = 'sv';
+    const stockholm = guestListOf(replay(minutes(3)).service);
+    assert(
+      berlin === stockholm,
+      `The replica in Berlin prints the guest list “${berlin}”, but the one in Stockholm prints “${stockholm}”.`,
+    );
+  },
+);
+
+dependentTest(
+  'keeps a hold while thousands of other seats are held',
+  {
+    meta: {
+      requirement: 1,
+      hint: ['Does your service ever remove a hold that hasn’t expired?', 'Keep one hold for every seat.'],
+    },
+  },
+  () => {
+    const { request } = createTheater();
+    request(minutes(0), 'Ana', 'A1');
+    for (let seat = 1; seat <= longHistory; seat++) request(minutes(1), 'Cleo', `B${seat}`, false);
+    recordStep(`20:01 ${longHistory} other seats are held`);
+    assert(!request(minutes(2), 'Ben', 'A1'), 'Ben got A1 at 20:02, although Ana holds it until 20:10.');
+  },
+);

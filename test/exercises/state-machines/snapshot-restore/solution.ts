@@ -1,123 +1,87 @@
 /**
- * Take snapshots of a ledger, and restore the ledger from them.
+ * A replica restarts on Tuesday, and its balances are right to the cent. On
+ * Thursday, Ana's phone retries Monday's payment, and this replica pays the
+ * bill again. Fix its snapshots, and then write `recover`.
  *
- * - A restored ledger gives the same results as the original would have given.
- *   So a snapshot holds everything in the ledger that affects later results,
- *   including the position: the number of log entries that have been applied.
- * - A snapshot shares nothing with the ledger. It is text, in JSON or any other
- *   format. It contains `version`.
- * - A damaged snapshot is rejected. `restore` throws a SnapshotError if the
- *   snapshot was truncated, has another version, or lacks a field. Failing
- *   is safer than continuing with the wrong state.
- * - `replay` restores the ledger, and applies each entry after the snapshot
- *   once. The snapshot's position says where these begin in the log. A log that
- *   ends before that position does not belong to the snapshot: throw a
- *   SnapshotError here, too.
+ * ```text
+ * Monday    payment 2, −€30   → receipt 2, Ana has €70
+ * Tuesday   restart from a snapshot
+ * Thursday  payment 2 again   → must be receipt 2, and Ana still has €70
+ * ```
+ *
+ * - A restored ledger behaves like one that never restarted. It has the same
+ *   position and balances, and returns the same receipt for every later payment.
+ * - A snapshot is text, and it's all that survives a restart. Taking one
+ *   doesn't change the ledger.
+ * - `recover` returns the ledger as it is after the whole log. Each entry
+ *   counts once, whether it's in the snapshot or comes after it.
  */
 
-export interface Entry {
-  /** The idempotency key, the same for a retry. Each ID is applied once. */
-  readonly id: number;
-  /** Any text, commas and quotation marks included. */
-  readonly account: string;
-  /** May be negative. */
-  readonly cents: number;
+export interface Payment {
+  id: number; // the idempotency key: a retry has the same one
+  account: string;
+  cents: number; // negative for a bill
 }
 
-/** The ledger in memory. `apply` changes it in place, for speed. */
 export interface Ledger {
-  readonly balances: Map<string, number>;
-  /** The ids of the entries that were applied. A retry changes no balance. */
-  readonly seen: Set<number>;
-  /** How many entries of the log were applied, retries included. */
-  position: number;
+  position: number; // how many log entries have been applied
+  balances: Map<string, number>;
+  receipts: Map<number, number>; // payment ID → receipt number
+  nextReceipt: number;
 }
 
-export class SnapshotError extends Error {
-  override readonly name = 'SnapshotError';
+export function newLedger(): Ledger {
+  return {
+    position: 0,
+    balances: new Map(),
+    receipts: new Map(),
+    nextReceipt: 1,
+  };
 }
 
-/** A whole number. It changes when the format of the snapshots changes. */
-export const version = 1;
-
-export const newLedger = (): Ledger => ({
-  balances: new Map(),
-  seen: new Set(),
-  position: 0,
-});
-
-/** Given: applies the next entry of the log. */
-export function apply(ledger: Ledger, entry: Entry): void {
+/** Applies the next log entry, and returns its receipt number. */
+export function applyPayment(ledger: Ledger, payment: Payment): number {
   ledger.position++;
-  if (ledger.seen.has(entry.id)) return;
-  ledger.seen.add(entry.id);
-  const before = ledger.balances.get(entry.account) ?? 0;
-  ledger.balances.set(entry.account, before + entry.cents);
+  const stored = ledger.receipts.get(payment.id);
+  if (stored !== undefined) return stored;
+  const balance = ledger.balances.get(payment.account) ?? 0;
+  ledger.balances.set(payment.account, balance + payment.cents);
+  const receipt = ledger.nextReceipt++;
+  ledger.receipts.set(payment.id, receipt);
+  return receipt;
 }
 
-/** Returns the ledger as text. */
 export function takeSnapshot(ledger: Ledger): string {
-  // BEGIN SOLUTION: write everything that affects later results into a string
-  const { balances, seen, position } = ledger;
-  // Without the ids, a retry after the restart would be applied again.
+  // JSON turns a `Map` into `{}`, so `[...map]` converts it to a list of pairs.
+  // BEGIN SOLUTION: save the ledger
+  // The state is everything that `applyPayment` reads, not only the money.
   return JSON.stringify({
-    version,
-    position,
-    balances: [...balances],
-    seen: [...seen],
+    position: ledger.position,
+    balances: [...ledger.balances],
+    receipts: [...ledger.receipts],
+    nextReceipt: ledger.nextReceipt,
   });
   // END SOLUTION
 }
 
-/** @throws SnapshotError if the text is not a whole snapshot of this version */
 export function restore(snapshot: string): Ledger {
-  // BEGIN SOLUTION: read the snapshot, or throw a SnapshotError that says what is wrong
-  const { version: found, position, balances, seen } = parse(snapshot);
-  if (found !== version) {
-    throw new SnapshotError(`The snapshot has version ${String(found)}.`);
-  }
-  if (!Number.isInteger(position) || (position as number) < 0) {
-    throw new SnapshotError('The snapshot has no position.');
-  }
-  if (!Array.isArray(balances) || !Array.isArray(seen)) {
-    throw new SnapshotError('The snapshot is not complete.');
-  }
-  return {
-    position: position as number,
-    balances: new Map(balances as [string, number][]),
-    seen: new Set(seen as number[]),
-  };
-  // END SOLUTION
-}
-
-/**
- * Returns the ledger after the whole log. Entries that are in the snapshot are
- * not applied again.
- *
- * @throws SnapshotError if the snapshot is damaged, or the log ends before it
- */
-export function replay(snapshot: string, log: readonly Entry[]): Ledger {
-  // BEGIN SOLUTION: restore, then apply the entries after its position
-  const ledger = restore(snapshot);
-  if (ledger.position > log.length) {
-    throw new SnapshotError(
-      `The snapshot is at ${ledger.position}, and the log ends at ${log.length}.`,
-    );
-  }
-  for (const entry of log.slice(ledger.position)) apply(ledger, entry);
+  // BEGIN SOLUTION: read the ledger back
+  const saved = JSON.parse(snapshot);
+  const ledger = newLedger();
+  ledger.position = saved.position;
+  ledger.balances = new Map(saved.balances);
+  ledger.receipts = new Map(saved.receipts);
+  ledger.nextReceipt = saved.nextReceipt;
   return ledger;
   // END SOLUTION
 }
 
-/** Given: reads an object from JSON. @throws SnapshotError if there is none */
-function parse(text: string): Record<string, unknown> {
-  try {
-    const value: unknown = JSON.parse(text);
-    if (typeof value === 'object' && value !== null) {
-      return value as Record<string, unknown>;
-    }
-  } catch {
-    // A crash in the middle of a write leaves truncated JSON.
-  }
-  throw new SnapshotError('The text is not a complete snapshot.');
+/** @param log every entry since the beginning, including those in the snapshot */
+export function recover(snapshot: string, log: Payment[]): Ledger {
+  // BEGIN SOLUTION: restore the snapshot, and replay the rest of the log
+  const ledger = restore(snapshot);
+  const rest = log.slice(ledger.position);
+  for (const payment of rest) applyPayment(ledger, payment);
+  return ledger;
+  // END SOLUTION
 }

@@ -1,7 +1,6 @@
-import { applyToOpenAccount, type Command } from '#solution/state-machines/bank-account';
-import { vote, type Balances } from '#solution/state-machines/majority-vote';
+import { apply, type Command } from '#solution/state-machines/bank-account';
 import {
-  apply,
+  applyPayment,
   newLedger,
   restore,
   takeSnapshot,
@@ -14,6 +13,7 @@ import { keptUnless, note, persist, send, type NodeId, type Program, type World 
 import type { Sequencer } from '#solution/total-ordering/sequencer';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { learnerVote, type PlainBalances } from '#systems/harness/state-machines/learner-vote';
 import { voterProgram, type VoterNodeState } from '#systems/harness/state-machines/voting-system';
 
 const replicas = ['r1', 'r2', 'r3'];
@@ -22,34 +22,34 @@ const replicas = ['r1', 'r2', 'r3'];
 interface Saved {
   readonly position: number;
   readonly balances: readonly (readonly [string, number])[];
-  readonly seen: readonly number[];
+  readonly receipts: readonly (readonly [number, number])[];
+  readonly nextReceipt: number;
 }
 
-const save = ({ position, balances, seen }: Ledger): Saved => ({
+const save = ({ position, balances, receipts, nextReceipt }: Ledger): Saved => ({
   position,
   balances: [...balances],
-  seen: [...seen],
+  receipts: [...receipts],
+  nextReceipt,
 });
-const load = ({ position, balances, seen }: Saved): Ledger => ({
-  position,
-  balances: new Map(balances),
-  seen: new Set(seen),
+const load = (saved: Saved): Ledger => ({
+  ...saved,
+  balances: new Map(saved.balances),
+  receipts: new Map(saved.receipts),
 });
 
 /** For `2 withdraw 30`, the account computes the new balance, and the ledger records it under ID 2. */
-const bankWith = (account: {
-  applyToOpenAccount: typeof applyToOpenAccount;
-}): StateMachine<Saved, string, number> => ({
+const bankWith = (account: { apply: typeof apply }): StateMachine<Saved, string, number> => ({
   initial: save(newLedger()),
   apply(saved, text) {
     const [id, kind, cents] = text.split(' ');
     const ledger = load(saved);
     const before = ledger.balances.get('ana') ?? 0;
-    const { account: after } = account.applyToOpenAccount({ status: 'open', balance: before }, {
+    const { account: after } = account.apply({ status: 'open', balance: before }, {
       kind,
       cents: Number(cents),
     } as Command);
-    apply(ledger, { id: Number(id), account: 'ana', cents: after.balance - before });
+    applyPayment(ledger, { id: Number(id), account: 'ana', cents: after.balance - before });
     return { state: save(ledger), output: ledger.balances.get('ana')! };
   },
 });
@@ -119,12 +119,12 @@ at 400ms ${replicas.map((name) => `restart ${name}`).join('\n')}`,
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%' },
   ],
   build(own, onFallback) {
-    const bank = bankWith(withReferenceFallback(own, { applyToOpenAccount }, () => {}));
+    const bank = bankWith(withReferenceFallback(own, { apply }, () => {}));
     const parts = withReferenceFallback(own, snapshots, onFallback);
     const programs: Readonly<Record<NodeId, unknown>> = {
       sequencer: sequencer({ receivers: replicas }),
-      voter: voterProgram<Balances>(
-        withReferenceFallback(own, { vote }, () => {}).vote,
+      voter: voterProgram<PlainBalances>(
+        learnerVote(own, () => {}),
         replicas.map((_, index) => ({ replica: index + 1, position: 0, state: {} })),
       ),
       ...Object.fromEntries(replicas.map((name, index) => [name, replicaWith(index + 1, bank, parts)])),
@@ -142,12 +142,12 @@ at 400ms ${replicas.map((name) => `restart ${name}`).join('\n')}`,
 
 /** Compares the voter's result with a bank that never restarts. */
 function wrongBalance(world: World): string | undefined {
-  const { decision } = world.state('voter') as VoterNodeState<Balances>;
-  if (decision?.outcome !== 'agreed' || decision.position === 0) return undefined;
+  const { decision } = world.state('voter') as VoterNodeState<PlainBalances>;
+  if (decision?.outcome !== 'majority' || decision.position === 0) return undefined;
   const commands = entriesIn(world)
     .slice(0, decision.position)
     .map(({ command }) => String(command));
-  const expected = run(bankWith({ applyToOpenAccount }), commands).at(-1)!.output;
+  const expected = run(bankWith({ apply }), commands).at(-1)!.output;
   const reported = decision.state['ana'];
   return reported === expected
     ? undefined

@@ -1,0 +1,214 @@
+import { dependentTest, longHistory, recordStep } from '#suite';
+import { assert } from 'vitest';
+import { Bank, type Result } from '#exercise/state-machines/deduplicate-payments';
+
+const format = (result: Result | null) =>
+  result ? `“${result.outcome}, balance €${result.balance}”` : `\`${String(result)}\``;
+
+/** A bank at which Ana has this much. Each of her payments is €50 to Ben. */
+function createBank(euros: number) {
+  const bank = new Bank();
+  bank.deposit('Ana', euros);
+  recordStep(`Ana has €${euros}`);
+  const originals = new Map<string, string>();
+
+  function send(sequenceNumber: number, device: string) {
+    const name = `${sequenceNumber} from Ana’s ${device}`;
+    const [ana, ben] = [bank.balanceOf('Ana'), bank.balanceOf('Ben')];
+    const payment = { clientId: `Ana’s ${device}`, sequenceNumber, from: 'Ana', to: 'Ben', euros: 50 };
+    const result = bank.receive(payment);
+    recordStep(`Payment ${name} arrives: ${format(result)}`);
+    return { name, result, balanceBefore: ana, moved: bank.balanceOf('Ben') - ben };
+  }
+
+  return {
+    bank,
+    salary() {
+      bank.deposit('Ana', 1_000);
+      recordStep('Ana’s salary of €1000 arrives');
+    },
+    sendNew(sequenceNumber: number, device = 'phone') {
+      const { name, result, balanceBefore, moved } = send(sequenceNumber, device);
+      const owed = balanceBefore >= 50 ? 50 : 0;
+      const expected = format({ outcome: owed ? 'paid' : 'rejected', balance: balanceBefore - owed });
+      assert(moved === owed, `Payment ${name} is new, so Ben should get €${owed}, but he got €${moved}.`);
+      assert(
+        format(result) === expected,
+        `Payment ${name} is new, so she should get ${expected}, but she got ${format(result)}.`,
+      );
+      originals.set(name, expected);
+    },
+    retry(sequenceNumber: number, device = 'phone') {
+      const { name, result, moved } = send(sequenceNumber, device);
+      const original = originals.get(name)!;
+      assert(
+        moved === 0,
+        original.includes('paid')
+          ? `Ben was paid twice for payment ${name}.`
+          : `Payment ${name} was rejected, so she paid Ben in cash. Then its retry sent him €${moved} as well.`,
+      );
+      assert(
+        format(result) === original,
+        `Ana has two results for payment ${sequenceNumber}: first ${original}, and then ${format(result)} for its retry.`,
+      );
+    },
+    sendDelayed(sequenceNumber: number) {
+      const { name, result, moved } = send(sequenceNumber, 'phone');
+      assert(
+        moved === 0,
+        `Payment ${name} arrived after a later one, and sent Ben €${moved} that she no longer expects to pay.`,
+      );
+      assert(
+        result === null,
+        `Nobody is waiting for payment ${name} any more, so it should get \`null\`, but it got ${format(result)}.`,
+      );
+    },
+  };
+}
+
+dependentTest(
+  'executes each new payment',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Ana can pay Ben the same amount twice. What tells that from a retry?',
+        'Return `this.execute(payment)` for a client’s first payment, and for every higher sequence number.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew } = createBank(130);
+    for (const sequenceNumber of [1, 2, 3]) sendNew(sequenceNumber);
+  },
+);
+
+dependentTest(
+  'gives a retry the original result, and pays once',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What does the bank need in order to respond to a retry without executing it?',
+        'Add a `Map` from each client ID to its latest sequence number and result, with `get` and `set`. Update it after every `execute`.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew, retry, salary } = createBank(130);
+    sendNew(1);
+    retry(1);
+    sendNew(2);
+    salary();
+    retry(2);
+    retry(2);
+  },
+);
+
+dependentTest(
+  'rejects the retry of a rejected payment, even if Ana now has the money',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What does your bank remember about a payment that it rejected?',
+        'Store the sequence number and the result whatever the outcome is.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew, retry, salary } = createBank(30);
+    sendNew(1);
+    salary();
+    retry(1);
+    sendNew(2);
+  },
+);
+
+dependentTest(
+  'ignores a delayed request',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'How does this request’s number compare with the latest one from its client?',
+        'Return `null` for a lower number, whatever the latest outcome was, and leave what’s stored as it is.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew, retry, sendDelayed, salary } = createBank(130);
+    sendNew(1);
+    sendNew(2);
+    sendDelayed(1);
+    retry(2);
+    sendNew(3);
+    salary();
+    sendDelayed(2);
+    retry(3);
+  },
+);
+
+dependentTest(
+  'moves on when a client gives up on a payment that never arrived',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Payments 2 to 9 were held up in the network. Is payment 10 new? And is payment 9, when it finally arrives?',
+        'Compare the sequence number with the highest one so far. Don’t expect it to be exactly one higher.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew, retry, sendDelayed } = createBank(500);
+    sendNew(1);
+    sendNew(10);
+    sendDelayed(9);
+    retry(10);
+  },
+);
+
+dependentTest(
+  'keeps each client’s sequence numbers apart',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Ana’s laptop doesn’t know how far her phone has counted. Whose number do you compare with?',
+        'Store one sequence number and result for each `clientId`, not for each account or for the whole bank.',
+      ],
+    },
+  },
+  () => {
+    const { sendNew, retry, sendDelayed } = createBank(500);
+    sendNew(1);
+    sendNew(1, 'laptop');
+    retry(1);
+    sendNew(2);
+    sendNew(3);
+    sendNew(2, 'laptop');
+    sendDelayed(1);
+    retry(2, 'laptop');
+    retry(3);
+  },
+);
+
+dependentTest(
+  'recognizes a retry after thousands of other clients have paid',
+  {
+    meta: {
+      requirement: 2,
+      hint: ['How late can a retry arrive?', 'There’s no limit, so never remove a client’s latest result.'],
+    },
+  },
+  () => {
+    const { bank, sendNew, retry } = createBank(500);
+    sendNew(1);
+    bank.deposit('Cleo', longHistory);
+    for (let client = 1; client <= longHistory; client++)
+      bank.receive({ clientId: `till ${client}`, sequenceNumber: 1, from: 'Cleo', to: 'Dev', euros: 1 });
+    recordStep(`${longHistory} other clients each send a payment`);
+    retry(1);
+  },
+);
