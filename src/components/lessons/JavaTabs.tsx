@@ -1,18 +1,34 @@
-import { Children, type ReactNode } from 'react';
-import TabItem from '@theme/TabItem';
-import Tabs from '@theme/Tabs';
+import { Children, useEffect, useId, useRef, useState, type ReactNode } from 'react';
+import useIsBrowser from '@docusaurus/useIsBrowser';
+import { replayEarlyPress } from '../../features/bootstrap/replay-early-press.ts';
+import { TabList } from '../ui/Tabs.tsx';
 
-/** Two listings of the same code: first the course's TypeScript, then Java. The reader's choice is remembered. */
+const names = ['TypeScript', 'Java'];
+
+/**
+ * Two listings of the same code: first the course's TypeScript, then Java. Docusaurus's own tabs would lose a
+ * click that comes before the lesson's scripts have loaded.
+ */
 export function JavaTabs({ children }: { readonly children: ReactNode }) {
-  const [typescript, java] = Children.toArray(children);
+  const [open, setOpen] = useState(0);
+  const id = useId();
+  const container = useRef<HTMLDivElement>(null);
+  const isLive = useIsBrowser();
+  useEffect(() => {
+    if (isLive) replayEarlyPress(container.current!);
+  }, [isLive]);
   return (
-    <Tabs groupId="language">
-      <TabItem value="typescript" label="TypeScript model">
-        {typescript}
-      </TabItem>
-      <TabItem value="java" label="Java">
-        {java}
-      </TabItem>
-    </Tabs>
+    <div ref={container}>
+      <div data-still={isLive ? undefined : ''}>
+        <TabList id={id} label="Language" names={names} open={open} onOpen={setOpen} />
+      </div>
+      <div id={id} role="tabpanel" aria-labelledby={`${id}${names[open]}`}>
+        {Children.toArray(children).map((listing, index) => (
+          <div key={index} hidden={index !== open}>
+            {listing}
+          </div>
+        ))}
+      </div>
+    </div>
   );
 }
