@@ -1,7 +1,4 @@
-import type { Candidacy } from '#solution/raft/pre-vote';
 import type { NodeId } from '../../sim/index.ts';
-
-export type { Candidacy };
 
 /**
  * The types of Raft, with the names of Figure 2 of the paper (Ongaro, Ousterhout, In Search of an Understandable
@@ -167,6 +164,14 @@ export type Message<State, Command> =
     }
   /** Makes the target of a leadership transfer start an election immediately (dissertation §3.10). */
   | { readonly kind: 'TimeoutNow'; readonly term: Term };
+
+/** What a candidate tells the voters about itself. */
+export interface Candidacy {
+  /** In a `PreVote`: the proposed term. */
+  readonly term: Term;
+  readonly lastLogIndex: LogIndex;
+  readonly lastLogTerm: Term;
+}
 
 export interface VoteReply {
   readonly kind: 'RequestVoteReply' | 'PreVoteReply';
