@@ -40,18 +40,20 @@ const toPlainData = createPlainDataConverter();
  * Returns an object shaped like `reference`, whose functions call the learner's and fall back to the
  * reference.
  *
- * They must be pure. Inputs are frozen, and reading the clock or a random number throws a `WorldError`.
+ * Reading the clock or a random number throws a `WorldError`. Inputs are frozen, unless `canMutate` is set: then
+ * the caller must pass copies of its state.
  */
 export const withReferenceFallback = <Parts extends object>(
   learnerCode: LearnerExports,
   reference: Parts,
   onFallback: (name: string) => void,
+  { canMutate = false } = {},
 ): Parts =>
   Object.fromEntries(
     Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
       const part = withFallback(name, learnerCode[name], theirs, onFallback);
       const call = (...inputs: unknown[]) =>
-        runDeterministically(name, () => toPlainData(part(...deepFreeze(inputs))));
+        runDeterministically(name, () => toPlainData(part(...(canMutate ? inputs : deepFreeze(inputs)))));
       return [name, call];
     }),
   ) as Parts;
