@@ -50,14 +50,7 @@
  */
 // Lesson: docs/03-raft/13-a-complete-raft-server/index.mdx
 import { unfinished } from '#course/unfinished';
-import { advanceCommitIndex } from '#exercise/raft/advance-commit';
-import { handleAppendEntries } from '#exercise/raft/append-entries';
 import { handleRequestVote } from '#exercise/raft/request-vote';
-import {
-  beginToLead,
-  handleAppendEntriesReply,
-  nextAppendEntries,
-} from '#exercise/raft/replicate-log';
 import {
   apply,
   persist,
@@ -376,7 +369,7 @@ function onRequestVote(
   from: NodeId,
   request: RequestVote,
 ): Turn {
-  const { voter, reply } = handleRequestVote(server, from, request);
+  const { voter, reply } = handleRequestVote({ ...server, log: [...server.log] }, from, request);
   const answer = send<Message>(from, { kind: 'RequestVoteReply', ...reply });
   unfinished('step 1, remember the vote of `voter` and send the reply, and reset the timer only if the vote is granted');
 }
@@ -401,13 +394,11 @@ function onRequestVoteReply(
 
 /** What the leader sends to a follower now. */
 function entriesFor(
-  server: Server,
-  leader: Leader,
+  { currentTerm, log, commitIndex }: Server,
+  { nextIndex }: Leader,
   follower: NodeId,
 ): AppendEntries {
-  const message = nextAppendEntries({ ...server, ...leader }, follower);
-  const entries = message.entries as readonly Entry[];
-  return { kind: 'AppendEntries', ...message, entries };
+  unfinished('step 3, send the entries from nextIndex on, perhaps none, with the index and term of the entry before them');
 }
 
 /**
@@ -418,13 +409,9 @@ function entriesFor(
 function onAppendEntries(
   server: Server,
   from: NodeId,
-  request: AppendEntries,
+  { term, prevLogIndex, prevLogTerm, entries, leaderCommit }: AppendEntries,
 ): Turn {
-  const { follower, reply } = handleAppendEntries(server, request);
-  const { commitIndex } = follower;
-  const log = follower.log as readonly Entry[];
-  const answer = send<Message>(from, { kind: 'AppendEntriesReply', ...reply });
-  unfinished('step 3, send the reply; if the message is of this term, also keep `log` and `commitIndex`, follow the leader, and reset the timer');
+  unfinished('step 3, follow the leader, check the logs, store what is new, and raise commitIndex');
 }
 
 /**
@@ -436,20 +423,12 @@ function onAppendEntriesReply(
   from: NodeId,
   message: AppendEntriesReply,
 ): Turn {
-  const { role } = server;
-  if (role.kind !== 'leader') return { server, effects: [] };
-  const { nextIndex, matchIndex } = handleAppendEntriesReply(
-    { ...server, ...role },
-    from,
-    message,
-  );
-  const leader: Leader = { kind: 'leader', nextIndex, matchIndex };
-  unfinished('step 3, go on as `leader`, with a new commitIndex; if a rejection has changed nextIndex, resend immediately');
+  unfinished('step 3, after a success raise the indexes and commit, after a rejection lower nextIndex and resend');
 }
 
 /** The new commitIndex of a leader with these indexes. */
 function commitIndexOf(server: Server, { matchIndex }: Leader): LogIndex {
-  return advanceCommitIndex({ ...server, matchIndex });
+  unfinished('step 3, advance to the highest index on a majority, if the entry there is of the current term');
 }
 
 // 4. Clients
