@@ -1,175 +1,93 @@
 /**
- * Implement pre-vote. An isolated server's election timer fires again and
- * again. If it started an election each time, it would rejoin with a high term
- * and depose a healthy leader. So it first checks whether it could win.
+ * The theater has added pre-vote, yet its sales still stop when n3's cable is
+ * plugged back in. Fix the server. It has more than one bug:
  *
- * - When its election timer fires, a server becomes a pre-candidate and sends
- *   all others a `PreVote` for the next term. It doesn't increment its term,
- *   vote or persist anything. Each timeout restarts the count with only its own
- *   pre-vote. In a cluster of one, that's a majority, so the election starts
- *   immediately.
- * - A server grants a pre-vote if three conditions hold. The proposed term is
- *   higher than its own. The pre-candidate's log is at least as up to date as
- *   its own. And it hasn't heard from a leader for the minimum election
- *   timeout. A leader always rejects the request.
- * - A pre-vote isn't a vote. The voter's state doesn't change, and it can grant
- *   pre-votes to others too. It always replies, with its own current term.
- * - The election starts when more than half of the members, including the
- *   pre-candidate, have granted a pre-vote. Only members count, each once. A
- *   grant from a server in an earlier term counts too. A server that's no
- *   longer a pre-candidate ignores replies from its own and earlier terms.
- * - A reply with a higher term makes the server a follower in that term,
- *   whatever its role and whether or not the pre-vote was granted. It has no
- *   vote and no known leader in that term, and it persists the term and the
- *   empty vote.
- * - Don't mutate the server that you're given.
+ * ```text
+ * n3 times out in term 1    it sends a PreVote for term 2
+ * n1, the leader, gets it   it should say no and keep leading, but steps down
+ * ```
  *
- * You wrote `isUpToDate` in raft/request-vote. You can delete it below and import
- * your solution instead:
- *
- *     import { isUpToDate } from '#exercise/raft/request-vote';
+ * - Asking changes nothing. Sending or receiving a PreVote changes no server's
+ *   term or vote, and doesn't change the voter's role.
+ * - Grant a pre-vote only if an election is needed and can be won. The proposed
+ *   term is newer, the log is up to date, and the voter neither leads nor has
+ *   had a heartbeat within the minimum election timeout.
+ * - A current majority starts the election. More than half of the cluster, the
+ *   server included, has granted a pre-vote since its last timeout.
+ * - A newer term in a reply is real. The server adopts it as a follower.
  */
 // Lesson: docs/03-raft/12-pre-vote/index.mdx
-import { unfinished } from '#course/unfinished';
 
-export type NodeId = string;
-export type Term = number;
+const MIN_ELECTION_TIMEOUT_MS = 150;
 
-/** The first entry has index 1: the entry at index n is `log[n - 1]`. */
-export type LogIndex = number;
-
-export interface Entry {
-  readonly term: Term;
-  readonly command: string;
-}
-
-export type Role =
-  | { readonly kind: 'follower'; readonly leader: NodeId | null }
-  /** `votes` are the members that have granted a pre-vote. */
-  | { readonly kind: 'pre-candidate'; readonly votes: readonly NodeId[] }
-  | { readonly kind: 'candidate'; readonly votes: readonly NodeId[] }
-  | { readonly kind: 'leader' };
-
-export interface Server {
-  readonly self: NodeId;
-  /** All members of the cluster, this server included. */
-  readonly members: readonly NodeId[];
-  readonly currentTerm: Term;
-  readonly votedFor: NodeId | null;
-  readonly log: readonly Entry[];
-  readonly role: Role;
-  /**
-   * When it last heard from a leader, in milliseconds on its own clock. Null if
-   * it never has.
-   */
-  readonly heardAt: number | null;
-}
-
-export interface Candidacy {
-  /** In a `PreVote`: the proposed term. */
-  readonly term: Term;
-  readonly lastLogIndex: LogIndex;
-  readonly lastLogTerm: Term;
+export interface PreVote {
+  /** The term in which the sender would run. */
+  term: number;
+  lastLogIndex: number;
+  lastLogTerm: number;
 }
 
 export interface PreVoteReply {
-  readonly kind: 'PreVoteReply';
-  /** The term of the server that replies. */
-  readonly term: Term;
-  readonly voteGranted: boolean;
+  /** The voter's `currentTerm`. */
+  term: number;
+  voteGranted: boolean;
 }
 
-export type Message =
-  | ({ readonly kind: 'PreVote' } & Candidacy)
-  | ({ readonly kind: 'RequestVote' } & Candidacy)
-  | PreVoteReply;
+/** Other code handles heartbeats and real votes, and updates these fields. */
+export class Server {
+  id: string;
+  clusterSize: number;
+  currentTerm = 0;
+  votedFor: string | null = null;
+  role: 'follower' | 'pre-candidate' | 'candidate' | 'leader' = 'follower';
+  log: { term: number; command: string }[] = [];
+  /** When it last received a heartbeat, in milliseconds. */
+  lastHeartbeatAt = -Infinity;
+  private grants = new Set<string>();
 
-export type Effect =
-  /** Writes term and vote to the disk. */
-  | {
-      readonly kind: 'persist';
-      readonly currentTerm: Term;
-      readonly votedFor: NodeId | null;
-    }
-  | {
-      readonly kind: 'send';
-      readonly to: NodeId;
-      readonly message: Message;
-    };
+  constructor(id: string, clusterSize: number) {
+    this.id = id;
+    this.clusterSize = clusterSize; // at least 3
+  }
 
-/** The server after a step, and the effects to execute, in order. */
-export interface Step {
-  readonly server: Server;
-  readonly effects: readonly Effect[];
+  /** Never called in a leader. Returns the request for all other servers. */
+  onElectionTimeout(): PreVote {
+    this.role = 'pre-candidate';
+    this.grants.add(this.id);
+    const lastLogIndex = this.log.length;
+    const lastLogTerm = this.log.at(-1)?.term ?? 0;
+    return { term: this.currentTerm + 1, lastLogIndex, lastLogTerm };
+  }
+
+  onPreVote(request: PreVote, now: number): PreVoteReply {
+    const isNewer = request.term > this.currentTerm;
+    this.adoptIfNewer(request.term);
+    const hasLeader = now - this.lastHeartbeatAt < MIN_ELECTION_TIMEOUT_MS;
+    const voteGranted = isNewer && isUpToDate(request, this.log) && !hasLeader;
+    return { term: this.currentTerm, voteGranted };
+  }
+
+  onPreVoteReply(from: string, reply: PreVoteReply): void {
+    this.adoptIfNewer(reply.term);
+    if (this.role !== 'pre-candidate' || !reply.voteGranted) return;
+    this.grants.add(from);
+    if (this.grants.size <= this.clusterSize / 2) return;
+    this.currentTerm += 1;
+    this.votedFor = this.id;
+    this.role = 'candidate';
+  }
+
+  private adoptIfNewer(term: number): void {
+    if (term <= this.currentTerm) return;
+    this.currentTerm = term;
+    this.votedFor = null;
+    this.role = 'follower';
+  }
 }
 
-/** The shortest election timeout, in milliseconds. */
-export const minElectionTimeout = 150;
-
-/** Given: index and term of the last entry, both 0 for an empty log. */
-export const lastOf = (log: readonly Entry[]) => ({
-  lastLogIndex: log.length,
-  lastLogTerm: log.at(-1)?.term ?? 0,
-});
-
-/** Given: sends a message to all other members. */
-export const toOthers = (server: Server, message: Message): Effect[] =>
-  server.members
-    .filter((member) => member !== server.self)
-    .map((to) => ({ kind: 'send', to, message }));
-
-/** Given: begins the election itself, with a new term and its own vote. */
-export function startElection(server: Server): Step {
-  const { self, log } = server;
-  const currentTerm = server.currentTerm + 1;
-  const role: Role = { kind: 'candidate', votes: [self] };
-  const persist = { kind: 'persist', currentTerm, votedFor: self } as const;
-  const request = {
-    kind: 'RequestVote',
-    term: currentTerm,
-    ...lastOf(log),
-  } as const;
-  return {
-    server: { ...server, currentTerm, votedFor: self, role },
-    effects: [persist, ...toOthers(server, request)],
-  };
-}
-
-/** The election timer fires in a server that isn't the leader. */
-export function onElectionTimeout(server: Server): Step {
-  unfinished('send a PreVote to all others, or start the election if its own pre-vote is a majority');
-}
-
-/** Handles a PreVote. `now` is the time on this server's own clock. */
-export function onPreVote(
-  server: Server,
-  from: NodeId,
-  asked: Candidacy,
-  now: number,
-): Step {
-  unfinished('reply whether this server would vote for it, and change nothing');
-}
-
-/** Is the pre-candidate's log at least as up to date as this one? */
-function isUpToDate(asked: Candidacy, log: readonly Entry[]): boolean {
-  unfinished('compare the terms of the last entries first, then the indexes');
-}
-
-/** Has the server heard from a leader within the minimum election timeout? */
-function hearsLeader({ role, heardAt }: Server, now: number): boolean {
-  unfinished('compare the time since it last heard from one');
-}
-
-/** Handles a PreVoteReply. */
-export function onPreVoteReply(
-  server: Server,
-  from: NodeId,
-  { term, voteGranted }: PreVoteReply,
-): Step {
-  unfinished('adopt a higher term, or count a granted pre-vote');
-}
-
-/** Has a majority of the members granted a pre-vote? */
-function couldWin({ members }: Server, votes: readonly NodeId[]): boolean {
-  unfinished('count the members that have granted one');
+/** As in raft/request-vote. */
+function isUpToDate(request: PreVote, log: { term: number }[]): boolean {
+  const ownTerm = log.at(-1)?.term ?? 0;
+  if (request.lastLogTerm !== ownTerm) return request.lastLogTerm > ownTerm;
+  return request.lastLogIndex >= log.length;
 }
