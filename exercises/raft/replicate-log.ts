@@ -1,102 +1,85 @@
 /**
- * Implement the leader's side of log replication: bring each follower's log in
- * line with its own.
+ * The bank's old leader, n1, is back, with entries that were never committed.
+ * Write the new leader's side of the repair. It confirms Mia's payment by
+ * counting `matchIndex`, so that must never be a guess. With nine entries:
  *
- * - The leader keeps two indexes per follower. `matchIndex` is the last entry
- *   known to match, and starts at 0. `nextIndex` is the next entry to send.
- *   It's a guess, and starts at the leader's last index + 1.
- * - A request holds all entries from `nextIndex` on, and the index and term of
- *   the entry before them (both 0 if there is none). If there's nothing to
- *   send, the request is a heartbeat: it has no entries, but still carries that
- *   index and term.
- * - A successful reply raises `matchIndex` to the index that the follower
- *   reports, and `nextIndex` to `matchIndex` + 1.
- * - After a rejection, back up by a whole term. The rejection reports a
- *   conflict: a term in the follower's log, and the index of the follower's
- *   first entry with that term. If the leader has entries with that term,
- *   `nextIndex` becomes the index of its last one + 1. Otherwise, it becomes
- *   the reported index. If the follower's log is too short, the reported term
- *   is null and the index is the follower's last index + 1. `nextIndex` becomes
- *   that index.
- * - Replies can be delayed or duplicated, and must not undo progress. No reply
- *   lowers `matchIndex`. A success never lowers `nextIndex`, and a rejection
- *   never raises it. `nextIndex` always stays above `matchIndex`.
- * - Ignore a reply from an older term. You don't need to handle one from a
- *   newer term: the server steps down before it gets this far.
- * - Nothing else changes. A leader never deletes entries from its own log, and
- *   the other followers' indexes stay as they are. Don't mutate the leader that
- *   you're given. Return a new one.
+ * ```text
+ *                          nextIndex  matchIndex
+ * the leader is elected           10           0
+ * n1 rejects a request             7           0
+ * n1 acknowledges entry 9         10           9
+ * ```
+ *
+ * - A new leader guesses that the follower is up to date. It knows of no match.
+ * - A request carries all entries from `nextIndex` on. A heartbeat has none.
+ * - A rejection makes the leader back up. `nextIndexAfter` says how far.
+ * - `matchIndex` is the highest index acknowledged in this term. Entries up to
+ *   it are never sent again. Replies can be late, duplicated or out of order.
+ *   Ignore those from earlier terms.
  */
 // Lesson: docs/03-raft/04-log-replication/index.mdx
 import { unfinished } from '#course/unfinished';
 
-export type NodeId = string;
-export type Term = number;
-
-/** The first entry has index 1: the entry at index n is `log[n - 1]`. */
-export type LogIndex = number;
-
 export interface Entry {
-  readonly term: Term;
-  readonly command: string;
+  term: number;
+  command: string;
 }
 
-/** Follower → index. */
-export type Indexes = Readonly<Record<NodeId, LogIndex>>;
-
+/** Your functions only read this. The entry at index n is `log[n - 1]`. */
 export interface Leader {
-  readonly currentTerm: Term;
-  readonly log: readonly Entry[];
-  readonly commitIndex: LogIndex;
-  readonly nextIndex: Indexes;
-  readonly matchIndex: Indexes;
+  currentTerm: number;
+  log: Entry[];
+  commitIndex: number;
+}
+
+/** The leader has one of these for each follower. */
+export interface Progress {
+  nextIndex: number;
+  matchIndex: number;
 }
 
 export interface AppendEntries {
-  readonly term: Term;
-  readonly prevLogIndex: LogIndex;
-  readonly prevLogTerm: Term;
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: LogIndex;
+  term: number;
+  /** Index and term of the entry before `entries`; both 0 if there is none. */
+  prevLogIndex: number;
+  prevLogTerm: number;
+  entries: Entry[];
+  leaderCommit: number;
 }
 
-/** What a follower reports when it rejects a request. */
-export interface Conflict {
-  readonly term: Term | null;
-  readonly index: LogIndex;
+/** Check `success` first. A newer term never gets here: the leader steps down. */
+export type AppendEntriesReply =
+  | { term: number; success: true; matchIndex: number }
+  | Rejection;
+
+export interface Rejection {
+  term: number;
+  success: false;
+  conflictTerm: number | null;
+  conflictIndex: number;
 }
 
-export type AppendEntriesReply = { readonly term: Term } & (
-  | { readonly success: true; readonly matchIndex: LogIndex }
-  | { readonly success: false; readonly conflict: Conflict }
-);
-
-/** The first `nextIndex` and `matchIndex` of a new leader with this log. */
-export function beginToLead(
-  log: readonly Entry[],
-  followers: readonly NodeId[],
-): { readonly nextIndex: Indexes; readonly matchIndex: Indexes } {
-  unfinished('assume that the followers have all entries, and count none of them');
+/** Where to resume, going by this rejection alone. It skips a whole term. */
+function nextIndexAfter(rejection: Rejection, log: Entry[]): number {
+  const at = log.findLastIndex(({ term }) => term === rejection.conflictTerm);
+  return at === -1 ? rejection.conflictIndex : at + 2;
 }
 
-/** The next request that the leader sends to this follower. */
+export function initialProgress(leader: Leader): Progress {
+  unfinished('return what a new leader assumes about a follower');
+}
+
 export function nextAppendEntries(
   leader: Leader,
-  follower: NodeId,
+  progress: Progress,
 ): AppendEntries {
-  unfinished('send all entries from nextIndex on, with the index and term of the entry before them');
+  unfinished('return the next request for this follower');
 }
 
-/** The next index to send after a rejection, for a leader with this log. */
-export function backUp(log: readonly Entry[], conflict: Conflict): LogIndex {
-  unfinished('skip the conflicting term, but not the entries that the leader has of it');
-}
-
-/** Handles a follower's reply, which can be delayed or duplicated. */
 export function handleAppendEntriesReply(
   leader: Leader,
-  from: NodeId,
+  progress: Progress,
   reply: AppendEntriesReply,
-): Leader {
-  unfinished('change the indexes of this follower, unless the reply is old');
+): void {
+  unfinished('update progress');
 }

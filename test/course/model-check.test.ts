@@ -16,11 +16,11 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 /** How many states the model checker explores for each reference solution. */
 const expectedStates: Readonly<Record<string, number>> = {
   'beyond-the-log/fencing': 9_747,
-  'raft/append-entries': 12_458,
+  'raft/append-entries': 12_551,
   'raft/client-sessions': 19_943,
   'raft/request-vote': 10_201,
-  'raft/persist-before-reply': 4_575,
-  'raft/run-election': 15_014,
+  'raft/persist-before-reply': 4_451,
+  'raft/run-election': 4_142,
   'total-ordering/idempotent-consumer': 3_584,
   'total-ordering/in-order-delivery': 15_681,
   'total-ordering/sequencer': 16_498,

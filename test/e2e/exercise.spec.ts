@@ -181,13 +181,13 @@ test(
     const heading = testResultHeading(page);
     await expect(heading).toHaveText(stubHeading);
     await replaceCode(editor, mistake);
-    await expect(testResult(page).getByRole('row', { name: /votedFor.*'n2'.*null/ })).toBeVisible();
+    await expect(heading).toContainText('It can vote again');
     const headline = await heading.innerText();
     await expect(
       results(page)
         .getByRole('listitem')
         .and(page.getByLabel(/^(\d+) of \1 test/))
-        .nth(2),
+        .first(),
     ).toBeVisible();
 
     await checkButton(page).click();

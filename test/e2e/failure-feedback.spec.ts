@@ -12,16 +12,10 @@ test.use({ viewport: { width: 1440, height: 900 } });
 /** Slips that learners make, each with the table row that gives it away. */
 const mistakes = [
   {
-    id: 'raft/append-entries',
-    from: 'log[prevLogIndex - 1]?.term === prev',
-    to: 'log[prevLogIndex]?.term === prev',
-    row: /success true false/,
-  },
-  {
-    id: 'raft/advance-commit',
-    from: 'log[index - 1]?.term === cur',
-    to: 'log[index]?.term === cur',
-    row: /\d \d/,
+    id: 'raft/request-vote',
+    from: 'log.at(-1)?.term',
+    to: 'log[log.length]?.term',
+    row: /result false true/,
   },
   { id: 'total-ordering/idempotent-consumer', from: 'offset + 1', to: 'offset', row: /offsets/ },
   {
@@ -75,8 +69,8 @@ test('another failed test has its whole explanation, also after a reload', async
     await otherFailures(page).first().press('Enter');
     await expect(testResult(page)).toBeFocused();
     await expect(testResult(page).locator('header')).toContainText(name);
-    await expect(testResult(page)).toContainText('handleAppendEntries(', rendered);
-    await expect.poll(() => table(page).getByRole('rowheader').count()).toBeGreaterThan(1);
+    await expect(testResult(page)).toContainText('isUpToDate(', rendered);
+    await expect(table(page).getByRole('row', { name: mistakes[0].row })).toBeVisible();
   }
 });
 

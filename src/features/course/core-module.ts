@@ -21,7 +21,7 @@ export const coreModuleOutline = {
     'raft/what-consensus-is': [],
     'raft/leader-election': ['raft/request-vote'],
     'raft/log-replication': ['raft/append-entries'],
-    'raft/safety': ['raft/advance-commit'],
+    'raft/safety': ['raft/lost-booking'],
   },
   'aeron-cluster': { 'aeron-cluster/from-raft-to-aeron-cluster': ['aeron-cluster/first-service'] },
   events: {

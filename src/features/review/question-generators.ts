@@ -1,15 +1,17 @@
 import { afterCanvass, compareLog, type LogEnd } from '#solution/aeron-cluster/election';
 import { ask as askGate, newGate } from '#solution/events/read-your-writes';
 import { handle } from '#solution/beyond-the-log/fencing';
-import { advanceCommitIndex, majorityIndex } from '#solution/raft/advance-commit';
-import { conflictAt, handleAppendEntries, isConsistent } from '#solution/raft/append-entries';
+import { handleAppendEntries } from '#solution/raft/append-entries';
 import { ClientSessions } from '#solution/raft/client-sessions';
 import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/request-vote';
-import { backUp } from '#solution/raft/replicate-log';
 import { vote } from '#solution/state-machines/majority-vote';
 import { highWatermark } from '#solution/total-ordering/partitioned-log';
 import { newSequencer, onRequest } from '#solution/total-ordering/sequencer';
 import type { Random } from '../../sim/random.ts';
+import { conflictAt } from '../../systems/raft/append-entries.ts';
+import { advanceCommit } from '../../systems/raft/commit.ts';
+import { quorumValue } from '../../systems/raft/majority.ts';
+import { progressAfter } from '../../systems/raft/progress.ts';
 import { receive } from '../../systems/ordering/lamport.ts';
 import { commitPosition } from '../../systems/ordering/quorum/commit-position.ts';
 import { onMessage, type Receiver } from '../../systems/ordering/sequenced/receiver.ts';
@@ -24,6 +26,10 @@ import {
 } from './generate-question.ts';
 
 const entries = (terms: readonly number[]) => terms.map((term, at) => ({ term, command: `c${at + 1}` }));
+const raftLog = (terms: readonly number[]) => ({
+  after: { index: 0, term: 0 },
+  entries: terms.map((term) => ({ term, kind: 'no-op' as const })),
+});
 const describeLog = (terms: readonly number[]) =>
   terms.length === 1 ? `one entry from term ${terms[0]}` : `entries with terms ${formatList(terms)}`;
 const entriesUpTo = (index: number) =>
@@ -85,32 +91,26 @@ function voteQuestion(random: Random): GeneratedQuestion | undefined {
 
 function commitIndexQuestion(random: Random): GeneratedQuestion {
   const terms = randomLogTerms(random, randomBetween(random, 4, 7), 3);
-  const [self, ...others] = serverNames;
+  const [, ...others] = serverNames;
   const matchIndex = Object.fromEntries(others.map((each) => [each, randomBetween(random, 0, terms.length)]));
-  const leader = {
-    self,
-    members: serverNames,
-    currentTerm: 3,
-    log: entries(terms),
-    matchIndex,
-    commitIndex: randomBetween(random, 0, 1),
-  };
-  const majority = majorityIndex(leader);
-  const right = advanceCommitIndex(leader);
+  const commitIndex = randomBetween(random, 0, 1);
+  const reached = [terms.length, ...Object.values(matchIndex)];
+  const majority = quorumValue(reached);
+  const right = advanceCommit(raftLog(terms), commitIndex, 3, reached);
   return {
     facts: [
       ['n1', `is the leader in term 3 and has ${describeLog(terms)}`],
       ['followers', others.map((each) => `${each} has ${entriesUpTo(matchIndex[each]!)}`).join('; ')],
-      ['committed', leader.commitIndex === 0 ? 'nothing yet' : 'entry 1'],
+      ['committed', commitIndex === 0 ? 'nothing yet' : 'entry 1'],
     ],
     ask: 'What is n1’s commit index now? (0 means that nothing is committed.)',
-    ...numbers(right, [majority, terms.length, Math.max(...Object.values(matchIndex)), leader.commitIndex]),
+    ...numbers(right, [majority, terms.length, Math.max(...Object.values(matchIndex)), commitIndex]),
     because:
       majority === right
         ? right === 0
           ? 'No entry is stored on a majority (three of five servers) yet.'
           : `A majority (three of five servers) has ${entriesUpTo(right)}.`
-        : `A majority (three of five servers) has ${entriesUpTo(majority)}, but ${majority <= leader.commitIndex ? 'the commit index never decreases' : `entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term`}.`,
+        : `A majority (three of five servers) has ${entriesUpTo(majority)}, but ${majority <= commitIndex ? 'the commit index never decreases' : `entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term`}.`,
   };
 }
 
@@ -121,7 +121,7 @@ function appendEntriesQuestion(random: Random): GeneratedQuestion {
   const sent = leader.slice(prevLogIndex, prevLogIndex + randomBetween(random, 1, 2));
   const follower = { currentTerm: 4, votedFor: null, log: entries(own), commitIndex: 0 };
   const request = { term: 4, prevLogIndex, prevLogTerm, entries: entries(sent), leaderCommit: 0 };
-  const { follower: after, reply } = handleAppendEntries(follower, request);
+  const reply = handleAppendEntries(follower, request);
   const inTerms = (terms: readonly number[]) => terms.join(' ');
   return {
     facts: [
@@ -130,7 +130,7 @@ function appendEntriesQuestion(random: Random): GeneratedQuestion {
       ['preceding entry', prevLogIndex === 0 ? 'none' : `index ${prevLogIndex}, term ${prevLogTerm}`],
     ],
     ask: 'What are the terms of the entries in the follower’s log afterward?',
-    right: inTerms(after.log.map(({ term }) => term)),
+    right: inTerms(follower.log.map(({ term }) => term)),
     wrong: [
       inTerms([...own.slice(0, prevLogIndex), ...sent]),
       inTerms([...own, ...sent]),
@@ -146,8 +146,10 @@ function appendEntriesQuestion(random: Random): GeneratedQuestion {
 function logRepairQuestion(random: Random): GeneratedQuestion | undefined {
   const { one: follower, other: leader } = randomLogPair(random);
   const prevLogIndex = leader.length;
-  if (isConsistent(entries(follower), prevLogIndex, leader.at(-1)!)) return undefined;
-  const conflict = conflictAt(entries(follower), prevLogIndex);
+  if (follower[prevLogIndex - 1] === leader.at(-1)) return undefined;
+  const conflict = conflictAt(raftLog(follower), prevLogIndex);
+  const progress = { nextIndex: prevLogIndex + 1, matchIndex: 0 };
+  const { nextIndex } = progressAfter(raftLog(leader), progress, { success: false, conflict });
   return {
     facts: [
       ['leader', `has ${describeLog(leader)}`],
@@ -158,13 +160,7 @@ function logRepairQuestion(random: Random): GeneratedQuestion | undefined {
       ],
     ],
     ask: 'Using the follower’s conflict hint, which entry does the leader send next?',
-    ...numbers(backUp(entries(leader), conflict), [
-      conflict.index,
-      prevLogIndex,
-      prevLogIndex + 1,
-      1,
-      follower.length,
-    ]),
+    ...numbers(nextIndex, [conflict.index, prevLogIndex, prevLogIndex + 1, 1, follower.length]),
     because:
       conflict.term === null
         ? 'The follower’s log is too short, so the leader resumes right after the follower’s last entry.'
@@ -507,7 +503,7 @@ export const questionGenerators: readonly QuestionGenerator[] = [
   { id: 'raft/request-vote#?vote', make: voteQuestion },
   { id: 'raft/append-entries#?log', make: appendEntriesQuestion },
   { id: 'raft/replicate-log#?next', make: logRepairQuestion },
-  { id: 'raft/advance-commit#?committed', make: commitIndexQuestion },
+  { id: 'raft/lost-booking#?committed', make: commitIndexQuestion },
   { id: 'raft/client-sessions#?answer', make: clientSessionQuestion },
   { id: 'raft/read-index#?index', make: readIndexQuestion },
   { id: 'raft/membership-change#?allowed', make: membershipQuestion },

@@ -10,8 +10,8 @@ import { system as eventsEventCarriedStateSystem } from '../../../test/exercises
 import { system as eventsProjectionSystem } from '../../../test/exercises/events/projection/system.ts';
 import { system as eventsReadYourWritesSystem } from '../../../test/exercises/events/read-your-writes/system.ts';
 import { system as paymentsHoldsSystem } from '../../../test/exercises/payments/holds/system.ts';
-import { system as raftAdvanceCommitSystem } from '../../../test/exercises/raft/advance-commit/system.ts';
 import { system as raftAppendEntriesSystem } from '../../../test/exercises/raft/append-entries/system.ts';
+import { system as raftLostBookingSystem } from '../../../test/exercises/raft/lost-booking/system.ts';
 import { system as raftReplicateLogSystem } from '../../../test/exercises/raft/replicate-log/system.ts';
 import { system as raftRequestVoteSystem } from '../../../test/exercises/raft/request-vote/system.ts';
 import { system as stateMachinesBankAccountSystem } from '../../../test/exercises/state-machines/bank-account/system.ts';
@@ -42,8 +42,8 @@ export const systems: readonly RegisteredSystem[] = [
   { exercise: 'events/projection', ...eventsProjectionSystem },
   { exercise: 'events/read-your-writes', ...eventsReadYourWritesSystem },
   { exercise: 'payments/holds', ...paymentsHoldsSystem },
-  { exercise: 'raft/advance-commit', ...raftAdvanceCommitSystem },
   { exercise: 'raft/append-entries', ...raftAppendEntriesSystem },
+  { exercise: 'raft/lost-booking', ...raftLostBookingSystem },
   { exercise: 'raft/replicate-log', ...raftReplicateLogSystem },
   { exercise: 'raft/request-vote', ...raftRequestVoteSystem },
   { exercise: 'state-machines/bank-account', ...stateMachinesBankAccountSystem },

@@ -43,15 +43,30 @@ export type KeyValueEntries = ExerciseRaftServer['log']['entries'];
 type ServerInput = Input<KeyValueRaftMessage, KeyValueCommand | AdminCommand>;
 
 /**
- * Adapts the types of an exercise, whose log entries hold strings, to entries that hold key-value commands.
+ * Copies entries for an exercise, whose entries hold only a term and a string. Everything else goes into that string, so
+ * that it survives however a solution copies an entry.
  */
-export type WithKeyValueEntries<Type> = Type extends (...inputs: infer Inputs) => infer Result
-  ? (...inputs: WithKeyValueEntries<Inputs>) => WithKeyValueEntries<Result>
-  : Type extends readonly Entry[]
-    ? KeyValueEntries
-    : Type extends object
-      ? { [Name in keyof Type]: WithKeyValueEntries<Type[Name]> }
-      : Type;
+export const toExerciseEntries = (entries: KeyValueEntries): Entry[] =>
+  entries.map(({ term, ...content }) => ({ term, command: JSON.stringify(content) }));
+
+export const fromExerciseEntry = ({ term, command }: Entry): KeyValueEntries[number] => ({
+  term,
+  ...JSON.parse(command),
+});
+
+/** The log that a solution has made of `before`. Unchanged parts keep their identity, so they aren't written again. */
+export function fromExerciseLog(
+  entries: readonly Entry[],
+  before: ExerciseRaftServer['log'],
+): ExerciseRaftServer['log'] {
+  const given = toExerciseEntries(before.entries);
+  const isKept = ({ term, command }: Entry, at: number) =>
+    term === given[at]?.term && command === given[at].command;
+  if (entries.length === given.length && entries.every(isKept)) return before;
+  return logOf(
+    Array.from(entries, (entry, at) => (isKept(entry, at) ? before.entries[at]! : fromExerciseEntry(entry))),
+  );
+}
 
 /**
  * The reference Raft server with some rules replaced. Pre-vote is off, so that a server with a stale log

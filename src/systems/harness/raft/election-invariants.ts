@@ -117,28 +117,3 @@ export function findLeaderlessTerm({ packets, past }: GlobalState): string | nul
     ? `All messages were delivered, but term ${latest} has no leader.`
     : null;
 }
-
-/** Reports a server that doesn't recognize the leader after all messages were delivered. */
-export function findServerUnawareOfLeader({ nodes, packets, past }: GlobalState): string | null {
-  const [latest, leader] = latestTermAndWinner({ past });
-  const unaware = Object.keys(nodes).find((name) => {
-    const { role, currentTerm } = nodes[name]!.state as ElectionState;
-    return name === leader ? role.kind !== 'leader' : role.leader !== leader || currentTerm !== latest;
-  });
-  return packets.length > 0 || leader === undefined || unaware === undefined
-    ? null
-    : `${leader} was elected in term ${latest}, but ${unaware} doesn’t recognize it as leader.`;
-}
-
-/**
- * Reports a leader that started a new election by itself. Only a message from another server can make it step
- * down.
- */
-export function findLeaderThatStartedElection({ nodes, past }: GlobalState): string | null {
-  const { leaders } = past as ElectionHistory;
-  const name = Object.keys(nodes).find((name) => {
-    const { role, currentTerm } = nodes[name]!.state as ElectionState;
-    return role.kind === 'candidate' && leaders[currentTerm - 1] === name;
-  });
-  return name === undefined ? null : `${name} is already the leader, but is still requesting votes.`;
-}

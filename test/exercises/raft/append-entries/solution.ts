@@ -1,140 +1,90 @@
 /**
- * Implement a follower's AppendEntries handler.
+ * Ben's payment was confirmed, and then it disappeared. The follower that had
+ * stored it runs the `handleAppendEntries` below. Fix it, and check what else
+ * your fix affects. A request can be delayed or duplicated, and can carry any
+ * part of the leader's log:
  *
- * - Reject a request from an older term, and change nothing. Adopt a newer term
- *   and clear `votedFor`, even if you then reject the request. Every reply
- *   carries the follower's term.
- * - Run the consistency check. The entries belong directly after
- *   `prevLogIndex`, so accept them only if the follower's entry at that index
- *   has the term `prevLogTerm`. Index 0 comes before the first entry of every
- *   log, so the check always passes there.
- * - If the check fails, store nothing, commit nothing and report the conflict:
- *   the term of the follower's entry at `prevLogIndex`, and the index of its
- *   first entry with that term. If it has no entry at `prevLogIndex`, report
- *   the term null and its last index + 1.
- * - Delete entries only at a conflict. If one of the follower's entries has a
- *   different term than the entry sent for that index, delete it and everything
- *   after it. Keep all other entries, and store none twice: a delayed request
- *   can hold fewer entries than the follower has by now.
- * - `matchIndex` in the reply is the index of the last entry sent, or
- *   `prevLogIndex` if there were none. The log is now known to match the
- *   leader's up to there. Later entries can still differ.
- * - Advance `commitIndex` to `leaderCommit` or `matchIndex`, whichever is
- *   lower. It never decreases.
- * - Don't mutate the follower or the request that you're given. Return a new
- *   follower.
+ * ```text
+ * prevLogIndex 0, entries [Ana]   the log is Ana
+ * prevLogIndex 1, entries [Ben]   the log is Ana, Ben
+ * the first request again         the log is Ana: Ben's payment is gone
+ * ```
+ *
+ * - Store the leader's entries. Each belongs at its index in the leader's log.
+ * - Delete entries only at a conflict. That's the same index with a different
+ *   term. Everything after a conflict goes too.
+ * - Acknowledge only what's known to match. The leader counts the reply's
+ *   `matchIndex` toward a majority. It must cover the request's entries.
+ * - Commit only what's known to match. Within that limit, `commitIndex` follows
+ *   `leaderCommit`. It never decreases.
+ * - Keep the checks that work. Reject an older term or a failed consistency
+ *   check. A newer term is always adopted, and only that clears `votedFor`.
  */
 
-export type NodeId = string;
-export type Term = number;
-
-/** The first entry has index 1: the entry at index n is `log[n - 1]`. */
-export type LogIndex = number;
-
-/** Entries of the same index and the same term are the same entry. */
 export interface Entry {
-  readonly term: Term;
-  readonly command: string;
+  term: number;
+  command: string;
 }
 
 export interface Follower {
-  readonly currentTerm: Term;
-  readonly votedFor: NodeId | null;
-  readonly log: readonly Entry[];
-  readonly commitIndex: LogIndex;
+  currentTerm: number;
+  votedFor: string | null;
+  /** Indexes start at 1: the entry at index n is `log[n - 1]`. */
+  log: Entry[];
+  commitIndex: number;
 }
 
 export interface AppendEntries {
-  readonly term: Term;
-  /** Index and term of the entry before those sent; both 0 if there is none. */
-  readonly prevLogIndex: LogIndex;
-  readonly prevLogTerm: Term;
-  /** None in a heartbeat. */
-  readonly entries: readonly Entry[];
-  readonly leaderCommit: LogIndex;
+  term: number;
+  /** The index and term of the leader's entry just before `entries`. */
+  prevLogIndex: number;
+  prevLogTerm: number;
+  /** Empty in a heartbeat. */
+  entries: Entry[];
+  leaderCommit: number;
 }
 
-/**
- * Tells the leader where to continue, so that it goes back a term at a time.
- */
-export interface Conflict {
-  readonly term: Term | null;
-  readonly index: LogIndex;
+export interface AppendEntriesReply {
+  /** The follower's `currentTerm`. */
+  term: number;
+  success: boolean;
+  /** On success: both logs are identical up to this index. */
+  matchIndex: number;
 }
 
-export type AppendEntriesReply = { readonly term: Term } & (
-  | { readonly success: true; readonly matchIndex: LogIndex }
-  /**
-   * In a reply to an older term any conflict will do: only the term is read.
-   */
-  | { readonly success: false; readonly conflict: Conflict }
-);
-
-/** The consistency check: are the logs the same up to `prevLogIndex`? */
-export function isConsistent(
-  log: readonly Entry[],
-  prevLogIndex: LogIndex,
-  prevLogTerm: Term,
-): boolean {
-  // BEGIN SOLUTION: compare the terms at the index, unless it is 0
-  return prevLogIndex === 0 || log[prevLogIndex - 1]?.term === prevLogTerm;
-  // END SOLUTION
+/** Returns 0 for index 0, and undefined past the end of the log. */
+function termAt(log: Entry[], index: number): number | undefined {
+  return index === 0 ? 0 : log[index - 1]?.term;
 }
 
-/** What a follower reports if its log fails the check at `prevLogIndex`. */
-export function conflictAt(
-  log: readonly Entry[],
-  prevLogIndex: LogIndex,
-): Conflict {
-  // BEGIN SOLUTION: report the term there and the index of its first entry, or null and the last index + 1
-  const term = log[prevLogIndex - 1]?.term;
-  if (term === undefined) return { term: null, index: log.length + 1 };
-  return { term, index: log.findIndex((entry) => entry.term === term) + 1 };
-  // END SOLUTION
-}
-
-/**
- * The log after the check has passed, with these entries after `prevLogIndex`.
- */
-export function mergeEntries(
-  log: readonly Entry[],
-  prevLogIndex: LogIndex,
-  entries: readonly Entry[],
-): readonly Entry[] {
-  // BEGIN SOLUTION: keep the entries that agree, and replace all from the first one that differs
-  const firstNew = entries.findIndex(
-    (entry, at) => log[prevLogIndex + at]?.term !== entry.term,
-  );
-  // Nothing is new. The entries after these may have come with later messages.
-  if (firstNew < 0) return log;
-  return [...log.slice(0, prevLogIndex + firstNew), ...entries.slice(firstNew)];
-  // END SOLUTION
-}
-
-/** Handles a request, which can be delayed or duplicated. */
+/** Updates `follower`, and returns its reply. */
 export function handleAppendEntries(
   follower: Follower,
   request: AppendEntries,
-): { readonly follower: Follower; readonly reply: AppendEntriesReply } {
-  // BEGIN SOLUTION: adopt a newer term, check, merge, and raise commitIndex
+): AppendEntriesReply {
+  // BEGIN SOLUTION: store the entries, and reply
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
-  const current: Follower =
-    request.term > follower.currentTerm
-      ? { ...follower, currentTerm: request.term, votedFor: null }
-      : follower;
-  const { currentTerm: term, log, commitIndex } = current;
-  if (request.term < term || !isConsistent(log, prevLogIndex, prevLogTerm)) {
-    const conflict = conflictAt(log, prevLogIndex);
-    return { follower: current, reply: { term, success: false, conflict } };
+  if (request.term > follower.currentTerm) {
+    follower.currentTerm = request.term;
+    follower.votedFor = null;
   }
+  const term = follower.currentTerm;
+  const isConsistent = termAt(follower.log, prevLogIndex) === prevLogTerm;
+  if (request.term < term || !isConsistent) {
+    return { term, success: false, matchIndex: 0 };
+  }
+
+  for (const [i, entry] of entries.entries()) {
+    const index = prevLogIndex + 1 + i;
+    if (termAt(follower.log, index) === entry.term) continue;
+    follower.log.splice(index - 1);
+    follower.log.push(entry);
+  }
+
+  // Entries after the request's last one might be left over from an old leader.
   const matchIndex = prevLogIndex + entries.length;
-  return {
-    follower: {
-      ...current,
-      log: mergeEntries(log, prevLogIndex, entries),
-      commitIndex: Math.max(commitIndex, Math.min(leaderCommit, matchIndex)),
-    },
-    reply: { term, success: true, matchIndex },
-  };
+  const committed = Math.min(leaderCommit, matchIndex);
+  follower.commitIndex = Math.max(follower.commitIndex, committed);
+  return { term, success: true, matchIndex };
   // END SOLUTION
 }

@@ -1,5 +1,5 @@
-import { defineRandomizedTest, edgeCase } from '#suite';
-import { describe, expect, it } from 'vitest';
+import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { expect } from 'vitest';
 import {
   handleAppendEntries,
   type AppendEntries,
@@ -7,389 +7,320 @@ import {
   type Follower,
 } from '#exercise/raft/append-entries';
 
-/** Entries with these terms. The first has index `from`. */
-const entriesOf = (terms: readonly number[], from = 1): Entry[] =>
-  terms.map((term, at) => ({ term, command: `${term}/${from + at}` }));
+/** Each command is the name of the customer who pays. */
+const payment = (command: string, term: number): Entry => ({ term, command });
+const [ana, ben, cleo] = [payment('Ana', 1), payment('Ben', 1), payment('Cleo', 1)];
+const [mia, tom] = [payment('Mia', 2), payment('Tom', 2)];
 
-/** A follower in term 5 with these terms in its log. It has voted for n3, and knows of no committed entry. */
-const follower = (terms: readonly number[], more: Partial<Follower> = {}): Follower => ({
-  currentTerm: 5,
-  votedFor: 'n3',
-  log: entriesOf(terms),
+const followerWith = (log: readonly Entry[], more: Partial<Follower> = {}): Follower => ({
+  currentTerm: log.at(-1)?.term ?? 1,
+  votedFor: 'n1',
+  log: structuredClone([...log]),
   commitIndex: 0,
   ...more,
 });
 
-/** The message of a leader in term 5 whose log has these terms, with some of the entries after `prevLogIndex`. */
+/** A request from the leader of `term`, with `count` of the entries after `prevLogIndex` in its log. */
 const request = (
-  terms: readonly number[],
-  prevLogIndex: number,
-  count: number,
-  more: Partial<AppendEntries> = {},
+  term: number,
+  log: readonly Entry[],
+  { prevLogIndex = 0, count = log.length, leaderCommit = 0 } = {},
 ): AppendEntries => ({
-  term: 5,
+  term,
   prevLogIndex,
-  prevLogTerm: terms[prevLogIndex - 1] ?? 0,
-  entries: entriesOf(terms).slice(prevLogIndex, prevLogIndex + count),
-  leaderCommit: 0,
-  ...more,
+  prevLogTerm: log[prevLogIndex - 1]?.term ?? 0,
+  entries: log.slice(prevLogIndex, prevLogIndex + count),
+  leaderCommit,
 });
 
-const logAfter = (own: readonly number[], sent: AppendEntries) =>
-  handleAppendEntries(follower(own), sent).follower.log.map(({ command }) => command);
-const commandsOf = (terms: readonly number[]) => entriesOf(terms).map(({ command }) => command);
+const isSame = (one?: Entry, other?: Entry) => one?.term === other?.term && one?.command === other?.command;
 
-const commitAfter = (own: readonly number[], sent: AppendEntries, commitIndex = 0) =>
-  handleAppendEntries(follower(own, { commitIndex }), sent).follower.commitIndex;
+const describeEntries = (entries: readonly Entry[]) =>
+  entries.length > 6
+    ? `${entries.length} entries`
+    : Array.from(entries, (entry) => (entry ? `${entry.command} (term ${entry.term})` : 'a gap')).join(
+        ', ',
+      ) || 'no entries';
 
-describe('a request from an older term', () => {
-  it(
-    'is rejected with the follower’s own term, and changes nothing',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The sender has been deposed. Compare the terms before you look at anything else.',
-      },
-    },
-    () => {
-      const before = follower([1, 1, 2]);
-      const after = (terms: readonly number[]) => {
-        const late = request(terms, 3, 1, { term: 4, leaderCommit: 3 });
-        const { follower: after, reply } = handleAppendEntries(before, late);
-        return { after, success: reply.success, 'term in the reply': reply.term };
-      };
-      const refused = { after: before, success: false, 'term in the reply': 5 };
-      expect({ 'logs match': after([1, 1, 2, 4]), 'logs do not match': after([1, 1, 3, 4]) }).toEqual({
-        'logs match': refused,
-        'logs do not match': refused,
-      });
-    },
+/**
+ * Delivers requests, and checks each outcome against all rules. It uses `expect.fail`, because the comparison with the
+ * reference solution wouldn't let a solution update its argument.
+ */
+function deliver(follower: Follower, ...requests: AppendEntries[]): void {
+  const describeFollower = () =>
+    `${describeEntries(follower.log)}, with \`commitIndex\` ${follower.commitIndex}`;
+  const history = [`The follower is in term ${follower.currentTerm}, and has ${describeFollower()}`];
+  for (const sent of requests) {
+    const before = { ...follower, log: follower.log.map((entry) => ({ ...entry })) };
+    const reply = handleAppendEntries(follower, {
+      ...sent,
+      entries: sent.entries.map((entry) => ({ ...entry })),
+    });
+    history.push(
+      requests.indexOf(sent) < (history.length - 1) / 2
+        ? 'The first request arrives again'
+        : `The leader of term ${sent.term} sends ${describeEntries(sent.entries)} after index ${sent.prevLogIndex} (term ${sent.prevLogTerm}), with \`leaderCommit\` ${sent.leaderCommit}`,
+      `The follower ${reply.success ? `replies with \`matchIndex\` ${reply.matchIndex}` : 'rejects it'}, and has ${describeFollower()}`,
+    );
+    const problem =
+      findWrongDecision(before, sent, follower, reply) ??
+      findWrongLog(before, sent, follower, reply) ??
+      findWrongIndex(before, sent, follower, reply);
+    if (problem === undefined) continue;
+    history.forEach(recordStep);
+    expect.fail(problem);
+  }
+}
+
+type Check = (
+  before: Follower,
+  sent: AppendEntries,
+  after: Follower,
+  reply: ReturnType<typeof handleAppendEntries>,
+) => string | undefined;
+
+const findWrongDecision: Check = (before, { term, prevLogIndex, prevLogTerm }, after, reply) => {
+  const currentTerm = Math.max(term, before.currentTerm);
+  const isConsistent = prevLogIndex === 0 || before.log[prevLogIndex - 1]?.term === prevLogTerm;
+  if (reply.success && term < currentTerm)
+    return `The follower accepted a request from the leader of term ${term}, which has been replaced.`;
+  if (reply.success && !isConsistent)
+    return `The follower accepted the request, but doesn’t have the leader’s entry ${prevLogIndex}. The two logs hold different payments, and the leader can’t tell.`;
+  if (!reply.success && term === currentTerm && isConsistent)
+    return 'The follower rejected a request from the current leader that fits its log. No payment can be confirmed with its help.';
+  if (after.currentTerm !== currentTerm || reply.term !== currentTerm)
+    return `The latest term is ${currentTerm}, but the follower is in term ${after.currentTerm} and replies with term ${reply.term}. The servers can’t tell which leader has been replaced.`;
+  if (term > before.currentTerm && after.votedFor !== null)
+    return `The follower hasn’t voted in term ${term}, but \`votedFor\` is ${after.votedFor}.`;
+  if (term <= before.currentTerm && after.votedFor !== before.votedFor)
+    return `The follower lost its vote for ${before.votedFor}, so it can vote twice in term ${currentTerm}.`;
+  return undefined;
+};
+
+const findWrongLog: Check = (before, { term, prevLogIndex, entries }, after, { success }) => {
+  const stored = success ? entries : [];
+  const firstNew = stored.findIndex((entry, at) => !isSame(before.log[prevLogIndex + at], entry));
+  let expected = firstNew < 0 ? before.log : [...before.log.slice(0, prevLogIndex), ...stored];
+  // A failed consistency check reveals a conflict too, so the follower can delete that entry already.
+  if (!success && term >= before.currentTerm && prevLogIndex > 0 && after.log.length === prevLogIndex - 1)
+    expected = expected.slice(0, prevLogIndex - 1);
+
+  const wrong = expected.findIndex((entry, at) => !isSame(after.log[at], entry));
+  if (wrong >= 0) {
+    const [entry, found] = [expected[wrong]!, after.log[wrong]];
+    if (!isSame(before.log[wrong], entry))
+      return `The follower acknowledged ${entry.command}’s payment from term ${entry.term}, but has ${found ? describeEntries([found]) : 'nothing'} at its index, ${wrong + 1}.`;
+    return after.log.some((other) => isSame(other, entry))
+      ? `${entry.command}’s payment moved away from index ${wrong + 1}, so this server would apply the payments in a different order.`
+      : `${entry.command}’s payment was destroyed${success ? ', although nothing conflicts with it' : ' by a request that the follower rejected'}. It might already have been confirmed with this follower’s help.`;
+  }
+  const extra = after.log[expected.length];
+  if (!extra) return undefined;
+  if (expected.some((entry) => isSame(entry, extra)))
+    return `${extra.command}’s payment is in the log twice.`;
+  return success
+    ? `${extra.command}’s payment from term ${extra.term} is in the log after the leader’s entries, although it followed an entry that was replaced.`
+    : `The follower rejected the request, but stored ${extra.command}’s payment.`;
+};
+
+const findWrongIndex: Check = (before, sent, { log, commitIndex }, { success, matchIndex }) => {
+  if (commitIndex < before.commitIndex)
+    return `\`commitIndex\` fell from ${before.commitIndex} to ${commitIndex}, although ${log[before.commitIndex - 1]!.command}’s payment is final and might have been applied.`;
+  const last = success ? sent.prevLogIndex + sent.entries.length : 0;
+  // Committed entries, and those that this leader created, are known to match as well.
+  const known = Math.max(
+    last,
+    before.commitIndex,
+    success ? log.findLastIndex(({ term }) => term === sent.term) + 1 : 0,
   );
-});
+  const nameOf = (index: number) =>
+    log[index - 1] ? `${log[index - 1]!.command}’s payment` : 'which it doesn’t have';
+  if (success && matchIndex > known)
+    return `The follower acknowledged entry ${known + 1}, ${nameOf(known + 1)}. The leader can have another payment there, and confirm it without a majority.`;
+  if (success && !(matchIndex >= last))
+    return `The logs match up to entry ${last}, but the reply has \`matchIndex\` ${matchIndex}. The leader can’t count this follower for ${last > 0 ? nameOf(last) : 'anything'}.`;
+  const limit = Math.max(before.commitIndex, Math.min(sent.leaderCommit, known));
+  if (commitIndex > limit)
+    return `The follower committed entry ${limit + 1}, ${nameOf(limit + 1)}, ${limit >= sent.leaderCommit ? 'before the leader did' : 'although the leader can have another payment there'}.`;
+  const due = Math.max(before.commitIndex, Math.min(sent.leaderCommit, last));
+  if (!(commitIndex >= due))
+    return `The follower can’t apply entry ${due}, ${nameOf(due)}: it’s committed and matches the leader’s, but \`commitIndex\` is ${commitIndex}.`;
+  return undefined;
+};
 
-describe('a request from a newer term', () => {
-  it(
-    'makes the follower adopt that term and clear its vote, even if the consistency check fails',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Adopt the term first, then check the log. A new term starts with votedFor null, whether or not the check passes.',
-      },
-    },
-    () => {
-      const asked = (prevLogIndex: number, term = 7) => {
-        const sent = request([1, 1, 2, 6, 6], prevLogIndex, 1, { term });
-        const { follower: after, reply } = handleAppendEntries(follower([1, 1, 2]), sent);
-        return { term: after.currentTerm, votedFor: after.votedFor, 'term in the reply': reply.term };
-      };
-      const adopted = { term: 7, votedFor: null, 'term in the reply': 7 };
-      expect({ 'logs match': asked(3), 'logs do not match': asked(4), 'the next term': asked(3, 6) }).toEqual(
-        {
-          'logs match': adopted,
-          'logs do not match': adopted,
-          'the next term': { term: 6, votedFor: null, 'term in the reply': 6 },
-        },
-      );
-    },
-  );
-});
-
-describe('a request from the follower’s own term', () => {
-  it(
-    'does not change the vote',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Only a newer term resets the vote. A server that has voted in this term must not vote in it again.',
-      },
-    },
-    () => {
-      const voteAfter = (prevLogIndex: number, count: number) =>
-        handleAppendEntries(follower([1, 1, 2]), request([1, 1, 2, 5], prevLogIndex, count)).follower
-          .votedFor;
-      expect({
-        'a new entry': voteAfter(3, 1),
-        'a heartbeat': voteAfter(3, 0),
-        'a rejection': voteAfter(4, 0),
-      }).toEqual({ 'a new entry': 'n3', 'a heartbeat': 'n3', 'a rejection': 'n3' });
-    },
-  );
-});
-
-describe('the consistency check', () => {
-  it(
-    'passes at index 0, which is before the first entry of every log',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'There is no entry with index 0 to compare with. Let the check pass before you look for one.',
-      },
-    },
-    () => {
-      const atTheBeginning = (own: readonly number[]) =>
-        handleAppendEntries(follower(own), request([1, 1, 2], 0, 1)).reply.success;
-      expect({ 'empty log': atTheBeginning([]), 'log with entries': atTheBeginning([1, 1]) }).toEqual({
-        'empty log': true,
-        'log with entries': true,
-      });
-    },
-  );
-
-  it(
-    'fails if there is no entry at prevLogIndex, and the reply names the index of the last one + 1',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'The follower has three entries, so the index is 4. It has no entry at prevLogIndex, so the term is null.',
-      },
-    },
-    () => {
-      const missing = (prevLogIndex: number) =>
-        handleAppendEntries(follower([1, 1, 2]), request([1, 1, 2, 5, 5, 5, 5], prevLogIndex, 1)).reply;
-      const refused = { term: 5, success: false, conflict: { term: null, index: 4 } };
-      expect({ '1 entry is missing': missing(4), '3 entries are missing': missing(6) }).toEqual({
-        '1 entry is missing': refused,
-        '3 entries are missing': refused,
-      });
-    },
-  );
-
-  it(
-    'fails if the entry has another term: nothing is committed, and the reply names that term and the index of its first entry',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Report the term of the follower’s own entry at prevLogIndex. Search for the first entry of that term from the beginning of the log. It may be entry 1, and indexes count from 1. A rejection leaves commitIndex as it is.',
-      },
-    },
-    () => {
-      const sent = request([1, 1, 3, 3, 3], 5, 0, { leaderCommit: 3 });
-      const refused = (own: readonly number[]) => {
-        const { follower: after, reply } = handleAppendEntries(follower(own), sent);
-        return { reply, commitIndex: after.commitIndex, 'entries before it': after.log.slice(0, 4).length };
-      };
-      const parting = (index: number) => ({
-        reply: { term: 5, success: false, conflict: { term: 2, index } },
-        commitIndex: 0,
-        'entries before it': 4,
-      });
-      expect({
-        'term 2 begins at index 3': refused([1, 1, 2, 2, 2]),
-        'term 2 begins the log': refused([2, 2, 2, 2, 2]),
-      }).toEqual({ 'term 2 begins at index 3': parting(3), 'term 2 begins the log': parting(1) });
-    },
-  );
-});
-
-describe('entries', () => {
-  it(
-    'that are new are stored after the entry at prevLogIndex',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The first of the entries has the index prevLogIndex + 1. Take all of them.',
-      },
-    },
-    () => {
-      const log = [1, 1, 2, 5, 5];
-      expect(logAfter([1, 1, 2], request(log, 3, 2))).toEqual(commandsOf(log));
-      const long = [1, ...Array.from({ length: 300 }, () => 5)];
-      expect({ 'entries after 300 more were sent': logAfter([1], request(long, 1, 300)).length }).toEqual({
-        'entries after 300 more were sent': 301,
-      });
-    },
-  );
-
-  it(
-    'that the follower already has, all of them or the first few, are not stored twice',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Compare each entry with the follower’s own entry at its index. Append from the first one that is missing.',
-      },
-    },
-    () => {
-      const log = [1, 1, 2, 5];
-      expect({
-        'all are there': logAfter(log, request(log, 1, 3)),
-        'the last one is new': logAfter([1, 1, 2], request(log, 1, 3)),
-      }).toEqual({ 'all are there': commandsOf(log), 'the last one is new': commandsOf(log) });
-    },
-  );
-
-  it(
-    'that match the log delete nothing from it, even if they come late or from a new leader',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'The follower may have acknowledged later entries than those in this message, and the leader may have committed them. Delete entries only from an index where the terms differ, even if the message begins at index 1.',
-      },
-    },
-    () => {
-      const own = [1, 1, 2, 2];
-      const kept = (prevLogIndex: number, count: number, term = 5) =>
-        logAfter(own, request([...own, 6], prevLogIndex, count, { term })).slice(0, 4);
-      expect({
-        'the first two': kept(0, 2),
-        'the third': kept(2, 1),
-        'a heartbeat': kept(2, 0),
-        'the heartbeat of a new leader': kept(2, 0, 7),
-        'a new entry from a new leader': kept(4, 1, 7),
-      }).toEqual({
-        'the first two': commandsOf(own),
-        'the third': commandsOf(own),
-        'a heartbeat': commandsOf(own),
-        'the heartbeat of a new leader': commandsOf(own),
-        'a new entry from a new leader': commandsOf(own),
-      });
-    },
-  );
-
-  it(
-    'with a different term replace the entry at their index and all entries after it',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Any of the entries may be the first that differs. Compare terms, not commands: an entry with another term is another entry. Delete the follower’s entry there, and all entries after it.',
-      },
-    },
-    () => {
-      const own = [1, 1, 2, 2, 2];
-      const log = [1, 1, 3, 3];
-      const equal = { ...request(log, 2, 1), entries: [{ term: 3, command: '2/3' }] };
-      expect({
-        'the first one differs': logAfter(own, request(log, 2, 2)),
-        'the second one differs': logAfter(own, request(log, 1, 2)),
-        'with the command of the deleted entry': logAfter(own, equal).length,
-      }).toEqual({
-        'the first one differs': commandsOf([1, 1, 3, 3]),
-        'the second one differs': commandsOf([1, 1, 3]),
-        'with the command of the deleted entry': 3,
-      });
-    },
-  );
-});
-
-describe('commitIndex', { meta: { requirement: 6 } }, () => {
-  it(
-    'follows leaderCommit as far as entries were sent',
-    {
-      meta: {
-        hint: 'Take the smaller of leaderCommit and prevLogIndex + entries.length. Do this for a heartbeat, too.',
-      },
-    },
-    () => {
-      const log = [1, 1, 2, 5, 5];
-      expect({
-        'leaderCommit 2, entry 4 sent': commitAfter([1, 1, 2], request(log, 3, 1, { leaderCommit: 2 })),
-        'leaderCommit 5, entries 4 and 5 sent': commitAfter(
-          [1, 1, 2],
-          request(log, 3, 2, { leaderCommit: 5 }),
-        ),
-        'leaderCommit 3, heartbeat at 3': commitAfter([1, 1, 2], request(log, 3, 0, { leaderCommit: 3 })),
-      }).toEqual({
-        'leaderCommit 2, entry 4 sent': 2,
-        'leaderCommit 5, entries 4 and 5 sent': 5,
-        'leaderCommit 3, heartbeat at 3': 3,
-      });
-    },
-  );
-
-  it(
-    'stops at the last entry sent: later entries may be from another leader',
-    {
-      meta: {
-        hint: 'The check proves that the logs agree up to prevLogIndex, and the entries make them agree up to the last entry sent. Nothing is known about later entries, however long the log is.',
-      },
-    },
-    () => {
-      const heartbeat = request([1, 1, 3, 3, 3], 2, 0, { leaderCommit: 4 });
-      expect(commitAfter([1, 1, 2, 2, 2], heartbeat)).toBeLessThanOrEqual(2);
-    },
-  );
-
-  it(
-    'never decreases',
-    {
-      meta: {
-        hint: 'A late message may carry a lower leaderCommit. Keep the old commitIndex if it is higher than the new one.',
-      },
-    },
-    () => {
-      const after = (
-        terms: readonly number[],
-        prevLogIndex: number,
-        count: number,
-        more: Partial<AppendEntries>,
-      ) => commitAfter([1, 1, 2, 2], request(terms, prevLogIndex, count, more), 3) >= 3;
-      expect({
-        'stays after leaderCommit 1 and entry 4': after([1, 1, 2, 2], 3, 1, { leaderCommit: 1 }),
-        'stays after leaderCommit 4 and a heartbeat at 2': after([1, 1, 2, 2], 2, 0, { leaderCommit: 4 }),
-        'stays after another entry 4': after([1, 1, 2, 5], 3, 1, {}),
-        'stays after a rejection': after([1, 1, 2, 5], 4, 0, {}),
-        'stays in a newer term': after([1, 1, 2, 2], 4, 0, { term: 7 }),
-      }).toEqual({
-        'stays after leaderCommit 1 and entry 4': true,
-        'stays after leaderCommit 4 and a heartbeat at 2': true,
-        'stays after another entry 4': true,
-        'stays after a rejection': true,
-        'stays in a newer term': true,
-      });
-    },
-  );
-});
-
-describe('matchIndex', () => {
-  it(
-    'is the index of the last entry sent, not of the last one in the log',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'The leader will count this follower for every entry up to matchIndex. Report only what this message has shown.',
-      },
-    },
-    () => {
-      const match = (prevLogIndex: number, count: number) =>
-        handleAppendEntries(follower([1, 1, 2, 2, 2]), request([1, 1, 2, 3, 3], prevLogIndex, count)).reply;
-      expect({ 'entry 3 sent': match(2, 1), 'heartbeat at 2': match(2, 0) }).toEqual({
-        'entry 3 sent': { term: 5, success: true, matchIndex: 3 },
-        'heartbeat at 2': { term: 5, success: true, matchIndex: 2 },
-      });
-    },
-  );
-});
-
-it(
-  'does not mutate the follower or the request that it is given',
+dependentTest(
+  'stores new entries',
   {
     meta: {
-      requirement: 7,
-      hint: 'Build a new log. push, splice, sort and an assignment to length change the old one.',
+      requirement: 1,
+      hint: [
+        'Which index does the first of `entries` have, and where is that in the array?',
+        '`entries[i]` has the index `prevLogIndex + 1 + i`, so it belongs in `log[prevLogIndex + i]`.',
+      ],
+    },
+  },
+  () => deliver(followerWith([]), request(1, [ana]), request(1, [ana, ben, cleo], { prevLogIndex: 1 })),
+);
+
+dependentTest(
+  'keeps Ben’s payment when an earlier request arrives again',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The duplicate ends with Ana’s payment. What does it say about the entries after that?',
+        'Go through `entries`, and skip each one whose index already holds an entry with the same term (use `termAt`: `===` on two entries compares their identity). At the first other one, keep only `log.slice(0, index - 1)`, and append the rest.',
+      ],
     },
   },
   () => {
-    const before = follower([1, 1, 2, 2]);
-    const sent = request([1, 1, 5, 5, 5], 1, 4, { term: 7 });
-    const came = structuredClone({ before, sent });
-    handleAppendEntries(before, sent);
-    expect({ before, sent }).toEqual(came);
+    const first = request(1, [ana]);
+    deliver(followerWith([]), first, request(1, [ana, ben], { prevLogIndex: 1 }), first);
+    deliver(followerWith([ana, ben]), request(1, [ana], { prevLogIndex: 1 }));
+  },
+);
+
+dependentTest(
+  'stores the new part of a request that overlaps the log',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'The follower has the request’s first entry. Does it have the others?',
+        'Decide for each entry, not for the whole request.',
+      ],
+    },
+  },
+  () => deliver(followerWith([ana, ben]), request(1, [ana, ben, cleo], { prevLogIndex: 1 })),
+);
+
+dependentTest(
+  'replaces a conflicting entry, and deletes everything after it',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The new leader has another entry at this index. Can the follower’s later entries be in the leader’s log?',
+        'Compare terms, not commands or lengths. At the first difference, delete that entry and all later ones.',
+      ],
+    },
+  },
+  () => {
+    deliver(followerWith([ana, ben, cleo]), request(2, [ana, mia], { prevLogIndex: 1 }));
+    deliver(followerWith([ana, ben, cleo]), request(2, [ana, mia, tom]));
+    // Ben has retried at the new leader.
+    deliver(followerWith([ana, ben]), request(2, [ana, payment('Ben', 2)], { prevLogIndex: 1 }));
+  },
+);
+
+dependentTest(
+  'doesn’t acknowledge an entry that’s left over from an old leader',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'The log can now be longer than the request reaches. Up to which index has the follower compared it with the leader’s?',
+        'Reply with `prevLogIndex + entries.length` as `matchIndex`, not with the length of the log.',
+      ],
+    },
+  },
+  () => {
+    deliver(followerWith([ana, ben]), request(2, [ana, mia], { count: 1 }));
+    deliver(followerWith([ana, ben]), request(2, [ana, mia], { prevLogIndex: 1, count: 0 }));
+  },
+);
+
+dependentTest(
+  'commits what the leader has committed, but no leftover entry',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'The leader has committed its entry 2. Is that the follower’s entry 2?',
+        'Advance `commitIndex` to `leaderCommit` or `prevLogIndex + entries.length`, whichever is lower. That also applies to a heartbeat.',
+      ],
+    },
+  },
+  () => {
+    deliver(followerWith([ana, ben]), request(2, [ana, mia], { count: 1, leaderCommit: 2 }));
+    deliver(followerWith([ana, ben]), request(1, [ana, ben], { prevLogIndex: 2, leaderCommit: 1 }));
+  },
+);
+
+dependentTest(
+  'never lowers commitIndex',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Can a request end before the follower’s `commitIndex`, even though its `leaderCommit` is higher?',
+        'Take the maximum of the old `commitIndex` and the new value.',
+      ],
+    },
+  },
+  () => {
+    for (const leaderCommit of [3, 0])
+      deliver(
+        followerWith([ana, ben], { commitIndex: 2 }),
+        request(1, [ana, ben, cleo], { count: 1, leaderCommit }),
+      );
+  },
+);
+
+dependentTest(
+  'rejects an old leader, and entries that don’t fit the log',
+  {
+    meta: {
+      requirement: 5,
+      hint: [
+        'What does your code change before it rejects the request?',
+        'First adopt a newer term. Then reject an older term or a failed consistency check, before you touch the log or `commitIndex`.',
+      ],
+    },
+  },
+  () => {
+    deliver(followerWith([ana, mia]), request(1, [ana, ben], { prevLogIndex: 1, leaderCommit: 1 }));
+    for (const currentTerm of [1, 2])
+      for (const log of [[ana], [ana, ben]])
+        deliver(
+          followerWith(log, { currentTerm }),
+          request(2, [ana, mia, tom], { prevLogIndex: 2, leaderCommit: 3 }),
+        );
   },
 );
 
 edgeCase(
-  'an empty command is stored, and a leaderCommit of 0 commits nothing',
-  { meta: { hint: "An empty string and 0 are falsy, but they're valid values. Use them as they are." } },
+  'follows the rules for other logs and requests',
+  {
+    meta: {
+      hint: [
+        'Follow this request through your code. Which case does it treat specially?',
+        'Heartbeats, new leaders and the start of the log need no special case: check, merge entry by entry, and commit up to the last match.',
+      ],
+    },
+  },
   () => {
-    const entries = [{ term: 1, command: '' }];
-    const { follower } = handleAppendEntries(
-      { currentTerm: 1, votedFor: null, log: [], commitIndex: 0 },
-      { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 },
+    const names = ['Ana', 'Ben', 'Cleo', 'Dan', 'Mia', 'Tom', 'Uma', 'Vic'];
+    // Any two of these satisfy Log Matching.
+    const logs = [[], [1], [1, 1], [1, 1, 1, 1], [1, 2], [1, 2, 2], [1, 1, 9, 9], [9]].map((terms) =>
+      terms.map((term, at) => payment(names[term === 1 ? at : 4 + at]!, term)),
     );
-    expect(follower, 'The leader sent one entry, and has committed none').toMatchObject({
-      log: entries,
-      commitIndex: 0,
-    });
+    for (const own of logs)
+      for (const log of logs) {
+        const common = own.filter((entry, at) => isSame(entry, log[at])).length;
+        for (let prevLogIndex = 0; prevLogIndex <= log.length; prevLogIndex++)
+          for (let count = 0; prevLogIndex + count <= log.length; count++)
+            for (const currentTerm of [10, 9, 11])
+              for (const commitIndex of new Set([0, common]))
+                for (const leaderCommit of new Set([0, log.length]))
+                  deliver(
+                    followerWith(own, { currentTerm, commitIndex }),
+                    request(10, log, { prevLogIndex, count, leaderCommit }),
+                  );
+      }
+
+    const long = Array.from({ length: longReplay }, (_, at) => payment(`Customer ${at + 1}`, 1));
+    const first = request(1, long, { count: 1 });
+    deliver(followerWith([]), first, request(1, long, { prevLogIndex: 1 }), first);
   },
 );
-
-defineRandomizedTest();

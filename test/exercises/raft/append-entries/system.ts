@@ -1,19 +1,19 @@
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
+import { conflictAt } from '#systems/raft/append-entries';
 import type { RaftTiming } from '#systems/raft/slow-timing';
 import {
   checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
-  logOf,
+  fromExerciseLog,
+  toExerciseEntries,
   type KeyValueRaftProgram,
   raftServerWithRules,
-  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
-const solution = { handleAppendEntries };
-const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
+const reference = { handleAppendEntries };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose followers run your AppendEntries handler.',
@@ -30,6 +30,11 @@ at 810ms client Ana sends set x 5 to n2
 at 1300ms client Bob sends get x to n3
 until 4s`,
   faults: [
+    {
+      name: 'Deliver a request again, after later ones',
+      lines: 'at 65ms duplicate message 4 from n1 to n2 after 100ms',
+      on: true,
+    },
     {
       name: 'Reorder messages',
       lines: 'at 0ms reordering 40%\nat 2s reordering 0%',
@@ -60,7 +65,7 @@ export function followerWith(
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
-  const storing = withReferenceFallback(own, reference, onFallback);
+  const storing = withReferenceFallback(own, reference, onFallback, { canMutate: true });
   const server = raftServerWithRules({}, undefined, timing);
   return {
     init: server.init,
@@ -68,25 +73,31 @@ export function followerWith(
       if (input.kind !== 'message' || input.message.kind !== 'AppendEntries')
         return server.step(before, input);
       const { currentTerm, votedFor, commitIndex, log } = before;
-      const { kind: _, round, ...request } = input.message;
-      const { follower, reply } = storing.handleAppendEntries(
-        { currentTerm, votedFor, commitIndex, log: log.entries },
-        request,
-      );
-      const after = follower.log === log.entries ? log : logOf(follower.log);
+      const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = input.message;
+      const follower = { currentTerm, votedFor, commitIndex, log: toExerciseEntries(log.entries) };
+      const reply = storing.handleAppendEntries(follower, {
+        term,
+        prevLogIndex,
+        prevLogTerm,
+        entries: toExerciseEntries(entries),
+        leaderCommit,
+      });
+      const after = fromExerciseLog(follower.log, log);
       return stepWithOverrides(
         before,
         input,
         {
           // If the solution accepts a stale term, the server follows that leader.
           isStale: (term, current) => term < current && !reply.success,
-          appendEntries: () => (reply.success ? { ...reply, log: after } : reply) as never,
+          appendEntries: () =>
+            reply.success
+              ? { success: true, matchIndex: reply.matchIndex, log: after as never }
+              : { success: false, conflict: conflictAt(log, prevLogIndex) },
           // The machine cannot apply an entry that is missing. The invariants report such a commitIndex.
           followerCommit: () => Math.min(follower.commitIndex, follower.log.length),
         },
         (state) => ({ ...state, ...follower, log: after }),
-        (message) =>
-          message.kind === 'AppendEntriesReply' ? { kind: message.kind, round, ...reply } : message,
+        (message) => (message.kind === 'AppendEntriesReply' ? { ...message, term: reply.term } : message),
         timing,
       );
     },

@@ -1,21 +1,13 @@
-import {
-  effectsOf,
-  entriesInCommon,
-  restart,
-  type Disk,
-  type Effect,
-  type Entry,
-  type Envelope,
-  type Server as Own,
-} from '#solution/raft/persist-before-reply';
-import { append, apply, persist, send } from '#course/sim';
+import { finishStep, type Entry, type PersistentState } from '#solution/raft/persist-before-reply';
+import { append, persist, type Effect } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 import {
   withInitialState,
+  fromExerciseEntry,
   logOf,
+  toExerciseEntries,
   raftServerWithRules,
-  type KeyValueEntries,
   type KeyValueRaftMessage,
   type KeyValueRaftProgram,
   type ExerciseRaftServer,
@@ -33,7 +25,7 @@ import {
   withInitialDisk,
 } from '#systems/harness/model-adapters';
 
-const reference = { effectsOf, entriesInCommon, restart };
+const reference = { finishStep };
 
 const servers = ['n1', 'n2', 'n3'];
 
@@ -41,7 +33,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   within: 'three servers, one crash of the voter, also in the middle of a step',
   worlds(own, onFallback) {
-    const program = persisting(withReferenceFallback(own, reference, onFallback));
+    const program = persisting(withReferenceFallback(own, reference, onFallback, { canMutate: true }));
     const voting = withMessageFilter(program, ({ kind }) => kind.startsWith('RequestVote'));
     const elections = (crashes: Readonly<Record<string, number>>): ModelInstance => ({
       nodes: { n1: voting, n2: voting, n3: voting },
@@ -53,7 +45,15 @@ export const modelCheckSpec: ExerciseModelCheck = {
     });
     const only = (to: string, each: KeyValueRaftProgram) =>
       withMessageFilter(withRequestMessages(each, servers), (_, other) => other === to);
-    const entries = [1, 2, 2].map((term) => ({ term, kind: 'command', command: `set x ${term}` }));
+    const entries = toExerciseEntries(
+      [1, 2, 2].map((term, at) => ({
+        term,
+        kind: 'command',
+        client: 'Ana',
+        request: at + 1,
+        command: `set x ${term}`,
+      })),
+    );
     return [
       elections({ n2: 1 }),
       {
@@ -90,118 +90,74 @@ export const modelCheckSpec: ExerciseModelCheck = {
 };
 
 interface Persisting extends ExerciseRaftServer {
-  /** What the disk holds after the last step. */
-  readonly written?: Disk;
   /** A violation in the last step, even if no crash has exposed it yet. */
   readonly flaw?: string;
 }
 
-type Written = Exclude<Effect, { readonly kind: 'send' | 'apply' | 'persist' }>;
+type LogWrite =
+  | { readonly kind: 'truncate'; readonly from: number }
+  | { readonly kind: 'append'; readonly entries: readonly Entry[] };
 
-/** The reference server, with its effects ordered by the learner's code. */
+const write = (log: Entry[], record: LogWrite): Entry[] =>
+  record.kind === 'truncate' ? log.slice(0, record.from - 1) : [...log, ...record.entries];
+
+const persistentStateOf = ({ currentTerm, votedFor, log }: ExerciseRaftServer): PersistentState => ({
+  currentTerm,
+  votedFor,
+  log: toExerciseEntries(log.entries),
+});
+
+/** The reference server, whose disk is written by the learner's code. */
 function persisting(solution: typeof reference): KeyValueRaftProgram {
   const server = raftServerWithRules({ persistFirst: (_before, _after, effects) => effects });
   return {
     init: server.init,
-    step(before: Persisting, input) {
+    step(before, input) {
       if (input.kind === 'start') {
         const { vote, log = [] } = input.disk as {
-          readonly vote?: Pick<Disk, 'currentTerm' | 'votedFor'>;
-          readonly log?: readonly Written[];
+          readonly vote?: Omit<PersistentState, 'log'>;
+          readonly log?: readonly LogWrite[];
         };
-        const written = { currentTerm: 0, votedFor: null, ...vote, log: log.reduce(write, []) };
-        const { log: entries, ...rest } = solution.restart(before.self, written);
-        const assumesCommit = rest.commitIndex > 0 || rest.lastApplied > 0;
-        const flaw = `${before.self} restarted with a commitIndex that it can’t know yet.`;
-        const state = {
-          ...before,
-          ...rest,
-          log: logOf(entries as unknown as KeyValueEntries),
-          written,
-          ...(assumesCommit && { flaw }),
-        };
-        return { state: state as ExerciseRaftServer, effects: server.step(before, input).effects };
+        const state = { ...before, ...vote, log: logOf(log.reduce(write, []).map(fromExerciseEntry)) };
+        return { state, effects: server.step(before, { ...input, disk: {} }).effects };
       }
       const { state, effects } = server.step(before, input);
-      const messages = effects.flatMap((effect) =>
-        effect.kind === 'send' ? [effect as unknown as Envelope] : [],
-      );
-      const envelopes = messages.map(({ to, message }) => ({ to, message }));
-      const ordered = solution.effectsOf(asExerciseServer(before), asExerciseServer(state), envelopes);
-      const written = ordered.reduce(applyToDisk, before.written!);
-      const flaw = checkEffects(
-        asExerciseServer(before),
-        asExerciseServer(state),
-        before.written!,
-        ordered,
-        envelopes.length,
-      );
-      return {
-        state: { ...state, written, ...(flaw !== undefined && { flaw }) } as ExerciseRaftServer,
-        effects: [
-          ...effects.filter(({ kind }) => kind === 'setTimer' || kind === 'cancelTimer'),
-          ...ordered.map(asWorldEffect),
-        ],
+      const ordered: (typeof effects)[number][] = [];
+      // A write takes effect as late as it can: at the next sync, or else after the step.
+      const unsynced: Effect<never, never>[] = [];
+      const fsync = () => void ordered.push(...unsynced.splice(0));
+      const written = persistentStateOf(before);
+      const writeLog = (record: LogWrite) => {
+        written.log = write(written.log, record);
+        unsynced.push(append('log', record));
       };
+      let replies = 0;
+      solution.finishStep(
+        persistentStateOf(before),
+        persistentStateOf(state),
+        {
+          writeTermAndVote(currentTerm, votedFor) {
+            Object.assign(written, { currentTerm, votedFor });
+            unsynced.push(persist('vote', { currentTerm, votedFor }));
+          },
+          truncateFrom: (from) => writeLog({ kind: 'truncate', from }),
+          append: (entries) =>
+            writeLog({ kind: 'append', entries: entries.map(({ term, command }) => ({ term, command })) }),
+          fsync,
+        },
+        () => {
+          ordered.push(...effects);
+          replies++;
+        },
+      );
+      fsync();
+      const flaw =
+        JSON.stringify(written) !== JSON.stringify(persistentStateOf(state))
+          ? `${state.self} has persistent state that isn’t on its disk.`
+          : replies !== 1 && `${state.self} sends its replies ${replies} times.`;
+      return { state: { ...state, ...(flaw && { flaw }) }, effects: ordered };
     },
   };
-}
-
-const asExerciseServer = (server: ExerciseRaftServer): Own =>
-  ({ ...server, log: server.log.entries }) as unknown as Own;
-
-function asWorldEffect(effect: Effect) {
-  switch (effect.kind) {
-    case 'persist':
-      return persist('vote', { currentTerm: effect.currentTerm, votedFor: effect.votedFor });
-    case 'truncate':
-    case 'append':
-      return append('log', effect);
-    case 'send':
-      return send(effect.to, effect.message as unknown as KeyValueRaftMessage);
-    case 'apply':
-      return apply(effect.index, effect.command ?? 'no-op');
-  }
-}
-
-const write = (log: readonly Entry[], record: Written): readonly Entry[] =>
-  record.kind === 'truncate' ? log.slice(0, record.from - 1) : [...log, ...record.entries];
-
-function applyToDisk(disk: Disk, effect: Effect): Disk {
-  if (effect.kind === 'persist')
-    return { ...disk, currentTerm: effect.currentTerm, votedFor: effect.votedFor };
-  return effect.kind === 'truncate' || effect.kind === 'append'
-    ? { ...disk, log: write(disk.log, effect) }
-    : disk;
-}
-
-function checkEffects(
-  { lastApplied }: Own,
-  after: Own,
-  disk: Disk,
-  effects: readonly Effect[],
-  messages: number,
-): string | undefined {
-  const { self, currentTerm, votedFor, log } = after;
-  const written = effects.reduce(applyToDisk, disk);
-  const isWritten =
-    written.currentTerm === currentTerm &&
-    written.votedFor === votedFor &&
-    JSON.stringify(written.log) === JSON.stringify(log);
-  if (!isWritten) return `${self} has persistent state that isn’t on its disk.`;
-  const first = effects.findIndex(({ kind }) => kind === 'apply');
-  if (
-    first >= 0 &&
-    JSON.stringify(effects.slice(0, first).reduce(applyToDisk, disk)) !== JSON.stringify(written)
-  )
-    return `${self} applies an entry before everything is on its disk.`;
-  const sent = effects.filter(({ kind }) => kind === 'send').length;
-  if (sent !== messages) return `${self} sends ${sent} of its ${messages} messages.`;
-  const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.index] : []));
-  const expected = Array.from({ length: after.lastApplied - lastApplied }, (_, at) => lastApplied + at + 1);
-  return `${applied}` === `${expected}`
-    ? undefined
-    : `Expected ${self} to apply entries ${expected.join(', ') || 'none'}, but it applied ${applied.join(', ') || 'none'}.`;
 }
 
 /**

@@ -1,335 +1,313 @@
-import { defineRandomizedTest } from '#suite';
-import { describe, expect, it } from 'vitest';
+import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { expect } from 'vitest';
 import {
-  beginToLead,
   handleAppendEntriesReply,
+  initialProgress,
   nextAppendEntries,
   type AppendEntriesReply,
-  type Entry,
   type Leader,
 } from '#exercise/raft/replicate-log';
 
-/** A log, given by the terms of its entries. */
-const logOf = (terms: readonly number[]): Entry[] =>
-  terms.map((term, at) => ({ term, command: `${term}/${at + 1}` }));
+/** The leader's log in the lesson, as the terms of its entries. */
+const nine = [1, 1, 1, 1, 1, 1, 2, 2, 2];
 
-/** `size` entries for each of the terms `from` to `to`. */
-const blocks = (from: number, to: number, size: number): number[] =>
-  Array.from({ length: (to - from + 1) * size }, (_, at) => from + Math.floor(at / size));
+/** A leader of term 7 with this log, and its progress for n1. Each action checks its outcome. */
+function leaderWith(terms: readonly number[]) {
+  const entry = (term: number, at: number) => ({ term, command: `payment ${at + 1}` });
+  const expected: Leader = { currentTerm: 7, log: terms.map(entry), commitIndex: Math.min(terms.length, 2) };
+  const leader = structuredClone(expected);
+  const progress = initialProgress(leader);
+  const history: string[] = [];
+  let acknowledged = 0;
 
-/** A leader in term 30, with nextIndex and matchIndex of its follower n2. */
-const leaderOf = (terms: readonly number[], next: number, match = 0, more: Partial<Leader> = {}): Leader => ({
-  currentTerm: 30,
-  log: logOf(terms),
-  commitIndex: 0,
-  nextIndex: { n2: next, n3: 1 },
-  matchIndex: { n2: match, n3: 0 },
-  ...more,
-});
-type Success = Extract<AppendEntriesReply, { success: true }>;
-type Refusal = Exclude<AppendEntriesReply, Success>;
-const success = (matchIndex: number, term = 30): Success => ({ term, success: true, matchIndex });
-const refusal = (term: number | null, index: number): Refusal => ({
-  term: 30,
-  success: false,
-  conflict: { term, index },
-});
-
-/** The two indexes of n2 after a reply. */
-const after = (leader: Leader, reply: AppendEntriesReply) => {
-  const { nextIndex, matchIndex } = handleAppendEntriesReply(leader, 'n2', reply);
-  return { nextIndex: nextIndex['n2'], matchIndex: matchIndex['n2'] };
-};
-
-/** The reply of a correct follower with this log when it receives all entries from `next` on. */
-function answer(own: readonly Entry[], leaders: readonly Entry[], next: number): AppendEntriesReply {
-  const there = next === 1 ? 0 : own[next - 2]?.term;
-  if (there === undefined) return refusal(null, own.length + 1);
-  if (there !== (leaders[next - 2]?.term ?? 0))
-    return refusal(there, own.findIndex(({ term }) => term === there) + 1);
-  return success(leaders.length);
-}
-
-/** Exchanges messages with a simulated follower until it accepts, or has rejected too many. */
-function repair(leaderTerms: readonly number[], followerTerms: readonly number[], patience = 3_000) {
-  const own = logOf(followerTerms);
-  let leader = leaderOf(leaderTerms, leaderTerms.length + 1);
-  let entriesSent = 0;
-  for (let roundTrips = 1; roundTrips <= patience; roundTrips++) {
-    const next = leader.nextIndex['n2']!;
-    const reply = answer(own, leader.log, next);
-    entriesSent += leader.log.length - next + 1;
-    if (reply.success) return { repaired: true, roundTrips, entriesSent };
-    leader = handleAppendEntriesReply(leader, 'n2', reply);
+  function fail(consequence: string): never {
+    history.forEach(recordStep);
+    return expect.fail(consequence);
   }
-  return { repaired: false, roundTrips: patience, entriesSent };
+
+  function check(event: string): void {
+    const { nextIndex, matchIndex } = progress;
+    history.push(`${event}: \`nextIndex\` is ${nextIndex}, and \`matchIndex\` is ${matchIndex}`);
+    if (leader.log.length !== expected.log.length)
+      fail(
+        `The leader’s own log went from ${expected.log.length} to ${leader.log.length} payments. Only read it: \`slice\` copies entries, but \`splice\` removes them.`,
+      );
+    if (JSON.stringify(leader) !== JSON.stringify(expected))
+      fail(
+        'The leader’s own term, log or `commitIndex` changed, which one follower can’t decide. Update only `progress`.',
+      );
+    if (matchIndex > acknowledged)
+      fail(
+        `The leader counts n1 as having entry ${matchIndex}, which n1 hasn’t acknowledged in this term. It can confirm a payment that no majority has.`,
+      );
+    if (matchIndex !== acknowledged)
+      fail(
+        acknowledged === 0
+          ? `Nothing is known to match, but \`matchIndex\` is ${matchIndex} instead of 0.`
+          : `n1 has acknowledged entry ${acknowledged}, but \`matchIndex\` is ${matchIndex}. That copy of the payment no longer counts toward a majority.`,
+      );
+    if (!(nextIndex > acknowledged))
+      fail(
+        `\`nextIndex\` is ${nextIndex}, ${acknowledged === 0 ? 'but the first entry has index 1' : `so the leader will resend payments, although n1 has acknowledged all up to entry ${acknowledged}`}.`,
+      );
+    if (nextIndex > expected.log.length + 1)
+      fail(
+        `\`nextIndex\` is ${nextIndex}, but the log ends at ${expected.log.length}. n1 would miss the next payment.`,
+      );
+  }
+
+  function receive(reply: AppendEntriesReply, event: string): void {
+    handleAppendEntriesReply(leader, progress, reply);
+    if (reply.success && reply.term === 7) acknowledged = Math.max(acknowledged, reply.matchIndex);
+    check(reply.term === 7 ? event : `${event}, in a reply from term ${reply.term}`);
+  }
+
+  check(`The leader of term 7 starts with ${terms.length} entries`);
+  return {
+    progress,
+    fail,
+    append() {
+      for (const { log } of [leader, expected]) log.push(entry(7, log.length));
+      history.push(`The leader appends entry ${expected.log.length}`);
+    },
+    acknowledge: (matchIndex: number, term = 7) =>
+      receive({ term, success: true, matchIndex }, `n1 acknowledges entry ${matchIndex}`),
+    reject: (conflictTerm: number | null, conflictIndex: number, term = 7) =>
+      receive(
+        { term, success: false, conflictTerm, conflictIndex },
+        `n1 rejects a request, with \`conflictTerm\` ${conflictTerm} and \`conflictIndex\` ${conflictIndex}`,
+      ),
+    send() {
+      const { nextIndex } = progress;
+      const { term, prevLogIndex, prevLogTerm, entries, leaderCommit } = nextAppendEntries(leader, progress);
+      const { log, commitIndex } = expected;
+      check(
+        `With \`nextIndex\` ${nextIndex}, it sends ${entries.length} entries after index ${prevLogIndex} (term ${prevLogTerm})`,
+      );
+      const due = log.slice(nextIndex - 1);
+      const wrong = due.findIndex(
+        ({ term, command }, at) => entries[at]?.command !== command || entries[at].term !== term,
+      );
+      if (prevLogIndex !== nextIndex - 1)
+        fail(
+          `The request’s entries belong after index ${nextIndex - 1}, but its \`prevLogIndex\` is ${prevLogIndex}. n1 would check the wrong entry.`,
+        );
+      const ownTerm = log[prevLogIndex - 1]?.term ?? 0;
+      if (prevLogTerm !== ownTerm)
+        fail(
+          `\`prevLogTerm\` is ${prevLogTerm}, but the leader has term ${ownTerm} at index ${prevLogIndex}. n1 would reject the request even if its log matches.`,
+        );
+      if (wrong >= 0)
+        fail(
+          `n1 would store ${entries[wrong]?.command ?? 'nothing'} at index ${nextIndex + wrong}, where the leader has ${due[wrong]!.command} of term ${due[wrong]!.term}.`,
+        );
+      if (entries.length > due.length)
+        fail(
+          `n1 would store ${entries[due.length]!.command} at index ${log.length + 1}, past the end of the leader’s log.`,
+        );
+      if (term !== 7)
+        fail(`The request carries term ${term}, so n1 can’t tell that it comes from the leader of term 7.`);
+      if (leaderCommit !== commitIndex)
+        fail(
+          `The leader has committed up to entry ${commitIndex}, but tells n1 to apply the payments up to ${leaderCommit}.`,
+        );
+    },
+  };
 }
 
-describe('a new leader', () => {
-  it(
-    'assumes that every follower has all its entries, and starts matchIndex at 0',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'nextIndex is the index of the last entry + 1, and 1 if the log is empty. matchIndex is 0. The leader commits entries by counting matchIndex, so it must not be a guess.',
-      },
+dependentTest(
+  'a new leader guesses that the follower is up to date, but counts on nothing',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'If the follower had the whole log, which entry would it need next? And how much has it acknowledged?',
+        'Start `nextIndex` at `log.length + 1`, and `matchIndex` at 0.',
+      ],
     },
-    () => {
-      expect({
-        'a log of 3 entries': beginToLead(logOf([1, 1, 2]), ['n2', 'n3']),
-        'an empty log': beginToLead([], ['n2', 'n3']),
-      }).toEqual({
-        'a log of 3 entries': { nextIndex: { n2: 4, n3: 4 }, matchIndex: { n2: 0, n3: 0 } },
-        'an empty log': { nextIndex: { n2: 1, n3: 1 }, matchIndex: { n2: 0, n3: 0 } },
-      });
-    },
-  );
-});
+  },
+  () => {
+    for (const terms of [nine, []]) {
+      const { progress, fail } = leaderWith(terms);
+      if (progress.nextIndex !== terms.length + 1)
+        fail(
+          `The leader would resend the payments from entry ${progress.nextIndex} on, even to a follower that has them all.`,
+        );
+    }
+  },
+);
 
-describe('a request to a follower', { meta: { requirement: 2 } }, () => {
-  it(
-    'holds all entries from nextIndex on, and names the entry before them',
-    {
-      meta: {
-        hint: 'The entry at index n is log[n - 1]. prevLogTerm is the term of the entry before the first one sent, not the leader’s term. Send all entries from nextIndex on.',
-      },
+dependentTest(
+  'a request carries the entries from nextIndex on, and names the one before them',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'If `nextIndex` is 7, which entry does the follower have to check, and where is that entry in the array?',
+        '`prevLogIndex` is `nextIndex - 1`. Its entry is `log[prevLogIndex - 1]`, with term 0 if there is none. Send `log.slice(prevLogIndex)`.',
+      ],
     },
-    () => {
-      const { prevLogIndex, prevLogTerm, entries } = nextAppendEntries(leaderOf([1, 1, 2, 4], 3), 'n2');
-      expect({ prevLogIndex, prevLogTerm, entries }).toEqual({
-        prevLogIndex: 2,
-        prevLogTerm: 1,
-        entries: logOf([1, 1, 2, 4]).slice(2),
-      });
-    },
-  );
+  },
+  () => {
+    for (const nextIndex of [7, 8, 10, 2, 1]) {
+      const leader = leaderWith(nine);
+      leader.progress.nextIndex = nextIndex;
+      leader.send();
+    }
+    leaderWith([]).send();
+  },
+);
 
-  it(
-    'names the entry before them even if there is nothing to send: a heartbeat is checked like any other',
-    {
-      meta: {
-        hint: 'The follower commits up to leaderCommit only if the check has passed. So a heartbeat needs the true prevLogIndex and prevLogTerm, too.',
-      },
+dependentTest(
+  'a rejection makes the leader back up by a whole term',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Which of the two indexes is a guess, and so can be corrected by a rejection?',
+        'Set `nextIndex` to the result of `nextIndexAfter`, and leave `matchIndex` alone.',
+      ],
     },
-    () => {
-      const { prevLogIndex, prevLogTerm, entries } = nextAppendEntries(leaderOf([1, 1, 2], 4), 'n2');
-      expect({ prevLogIndex, prevLogTerm, entries }).toEqual({
-        prevLogIndex: 3,
-        prevLogTerm: 2,
-        entries: [],
-      });
-    },
-  );
+  },
+  () => {
+    for (const [conflictTerm, conflictIndex, resumeAt] of [
+      [1, 1, 7],
+      [null, 4, 4],
+      [null, 1, 1],
+    ] as const) {
+      const leader = leaderWith(nine);
+      leader.send();
+      leader.reject(conflictTerm, conflictIndex);
+      const { nextIndex } = leader.progress;
+      if (nextIndex !== resumeAt)
+        leader.fail(
+          `n1 needs the entries from ${resumeAt} on, but the leader resumes at ${nextIndex}. ${nextIndex > resumeAt ? 'n1 will reject that too, and Mia keeps waiting.' : 'It resends payments that n1 already has.'}`,
+        );
+    }
+  },
+);
 
-  it(
-    'names index 0 and term 0 if it holds the whole log',
-    { meta: { hint: 'log[-1] is undefined. There is no entry before the first.' } },
-    () => {
-      const { prevLogIndex, prevLogTerm, entries } = nextAppendEntries(leaderOf(blocks(1, 2, 500), 1), 'n2');
-      expect({ prevLogIndex, prevLogTerm, entries: entries.length }).toEqual({
-        prevLogIndex: 0,
-        prevLogTerm: 0,
-        entries: 1_000,
-      });
+dependentTest(
+  'an acknowledgment counts for the entries that it names, and no others',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'The leader can append entries while a request is on its way. Which value says what the follower really has?',
+        'Take `matchIndex` from the reply, and move `nextIndex` past it.',
+      ],
     },
-  );
+  },
+  () => {
+    const leader = leaderWith(nine);
+    leader.reject(1, 1);
+    leader.send();
+    leader.append();
+    leader.acknowledge(9);
+    leader.send();
+    leader.acknowledge(10);
+    leader.send();
+  },
+);
 
-  it(
-    'carries the leader’s own term and its commitIndex',
-    {
-      meta: {
-        hint: 'term is currentTerm, and leaderCommit is commitIndex. Neither depends on the end of the log.',
-      },
+dependentTest(
+  'a late or duplicated acknowledgment undoes nothing',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Two acknowledgments overtake each other. Does the follower have fewer entries because of that?',
+        'Keep the higher of the two values for `matchIndex`, and compute `nextIndex` from the result.',
+      ],
     },
-    () => {
-      const { term, leaderCommit } = nextAppendEntries(leaderOf([1, 1, 2], 3, 0, { commitIndex: 1 }), 'n2');
-      expect({ term, leaderCommit }).toEqual({ term: 30, leaderCommit: 1 });
-    },
-  );
-});
+  },
+  () => {
+    const leader = leaderWith(nine);
+    leader.append();
+    leader.send();
+    for (const index of [10, 10, 9]) leader.acknowledge(index);
+  },
+);
 
-describe('a success', () => {
-  it(
-    'raises matchIndex to what the follower reports, and nextIndex to matchIndex + 1',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Use the index in the reply, not the length of the log: the log may have grown since the message was sent. nextIndex is matchIndex + 1.',
-      },
+dependentTest(
+  'a late rejection doesn’t resend acknowledged entries',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'This rejection was sent before the repair. What has the leader learned since?',
+        'After a rejection, keep `nextIndex` at `matchIndex + 1` or higher.',
+      ],
     },
-    () => {
-      const grownSince = leaderOf([1, 1, 2, 4, 4, 4], 3);
-      expect(after(grownSince, success(4))).toEqual({ nextIndex: 5, matchIndex: 4 });
-    },
-  );
+  },
+  () => {
+    const leader = leaderWith(nine);
+    leader.reject(1, 1);
+    leader.acknowledge(9);
+    leader.reject(1, 1);
+    leader.reject(null, 9);
+  },
+);
 
-  it(
-    'that comes late lowers neither of them',
-    { meta: { requirement: 5, hint: 'Replies can arrive out of order. Keep the higher index.' } },
-    () => {
-      const knowsMore = leaderOf([1, 1, 2, 4, 4, 4], 7, 6);
-      expect(after(knowsMore, success(3))).toEqual({ nextIndex: 7, matchIndex: 6 });
+dependentTest(
+  'a reply from an earlier term changes nothing',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'This server also led term 2. Could either log have changed since that reply was sent?',
+        'Return first if `reply.term` is lower than `currentTerm`.',
+      ],
     },
-  );
-});
-
-describe('rejections', () => {
-  it(
-    'lead to the first index where the logs differ, whatever the follower has',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'After each rejection nextIndex has to be lower than before, or the same rejection comes back forever. Try a leader whose entries have the terms 1, 2, 2, 4 and a follower with 1, 3, 3, 3.',
-      },
-    },
-    () => {
-      // Each term has one leader, so after the entries that both have, no term is in both logs.
-      const pairs = [[], [1], [1, 3, 3]].flatMap((both) =>
-        [[], [3], [5, 5], [3, 5, 7]].flatMap((some) =>
-          [[], [4], [4, 4, 6]].flatMap((others) => {
-            const [one, other] = [
-              [...both, ...some],
-              [...both, ...others],
-            ];
-            return [
-              { leaders: one, followers: other },
-              { leaders: other, followers: one },
-            ];
-          }),
-        ),
+  },
+  () => {
+    const leader = leaderWith(nine);
+    leader.acknowledge(8, 2);
+    leader.reject(null, 3, 6);
+    if (leader.progress.nextIndex !== 10)
+      leader.fail(
+        'A reply from an earlier term moved `nextIndex`, although n1’s log can have changed since.',
       );
-      const stuck = pairs.filter(({ leaders, followers }) => !repair(leaders, followers, 40).repaired);
-      expect(stuck, 'terms of logs that stay different').toEqual([]);
-    },
-  );
-
-  it(
-    'are needed once for each conflicting term, not once for each conflicting entry',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Going back one entry per rejection would take a thousand round trips. The reply names the first index of a whole term, or the end of the log: skip directly to that index.',
-      },
-    },
-    () => {
-      const both = blocks(1, 1, 5);
-      const tenTermsApart = repair([...both, ...blocks(12, 21, 100)], [...both, ...blocks(2, 11, 100)]);
-      const onlyShort = repair([...both, ...blocks(12, 21, 100)], both);
-      expect(tenTermsApart.roundTrips, 'round trips for 1,000 entries of 10 terms').toBeLessThanOrEqual(12);
-      expect(onlyShort.roundTrips, 'round trips where 1,000 entries are missing').toBeLessThanOrEqual(2);
-    },
-  );
-
-  it(
-    'do not make the leader send entries that both have: it continues after its last entry of the term',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Look for the last entry of conflict.term in the leader’s own log. Continue with the entry after it.',
-      },
-    },
-    () => {
-      const both = blocks(3, 3, 1_000);
-      const { entriesSent } = repair([...both, 4, 4], [...both, 3, 3, 3, 3, 3]);
-      expect(entriesSent, 'entries sent, where 2 are to be replaced').toBeLessThanOrEqual(10);
-    },
-  );
-
-  it(
-    'that come late leave nextIndex above matchIndex, and matchIndex as it is',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'A rejection does not say where the logs agree, so matchIndex stays. nextIndex never falls below matchIndex + 1.',
-      },
-    },
-    () => {
-      const log = [1, 1, 2, 4, 4, 4];
-      const { nextIndex, matchIndex } = after(leaderOf(log, 6, 5), refusal(null, 3));
-      expect({
-        'matched up to 5, now': { nextIndex, matchIndex },
-        'matchIndex, from 0': after(leaderOf(log, 6, 0), refusal(null, 4)).matchIndex,
-      }).toEqual({ 'matched up to 5, now': { nextIndex: 6, matchIndex: 5 }, 'matchIndex, from 0': 0 });
-    },
-  );
-
-  it(
-    'that arrive after a later rejection do not raise nextIndex',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'If nextIndex is lower already, the rejection is old. Keep the lower index.',
-      },
-    },
-    () => {
-      expect(after(leaderOf([1, 1, 2, 4, 4, 4], 3), refusal(null, 5)).nextIndex).toBeLessThanOrEqual(3);
-    },
-  );
-});
-
-describe('a reply from an older term', () => {
-  it(
-    'changes nothing: it belongs to a request that this server sent in an earlier term',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'The same server may have led in an earlier term, with another log. Compare the terms first.',
-      },
-    },
-    () => {
-      const leader = leaderOf([1, 1, 2, 4], 4, 0, { currentTerm: 10, commitIndex: 4 });
-      expect({
-        success: handleAppendEntriesReply(leader, 'n2', success(3, 9)),
-        refusal: handleAppendEntriesReply(leader, 'n2', { ...refusal(null, 1), term: 9 }),
-      }).toEqual({ success: leader, refusal: leader });
-    },
-  );
-});
-
-it(
-  'a reply changes only the indexes of its follower: not those of the others, nor the log or commitIndex',
-  {
-    meta: {
-      requirement: 7,
-      hint: 'Copy everything else. The leader’s log stays as it is: the follower will replace its own entries.',
-    },
-  },
-  () => {
-    const others = Array.from({ length: 120 }, (_, nth) => `n${nth + 3}`);
-    const all = (index: number) => Object.fromEntries(['n2', ...others].map((follower) => [follower, index]));
-    const leader = leaderOf([1, 1, 2, 4, 4, 4], 4, 0, {
-      commitIndex: 2,
-      nextIndex: all(4),
-      matchIndex: all(0),
-    });
-    const besidesN2 = ({ nextIndex, matchIndex, ...rest }: Leader) => ({
-      ...rest,
-      'indexes of the others': others.map((follower) => [nextIndex[follower], matchIndex[follower]]),
-    });
-    const after = (reply: AppendEntriesReply) => besidesN2(handleAppendEntriesReply(leader, 'n2', reply));
-    expect({ success: after(success(5)), refusal: after(refusal(null, 2)) }).toEqual({
-      success: besidesN2(leader),
-      refusal: besidesN2(leader),
-    });
   },
 );
 
-it(
-  'does not mutate the leader that it is given',
+dependentTest(
+  'a lost request is sent again',
   {
     meta: {
-      requirement: 7,
-      hint: 'Spread the indexes into a new object before you change one. sort, reverse, push and splice change the log that you are given.',
+      requirement: 3,
+      hint: [
+        'The follower has acknowledged entries before. Does that make every later rejection a late one?',
+        'Back up after every rejection from this term, but not below `matchIndex + 1`.',
+      ],
     },
   },
   () => {
-    const before = leaderOf([1, 1, 2, 4, 4, 4], 4);
-    const came = structuredClone(before);
-    handleAppendEntriesReply(before, 'n2', success(5));
-    handleAppendEntriesReply(before, 'n2', refusal(null, 2));
-    nextAppendEntries(before, 'n2');
-    expect(before).toEqual(came);
+    const leader = leaderWith(nine);
+    leader.acknowledge(9);
+    leader.append();
+    leader.send();
+    // A solution can advance nextIndex when it sends. The next heartbeat is then rejected.
+    if (leader.progress.nextIndex > 10) leader.reject(null, 10);
+    if (leader.progress.nextIndex !== 10)
+      leader.fail(
+        'The request with entry 10 was lost, and the leader doesn’t send it again. n1 never gets Mia’s payment.',
+      );
   },
 );
 
-defineRandomizedTest();
+edgeCase(
+  'a follower that’s far behind gets all entries',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Does your request have a size limit? Send everything from `nextIndex` on.',
+    },
+  },
+  () => {
+    const leader = leaderWith(Array.from({ length: longReplay }, () => 1));
+    leader.reject(null, 1);
+    leader.send();
+    leader.acknowledge(longReplay);
+  },
+);

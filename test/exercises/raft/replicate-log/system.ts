@@ -1,4 +1,4 @@
-import { beginToLead, handleAppendEntriesReply, nextAppendEntries } from '#solution/raft/replicate-log';
+import { handleAppendEntriesReply, initialProgress, nextAppendEntries } from '#solution/raft/replicate-log';
 import { type Rules } from '#course/raft';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
@@ -6,17 +6,14 @@ import {
   checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
-  logOf,
+  fromExerciseEntry,
+  toExerciseEntries,
   type KeyValueRaftProgram,
   type ExerciseRaftServer,
   raftServerWithRules,
-  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
-const solution = { beginToLead, nextAppendEntries, handleAppendEntriesReply };
-const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
-type FollowerProgress = ReturnType<typeof reference.beginToLead>;
-type Leader = Parameters<typeof reference.nextAppendEntries>[0];
+const reference = { initialProgress, nextAppendEntries, handleAppendEntriesReply };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const system: ExerciseSystem = {
@@ -51,90 +48,74 @@ at 700ms heal everything`,
     rollingCrashes,
   ],
   build(own, onFallback) {
-    const repair = withReferenceFallback(own, reference, onFallback);
+    const repair = withReferenceFallback(own, reference, onFallback, { canMutate: true });
     const server = raftServerWithRules();
 
     const program: KeyValueRaftProgram = {
       init: server.init,
       step(before, input) {
         if (input.kind === 'start') return server.step(before, input);
-        const leads = before.role.kind === 'leader' ? before.role : null;
-        const handled = leads && handleReply(leaderOf(before, leads), input);
+        const wasLeader = before.role.kind === 'leader';
         return stepWithOverrides(
           before,
           input,
-          handled?.rules ?? {},
+          rulesForReply(before, input),
           (state) => {
-            if (state.role.kind !== 'leader') return state;
-            if (leads) return handled ? withLeader(state, before, handled.leader) : state;
-            const others = servers.filter((server) => server !== state.self);
-            return { ...state, role: { ...state.role, ...repair.beginToLead(before.log.entries, others) } };
+            if (wasLeader || state.role.kind !== 'leader') return state;
+            const progress = repair.initialProgress(leaderOf({ ...state, log: before.log }));
+            const forFollowers = (index: number) =>
+              Object.fromEntries(servers.filter((name) => name !== state.self).map((name) => [name, index]));
+            const [nextIndex, matchIndex] = [
+              forFollowers(progress.nextIndex),
+              forFollowers(progress.matchIndex),
+            ];
+            return { ...state, role: { ...state.role, nextIndex, matchIndex } };
           },
           (message, to, after) => {
-            const isNext = message.kind === 'AppendEntries' || message.kind === 'InstallSnapshot';
-            if (!isNext || after.role.kind !== 'leader') return message;
+            if (message.kind !== 'AppendEntries' || after.role.kind !== 'leader') return message;
             // The reference leader has already advanced `nextIndex` past the entries that it's sending.
-            const isSent = leads && message.kind === 'AppendEntries';
-            const next = isSent ? message.prevLogIndex + 1 : after.role.nextIndex[to]!;
-            const nextIndex = { ...after.role.nextIndex, [to]: next };
-            const { round } = message;
-            return {
-              kind: 'AppendEntries',
-              round,
-              ...repair.nextAppendEntries(leaderOf(after, { ...after.role, nextIndex }), to),
-            };
+            const nextIndex = wasLeader ? message.prevLogIndex + 1 : after.role.nextIndex[to]!;
+            const progress = { nextIndex, matchIndex: after.role.matchIndex[to]! };
+            const request = repair.nextAppendEntries(leaderOf(after), progress);
+            return { ...message, ...request, entries: request.entries.map(fromExerciseEntry) };
           },
         );
       },
     };
 
-    /**
-     * Passes a reply to the solution. Returns its result, and rule overrides that make the reference server
-     * follow it.
-     */
-    function handleReply(before: Leader, input: Parameters<KeyValueRaftProgram['step']>[1]) {
-      if (input.kind !== 'message' || input.message.kind !== 'AppendEntriesReply') return null;
+    /** Passes a reply to the solution, and returns rules that make the reference server follow its decision. */
+    function rulesForReply(
+      before: ExerciseRaftServer,
+      input: Parameters<KeyValueRaftProgram['step']>[1],
+    ): Partial<Rules> {
+      if (input.kind !== 'message' || input.message.kind !== 'AppendEntriesReply') return {};
       const { from, message } = input;
-      if (message.term > before.currentTerm) return null;
-      const { kind: _, round: _round, ...reply } = message;
-      const leader = repair.handleAppendEntriesReply(before, from, reply);
-      const progress = { nextIndex: leader.nextIndex[from]!, matchIndex: leader.matchIndex[from]! };
-      const unchanged =
-        progress.nextIndex === before.nextIndex[from] && progress.matchIndex === before.matchIndex[from];
-      const rules: Partial<Rules> = {
-        isStale: (term, current) => term < current && unchanged,
-        progressAfter: () => progress,
-      };
-      return { leader, rules };
+      const { term } = message;
+      if (before.role.kind !== 'leader' || term > before.currentTerm) return {};
+      const [nextIndex, matchIndex] = [before.role.nextIndex[from]!, before.role.matchIndex[from]!];
+      const progress = { nextIndex, matchIndex };
+      repair.handleAppendEntriesReply(
+        leaderOf(before),
+        progress,
+        message.success
+          ? { term, success: true, matchIndex: message.matchIndex }
+          : {
+              term,
+              success: false,
+              conflictTerm: message.conflict.term,
+              conflictIndex: message.conflict.index,
+            },
+      );
+      const isUnchanged = progress.nextIndex === nextIndex && progress.matchIndex === matchIndex;
+      return { isStale: (term, current) => term < current && isUnchanged, progressAfter: () => progress };
     }
 
     return checkedRaftCluster(servers, () => program);
   },
 };
 
-const leaderOf = (
-  { currentTerm, log, commitIndex }: ExerciseRaftServer,
-  { nextIndex, matchIndex }: FollowerProgress,
-): Leader => ({
+const leaderOf = ({ currentTerm, log, commitIndex }: ExerciseRaftServer) => ({
   currentTerm,
-  log: log.entries,
+  log: toExerciseEntries(log.entries),
   commitIndex,
-  nextIndex,
-  matchIndex,
-});
-
-/** Adopts what the solution changed. The server may have committed more in the same step. */
-const withLeader = (
-  state: ExerciseRaftServer,
-  before: ExerciseRaftServer,
-  leader: Leader,
-): ExerciseRaftServer => ({
-  ...state,
-  log: leader.log === before.log.entries ? state.log : logOf(leader.log),
-  commitIndex: leader.commitIndex === before.commitIndex ? state.commitIndex : leader.commitIndex,
-  role: {
-    ...state.role,
-    nextIndex: leader.nextIndex,
-    matchIndex: leader.matchIndex,
-  } as ExerciseRaftServer['role'],
 });

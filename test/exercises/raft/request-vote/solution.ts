@@ -1,62 +1,53 @@
 /**
- * Implement the RequestVote handler: decide whether a server grants its vote to
- * a candidate.
+ * Four of five servers have stored Ana's €50 deposit when the leader crashes.
+ * n5, which missed it, is the first to ask for votes. If it wins, the deposit
+ * is gone. Write the voter's side of the election. Here, the voter is in term 1
+ * and has two entries from that term:
  *
- * - Check the term first. Reject a request from an older term. Adopt a newer
- *   term and clear `votedFor`, even if you then reject the request. Every reply
- *   carries the server's `currentTerm`.
- * - A server votes for at most one candidate per term, and records it in
- *   `votedFor`. If that candidate asks again, grant the vote again: the first
- *   reply might have been lost, or the request duplicated.
- * - Grant the vote only if the candidate's log is at least as up to date as the
- *   server's own (the election restriction). The log whose last entry has the
- *   higher term is more up to date. If the last terms are equal, the longer log
- *   is.
- * - Nothing else changes: the log and `commitIndex` stay as they are.
- * - Don't mutate the voter that you're given. Return a new one.
+ * ```text
+ * n5 asks in term 2, with one entry     rejected: it lacks the deposit
+ * n2 asks in term 2, with both entries  granted
+ * n3 asks in term 2, with both entries  rejected: n2 has the vote
+ * ```
+ *
+ * - Only an up-to-date candidate gets the vote. Its last entry must have a
+ *   higher term than the voter's, or the same term and at least the same index.
+ * - One candidate per term gets the vote. Record it in `votedFor`. If that
+ *   candidate asks again, it gets the vote again.
+ * - An older term is rejected. Every reply carries the voter's `currentTerm`.
+ * - A newer term is always adopted. The voter hasn't voted in that term yet.
+ * - Nothing else changes. The log and `commitIndex` stay as they are.
  */
 
-export type NodeId = string;
-export type Term = number;
-
-/** The first entry has index 1: the entry at index n is `log[n - 1]`. */
-export type LogIndex = number;
-
-/** An entry of a log, with the term of the leader that added it. */
 export interface Entry {
-  readonly term: Term;
-  readonly command: string;
+  term: number;
+  command: string;
 }
 
 export interface Voter {
-  /** The latest term that this server has seen. */
-  readonly currentTerm: Term;
-  /** The candidate that it voted for in that term; null if it has not voted. */
-  readonly votedFor: NodeId | null;
-  readonly log: readonly Entry[];
-  /** The server knows that the entries up to this index are committed. */
-  readonly commitIndex: LogIndex;
+  currentTerm: number;
+  /** The candidate that it voted for in `currentTerm`, or null. */
+  votedFor: string | null;
+  /** Indexes start at 1: the entry at index n is `log[n - 1]`. */
+  log: Entry[];
+  /** The last entry that this server knows to be committed. */
+  commitIndex: number;
 }
 
 export interface RequestVote {
-  /** The candidate's term. */
-  readonly term: Term;
+  term: number;
   /** Index and term of the candidate's last entry; both 0 for an empty log. */
-  readonly lastLogIndex: LogIndex;
-  readonly lastLogTerm: Term;
+  lastLogIndex: number;
+  lastLogTerm: number;
 }
 
 export interface RequestVoteReply {
-  /** The voter's term, the newer one if it adopted one. */
-  readonly term: Term;
-  readonly voteGranted: boolean;
+  term: number;
+  voteGranted: boolean;
 }
 
 /** Whether the candidate's log is at least as up to date as this one. */
-export function isUpToDate(
-  request: RequestVote,
-  log: readonly Entry[],
-): boolean {
+export function isUpToDate(request: RequestVote, log: Entry[]): boolean {
   // BEGIN SOLUTION: compare the last terms, and the lengths if the terms are equal
   const { lastLogIndex, lastLogTerm } = request;
   const ownTerm = log.at(-1)?.term ?? 0;
@@ -65,13 +56,13 @@ export function isUpToDate(
   // END SOLUTION
 }
 
-/** The candidate `from` asks for a vote. */
+/** `from` asks for a vote. Return the updated voter, or an updated copy. */
 export function handleRequestVote(
   voter: Voter,
-  from: NodeId,
+  from: string,
   request: RequestVote,
-): { readonly voter: Voter; readonly reply: RequestVoteReply } {
-  // BEGIN SOLUTION: adopt a newer term, then grant the vote unless something forbids it
+): { voter: Voter; reply: RequestVoteReply } {
+  // BEGIN SOLUTION: decide about the vote, and return the voter and its reply
   const newer = request.term > voter.currentTerm;
   const current: Voter = newer
     ? { ...voter, currentTerm: request.term, votedFor: null }

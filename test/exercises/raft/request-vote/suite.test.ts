@@ -1,167 +1,110 @@
-import { defineRandomizedTest } from '#suite';
+import { dependentTest, recordStep } from '#suite';
 import { describe, expect, it } from 'vitest';
-import { handleRequestVote, type Entry, type RequestVote, type Voter } from '#exercise/raft/request-vote';
+import { handleRequestVote, isUpToDate, type RequestVote, type Voter } from '#exercise/raft/request-vote';
 
-/** A log, given by the terms of its entries: `[1, 1, 2]` has three entries, and the last one is from term 2. */
-const logOf = (terms: readonly number[]): Entry[] =>
-  terms.map((term, at) => ({ term, command: `command ${at + 1}` }));
+/** A log, given by the terms of its entries. */
+type Terms = readonly number[];
 
-/** A server in term 5 that has not voted in it. All its entries are committed. */
-const voter = (more: Partial<Voter> = {}): Voter => {
-  const { log = logOf([1, 1, 2]) } = more;
-  return { currentTerm: 5, votedFor: null, log, commitIndex: log.length, ...more };
-};
+const logOf = (terms: Terms) => terms.map((term, at) => ({ term, command: `deposit ${at + 1}` }));
+const ones = (length: number): Terms => Array.from({ length }, () => 1);
 
-/** The request of a candidate with such a log. By default, its log is better than the voter’s. */
-const request = (term: number, terms: readonly number[] = [1, 1, 2, 2]): RequestVote => ({
+const request = (term: number, terms: Terms = [1, 1]): RequestVote => ({
   term,
   lastLogIndex: terms.length,
   lastLogTerm: terms.at(-1) ?? 0,
 });
 
-/** Whether a server with one log votes for a candidate with the other, in a term in which it has not voted yet. */
-const votes = (own: readonly number[], candidates: readonly number[], more: Partial<Voter> = {}) =>
-  handleRequestVote(voter({ currentTerm: 12, log: logOf(own), ...more }), 'n2', request(12, candidates)).reply
-    .voteGranted;
-
-describe('within one term, a server', { meta: { requirement: 2 } }, () => {
-  it(
-    'votes for the first candidate that asks, and records the vote',
-    {
-      meta: {
-        hint: 'When you grant the vote, set votedFor to the candidate in the voter that you return. That also applies in a newer term.',
-      },
-    },
-    () => {
-      const asked = (term: number) => {
-        const { voter: after, reply } = handleRequestVote(voter(), 'n2', request(term));
-        return { voteGranted: reply.voteGranted, votedFor: after.votedFor };
-      };
-      const given = { voteGranted: true, votedFor: 'n2' };
-      expect({ 'its own term': asked(5), 'a term that is new to it': asked(6) }).toEqual({
-        'its own term': given,
-        'a term that is new to it': given,
-      });
-    },
-  );
-
-  it(
-    'votes for no other candidate, however up to date its log is',
-    {
-      meta: {
-        hint: 'votedFor is the vote in the current term. If it names another candidate, reject the request.',
-      },
-    },
-    () => {
-      const asked = (votedFor: string, from: string) => {
-        const { voter: after, reply } = handleRequestVote(voter({ votedFor }), from, request(5));
-        return { voteGranted: reply.voteGranted, votedFor: after.votedFor };
-      };
-      expect({ 'n3, after n2': asked('n2', 'n3'), 'n1, after n10': asked('n10', 'n1') }).toEqual({
-        'n3, after n2': { voteGranted: false, votedFor: 'n2' },
-        'n1, after n10': { voteGranted: false, votedFor: 'n10' },
-      });
-    },
-  );
-
-  it(
-    'votes for the same candidate again, and keeps the record: the first reply might have been lost',
-    {
-      meta: {
-        hint: 'The candidate counts each voter once, so granting the vote again is harmless. Rejecting it would cost the candidate a vote that it has already won.',
-      },
-    },
-    () => {
-      const { voter: after, reply } = handleRequestVote(voter({ votedFor: 'n2' }), 'n2', request(5));
-      expect({ voteGranted: reply.voteGranted, votedFor: after.votedFor }).toEqual({
-        voteGranted: true,
-        votedFor: 'n2',
-      });
-    },
-  );
+/** By default, a server in term 2 that hasn't voted. It doesn't know yet that its entry 2 is committed. */
+const voter = (more: Partial<Voter> = {}): Voter => ({
+  currentTerm: 2,
+  votedFor: null,
+  log: logOf([1, 1]),
+  commitIndex: 1,
+  ...more,
 });
 
-describe('a request from an older term', () => {
-  it(
-    'is rejected, whichever server sends it, and changes nothing; the reply carries the voter’s own term',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'That election is over, even if the sender has this server’s vote in a later term. Compare the terms before anything else. The term in the reply tells the sender that it’s out of date.',
-      },
-    },
-    () => {
-      const late = (votedFor: string | null) => {
-        const { voter: after, reply } = handleRequestVote(voter({ votedFor }), 'n2', request(4));
-        return { ...reply, 'currentTerm after': after.currentTerm, 'votedFor after': after.votedFor };
-      };
-      const refused = { term: 5, voteGranted: false, 'currentTerm after': 5 };
-      expect({
-        'from one that it did not vote for': late(null),
-        'from the one that it votes for now': late('n2'),
-      }).toEqual({
-        'from one that it did not vote for': { ...refused, 'votedFor after': null },
-        'from the one that it votes for now': { ...refused, 'votedFor after': 'n2' },
-      });
-    },
-  );
-});
+const describeEnd = (index: number, term: number) =>
+  index === 0 ? 'an empty log' : `a log that ends with entry ${index} of term ${term}`;
 
-describe('a newer term', { meta: { requirement: 1 } }, () => {
-  it(
-    'is adopted, even if the vote is rejected, and the reply carries it',
-    {
-      meta: {
-        hint: 'Adopt the term first, then decide about the vote. The term does not depend on the decision.',
-      },
-    },
-    () => {
-      const asked = (terms: readonly number[]) => {
-        const { voter: after, reply } = handleRequestVote(voter(), 'n2', request(7, terms));
-        return { 'currentTerm after': after.currentTerm, 'term in the reply': reply.term };
-      };
-      const adopted = { 'currentTerm after': 7, 'term in the reply': 7 };
-      const after9 = handleRequestVote(voter({ currentTerm: 9 }), 'n2', request(10)).voter.currentTerm;
-      expect({ granted: asked([1, 1, 2, 2]), refused: asked([1]), 'term 10 after term 9': after9 }).toEqual({
-        granted: adopted,
-        refused: adopted,
-        'term 10 after term 9': 10,
-      });
-    },
-  );
+/**
+ * Sends one request, checks the outcome against the rules for terms and votes, and returns the voter. It uses
+ * `expect.fail`, because the comparison with the reference solution wouldn't let a solution update its argument.
+ */
+function ask(given: Voter, from: string, asked: RequestVote): Voter {
+  const before = structuredClone(given);
+  const { term, lastLogIndex, lastLogTerm } = asked;
+  const ownTerm = before.log.at(-1)?.term ?? 0;
+  const result = handleRequestVote(given, from, { ...asked });
+  if (!result?.voter || !result.reply)
+    expect.fail(`${from} gets no reply: \`handleRequestVote\` must return \`{ voter, reply }\`.`);
+  const { voter: after, reply } = result;
+  function fail(consequence: string): never {
+    recordStep(
+      `The voter is in term ${before.currentTerm}, has voted for ${before.votedFor ?? 'nobody'}, and has ${describeEnd(before.log.length, ownTerm)}`,
+    );
+    recordStep(`${from} asks for its vote in term ${term}, with ${describeEnd(lastLogIndex, lastLogTerm)}`);
+    recordStep(`The reply has \`term\` ${reply.term} and \`voteGranted\` ${reply.voteGranted}`);
+    recordStep(
+      `The returned voter has \`currentTerm\` ${after.currentTerm} and \`votedFor\` ${after.votedFor}`,
+    );
+    return expect.fail(consequence);
+  }
 
-  it(
-    'clears the vote from the previous term',
-    {
-      meta: {
-        hint: 'currentTerm and votedFor change together. A new term starts with votedFor null, even if you then reject the candidate.',
-      },
-    },
-    () => {
-      const before = voter({ votedFor: 'n3' });
-      const { voter: after } = handleRequestVote(before, 'n4', request(6, [1]));
-      expect({
-        'n2, immediately': handleRequestVote(before, 'n2', request(6)).reply.voteGranted,
-        'n2, after n4 was rejected in that term': handleRequestVote(after, 'n2', request(6)).reply
-          .voteGranted,
-      }).toEqual({ 'n2, immediately': true, 'n2, after n4 was rejected in that term': true });
-    },
-  );
-});
+  const currentTerm = Math.max(term, before.currentTerm);
+  const earlierVote = term > before.currentTerm ? null : before.votedFor;
+  const objection =
+    term < currentTerm
+      ? `${from} got a vote for term ${term}, which is over. The voter might have voted for another server in that term.`
+      : earlierVote !== null && earlierVote !== from
+        ? `The voter voted for both ${earlierVote} and ${from} in term ${term}, so that term can have two leaders.`
+        : lastLogTerm < ownTerm || (lastLogTerm === ownTerm && lastLogIndex < before.log.length)
+          ? `${from} got the vote, although it lacks the voter’s last entry. If that’s Ana’s deposit and ${from} wins, her €50 is gone.`
+          : undefined;
+  if (reply.voteGranted && objection) fail(objection);
+  if (!reply.voteGranted && !objection)
+    fail(
+      earlierVote === from
+        ? `${from} asked again and was rejected. If the first reply was lost, so is a vote that nobody else can get.`
+        : `${from} was rejected, although it’s up to date and the voter hasn’t voted in term ${term}. The bank stays without a leader.`,
+    );
+  if (after.currentTerm !== currentTerm)
+    fail(
+      `The voter has seen term ${currentTerm}, but is now in term ${after.currentTerm}. ${after.currentTerm < currentTerm ? 'It would accept entries from a leader that has been replaced.' : `It would reject the leader of term ${currentTerm}.`}`,
+    );
+  if (reply.term !== currentTerm)
+    fail(
+      `The reply carries term ${reply.term}, so ${from} can’t tell that it comes from a voter in term ${currentTerm}.`,
+    );
+  const vote = reply.voteGranted ? from : earlierVote;
+  if (after.votedFor !== vote)
+    fail(
+      vote === null
+        ? `The voter hasn’t voted in term ${currentTerm}, but \`votedFor\` is ${after.votedFor}. It would reject a candidate that deserves its vote.`
+        : `The voter voted for ${vote} in term ${currentTerm}, but \`votedFor\` is ${after.votedFor}. It can vote again, and elect a second leader.`,
+    );
+  return after;
+}
 
-describe('of two logs', { meta: { requirement: 3 } }, () => {
+describe('of two logs', { meta: { requirement: 1 } }, () => {
   it(
-    'the one whose last entry has the higher term is more up to date, however short it is',
+    'that end with the same index and term, each is at least as up to date as the other, even if both are empty',
     {
       meta: {
-        hint: 'Compare the last terms as numbers. The length counts only if they are equal. Do not compare two arrays with >=: JavaScript compares them as text.',
+        hint: [
+          'Who can win if all logs are equal, as in the very first election?',
+          'An equal log is up to date. The last index is `log.length`. An empty log has no last entry, so use 0 as its last term.',
+        ],
       },
     },
     () => {
-      expect({
-        'a shorter log of a later term': votes([1, 1, 1, 9], [1, 10]),
-        'a longer log of an earlier term': votes([1, 10], [1, 1, 1, 9]),
-      }).toEqual({ 'a shorter log of a later term': true, 'a longer log of an earlier term': false });
+      expect(
+        isUpToDate(request(2, [1, 1]), logOf([1, 1])),
+        'A candidate with the same log as the voter is rejected, so a cluster that’s in sync can’t elect a leader.',
+      ).toBe(true);
+      expect(
+        isUpToDate(request(1, []), []),
+        'A new cluster can’t elect its first leader: a candidate with an empty log is rejected by a voter with an empty log.',
+      ).toBe(true);
     },
   );
 
@@ -169,98 +112,219 @@ describe('of two logs', { meta: { requirement: 3 } }, () => {
     'that end in the same term, the longer one is more up to date',
     {
       meta: {
-        hint: 'A candidate with the same last term and fewer entries lacks an entry that the voter has.',
+        hint: [
+          'Both logs end in the same term. What tells you that one of them lacks an entry?',
+          'The voter’s last entry is `log[log.length - 1]`, and its index is `log.length`. If the last terms are equal, compare the indexes as numbers.',
+        ],
       },
     },
     () => {
-      const [nine, ten] = [9, 10].map((length) => Array.from({ length }, () => 1)) as [number[], number[]];
-      expect({
-        longer: votes([1, 2], [1, 2, 2]),
-        shorter: votes([1, 2, 2], [1, 2]),
-        '10 entries instead of 9': votes(nine, ten),
-        '9 entries instead of 10': votes(ten, nine),
-      }).toEqual({
-        longer: true,
-        shorter: false,
-        '10 entries instead of 9': true,
-        '9 entries instead of 10': false,
-      });
+      for (const length of [2, 10]) {
+        expect(
+          isUpToDate(request(2, ones(length - 1)), logOf(ones(length))),
+          `n5 lacks entry ${length}, Ana’s deposit, but counts as up to date. If it wins, her €50 is gone.`,
+        ).toBe(false);
+        expect(
+          isUpToDate(request(2, ones(length)), logOf(ones(length - 1))),
+          'A candidate that has all of the voter’s entries, and Ana’s deposit too, is rejected.',
+        ).toBe(true);
+      }
     },
   );
 
   it(
-    'that end with the same index and term, each is at least as up to date as the other, even if both are empty',
+    'the one whose last entry has the higher term is more up to date, however short it is',
     {
       meta: {
-        hint: '“At least as up to date” includes equal logs. In the first election, every log is empty, and one candidate still has to win.',
+        hint: [
+          'A leader that’s cut off keeps appending entries that are never committed. Is its long log the better one?',
+          'Compare the last terms first, as numbers. The indexes count only if the terms are equal.',
+        ],
       },
     },
     () => {
-      expect({ equal: votes([1, 1, 2], [1, 1, 2]), empty: votes([], []) }).toEqual({
-        equal: true,
-        empty: true,
-      });
+      for (const term of [2, 10]) {
+        const [long, short] = [
+          [1, 1, 1, term - 1],
+          [1, term],
+        ];
+        expect(
+          isUpToDate(request(term + 1, long), logOf(short)),
+          `A candidate with a long log from term ${term - 1} counts as up to date, although it lacks Ana’s deposit from term ${term}.`,
+        ).toBe(false);
+        expect(
+          isUpToDate(request(term + 1, short), logOf(long)),
+          `A candidate with Ana’s deposit from term ${term} is rejected by a voter whose longer log ends in term ${term - 1}.`,
+        ).toBe(true);
+      }
     },
   );
 
-  it(
+  dependentTest(
     'every entry counts, not only those that the voter knows to be committed',
     {
       meta: {
-        hint: 'The voter’s last entry might already be committed, because a follower learns that later than the leader. Don’t use commitIndex in the comparison.',
+        hint: [
+          'Does a follower know right away that its last entry has been committed?',
+          'Check `isUpToDate` with the voter’s whole log. If it fails, reject the request, and leave `votedFor` as it is.',
+        ],
+      },
+    },
+    () => void ask(voter(), 'n5', request(2, [1])),
+  );
+});
+
+describe('within one term, a server', { meta: { requirement: 2 } }, () => {
+  dependentTest(
+    'votes for the first candidate that asks, and records the vote',
+    {
+      meta: {
+        hint: [
+          'When the next candidate asks, how will the voter know that it has voted?',
+          'Grant the vote if `votedFor` is null, and set `votedFor` to the candidate in the voter that you return.',
+        ],
+      },
+    },
+    () => void ask(voter(), 'n2', request(2)),
+  );
+
+  dependentTest(
+    'votes for no other candidate, however up to date its log is',
+    {
+      meta: {
+        hint: [
+          'The first candidate might already have won with this vote. Can the voter take it back?',
+          'If `votedFor` is another candidate, reject the request and keep `votedFor`.',
+        ],
       },
     },
     () => {
-      const missesTheLast = votes([1, 1, 2], [1, 1], { commitIndex: 2 });
-      expect({ 'a candidate without the voter’s last entry': missesTheLast }).toEqual({
-        'a candidate without the voter’s last entry': false,
-      });
+      ask(voter({ votedFor: 'n2' }), 'n3', request(2, [1, 1, 1]));
+      ask(voter({ votedFor: 'n10' }), 'n1', request(2));
+    },
+  );
+
+  dependentTest(
+    'votes for the same candidate again, and keeps the record: the first reply might have been lost',
+    {
+      meta: {
+        hint: [
+          'A candidate counts each voter once. Does a repeated vote do any harm?',
+          'Grant the vote if `votedFor` is null or already this candidate.',
+        ],
+      },
+    },
+    () => void ask(voter({ votedFor: 'n2' }), 'n2', request(2)),
+  );
+});
+
+describe('a request from an older term', () => {
+  dependentTest(
+    'is rejected, whichever server sends it, and changes nothing; the reply carries the voter’s own term',
+    {
+      meta: {
+        requirement: 3,
+        hint: [
+          'Which term does `votedFor` belong to, and what does the sender need to learn?',
+          'Compare the terms first. If the request’s is lower, change nothing, and reject it with the voter’s `currentTerm`.',
+        ],
+      },
+    },
+    () => {
+      for (const votedFor of [null, 'n2']) ask(voter({ currentTerm: 3, votedFor }), 'n2', request(2));
     },
   );
 });
 
-it(
+describe('a newer term', { meta: { requirement: 4 } }, () => {
+  dependentTest(
+    'is adopted, even if the vote is rejected, and the reply carries it',
+    {
+      meta: {
+        hint: [
+          'Does the voter’s term depend on its decision? Does the decision depend on whether the term is new?',
+          'Adopt the term first. Then decide about the vote, as for any request in the current term.',
+        ],
+      },
+    },
+    () => {
+      ask(voter({ currentTerm: 1 }), 'n2', request(2));
+      ask(voter({ currentTerm: 1 }), 'n5', request(2, [1]));
+      ask(voter({ currentTerm: 9 }), 'n2', request(10));
+    },
+  );
+
+  dependentTest(
+    'clears the vote from the previous term',
+    {
+      meta: {
+        hint: [
+          'The voter voted for n1 in term 1. Whom has it voted for in term 2?',
+          'Set `votedFor` to null when you adopt a term, even if you then reject the candidate.',
+        ],
+      },
+    },
+    () => {
+      ask(voter({ currentTerm: 1, votedFor: 'n1' }), 'n2', request(2));
+      ask(voter({ currentTerm: 1, votedFor: 'n1' }), 'n5', request(2, [1]));
+    },
+  );
+});
+
+/** Every combination of a few terms, votes and logs. */
+function* combinations(): Iterable<[Voter, RequestVote]> {
+  const logs = [[], [1], [1, 1], [1, 2], [1, 1, 1], [1, 2, 2], [3], [1, 1, 3, 3]];
+  for (const own of logs)
+    for (const other of logs)
+      for (const term of [4, 5, 6, 9])
+        for (const votedFor of [null, 'n2', 'n3']) {
+          // A candidate's log doesn't change during its election, so one that has the vote is up to date.
+          if (term === 5 && votedFor === 'n2' && own !== other) continue;
+          const commitIndex = Math.floor(own.length / 2);
+          yield [{ currentTerm: 5, votedFor, log: logOf(own), commitIndex }, request(term, other)];
+        }
+}
+
+dependentTest(
+  'the rules hold for other terms, votes and logs',
+  {
+    meta: {
+      hint: [
+        'Which of your branches handles this request, and which rule does it skip?',
+        'Adopt a newer term first. Then grant the vote only if the term, `votedFor` and the log all allow it.',
+      ],
+    },
+  },
+  () => {
+    for (const [before, asked] of combinations()) ask(before, 'n2', asked);
+  },
+);
+
+dependentTest(
   'a RequestVote changes neither the log nor commitIndex, whether or not the vote is granted',
   {
     meta: {
-      requirement: 4,
-      hint: 'Only currentTerm and votedFor can change. Keep every entry: it might be committed without this server knowing, and the candidate might still lose.',
-    },
-  },
-  () => {
-    const after = (asked: RequestVote) => {
-      const { log, commitIndex } = handleRequestVote(voter({ commitIndex: 2 }), 'n2', asked).voter;
-      return { log, commitIndex };
-    };
-    const same = { log: logOf([1, 1, 2]), commitIndex: 2 };
-    expect({
-      'granted to a shorter log': after(request(5, [1, 3])),
-      refused: after(request(5, [1])),
-      'from an older term': after(request(4)),
-      'from a newer term': after(request(7)),
-    }).toEqual({
-      'granted to a shorter log': same,
-      refused: same,
-      'from an older term': same,
-      'from a newer term': same,
-    });
-  },
-);
-
-it(
-  'does not mutate the voter that it is given',
-  {
-    meta: {
       requirement: 5,
-      hint: 'Build a new voter. Do not assign to the fields of the one that you are given.',
+      hint: [
+        'The candidate can still lose. What does its request prove about the voter’s entries?',
+        'Change only `currentTerm` and `votedFor`. To read the last entry, use `log.at(-1)`: `log.pop()` removes it.',
+      ],
     },
   },
   () => {
-    const before = voter({ votedFor: 'n3' });
-    const came = structuredClone(before);
-    handleRequestVote(before, 'n2', request(7));
-    expect(before).toEqual(came);
+    for (const [before, asked] of combinations()) {
+      const { log, commitIndex } = structuredClone(before);
+      const after = ask(before, 'n2', asked);
+      const contents = (entries: Voter['log']) =>
+        entries.map(({ term, command }) => `${command} (term ${term})`).join(', ') || 'nothing';
+      if (contents(after.log) !== contents(log))
+        expect.fail(
+          `A request for a vote changed the voter’s log, which the leader relies on. It had ${contents(log)}, and now has ${contents(after.log)}.`,
+        );
+      if (after.commitIndex !== commitIndex)
+        expect.fail(
+          `A request for a vote moved \`commitIndex\` from ${commitIndex} to ${after.commitIndex}, although only a leader can say which deposits are committed.`,
+        );
+    }
   },
 );
-
-defineRandomizedTest();

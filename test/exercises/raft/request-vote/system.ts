@@ -6,14 +6,13 @@ import {
   checkedRaftCluster,
   rollingCrashes,
   stepWithOverrides,
-  logOf,
+  fromExerciseLog,
+  toExerciseEntries,
   type KeyValueRaftProgram,
   raftServerWithRules,
-  type WithKeyValueEntries,
 } from '#systems/harness/raft/cluster';
 
-const solution = { handleRequestVote };
-const reference = solution as unknown as WithKeyValueEntries<typeof solution>;
+const reference = { handleRequestVote };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers elect their leaders with your RequestVote handler.',
@@ -61,7 +60,7 @@ export function voterWith(
   onFallback: (name: string) => void,
   timing?: RaftTiming,
 ): KeyValueRaftProgram {
-  const voting = withReferenceFallback(own, reference, onFallback);
+  const voting = withReferenceFallback(own, reference, onFallback, { canMutate: true });
   const server = raftServerWithRules({}, undefined, timing);
   return {
     init: server.init,
@@ -70,7 +69,7 @@ export function voterWith(
       const { currentTerm, votedFor, commitIndex, log } = before;
       const { term, lastLogIndex, lastLogTerm } = input.message;
       const { voter, reply } = voting.handleRequestVote(
-        { currentTerm, votedFor, log: log.entries, commitIndex },
+        { currentTerm, votedFor, log: toExerciseEntries(log.entries), commitIndex },
         input.from,
         { term, lastLogIndex, lastLogTerm },
       );
@@ -81,7 +80,7 @@ export function voterWith(
         (state) => ({
           ...state,
           ...voter,
-          log: voter.log === log.entries ? log : logOf(voter.log),
+          log: fromExerciseLog(voter.log, log),
         }),
         (message) => (message.kind === 'RequestVoteReply' ? { ...message, ...reply } : message),
         timing,

@@ -1,28 +1,23 @@
 import { handleRequestVote } from '#solution/raft/request-vote';
 import {
-  handleHeartbeat,
   handleRequestVoteReply,
-  handleTimeout,
-  observeTerm,
-  countVotes,
-  type Message,
+  startElection,
+  type RequestVote,
+  type RequestVoteReply,
   type Server,
-  type Step,
 } from '#solution/raft/run-election';
-import { send, setTimer, type Program } from '#course/sim';
+import { send, sendAll, setTimer, type Program } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, GlobalState } from '#systems/harness/model-spec';
 import { withMessageFilter } from '#systems/harness/model-adapters';
 import {
-  findLeaderThatStartedElection,
   electionHistory,
   findLeaderlessTerm,
   electionSafetyViolation,
-  findServerUnawareOfLeader,
   electionRuleViolation,
 } from '#systems/harness/raft/election-invariants';
 
-const reference = { observeTerm, countVotes, handleTimeout, handleRequestVoteReply, handleHeartbeat };
+const reference = { startElection, handleRequestVoteReply };
 
 /** The terms of the entries in each server's log, by its name. */
 type Logs = Readonly<Record<string, readonly number[]>>;
@@ -33,9 +28,9 @@ const behind: Logs = { n1: [1], n2: [1], n3: [] };
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
-  within: 'three servers, and no message is lost or duplicated',
+  within: 'three or four servers, and one duplicated message',
   worlds(own, onFallback) {
-    const electing = withReferenceFallback(own, reference, onFallback);
+    const electing = withReferenceFallback(own, reference, onFallback, { canMutate: true });
     const world = (
       logs: Logs,
       elections: readonly [n1: number, n3: number],
@@ -54,7 +49,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         ),
         faults: { copies, timeouts: { 'n1 election': elections[0], 'n3 election': elections[1] } },
         past: electionHistory,
-        broken: (at: GlobalState) => findViolation(at) ?? end(at),
+        broken: (at: GlobalState) => electionRuleViolation(at) ?? end(at),
         damage: electionSafetyViolation,
       };
     };
@@ -64,13 +59,14 @@ export const modelCheckSpec: ExerciseModelCheck = {
       world(empty, [1, 1], { apart, copies: 1 }),
       world({ ...empty, n4: [] }, [1, 1], { apart }),
       world({ ...empty, n4: [] }, [1, 0], { copies: 1 }),
+      world({ ...empty, n4: [] }, [2, 0], { apart }),
       world(behind, [1, 1], {
         end: ({ nodes }) =>
-          (nodes['n3']!.state as Server).role.kind === 'leader'
+          (nodes['n3']!.state as State).role.kind === 'leader'
             ? 'n3 is the leader, but lacks a committed entry.'
             : null,
       }),
-      world(empty, [1, 1], { end: (at) => findLeaderlessTerm(at) ?? findServerUnawareOfLeader(at) }),
+      world(empty, [1, 1], { end: findLeaderlessTerm }),
     ];
   },
 };
@@ -82,51 +78,55 @@ interface ModelOptions {
   readonly end: (at: GlobalState) => string | null;
 }
 
-function findViolation(at: GlobalState): string | null {
-  const { packets, nodes } = at;
-  const toItself = packets.find(({ from, to }) => from === to);
-  if (toItself) return `${toItself.from} sends a message to itself.`;
-  const silent = Object.keys(nodes).find((name) => !nodes[name]!.timers.includes('election'));
-  if (silent !== undefined) return `The election timer of ${silent} is no longer running.`;
-  if ((nodes['n2']!.state as Server).role.kind === 'candidate')
-    return 'n2 requests votes, although its election timer hasn’t fired.';
-  return electionRuleViolation(at) ?? findLeaderThatStartedElection(at);
+/** The exercise's server as plain data, with its role as the election invariants expect it. */
+interface State extends Omit<Server, 'role' | 'votes'> {
+  readonly role: { readonly kind: Server['role'] };
+  readonly votes: readonly string[];
 }
 
-const serverWith = (electing: typeof reference, logs: Logs): Program<Server, Message> => ({
-  init: (self) => ({
-    self,
+type Message =
+  | ({ readonly kind: 'RequestVote' } & RequestVote)
+  | ({ readonly kind: 'RequestVoteReply' } & RequestVoteReply);
+
+const toState = (server: Server): State => ({
+  ...server,
+  role: { kind: server.role },
+  votes: [...server.votes].sort(),
+});
+
+const electionTimer = setTimer('election', 150);
+
+const serverWith = (electing: typeof reference, logs: Logs): Program<State, Message> => ({
+  init: (id) => ({
+    id,
     members: Object.keys(logs),
-    currentTerm: Math.max(0, ...logs[self]!),
+    currentTerm: Math.max(0, ...logs[id]!),
     votedFor: null,
-    log: logs[self]!.map((term) => ({ term, command: 'set x 1' })),
-    role: { kind: 'follower', leader: null },
-    commitIndex: 0,
+    role: { kind: 'follower' },
+    votes: [],
+    lastLogIndex: logs[id]!.length,
+    lastLogTerm: logs[id]!.at(-1) ?? 0,
   }),
-  step(server, input) {
-    const toStepResult = ({ server: state, effects }: Step) => ({
-      state,
-      effects: effects.map((effect) => (effect.kind === 'send' ? effect : setTimer(effect.timer, 150))),
-    });
-    if (input.kind === 'timer') return toStepResult(electing.handleTimeout(server));
-    if (input.kind !== 'message') return { state: server, effects: [setTimer('election', 150)] };
-    const { from, message } = input;
-    switch (message.kind) {
-      case 'RequestVoteReply':
-        return toStepResult(electing.handleRequestVoteReply(server, from, message));
-      case 'AppendEntries':
-        return toStepResult(electing.handleHeartbeat(server, from, message));
-      case 'AppendEntriesReply':
-        return { state: electing.observeTerm(server, message.term), effects: [] };
-      case 'RequestVote': {
-        const current = electing.observeTerm(server, message.term);
-        const { voter, reply } = handleRequestVote({ ...current, commitIndex: 0 }, from, message);
-        const { votedFor, currentTerm } = voter;
-        return {
-          state: { ...current, votedFor, currentTerm },
-          effects: [send(from, { kind: 'RequestVoteReply', ...reply })],
-        };
-      }
+  step(state, input) {
+    const server: Server = { ...structuredClone(state), role: state.role.kind, votes: new Set(state.votes) };
+    if (input.kind === 'timer' && server.role !== 'leader') {
+      const request: Message = { ...electing.startElection(server), kind: 'RequestVote' };
+      const others = state.members.filter((member) => member !== state.id);
+      return { state: toState(server), effects: [electionTimer, ...sendAll(others, request)] };
     }
+    if (input.kind !== 'message') return { state, effects: [electionTimer] };
+    const { from, message } = input;
+    if (message.kind === 'RequestVoteReply') {
+      electing.handleRequestVoteReply(server, from, { term: message.term, voteGranted: message.voteGranted });
+      return { state: toState(server), effects: [] };
+    }
+    const log = logs[state.id]!.map((term) => ({ term, command: 'set x 1' }));
+    const { voter, reply } = handleRequestVote({ ...state, log, commitIndex: 0 }, from, message);
+    const { currentTerm, votedFor } = voter;
+    const role: State['role'] = currentTerm > state.currentTerm ? { kind: 'follower' } : state.role;
+    return {
+      state: { ...state, currentTerm, votedFor, role },
+      effects: [send(from, { kind: 'RequestVoteReply', ...reply })],
+    };
   },
 });
