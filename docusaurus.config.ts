@@ -69,6 +69,7 @@ export default async function createConfig(): Promise<Config> {
               { to: '/hunts/', label: 'Bug hunts' },
               { to: '/review/', label: 'Review' },
               { to: '/guide/', label: 'Guide to the tools' },
+              { to: '/typescript/', label: 'TypeScript for Java and Go developers' },
             ],
           },
           { to: '/glossary/', label: 'Glossary', position: 'left' },
