@@ -1,6 +1,6 @@
 /**
  * `npm run maintain -- fuzz`: deterministic simulation testing of Raft, or of the capstone bank's reference
- * solutions, on all CPU cores. Each seed generates one storm: a run with random faults.
+ * solutions, on all CPU cores. Each seed generates one run with random faults.
  */
 import { fork } from 'node:child_process';
 import { availableParallelism } from 'node:os';
@@ -10,9 +10,13 @@ import type { CheckResult } from '../src/sim/index.ts';
 import { parseCommandLine } from './command-line.ts';
 
 const { seeds, first, seed, worker, bank } = readOptions();
-const { runStorm, describeStormFailure, describeStorm } = await (bank
-  ? import('../test/course/bank/storms.ts')
-  : import('../test/course/raft/storms.ts'));
+const { checkSeed, describeFailure, describeRun } = await (bank
+  ? import('../test/course/bank/fault-injection.ts')
+  : import('../test/course/raft/storms.ts').then((raft) => ({
+      checkSeed: raft.runStorm,
+      describeFailure: raft.describeStormFailure,
+      describeRun: raft.describeStorm,
+    })));
 
 /** The seeds, grouped by the result of checking the invariants. */
 type SeedsByResult = Readonly<Record<CheckResult['kind'], number[]>>;
@@ -22,7 +26,7 @@ const emptyResults = (): SeedsByResult => ({ kept: [], broken: [], unknown: [] }
 const seedsPerBatch = bank ? 50 : 500;
 
 if (worker) runWorker();
-else if (seed !== undefined) console.log(describeStorm(seed));
+else if (seed !== undefined) console.log(describeRun(seed));
 else await fuzz(first, seeds);
 
 function readOptions() {
@@ -81,7 +85,7 @@ async function fuzz(first: number, count: number): Promise<void> {
     console.log(`${broken.length} of ${count} runs violated an invariant, with seeds ${broken.join(', ')}.`);
   if (unknown.length > 0)
     console.log(`${unknown.length} of ${count} runs were inconclusive, with seeds ${unknown.join(', ')}.`);
-  console.log(`\n${describeStormFailure(Math.min(...(broken.length > 0 ? broken : unknown)))}`);
+  console.log(`\n${describeFailure(Math.min(...(broken.length > 0 ? broken : unknown)))}`);
   process.exitCode = 1;
 
   function runProcess(): Promise<void> {
@@ -108,7 +112,7 @@ async function fuzz(first: number, count: number): Promise<void> {
 function runWorker(): void {
   process.on('message', ({ first, end }: { readonly first: number; readonly end: number }) => {
     const results = emptyResults();
-    for (let seed = first; seed < end; seed++) results[runStorm(seed).kind].push(seed);
+    for (let seed = first; seed < end; seed++) results[checkSeed(seed).kind].push(seed);
     process.send!(results);
   });
 }

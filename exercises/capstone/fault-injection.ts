@@ -1,130 +1,82 @@
 /**
- * Combine your parts into one state machine: the bank. Every server in your
- * Raft cluster runs it, and applies the same commands, which are lines of text,
- * in the same order. The tests then run storms: simulations with randomly
- * injected faults. Servers crash, messages are lost, customers retry from other
- * devices, days end, and the fee rule changes.
+ * Your colleague's glue code now connects your components into one state
+ * machine, which runs on your Raft servers. It has three bugs. One is in the
+ * lesson, and is shown below. For the others, the tests inject random faults,
+ * and shrink a failing run to a few lines. Use those reports to fix them.
  *
- * - Every line gets a response. A line is an order, a new day or a new fee
- *   rule, and `readLine` parses it. Respond to an order with its outcome, to
- *   the other two with `done`, and to a line that can't be parsed with
- *   `unreadable`.
- * - Only transfers pay a fee. The log contains only fee rules that all servers
- *   know.
- * - The audit trail gets an entry for each order that moved money.
- * - The statement read model requests its missing entries from each server in
- *   turn.
- * - Don't mutate the bank.
+ * ```text
+ * a3 on day 1: Ana pays 40.00 to Ben      (from her phone)
+ * day 2
+ * a3 on day 1: Ana pays 40.00 to Ben      (from her laptop)
+ *   → Ana was charged twice
+ * ```
  *
- * The bugs that can arise between the parts are for you, or the storms, to
- * find. If a storm violates an invariant, the test prints the shortest failing
- * scenario that it found, with a link to its timeline.
+ * - A request takes effect once, and every retry gets the same response until
+ *   the request expires.
+ * - Only the log decides the balances. A transfer pays the fee of the rule that
+ *   the log chose last, on every server and in every later release.
+ * - The audit trail has an entry for each request that moved money, with the
+ *   day on which it moved.
+ * - The statements catch up with the trail, and a final one never changes.
  */
 // Lesson: docs/09-capstone/03-fault-injection/index.mdx
-import { unfinished } from '#course/unfinished';
-import { entryOf, type Entry } from '#exercise/capstone/audit-trail';
-import type { Command } from '#exercise/capstone/ledger';
-import { newView, statementOf, take } from '#exercise/capstone/statement';
+import { appendEntry, type Entry } from '#exercise/capstone/audit-trail';
 import {
-  execute,
-  newBook,
+  handleRequest,
   startDay,
-  type Book,
-  type Order,
+  type BankState,
+  type PaymentRequest,
 } from '#exercise/capstone/idempotency-keys';
+import { StatementReadModel } from '#exercise/capstone/statement';
 import { createRaftNode } from '#exercise/raft/raft-node';
 
-export interface Bank {
-  readonly book: Book;
-  /** The number of the fee rule in force. */
-  readonly rule: number;
-  readonly trail: readonly Entry[];
+export interface Bank extends BankState {
+  feeRule: number;
+  trail: Entry[];
 }
 
-/** The bank after a line, and the response to the client. */
-export interface Transition {
-  readonly state: Bank;
-  readonly output: string;
-}
+export type BankCommand =
+  | { kind: 'request'; request: PaymentRequest }
+  | { kind: 'day'; day: number }
+  | { kind: 'fee-rule'; rule: number };
 
-/** Rule number → a function from a transfer's amount to its fee, in cents. */
-export type FeeRules = Readonly<Record<number, (cents: number) => number>>;
+/** Rule number → the fee for an amount. A later release can add rules. */
+export type FeeRules = Map<number, (cents: number) => number>;
 
-/** Given: the first rule is free, the second takes one percent. */
-export const feeRules: FeeRules = {
-  1: () => 0,
-  2: (cents) => Math.floor(cents / 100),
-};
-
-export type Line =
-  | { readonly kind: 'order'; readonly order: Order }
-  | { readonly kind: 'day'; readonly day: number }
-  | { readonly kind: 'fee-rule'; readonly rule: number };
-
-/**
- * Given: reads `a17 on day 1: Ana pays 40.00 to Ben`, `day 2` or `fee rule 2`.
- * Returns null for any other text.
- */
-export function readLine(text: string): Line | null {
-  const [, setting, number] = /^(day|fee rule) (\d+)$/.exec(text) ?? [];
-  if (setting === 'day') return { kind: 'day', day: Number(number) };
-  if (setting) return { kind: 'fee-rule', rule: Number(number) };
-  const [, id, day, words] = /^(\S+) on day (\d+): (.+)$/.exec(text) ?? [];
-  const command = words === undefined ? null : readCommand(words);
-  if (command === null) return null;
-  return { kind: 'order', order: { id: id!, day: Number(day), command } };
-}
-
-/**
- * Given: reads `open Ana`, `withdraw 5.00 from Ana`, `Ana pays 40.00 to Ben` …
- * No account can be called `cash`: in the trail, it is the money outside.
- */
-function readCommand(words: string): Command | null {
-  if (words.split(' ').includes('cash')) return null;
-  const [, verb, name] = /^(open|close) (\S+)$/.exec(words) ?? [];
-  if (name) return { kind: verb as 'open' | 'close', account: name };
-  const cash = /^(deposit|withdraw) (\d+\.\d\d) (?:to|from) (\S+)$/.exec(words);
-  if (cash) {
-    const [, kind, amount, account] = cash as unknown as string[];
-    return {
-      kind: kind as 'deposit' | 'withdraw',
-      account: account!,
-      cents: centsIn(amount!),
-    };
-  }
-  const [, from, amount, to] =
-    /^(\S+) pays (\d+\.\d\d) to (\S+)$/.exec(words) ?? [];
-  if (!to) return null;
-  return { kind: 'transfer', from: from!, to, cents: centsIn(amount!) };
-}
-
-/** Given: 19.99 * 100 would be 1998.9999999999998. */
-const centsIn = (amount: string): number => Number(amount.replace('.', ''));
-
-/** Executes an order under the current fee rule. */
-function carryOut(bank: Bank, order: Order, rules: FeeRules): Transition {
-  unfinished('calculate the fee, execute the order, and add an entry to the trail if money moved');
-}
-
-/** Applies the next line of the log. A later release has more fee rules. */
-export function applyLine(
+/** Every server calls this for each committed command. Returns the response. */
+export function applyCommand(
   bank: Bank,
-  text: string,
+  command: BankCommand,
   rules: FeeRules,
-): Transition {
-  unfinished('parse the line, and execute it');
+): string {
+  if (command.kind === 'day') {
+    startDay(bank, command.day);
+    bank.records.clear();
+    return 'done';
+  }
+  if (command.kind === 'fee-rule') {
+    bank.feeRule = command.rule;
+    return 'done';
+  }
+  const { request } = command;
+  const feeFor = rules.get(bank.feeRule)!;
+  const fee =
+    request.command.kind === 'transfer' ? feeFor(request.command.cents) : 0;
+  const before = balancesOf(bank);
+  const outcome = handleRequest(bank, request, fee);
+  appendEntry(bank.trail, request.day, request.key, before, balancesOf(bank));
+  return outcome;
 }
 
-/** The entries to send to a read model that has the trail up to `position`. */
-export function entriesAfter(bank: Bank, position: number): readonly Entry[] {
-  unfinished('return the entries that the read model is missing');
+/** Polled by the read model, which has applied the trail up to `position`. */
+export function entriesAfter(bank: Bank, position: number): Entry[] {
+  const recent = bank.trail.filter((entry) => entry.day === bank.today);
+  return recent.filter((entry) => entry.position > position);
 }
 
-/** Given: the state machine that your servers run. */
-export const bank = {
-  initial: { book: newBook, rule: 1, trail: [] } as Bank,
-  apply: (state: Bank, text: string) => applyLine(state, text, feeRules),
-};
+function balancesOf({ accounts }: Bank): Map<string, number> {
+  return new Map([...accounts].map(([id, { balance }]) => [id, balance]));
+}
 
-/** Given: your earlier solutions, which the storms also test. */
-export const parts = { createRaftNode, newView, take, statementOf };
+/** The tests also run these solutions of yours. */
+export const components = { createRaftNode, StatementReadModel };

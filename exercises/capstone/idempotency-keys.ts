@@ -1,89 +1,61 @@
 /**
- * Make the bank execute each order (a customer's request) once. A customer who
- * gets no response retries: a minute later from another device, or two days
- * later, after the whole bank has restarted. Client sessions don't cover that,
- * so the bank has to deduplicate orders itself.
+ * Ana sends Ben €40 from a train, and gets no response. Her laptop retries, a
+ * minute or a month later. Put deduplication in front of your ledger, so that
+ * she pays once, and the bank doesn't have to keep every key forever.
  *
- * The client gives each order an ID, its idempotency key, and the day on which
- * it was created. Every retry has the same ID, day and command.
+ * ```text
+ * day 1: a17 (created on day 1) → 'done', and Ana pays €40
+ * day 4: a17 again              → 'done', and nothing changes
+ * day 5: a17 again              → 'expired', and nothing changes
+ * ```
  *
- * - Execute a new order, and store a receipt: the order and its outcome. A
- *   rejection by the ledger is an outcome too.
- * - A retry changes nothing, and returns the outcome in the receipt, even if
- *   fees or balances have changed since.
- * - An ID belongs to one order. If a stored ID arrives with a different day or
- *   command, the client has a bug. Reject the order as `id-in-use`, and keep
- *   the receipt.
- * - An order is accepted on its own day and for `retryDays` days after it.
- *   After that, reject it as `too-old`, even if its ID is unknown, because it
- *   might already have been executed. Reject an order as `not-yet` if its day
- *   hasn't started. It gets no receipt, so the customer can retry on that day.
- * - Keep a receipt as long as its order can be accepted, and no longer.
- * - The day never goes backward. `startDay` starts a new day, and can skip
- *   days. A day that isn't later than today changes nothing.
- * - Don't mutate `book`. Return a new one.
+ * - A request is executed once. A retry gets the original outcome, even a
+ *   rejection by the ledger, whatever has changed since.
+ * - A request expires. Reject it as `expired` if today is more than
+ *   `RETENTION_DAYS` after its day. Accept any other, even one dated tomorrow.
+ * - Records don't pile up. After `startDay`, no expired request has one.
+ * - The day never goes backward. `startDay` can skip days, and ignores a day
+ *   that isn't later than today.
  */
 // Lesson: docs/09-capstone/02-transfers-and-audit-trail/index.mdx
 import { unfinished } from '#course/unfinished';
 import {
-  feesAccount,
-  post,
+  execute,
   type Accounts,
   type Command,
-  type Posted,
 } from '#exercise/capstone/ledger';
+import type { Outcome } from '#exercise/state-machines/bank-account';
 
-export interface Order {
-  /** The idempotency key: any string, unique to this order. */
-  readonly id: string;
-  /** The day on which the customer first sent the order. */
-  readonly day: number;
-  readonly command: Command;
+export const RETENTION_DAYS = 3;
+
+/** Every retry has the same key, day and command. */
+export interface PaymentRequest {
+  key: string; // the idempotency key
+  day: number; // when it was created, according to the customer's device
+  command: Command;
 }
 
-export type Outcome = Posted['outcome'] | 'id-in-use' | 'too-old' | 'not-yet';
-
-export interface Receipt {
-  readonly order: Order;
-  readonly outcome: Outcome;
+export interface IdempotencyRecord {
+  day: number;
+  outcome: Outcome;
 }
 
-export interface Book {
-  readonly accounts: Accounts;
-  readonly today: number;
-  /** Keyed by order ID. */
-  readonly receipts: Readonly<Record<string, Receipt>>;
+/** All of the replicated state. Both functions update it in place. */
+export interface BankState {
+  accounts: Accounts;
+  today: number;
+  records: Map<string, IdempotencyRecord>; // by idempotency key
 }
 
-/** On day 1, the only account is the bank's own. */
-export const newBook: Book = {
-  accounts: { [feesAccount]: { status: 'open', balance: 0 } },
-  today: 1,
-  receipts: {},
-};
-
-/** For how many days after its own day an order is accepted. */
-export const retryDays = 3;
-
-export interface Executed {
-  readonly book: Book;
-  readonly outcome: Outcome;
-  /** Whether this call created the order's receipt. */
-  readonly isNew: boolean;
+/** Handles a new or retried request. Pass `fee` on to `execute`. */
+export function handleRequest(
+  state: BankState,
+  request: PaymentRequest,
+  fee: number,
+): Outcome | 'expired' {
+  unfinished('execute the request, unless it is a retry or has expired');
 }
 
-/** Given: whether two orders are the same. The order of fields is ignored. */
-const isSame = (one: Order, other: Order): boolean =>
-  textOf(one) === textOf(other);
-const textOf = ({ id, day, command }: Order): string =>
-  JSON.stringify([id, day, Object.entries(command).sort()]);
-
-/** Handles a new or retried order. `fee` is today's fee. */
-export function execute(book: Book, order: Order, fee: number): Executed {
-  unfinished('execute a new order, deduplicate a retry, and reject the rest');
-}
-
-/** Starts a new day. */
-export function startDay(book: Book, day: number): Book {
-  unfinished('change the day, and drop the receipts that are no longer needed');
+export function startDay(state: BankState, day: number): void {
+  unfinished('advance the day, and delete the records that are no longer needed');
 }

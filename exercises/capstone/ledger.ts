@@ -1,28 +1,21 @@
 /**
- * Write a bank's ledger: many accounts, and transfers between them. Each
- * account is the state machine that you wrote in chapter 1. It protects only
- * its own balance, so the ledger must ensure that a transfer never creates or
- * destroys money.
+ * Ana sends Ben €40, but he has closed his account, and her money disappears.
+ * Each account is your state machine from chapter 1, and behaved correctly.
+ * Fix the ledger that connects them.
  *
- * - The sender of a transfer also pays a fee, which goes to the bank's own
- *   account, `fees`. The sender must have the amount plus the fee.
- * - A transfer is atomic. The sender, the receiver and `fees` can each reject
- *   their step. If one does, no account changes, and the outcome is that
- *   rejection.
- * - If the fee is 0, the transfer doesn't involve `fees`. Other commands are
- *   free, whatever the fee is.
- * - The sender and the receiver can be the same account, and either can be
- *   `fees`.
- * - An account that was never opened is missing from `accounts`. Any string can
- *   be a name, even `constructor`.
- * - The bank's total must stay exact, and numbers are exact only up to
- *   `Number.MAX_SAFE_INTEGER`. Reject a deposit as `invalid-amount` if the total of
- *   all balances would exceed that.
- * - A rejected command changes nothing. Don't mutate `accounts`. Return a new
- *   object.
+ * ```text
+ * Ana has 10000, and Ben's account is closed. She sends 4000 with a fee of 40.
+ *   → 'closed', and Ana still has 10000
+ * ```
+ *
+ * - The sender pays the amount and the fee, and must have both. The receiver
+ *   gets the amount, and `FEES` gets the fee, which can be 0.
+ * - A transfer is atomic. If any of the three accounts rejects its step, return
+ *   that rejection, and leave every account as it was.
+ * - A transfer never changes the total of all balances. That holds even if the
+ *   sender is also the receiver, or one of them is `FEES`.
  */
 // Lesson: docs/09-capstone/01-replicated-ledger/index.mdx
-import { unfinished } from '#course/unfinished';
 import {
   apply,
   newAccount,
@@ -31,42 +24,43 @@ import {
   type Outcome,
 } from '#exercise/state-machines/bank-account';
 
-export type Name = string;
-export type Accounts = Readonly<Record<Name, Account>>;
+/** The bank's own account. */
+export const FEES = 'fees';
 
-export type Command =
-  | { readonly kind: 'open' | 'close'; readonly account: Name }
-  | {
-      readonly kind: 'deposit' | 'withdraw';
-      readonly account: Name;
-      readonly cents: number;
-    }
-  | {
-      readonly kind: 'transfer';
-      readonly from: Name;
-      readonly to: Name;
-      readonly cents: number;
-    };
+/** By account ID. An account that was never opened can be missing. */
+export type Accounts = Map<string, Account>;
 
-/** The bank's own account. It must be open to receive a fee. */
-export const feesAccount = 'fees';
-
-export interface Posted {
-  readonly accounts: Accounts;
-  /** `done`, or an account's rejection. */
-  readonly outcome: Outcome;
+export interface Transfer {
+  kind: 'transfer';
+  from: string;
+  to: string;
+  cents: number;
 }
 
-/** Executes a command. The fee is in cents, and only transfers pay it. */
-export function post(
+export type Command = Transfer | (AccountCommand & { account: string });
+
+/** Updates `accounts` in place. Only a transfer pays the fee. */
+export function execute(
   accounts: Accounts,
   command: Command,
   fee: number,
-): Posted {
-  unfinished('execute the whole command, or none of it');
+): Outcome {
+  if (command.kind === 'transfer') return transfer(accounts, command, fee);
+  return applyTo(accounts, command.account, command);
 }
 
-/** The total of all balances, in cents. */
-export function total(accounts: Accounts): number {
-  unfinished('add up the balances of all open accounts');
+function transfer(accounts: Accounts, command: Transfer, fee: number): Outcome {
+  const { from, to, cents } = command;
+  const debit = cents + fee;
+  let outcome = applyTo(accounts, from, { kind: 'withdraw', cents: debit });
+  if (outcome !== 'done') return outcome;
+  outcome = applyTo(accounts, to, { kind: 'deposit', cents });
+  if (outcome !== 'done' || fee === 0) return outcome;
+  return applyTo(accounts, FEES, { kind: 'deposit', cents: fee });
+}
+
+function applyTo(accounts: Accounts, id: string, step: AccountCommand) {
+  const { account, outcome } = apply(accounts.get(id) ?? newAccount, step);
+  if (outcome === 'done') accounts.set(id, account);
+  return outcome;
 }

@@ -1,13 +1,15 @@
 import type { LaneStateBand } from '../figures/lanes/lanes.ts';
 import { balanceOf, referenceBank } from '../systems/bank/reference.ts';
-import { feeRules } from '../systems/bank/commands-and-fees.ts';
+import { toBankMachine } from '../systems/bank/components.ts';
+import { feeRules } from '../systems/bank/fees.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { Time } from '../sim/time.ts';
-import type { Bank, Book } from '../systems/bank/types.ts';
+import type { BankSnapshot as Bank } from '../systems/bank/types.ts';
 import type { Demo } from './demo.ts';
 import precomputed from './idempotency-key-expiry.json' with { type: 'json' };
 
 const time = [10, 145] as const;
+const machine = toBankMachine(referenceBank, feeRules);
 const latency = 10;
 /** The payment from Ana’s phone reaches the bank. */
 const paidAt = 30;
@@ -34,18 +36,18 @@ export default {
   play({ at, isFixed, seed }) {
     const newDayAt = paidAt + (seed === 0 ? 40 : 10 + seededRandom(seed).integer(81));
     // BEGIN DISPLAYED CODE
-    function newDay(book: Book) {
-      let receipts = {};
-      if (isFixed) receipts = book.receipts;
-      return { ...book, receipts };
+    function newDay(bank: Bank) {
+      let records = {};
+      if (isFixed) records = bank.records;
+      return { ...bank, records };
     }
     // END DISPLAYED CODE
     const apply = (bank: Bank, line: string): Bank => {
-      const { state } = referenceBank.applyLine(bank, line, feeRules);
-      return line.startsWith('day') ? { ...state, book: newDay(state.book) } : state;
+      const { state } = machine.apply(bank, line);
+      return line.startsWith('day') ? newDay(state) : state;
     };
     const opened = ['a1 on day 1: open Ana', 'b1 on day 1: open Ben', 'a2 on day 1: deposit 100.00 to Ana'];
-    let bank = opened.reduce(apply, referenceBank.initial);
+    let bank = opened.reduce(apply, machine.initial);
     const states = [{ at: time[0] as Time, bank }];
     const log = [
       { at: paidAt, line: payment },
@@ -56,14 +58,14 @@ export default {
       bank = apply(bank, line);
       states.push({ at, bank });
     }
-    const euros = (each: Bank) => balanceOf(each.book.accounts, 'Ana') / 100;
+    const euros = (each: Bank) => balanceOf(each.accounts, 'Ana') / 100;
     const isTwice = euros(bank) < 60;
     return {
       isBroken: isTwice,
       headline: isTwice ? 'Ana is charged twice.' : 'Ana is charged once.',
       why: isTwice
-        ? 'The bank deleted its receipt for a3 when the new day started, so the retry looked like a new transfer.'
-        : 'The bank still had its receipt for a3, so it returned the stored result.',
+        ? 'The bank deleted its record for a3 when the new day started, so the retry looked like a new transfer.'
+        : 'The bank still had its record for a3, so it returned the stored result.',
       draw: () => ({
         lanes: [
           {
@@ -76,7 +78,7 @@ export default {
               ...bandsOf(states, (each) => `€${euros(each)}`, 0),
               ...bandsOf(
                 states,
-                ({ book }) => ('a3' in book.receipts ? 'a3 stored' : book.today > 1 ? 'a3 deleted' : ''),
+                ({ records, today }) => ('a3' in records ? 'a3 stored' : today > 1 ? 'a3 deleted' : ''),
                 1,
               ),
             ],

@@ -15,7 +15,7 @@ import type { CompiledSolution } from './sandboxed-solution.ts';
 /** The exports that the labs need from each solution. */
 const requiredExports: Readonly<Record<ExerciseId, readonly string[]>> = {
   'state-machines/bank-account': ['apply', 'newAccount'],
-  'capstone/fault-injection': ['bank', 'parts'],
+  'capstone/fault-injection': ['applyCommand', 'components'],
   'raft/raft-node': ['createRaftNode'],
 };
 

@@ -45,7 +45,7 @@ const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
   'a bank account': (attack) =>
     tryMachine('state-machines/bank-account', "if (command.kind === 'open')", attack, accountCommands(10)),
   'a whole bank': (attack) =>
-    tryMachine('capstone/fault-injection', 'export const parts', attack, ['a1 on day 1: open Ana']),
+    tryMachine('capstone/fault-injection', 'export const components', attack, ['a1 on day 1: open Ana']),
   'a Raft server': async (attack) =>
     (await compileAndSmokeTestRaft(`${attack};${readReferenceSolution('raft/raft-node', repoRoot)}`)).message,
 };

@@ -16,7 +16,6 @@ const members = 'unique(it.members) && (!it.members || !it.self || it.members.in
 const invariants: Readonly<Record<string, string>> = {
   'aeron-cluster/retry-after-failover':
     'unique(it.bids, "correlationId") && sorted(it.bids, "correlationId")',
-  'capstone/statement': 'Object.values(it.lines ?? {}).every((lines) => sorted(lines, "position"))',
   'events/event-carried-state': 'unique(it.settled)',
   'events/read-your-writes': 'unique(it.waiting, "id")',
   'beyond-the-log/fencing': 'unique(it.jobs, "id")',

@@ -26,7 +26,7 @@ async function bankWith(changed = exercise, from = '', to = '') {
 const apply = (bank: CompiledSolution, ...lines: readonly string[]) =>
   withSandboxedSolution(bank, (answer) => sandboxedStateMachine(answer)(lines));
 
-it('generates several days of orders, with a new fee rule and retries', () => {
+it('generates several days of requests, with a new fee rule and retries', () => {
   const texts = log.map(({ text }) => text);
   expect(texts).toHaveLength(1_000);
   expect(texts.filter((text) => /^day /.test(text))).toEqual([
@@ -47,7 +47,7 @@ it('accounts for every cent of the reference', async () => {
   expect(messages).toEqual([
     expect.stringMatching(/^Deposited [\d.]+, withdrew [\d.]+, .* no money was created or lost\.$/),
     expect.stringMatching(
-      /^Customers submitted \d+ orders and retried \d+ times .* No order was executed twice\.$/,
+      /^Customers submitted \d+ requests and retried \d+ times .* No request was executed twice\.$/,
     ),
     'The closing balances on all 9 statements match the ledger.',
   ]);
@@ -56,20 +56,20 @@ it('accounts for every cent of the reference', async () => {
 
 it.each([
   [
-    'an order that is executed twice',
+    'a request that is executed twice',
     'capstone/idempotency-keys',
-    'if (receipt)',
-    'if (receipt && id === "")',
+    'if (record)',
+    'if (record && request.key === "")',
     /twice/,
   ],
-  ['a fee that vanishes', 'capstone/ledger', 'if (fee !== 0)', 'if (fee < 0)', /vanished from the bank/],
+  ['a fee that vanishes', 'capstone/ledger', 'if (fee > 0)', 'if (fee < 0)', /vanished from the bank/],
 ])('describes the bug in terms of money: %s', async (_, changed, from, to, message) => {
   const { passed, messages } = await auditInSandbox(await bankWith(changed, from, to), log);
   expect(messages).toEqual([expect.stringMatching(message)]);
   expect(passed).toBe(false);
 });
 
-it('shows the balances after each line, and names the line that throws', async () => {
+it('shows the balances after each command, and names the command that throws', async () => {
   const applied = await apply(await bankWith(), 'a1 on day 1: open Ana', 'a2 on day 1: deposit 5.00 to Ana');
   expect(applied[1]).toMatchObject({
     outcome: 'done',
@@ -77,10 +77,10 @@ it('shows the balances after each line, and names the line that throws', async (
   });
   const broken = await bankWith(
     'capstone/idempotency-keys',
-    'const { accounts, today',
-    "if (order.id === 'a3') throw new Error('no money');\n  const { accounts, today",
+    'const record =',
+    "if (request.key === 'a3') throw new Error('no money');\n  const record =",
   );
   await expect(apply(broken, 'a3 on day 1: open Ana')).rejects.toThrow(
-    /^Line \d+ of capstone\/idempotency-keys: Error: no money\. The line was “a3 on day 1: open Ana”\.$/,
+    /^Line \d+ of capstone\/idempotency-keys: Error: no money\. The command was “a3 on day 1: open Ana”\.$/,
   );
 });

@@ -1,5 +1,5 @@
-import type { Bank, BankMachine, BankComponents } from '../../systems/bank/index.ts';
-import { formatMoney } from '../../systems/bank/commands-and-fees.ts';
+import { applyText, createBank, type Bank, type BankComponents } from '../../systems/bank/index.ts';
+import { feeRules, formatMoney } from '../../systems/bank/fees.ts';
 import type { CommandResult } from '../sandboxed-state-machine.ts';
 import type { SolutionInsideSandbox, RpcHandlers } from '../sandboxed-solution.ts';
 import { auditBank } from './audit.ts';
@@ -10,34 +10,30 @@ import type { BankRequest } from './requests.ts';
  * whole log.
  */
 export function createBankRpcHandlers({ exports, guarded }: SolutionInsideSandbox): RpcHandlers {
-  const { bank, parts } = exports as unknown as {
-    readonly bank: BankMachine;
-    readonly parts: BankComponents;
+  const { applyCommand, components } = exports as unknown as Pick<BankComponents, 'applyCommand'> & {
+    readonly components: Pick<BankComponents, 'StatementReadModel'>;
   };
-  let state = bank.initial;
-  const applyOne = (line: string): CommandResult =>
+  const solution = { ...components, applyCommand };
+  const bank = createBank();
+  const applyOne = (text: string): CommandResult =>
     guarded(
-      () => {
-        const transition = bank.apply(state, line);
-        state = transition.state;
-        return { outcome: String(transition.output), state: summarizeBank(state) };
-      },
-      () => ` The line was “${line}”.`,
+      () => ({ outcome: String(applyText(solution, bank, text, feeRules)), state: summarizeBank(bank) }),
+      () => ` The command was “${text}”.`,
     );
   return {
-    apply: (lines: readonly string[]) => lines.map(applyOne),
-    audit: (log: readonly BankRequest[]) => auditBank({ bank, statements: parts, guarded }, log),
+    apply: (texts: readonly string[]) => texts.map(applyOne),
+    audit: (log: readonly BankRequest[]) => auditBank(solution, guarded, log),
   };
 }
 
 /** The balances and the last audit trail entry. The whole state would be a megabyte per command. */
-const summarizeBank = ({ book, rule, trail }: Bank): string =>
+const summarizeBank = ({ accounts, today, feeRule, trail }: Bank): string =>
   [
-    ...Object.entries(book.accounts).map(
+    ...[...accounts].map(
       ([name, account]) =>
         `${name} ${account.status === 'open' ? formatMoney(account.balance) : account.status}`,
     ),
-    `day ${book.today}`,
-    `fee rule ${rule}`,
+    `day ${today}`,
+    `fee rule ${feeRule}`,
     trail.length === 0 ? 'no entry' : `entry ${JSON.stringify(trail.at(-1))}`,
   ].join(', ');

@@ -14,67 +14,67 @@ import {
 import type { BankProperty, SubmittedCommand } from './differential-check.ts';
 import { isBankFunctionError } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
-import type { BankComponents } from './parts.ts';
+import type { BankComponents } from './components.ts';
 import { createRaftNode } from './reference.ts';
 import { shrinkWithoutFaults } from './shrink.ts';
-import { generateBankStorm } from './storm.ts';
+import { generateBankScenario } from './generate-scenario.ts';
 
-/** A storm that violated a property (`promise`), shrunk to a minimal scenario. */
-export interface BrokenStorm {
-  readonly promise: BankProperty;
+/** A run that violated a property, shrunk to a minimal scenario. */
+export interface FailingRun {
+  readonly property: BankProperty;
   /** What went wrong, and the scenario lines that cause it. */
-  readonly story: string;
+  readonly report: string;
   /** The text of the shortest scenario. */
   readonly scenario: string;
 }
 
-/** Limits the shrinking of a failing storm, because the learner is waiting for the result. */
+/** Limits the shrinking of a failing run, because the learner is waiting for the result. */
 const shrinkBudget = { runs: 45, events: 5_000, fewest: 4 };
 
 /**
- * Runs the storm of a seed against a learner's bank. If a property is violated, shrinks the scenario by
+ * Runs the scenario of a seed against a learner's bank. If a property is violated, shrinks the scenario by
  * removing lines for as long as the same property is still violated. Yields before each attempt, so that
  * callers can stay responsive.
  *
  * @returns null if the bank passes
  */
-export function* stormInSteps(parts: BankComponents, seed: number): Steps<BrokenStorm | null> {
-  const scenario = generateBankStorm(seed);
-  const first = runOnce(parts, scenario);
+export function* checkSeedInSteps(components: BankComponents, seed: number): Steps<FailingRun | null> {
+  const scenario = generateBankScenario(seed);
+  const first = runOnce(components, scenario);
   if (!first) return null;
-  const { promise: property } = first;
+  const { property } = first;
   const shrunk =
-    (yield* shrinkWithoutFaults(parts, property, first.received, scenario)) ??
-    (yield* shrinkStorm(parts, property, upTo(first.at, scenario)));
+    (yield* shrinkWithoutFaults(components, property, first.received, scenario)) ??
+    (yield* shrinkWithFaults(components, property, upTo(first.at, scenario)));
   if (!shrunk)
     return {
-      promise: property,
-      story: `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`,
+      property,
+      report: `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`,
       scenario: printScenario(scenario),
     };
   yield;
   const [sentence, ...details] = describeShrunk(shrunk);
   return {
-    promise: property,
-    story: [sentence, ...blameRaft(parts, scenario, first), ...details].join('\n'),
+    property,
+    report: [sentence, ...blameRaft(components, scenario, first), ...details].join('\n'),
     scenario: printScenario(shrunk.scenario),
   };
 }
 
-/** Shrinks a storm: first removes all faults of one kind at a time, and then single lines. */
-function* shrinkStorm(
-  parts: BankComponents,
+/** Shrinks a scenario: first removes all faults of one kind at a time, and then single lines. */
+function* shrinkWithFaults(
+  components: BankComponents,
   property: BankProperty,
-  storm: Scenario,
+  original: Scenario,
 ): Steps<ShrinkResult | null> {
-  const system = bankSystem(parts, property);
-  let scenario = storm;
+  const system = bankSystem(components, property);
+  let scenario = original;
   for (const kinds of faultKindGroups) {
     const script = scenario.script.filter(({ intervention: what }) => !kinds.includes(what.kind));
     if (script.length === scenario.script.length) continue;
     yield;
     const { failure, world } = runScenario(system, { ...scenario, script });
-    if (failure && (failure.of === 'rule') === (property === 'rules'))
+    if (failure && (failure.of === 'rule') === (property === 'execution'))
       scenario = upTo(world.now, { ...scenario, script });
   }
   return yield* shrinkInSteps(system, scenario, shrinkBudget);
@@ -98,50 +98,50 @@ const upTo = (end: Time, scenario: Scenario): Scenario => ({
   until: end,
 });
 
-/** The violation that the storm of a seed causes, or null if there is none. */
-export const findViolation = (parts: BankComponents, seed: number): StormFailure | null =>
-  runOnce(parts, generateBankStorm(seed));
+/** The violation in the run of a seed, or null if there is none. */
+export const findViolation = (components: BankComponents, seed: number): RunFailure | null =>
+  runOnce(components, generateBankScenario(seed));
 
-interface StormFailure {
-  readonly promise: BankProperty;
+interface RunFailure {
+  readonly property: BankProperty;
   readonly sentence: string;
   readonly at: Time;
   /** The commands that the bank had received when the property was violated. */
   readonly received: readonly SubmittedCommand[];
 }
 
-function runOnce(parts: BankComponents, scenario: Scenario): StormFailure | null {
-  const system = bankSystem(parts);
+function runOnce(components: BankComponents, scenario: Scenario): RunFailure | null {
+  const system = bankSystem(components);
   const { failure, world } = runScenario(system, scenario);
   if (!failure) return null;
   const { received: receivedCommands } = system.auditOf(world);
   return {
-    promise: violatedPropertyIn(system, world, failure),
+    property: violatedPropertyIn(system, world, failure),
     sentence: failure.sentence,
     at: world.now,
     received: receivedCommands,
   };
 }
 
-/** A state machine that throws or returns an invalid result violates the `rules` property. */
+/** A state machine that throws or returns an invalid result violates the `execution` property. */
 const violatedPropertyIn = (system: BankSystem, world: World, { of }: RunViolation): BankProperty =>
-  of === 'rule' ? 'rules' : system.flawIn(world)!.promise;
+  of === 'rule' ? 'execution' : system.violationIn(world)!.property;
 
 /**
- * Adds a hint if the bug is in the learner's Raft server, which is the case if the same storm passes on the
+ * Adds a hint if the bug is in the learner's Raft server, which is the case if the same scenario passes on the
  * reference servers. How the bank applies the log doesn't depend on the server, so only some violations
  * qualify.
  */
 function blameRaft(
-  parts: BankComponents,
+  components: BankComponents,
   scenario: Scenario,
-  { promise: property, sentence }: StormFailure,
+  { property, sentence }: RunFailure,
 ): readonly string[] {
   const mayBeRaft =
     property === 'raft' ||
-    property === 'answered' ||
-    (property === 'rules' && !isBankFunctionError(sentence));
-  if (!mayBeRaft || runOnce({ ...parts, createRaftNode }, scenario)) return [];
+    property === 'liveness' ||
+    (property === 'execution' && !isBankFunctionError(sentence));
+  if (!mayBeRaft || runOnce({ ...components, createRaftNode }, scenario)) return [];
   return [
     'The bug isn’t in your bank: this run passes on the reference Raft servers. Check your solution to raft/raft-node.',
   ];

@@ -6,29 +6,30 @@ import { deepEqual } from '../../lib/data/deep-equal.ts';
 import type { CommitHistory } from '../raft/invariants/commit-history.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { applyGuarded } from './guarded-apply.ts';
-import { feeRules, formatMoney, readLine, type Line } from './commands-and-fees.ts';
-import { toBankMachine } from './parts.ts';
+import { feeRules, formatMoney } from './fees.ts';
+import { parseCommand } from './parse-command.ts';
+import { toBankMachine } from './components.ts';
 import { balanceOf, referenceBank, total } from './reference.ts';
-import { describeCommand, describeOrder, describeDuplicateEffect } from './describe-orders.ts';
-import type { Bank, BankMachine, Entry, Order } from './types.ts';
+import { describeCommand, describeRequest, describeDuplicateEffect } from './describe-requests.ts';
+import type { BankCommand, BankMachine, BankSnapshot, Entry, PaymentRequest } from './types.ts';
 
 /** The properties that the bank must satisfy, in the order in which violations are reported. */
 export const bankProperties = [
-  'rules',
-  'once',
-  'money',
-  'trail',
+  'execution',
+  'idempotency',
+  'balances',
+  'audit-trail',
   'statement',
   'release',
   'raft',
-  'answered',
+  'liveness',
 ] as const;
 
 export type BankProperty = (typeof bankProperties)[number];
 
-/** A violated property (`promise`), and a message that explains it, with amounts where possible. */
+/** A violated property, and a message that explains it, with amounts where possible. */
 export interface BankViolation {
-  readonly promise: BankProperty;
+  readonly property: BankProperty;
   readonly sentence: string;
 }
 
@@ -41,7 +42,7 @@ export interface SubmittedCommand {
 
 /** A command that took effect. A request that appears in the log again doesn't (§8 of the Raft paper). */
 export interface AppliedCommand extends SubmittedCommand {
-  readonly line: Line | null;
+  readonly parsed: BankCommand | null;
   readonly output: string;
 }
 
@@ -50,12 +51,12 @@ export interface DifferentialChecker {
   /**
    * Applies entries up to the last committed one, and returns the first violation.
    *
-   * @throws WorldError if the bank throws, mutates its arguments or isn't deterministic
+   * @throws WorldError if the bank throws or isn't deterministic
    */
   follow(committed: CommitHistory): BankViolation | undefined;
   apply(submitted: SubmittedCommand): BankViolation | undefined;
   /** The bank's state after `index` log entries. */
-  after(index: number): Bank | undefined;
+  after(index: number): BankSnapshot | undefined;
   /** The number of states: one before the first entry, and one after each. */
   readonly length: number;
   readonly applied: readonly AppliedCommand[];
@@ -68,7 +69,7 @@ export function createDifferentialChecker(machine: BankMachine): DifferentialChe
   const applied: AppliedCommand[] = [];
   const received: SubmittedCommand[] = [];
   const latest = new Map<NodeId, number>();
-  const banks: Bank[] = [machine.initial];
+  const banks: BankSnapshot[] = [machine.initial];
   let expected = referenceMachine.initial;
 
   function apply(submitted: SubmittedCommand): BankViolation | undefined {
@@ -77,10 +78,10 @@ export function createDifferentialChecker(machine: BankMachine): DifferentialChe
     const before = banks.at(-1)!;
     const { state: after, output } = applyGuarded(machine, before, text);
     const referenceResult = referenceMachine.apply(expected, text);
-    const line = readLine(text);
-    const step: AuditedCommand = { client, text, line, before, after, output, expected, referenceResult };
+    const parsed = parseCommand(text);
+    const step: AuditedCommand = { client, text, parsed, before, after, output, expected, referenceResult };
     const violation = compareWithReferenceBank(step, applied);
-    applied.push({ ...submitted, line, output });
+    applied.push({ ...submitted, parsed, output });
     banks.push(after);
     expected = referenceResult.state;
     return violation;
@@ -115,12 +116,12 @@ export function createDifferentialChecker(machine: BankMachine): DifferentialChe
 export interface AuditedCommand {
   readonly client: NodeId;
   readonly text: string;
-  readonly line: Line | null;
-  readonly before: Bank;
-  readonly after: Bank;
+  readonly parsed: BankCommand | null;
+  readonly before: BankSnapshot;
+  readonly after: BankSnapshot;
   readonly output: string;
-  readonly expected: Bank;
-  readonly referenceResult: { readonly state: Bank; readonly output: string };
+  readonly expected: BankSnapshot;
+  readonly referenceResult: { readonly state: BankSnapshot; readonly output: string };
 }
 
 /** Compares the result of one command with the reference bank's. */
@@ -128,92 +129,97 @@ export function compareWithReferenceBank(
   step: AuditedCommand,
   earlier: readonly AppliedCommand[],
 ): BankViolation | undefined {
-  const { line, text, after, referenceResult } = step;
-  if (line?.kind === 'order') return checkOrder(step, line.order, earlier);
+  const { parsed, text, after, referenceResult } = step;
+  if (parsed?.kind === 'request') return checkRequest(step, parsed.request, earlier);
   if (changedBalance(after, referenceResult.state) !== undefined)
-    return { promise: 'money', sentence: `The command “${text}” moved money, but it isn’t an order.` };
-  if (after.book.today !== referenceResult.state.book.today)
     return {
-      promise: 'once',
-      sentence: `After the command “${text}”, the bank is at day ${after.book.today}, but should be at day ${referenceResult.state.book.today}.`,
+      property: 'balances',
+      sentence: `The command “${text}” moved money, but it isn’t a payment request.`,
+    };
+  if (after.today !== referenceResult.state.today)
+    return {
+      property: 'idempotency',
+      sentence: `After the command “${text}”, the bank is at day ${after.today}, but should be at day ${referenceResult.state.today}.`,
     };
   if (after.trail.length !== step.before.trail.length)
     return {
-      promise: 'trail',
+      property: 'audit-trail',
       sentence: `The command “${text}” moved no money, but the audit trail went from ${formatEntryCount(step.before)} to ${formatEntryCount(after)}.`,
     };
   return undefined;
 }
 
-function checkOrder(
+function checkRequest(
   step: AuditedCommand,
-  order: Order,
+  request: PaymentRequest,
   earlier: readonly AppliedCommand[],
 ): BankViolation | undefined {
   const { before, after, referenceResult, output } = step;
   const name = changedBalance(after, referenceResult.state);
   const first = earlier.find(
-    ({ line, output }) => line?.kind === 'order' && line.order.id === order.id && output === 'done',
+    ({ parsed, output }) =>
+      parsed?.kind === 'request' && parsed.request.key === request.key && output === 'done',
   );
   if (name !== undefined && first && changedBalance(step.expected, referenceResult.state) === undefined)
-    return { promise: 'once', sentence: describeDuplicate(step, order, first) };
-  if (name !== undefined) return { promise: 'money', sentence: describeWrongBalance(step, order, name) };
+    return { property: 'idempotency', sentence: describeDuplicate(step, request, first) };
+  if (name !== undefined)
+    return { property: 'balances', sentence: describeWrongBalance(step, request, name) };
   const [was, should] = [output === 'done', referenceResult.output === 'done'];
   if (was !== should || statusOf(after) !== statusOf(referenceResult.state))
     return {
-      promise: 'once',
-      sentence: first
-        ? `For order ${order.id}, ${describeOrder(order)}, the bank first responded “${first.output}”. When the order was retried, it responded “${output}”.`
-        : `For order ${order.id}, ${describeOrder(order)}, expected the response “${referenceResult.output}”, but received “${output}”.`,
+      property: 'idempotency',
+      sentence:
+        first && should
+          ? `For request ${request.key}, ${describeRequest(request)}, the bank first responded “${first.output}”. When the request was retried, it responded “${output}”.`
+          : `For request ${request.key}, ${describeRequest(request)}, expected the response “${referenceResult.output}”, but received “${output}”.`,
     };
   const violation = checkTrail(
     before.trail,
     after.trail,
     referenceResult.state.trail.slice(step.expected.trail.length),
-    order,
+    request,
   );
-  return violation === undefined ? undefined : { promise: 'trail', sentence: violation };
+  return violation === undefined ? undefined : { property: 'audit-trail', sentence: violation };
 }
 
-const formatEntryCount = ({ trail }: Bank): string =>
+const formatEntryCount = ({ trail }: BankSnapshot): string =>
   trail.length === 1 ? '1 entry' : `${trail.length} entries`;
 
 /** The name of an account whose balance differs between two banks. */
-function changedBalance({ book: one }: Bank, { book: other }: Bank): string | undefined {
-  if (one.accounts === other.accounts) return undefined;
+function changedBalance(one: BankSnapshot, other: BankSnapshot): string | undefined {
   const names = [...new Set([...Object.keys(one.accounts), ...Object.keys(other.accounts)])];
   // Prefer a customer to the bank's own account, which comes first, because the message is easier to follow.
   return names.findLast((name) => balanceOf(one.accounts, name) !== balanceOf(other.accounts, name));
 }
 
-const statusOf = ({ book }: Bank): string =>
-  Object.entries(book.accounts)
+const statusOf = (bank: BankSnapshot): string =>
+  Object.entries(bank.accounts)
     .flatMap(([name, { status }]) => (status === 'new' ? [] : [`${name} ${status}`]))
     .sort()
     .join();
 
 function describeDuplicate(
   { client, before }: AuditedCommand,
-  { id, command }: Order,
+  { key, command }: PaymentRequest,
   first: AppliedCommand,
 ): string {
   const again =
     first.client === client ? `from ${client} again` : `from ${first.client}, and again from ${client}`;
-  const { today } = before.book;
-  const day = first.line?.kind === 'order' && first.line.order.day < today ? ` on day ${today}` : '';
-  return `${describeCommand(command)} once and ${describeDuplicateEffect(command)}, because order ${id} came ${again}${day}, and the bank executed it again.`;
+  const { today } = before;
+  const day = first.parsed?.kind === 'request' && first.parsed.request.day < today ? ` on day ${today}` : '';
+  return `${describeCommand(command)} once and ${describeDuplicateEffect(command)}, because request ${key} came ${again}${day}, and the bank executed it again.`;
 }
 
 function describeWrongBalance(
   { before, after, referenceResult, output }: AuditedCommand,
-  { id, command }: Order,
+  { key, command }: PaymentRequest,
   name: string,
 ): string {
-  const [was, is, should] = [before, after, referenceResult.state].map(({ book }) =>
-    formatMoney(balanceOf(book.accounts, name)),
+  const [was, is, should] = [before, after, referenceResult.state].map((bank) =>
+    formatMoney(balanceOf(bank.accounts, name)),
   );
-  const lost = total(referenceResult.state.book.accounts) - total(after.book.accounts);
-  const summary = `${describeCommand(command)} under fee rule ${referenceResult.state.rule}, as order ${id}, and the bank responded “${output}”.`;
+  const lost = total(referenceResult.state.accounts) - total(after.accounts);
+  const summary = `${describeCommand(command)} under fee rule ${referenceResult.state.feeRule}, as request ${key}, and the bank responded “${output}”.`;
   const account = `The balance of ${name} went from ${was} to ${is}. It should be ${should}.`;
   if (lost === 0) return `${summary} ${account}`;
   return `${summary} ${account} So ${formatMoney(Math.abs(lost))} ${lost > 0 ? 'vanished from the bank' : 'appeared from nowhere'}.`;
@@ -224,9 +230,9 @@ function checkTrail(
   before: readonly Entry[],
   after: readonly Entry[],
   expectedEntries: readonly Entry[],
-  order: Order,
+  request: PaymentRequest,
 ): string | undefined {
-  const what = `order ${order.id}, ${describeOrder(order)}`;
+  const what = `request ${request.key}, ${describeRequest(request)}`;
   if (after.length < before.length || before.some((entry, at) => !deepEqual(entry, after[at])))
     return `When the bank executed ${what}, it changed earlier entries of the audit trail.`;
   const [entry, second] = after.slice(before.length);
@@ -236,8 +242,8 @@ function checkTrail(
   if (second) return `The audit trail has two entries for ${what}.`;
   if (!entry || !expected) return undefined;
   if (entry.day !== expected.day)
-    return `The bank executed ${what}, on day ${expected.day}. The audit trail says day ${entry.day}, but that day’s statement was already final.`;
-  for (const field of ['position', 'order', 'rule'] as const)
+    return `The bank executed ${what}, on day ${expected.day}, but the audit trail says day ${entry.day}. The money appears on the wrong day’s statement, which can already be final.`;
+  for (const field of ['position', 'key'] as const)
     if (entry[field] !== expected[field])
       return `In the audit trail, the entry for ${what}, has ${field} ${entry[field]}. It should be ${expected[field]}.`;
   const sums = (postings: Entry['postings']) =>

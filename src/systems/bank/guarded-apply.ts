@@ -2,34 +2,33 @@ import { describeFirstDifference, formatValueCompactly } from '../../lib/text/de
 import { deepFreeze } from '../../lib/data/deep-freeze.ts';
 import { NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
 import { WorldError } from '../../sim/index.ts';
-import type { Bank, BankMachine, Transition } from './types.ts';
+import type { BankSnapshot, BankMachine, Transition } from './types.ts';
 
 /**
  * Applies a command with the learner's state machine.
  *
- * @throws WorldError that names the function and the command, if it throws or returns anything but a bank and
- * an output
+ * @throws WorldError that names the function and the command, if it throws, or its response or a balance is
+ * invalid
  */
-export function applyValidated({ apply }: BankMachine, bank: Bank, text: string): Transition {
-  const result = withErrorContext('applyLine', `at “${text}”`, () => apply(bank, text));
+export function applyValidated({ apply }: BankMachine, bank: BankSnapshot, text: string): Transition {
+  const result = withErrorContext('applyCommand', `at “${text}”`, () => apply(bank, text));
   const problem = validateResult(result);
-  if (problem !== undefined) throw new WorldError(`applyLine ${problem} at “${text}”.`);
+  if (problem !== undefined) throw new WorldError(`applyCommand ${problem} at “${text}”.`);
   return result;
 }
 
 /**
- * Like `applyValidated`, but also checks determinism: it freezes the input, blocks clocks and random numbers,
- * and applies the command twice.
+ * Like `applyValidated`, but also checks determinism: it blocks clocks and random numbers, and applies the command twice.
  */
-export function applyGuarded({ initial, apply }: BankMachine, bank: Bank, text: string): Transition {
+export function applyGuarded({ initial, apply }: BankMachine, bank: BankSnapshot, text: string): Transition {
   const applySealed = () =>
-    runDeterministic('applyLine', () => apply(bank, text), 'use only the function’s arguments');
+    runDeterministic('applyCommand', () => apply(bank, text), 'use only the function’s arguments');
   deepFreeze(bank);
   const result = deepFreeze(applyValidated({ initial, apply: applySealed }, bank, text));
   const difference = describeFirstDifference(result, apply(bank, text));
   if (difference)
     throw new WorldError(
-      `applyLine isn’t deterministic. Called twice with the same bank and “${text}”, it returned different results: ${difference.path} was ${difference.one}, and then ${difference.other}. Keep all of its state in the bank.`,
+      `applyCommand isn’t deterministic. Called twice with the same bank and “${text}”, it returned different results: ${difference.path} was ${difference.one}, and then ${difference.other}. Keep all of its state in the bank.`,
     );
   return result;
 }
@@ -49,7 +48,7 @@ function formatError(name: string, where: string, error: unknown): string {
   const what = error instanceof Error ? `${error.name}: ${error.message}` : formatValueCompactly(error);
   const isInPlace =
     error instanceof TypeError && /read.?only|not extensible|Cannot (add|delete|assign)/i.test(error.message);
-  return `${name} ${isInPlace ? 'mutated its arguments' : 'threw'} ${where}: ${what}`;
+  return `${name} ${isInPlace ? 'changed an existing entry of the audit trail' : 'threw'} ${where}: ${what}`;
 }
 
 /**
@@ -57,23 +56,13 @@ function formatError(name: string, where: string, error: unknown): string {
  * calls them.
  */
 export const isBankFunctionError = (sentence: string): boolean =>
-  /^(applyLine|entriesAfter|take|statementOf)\b/.test(sentence);
+  /^(applyCommand|entriesAfter|StatementReadModel)\b/.test(sentence);
 
 /** What's wrong with a result, as a phrase that follows the function's name. Undefined if it's valid. */
-function validateResult(result: unknown): string | undefined {
-  if (!isRecord(result) || !isRecord(result['state'])) return 'did not return { state, output }';
-  const { state, output } = result;
-  if (typeof output !== 'string') return `returned an output that is not a string: ${JSON.stringify(output)}`;
-  const { book, rule, trail } = state;
-  if (!isRecord(book) || !isRecord(book['accounts']) || typeof rule !== 'number' || !Array.isArray(trail))
-    return 'returned a state that is not a bank with book, rule and trail';
-  for (const [name, account] of Object.entries(book['accounts'])) {
-    const balance = isRecord(account) && account['status'] === 'open' ? account['balance'] : 0;
+function validateResult({ state, output }: Transition): string | undefined {
+  if (typeof output !== 'string') return `returned ${formatValueCompactly(output)} instead of a response`;
+  for (const [name, { balance }] of Object.entries(state.accounts))
     if (!Number.isSafeInteger(balance))
-      return `left ${name} with ${String(balance)} cents, which isn’t a whole number,`;
-  }
+      return `left ${name} with ${balance} cents, which isn’t a whole number,`;
   return undefined;
 }
-
-const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -7,11 +7,11 @@ import {
   type BankViolation,
 } from './differential-check.ts';
 import { withErrorContext } from './guarded-apply.ts';
-import { feeRules, formatMoney } from './commands-and-fees.ts';
-import { toBankMachine, type BankComponents, type StatementView } from './parts.ts';
+import { feeRules, formatMoney } from './fees.ts';
+import { buildReadModel, toBankMachine, type BankComponents } from './components.ts';
 import { balanceOf } from './reference.ts';
 import { statementNodeId, type StatementState } from './statement-node.ts';
-import type { Bank } from './types.ts';
+import type { BankSnapshot } from './types.ts';
 
 /** Checks the invariants of one run. Call `check` after every event. */
 export interface BankMonitor {
@@ -19,11 +19,11 @@ export interface BankMonitor {
   check(): BankViolation | undefined;
 }
 
-export function createBankMonitor(parts: BankComponents, world: World): BankMonitor {
+export function createBankMonitor(components: BankComponents, world: World): BankMonitor {
   const checker = createChecker({ machines: false });
   const checkRaft = watchInvariants(world, checker);
-  const audit = createDifferentialChecker(toBankMachine(parts, feeRules));
-  const checkFinalStatements = watchStatement(parts, world, audit);
+  const audit = createDifferentialChecker(toBankMachine(components, feeRules));
+  const checkFinalStatements = watchStatement(components, world, audit);
   const members = world.nodes
     .filter((node) => node !== statementNodeId)
     .map((node) => ({ node, view: world.view(node), state: null as unknown }));
@@ -31,7 +31,7 @@ export function createBankMonitor(parts: BankComponents, world: World): BankMoni
     audit,
     check() {
       const raftViolation = checkRaft();
-      if (raftViolation) return { promise: 'raft', sentence: raftViolation.sentence };
+      if (raftViolation) return { property: 'raft', sentence: raftViolation.sentence };
       const changed = members.filter(({ view, state }) => view.state !== state);
       for (const member of changed) member.state = member.view.state;
       const violation = audit.follow(checker.committed);
@@ -54,25 +54,25 @@ function checkMember(
   { machine, lastApplied }: RaftServerView,
   { after }: DifferentialChecker,
 ): BankViolation | undefined {
-  const [actual, replayed] = [machine as Bank, after(lastApplied)];
+  const [actual, replayed] = [machine as BankSnapshot, after(lastApplied)];
   if (!replayed) return undefined;
-  const name = Object.keys(replayed.book.accounts).find(
-    (name) => balanceOf(actual.book.accounts, name) !== balanceOf(replayed.book.accounts, name),
+  const name = Object.keys(replayed.accounts).find(
+    (name) => balanceOf(actual.accounts, name) !== balanceOf(replayed.accounts, name),
   );
   if (name === undefined && actual.trail.length === replayed.trail.length) return undefined;
-  return { promise: 'raft', sentence: describeMismatch(node, lastApplied, actual, replayed, name) };
+  return { property: 'raft', sentence: describeMismatch(node, lastApplied, actual, replayed, name) };
 }
 
 function describeMismatch(
   node: string,
   entries: number,
-  actual: Bank,
-  replayed: Bank,
+  actual: BankSnapshot,
+  replayed: BankSnapshot,
   name: string | undefined,
 ): string {
   if (name === undefined)
     return `After ${entries} log entries, the audit trail on ${node} has ${actual.trail.length} entries, but should have ${replayed.trail.length}.`;
-  const [is, should] = [actual, replayed].map(({ book }) => formatMoney(balanceOf(book.accounts, name)));
+  const [is, should] = [actual, replayed].map((bank) => formatMoney(balanceOf(bank.accounts, name)));
   return `After ${entries} log entries, ${name} has ${is} on ${node}, but should have ${should}.`;
 }
 
@@ -86,7 +86,7 @@ export function checkMemberStates(
     const replayed = server && after(server.lastApplied);
     if (!replayed || deepEqual(server.machine, replayed)) continue;
     return {
-      promise: 'raft',
+      property: 'raft',
       sentence: `After ${server.lastApplied} log entries, the bank on ${node} differs from a replay of the same entries.`,
     };
   }
@@ -95,7 +95,7 @@ export function checkMemberStates(
 
 /** A statement that was final must never change. */
 function watchStatement(
-  parts: BankComponents,
+  components: BankComponents,
   world: World,
   audit: DifferentialChecker,
 ): () => BankViolation | undefined {
@@ -104,20 +104,21 @@ function watchStatement(
   const final = new Map<string, string>();
   let position = -1;
   return () => {
-    const { view } = node.state as StatementState;
-    if (view.position === position) return undefined;
-    position = view.position;
+    const state = node.state as StatementState;
+    if (state.position === position) return undefined;
+    position = state.position;
+    const getStatement = statementsOf(components, state);
     const bank = audit.after(audit.length - 1)!;
-    for (const name of Object.keys(bank.book.accounts))
-      for (let day = 1; day < bank.book.today; day++) {
-        const { closing, isFinal } = statementIn(parts, view, name, day);
-        // After a crash, the view can be older than before, and then it doesn't report this day as final.
+    for (const name of Object.keys(bank.accounts))
+      for (let day = 1; day < bank.today; day++) {
+        const { closing, isFinal } = getStatement(name, day);
+        // After a crash, the read model can be older than before, and then it doesn't report this day as final.
         if (!isFinal) continue;
         const [key, now] = [`${name} ${day}`, formatMoney(closing)];
         const before = final.get(key);
         if (before !== undefined && before !== now)
           return {
-            promise: 'statement',
+            property: 'statement',
             sentence: `The statement of ${name} for day ${day} was final, and ended with ${before}. Now it ends with ${now}.`,
           };
         final.set(key, now);
@@ -126,31 +127,36 @@ function watchStatement(
   };
 }
 
-const statementIn = (parts: BankComponents, view: StatementView, name: string, day: number) =>
-  withErrorContext('statementOf', `for ${name} on day ${day}`, () => parts.statementOf(view, name, day));
+/** Builds the read model of the statement node, and returns its query. */
+function statementsOf(components: BankComponents, { entries, position }: StatementState) {
+  const model = withErrorContext('StatementReadModel', `while applying entries 1 to ${position}`, () =>
+    buildReadModel(components, entries.slice(0, position)),
+  );
+  return (name: string, day: number) =>
+    withErrorContext('StatementReadModel', `for ${name} on day ${day}`, () => model.getStatement(name, day));
+}
 
 /** A statement that has caught up with the trail shows the balances of the bank. */
 export function checkStatement(
-  parts: BankComponents,
+  components: BankComponents,
   { nodes, state }: World,
-  bank: Bank,
+  bank: BankSnapshot,
 ): BankViolation | undefined {
   if (!nodes.includes(statementNodeId)) return undefined;
-  const { view } = state(statementNodeId) as StatementState;
-  const { book, trail } = bank;
-  if (view.position !== trail.length) {
-    const missing = trail[view.position];
+  const node = state(statementNodeId) as StatementState;
+  const missing = bank.trail[node.position];
+  if (missing)
     return {
-      promise: 'statement',
-      sentence: `The statement is stuck at entry ${view.position} of ${trail.length} in the audit trail.${missing ? ` Order ${missing.order} never reached it.` : ''}`,
+      property: 'statement',
+      sentence: `The statements are stuck after ${node.position} of ${bank.trail.length} audit trail entries. They never received request ${missing.key}, from day ${missing.day}, and it’s now day ${bank.today}.`,
     };
-  }
-  for (const name of Object.keys(book.accounts)) {
-    const { closing } = statementIn(parts, view, name, book.today);
-    const balance = balanceOf(book.accounts, name);
+  const getStatement = statementsOf(components, node);
+  for (const name of Object.keys(bank.accounts)) {
+    const { closing } = getStatement(name, bank.today);
+    const balance = balanceOf(bank.accounts, name);
     if (closing !== balance)
       return {
-        promise: 'statement',
+        property: 'statement',
         sentence: `${name} has ${formatMoney(balance)} in the bank, but the statement’s closing balance is ${formatMoney(closing)}.`,
       };
   }

@@ -1,35 +1,35 @@
 import { raftServer, type AnyServer } from '../raft/index.ts';
 import { send, type Disk, type NodeId } from '../../sim/index.ts';
 import { applyValidated, withErrorContext } from './guarded-apply.ts';
-import { feeRules } from './commands-and-fees.ts';
-import { toBankMachine, type BankComponents } from './parts.ts';
+import { feeRules } from './fees.ts';
+import { fromSnapshot, toBankMachine, type BankComponents } from './components.ts';
 import { statementNodeId, type AuditTrailMessage } from './statement-node.ts';
-import type { Bank, BankMachine } from './types.ts';
+import type { BankSnapshot, BankMachine } from './types.ts';
 
-/** How many entries a member sends to the statement in one message. */
+/** How many entries a member sends to the statement node in one message. */
 const entriesPerBatch = 3;
 
 /**
  * A member of the bank's cluster. Nodes named `s1`, `s2`, … run the reference Raft server with snapshots. All
- * others run `parts.createRaftNode`.
+ * others run `components.createRaftNode`.
  */
-export function memberProgram(parts: BankComponents, node: NodeId): AnyServer {
-  const bank = toBankMachine(parts, feeRules);
+export function memberProgram(components: BankComponents, node: NodeId): AnyServer {
+  const bank = toBankMachine(components, feeRules);
   const machine: BankMachine = { ...bank, apply: (state, text) => applyValidated(bank, state, text) };
-  const server = takesSnapshots(node) ? withSnapshots(machine) : parts.createRaftNode(machine);
+  const server = takesSnapshots(node) ? withSnapshots(machine) : components.createRaftNode(machine);
   return {
     init: (self, nodes) =>
       server.init(
         self,
         nodes.filter((each) => each !== statementNodeId),
       ) as unknown,
-    step(state: { readonly machine: Bank }, input) {
+    step(state: { readonly machine: BankSnapshot }, input) {
       if (input.kind === 'start') return server.step(state, { ...input, disk: jsonRoundTrip(input.disk) });
       const request = input.kind === 'message' ? (input.message as AuditTrailMessage) : null;
       if (request?.kind !== 'TrailRequest') return server.step(state, input);
       const { position } = request;
       const entries = withErrorContext('entriesAfter', `at position ${position}`, () =>
-        parts.entriesAfter(state.machine, position),
+        components.entriesAfter(fromSnapshot(state.machine), position),
       );
       const effects = Array.from({ length: Math.ceil(entries.length / entriesPerBatch) }, (_, index) =>
         send<AuditTrailMessage>(statementNodeId, {
@@ -44,7 +44,7 @@ export function memberProgram(parts: BankComponents, node: NodeId): AnyServer {
 
 export const takesSnapshots = (node: NodeId): boolean => /^s\d$/.test(node);
 
-/** The threshold is low, so that each member takes several snapshots in a storm. */
+/** The threshold is low, so that each member takes several snapshots in a run. */
 const withSnapshots = (machine: BankMachine): AnyServer =>
   raftServer(machine, { preVote: false, snapshotAfter: 5, entriesPerMessage: 4 });
 

@@ -1,18 +1,18 @@
 import { deepEqual } from '../../lib/data/deep-equal.ts';
 import type { DifferentialChecker, BankViolation } from './differential-check.ts';
-import { feeRules, formatMoney, nextFeeRules } from './commands-and-fees.ts';
-import { toBankMachine, type BankComponents } from './parts.ts';
+import { feeRules, formatMoney, nextFeeRules } from './fees.ts';
+import { toBankMachine, type BankComponents } from './components.ts';
 
 /**
  * Checks that replaying the log with the next release, which has more fee rules, produces the same audit
  * trail.
  */
 export function checkNextRelease(
-  parts: BankComponents,
+  components: BankComponents,
   { applied, after, length }: DifferentialChecker,
 ): BankViolation | undefined {
   const { trail } = after(length - 1)!;
-  const next = toBankMachine(parts, nextFeeRules);
+  const next = toBankMachine(components, nextFeeRules);
   let bank = next.initial;
   for (const { text } of applied) bank = next.apply(bank, text).state;
   if (deepEqual(bank.trail, trail)) return undefined;
@@ -23,7 +23,7 @@ export function checkNextRelease(
       : 'nothing',
   );
   return {
-    promise: 'release',
-    sentence: `The next release of the bank has ${Object.keys(nextFeeRules).length} fee rules instead of ${Object.keys(feeRules).length}. Replaying the log with it changes history: order ${trail[at]?.order} originally moved ${was}, but now moves ${is}.`,
+    property: 'release',
+    sentence: `The next release of the bank has ${nextFeeRules.size} fee rules instead of ${feeRules.size}. Replaying the log with it changes history: request ${trail[at]?.key} originally moved ${was}, but now moves ${is}.`,
   };
 }

@@ -1,8 +1,8 @@
 import type { Reply } from '../raft/index.ts';
 import type { NodeId, Time, Trace, TraceEvent, World } from '../../sim/index.ts';
 import type { AppliedCommand, BankViolation } from './differential-check.ts';
-import { readLine } from './commands-and-fees.ts';
-import { describeOrder } from './describe-orders.ts';
+import { parseCommand } from './parse-command.ts';
+import { describeRequest } from './describe-requests.ts';
 
 interface ClientCall {
   readonly client: NodeId;
@@ -28,7 +28,7 @@ export function checkResponses(
   applied: readonly AppliedCommand[],
 ): BankViolation | undefined {
   const calls = callsIn(events);
-  const raft = (sentence: string): BankViolation => ({ promise: 'raft', sentence });
+  const raft = (sentence: string): BankViolation => ({ property: 'raft', sentence });
   const known = new Set<ClientCall>();
   let latest: ClientCall | undefined;
   for (const { client, request, output } of applied) {
@@ -78,23 +78,25 @@ function callsIn(events: Trace['events']): ReadonlyMap<string, ClientCall> {
   return calls;
 }
 
-/** Checks liveness: every order must have received a response. */
-export function checkAllAnswered({ events }: Trace): BankViolation | undefined {
+/** Checks liveness: every request must have received a response. */
+export function checkLiveness({ events }: Trace): BankViolation | undefined {
   const last = new Map<string, ClientCall>();
   for (const each of callsIn(events).values()) {
-    const line = readLine(each.text);
-    const key = line?.kind === 'order' ? line.order.id : each.text;
+    const parsed = parseCommand(each.text);
+    const key = parsed?.kind === 'request' ? parsed.request.key : each.text;
     // One response is enough, whichever device receives it.
     if (each.hasResponse || !last.has(key)) last.set(key, each);
   }
-  const unanswered = [...last.values()].find(({ hasResponse }) => !hasResponse);
-  if (!unanswered) return undefined;
-  const line = readLine(unanswered.text);
+  const pending = [...last.values()].find(({ hasResponse }) => !hasResponse);
+  if (!pending) return undefined;
+  const parsed = parseCommand(pending.text);
   const what =
-    line?.kind === 'order' ? `order ${line.order.id}, ${describeOrder(line.order)}` : `“${unanswered.text}”`;
+    parsed?.kind === 'request'
+      ? `request ${parsed.request.key}, ${describeRequest(parsed.request)}`
+      : `“${pending.text}”`;
   return {
-    promise: 'answered',
-    sentence: `${unanswered.client} never received a response to ${what}, although the faults stopped long before the run ended.`,
+    property: 'liveness',
+    sentence: `${pending.client} never received a response to ${what}, although the faults stopped long before the run ended.`,
   };
 }
 

@@ -2,8 +2,9 @@ import { ddmin } from '../../sim/shrink/ddmin.ts';
 import { runScenario, WorldError, type Scenario, type ShrinkResult, type Steps } from '../../sim/index.ts';
 import { createDifferentialChecker, type BankProperty, type SubmittedCommand } from './differential-check.ts';
 import { bankSystem } from './cluster.ts';
-import { feeRules } from './commands-and-fees.ts';
-import { toBankMachine, type BankComponents } from './parts.ts';
+import { feeRules } from './fees.ts';
+import { toBankMachine, type BankComponents } from './components.ts';
+import { parseCommand } from './parse-command.ts';
 import { checkNextRelease } from './release-check.ts';
 
 /**
@@ -16,18 +17,18 @@ import { checkNextRelease } from './release-check.ts';
  * @returns null if the violation needs faults
  */
 export function* shrinkWithoutFaults(
-  parts: BankComponents,
+  components: BankComponents,
   property: BankProperty,
   received: readonly SubmittedCommand[],
   { seed, script }: Scenario,
 ): Steps<ShrinkResult | null> {
-  const system = bankSystem(parts, property);
+  const system = bankSystem(components, property);
   const runWithoutFaults = (lines: readonly SubmittedCommand[]) =>
     runScenario(system, faultFreeScenario(lines, seed)).failure;
   const isViolated =
     property === 'statement'
       ? (lines: readonly SubmittedCommand[]) => runWithoutFaults(lines) !== null
-      : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(parts, lines) === property;
+      : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(components, lines) === property;
   let runs = 0;
   function* stillFails(lines: readonly SubmittedCommand[]): Steps<boolean> {
     runs += 1;
@@ -35,10 +36,25 @@ export function* shrinkWithoutFaults(
     if (property === 'statement' || runs % 10 === 0) yield;
     return isViolated(lines);
   }
-  if (!(yield* stillFails(received))) return null;
-  const lines = yield* ddmin(received, stillFails);
+  // A request from a day that hasn't started is valid, but in a report it looks like the cause.
+  function* failsInDayOrder(lines: readonly SubmittedCommand[]): Steps<boolean> {
+    return withoutFutureRequests(lines).length === lines.length && (yield* stillFails(lines));
+  }
+  const inDayOrder = withoutFutureRequests(received);
+  const isReproduced = yield* stillFails(inDayOrder);
+  if (!isReproduced && !(yield* stillFails(received))) return null;
+  const lines = yield* isReproduced ? ddmin(inDayOrder, failsInDayOrder) : ddmin(received, stillFails);
   const failure = runWithoutFaults(lines);
   return failure && { scenario: faultFreeScenario(lines, seed), failure, lines: script.length, runs };
+}
+
+function withoutFutureRequests(lines: readonly SubmittedCommand[]): readonly SubmittedCommand[] {
+  let today = 1;
+  return lines.filter(({ text }) => {
+    const command = parseCommand(text);
+    if (command?.kind === 'day') today = Math.max(today, command.day);
+    return command?.kind !== 'request' || command.request.day <= today;
+  });
 }
 
 /** The cluster has a leader by then, and commits each command before the next one arrives. */
@@ -58,18 +74,18 @@ const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number): Sc
 });
 
 function propertyViolatedBy(
-  parts: BankComponents,
+  components: BankComponents,
   lines: readonly SubmittedCommand[],
 ): BankProperty | undefined {
-  const audit = createDifferentialChecker(toBankMachine(parts, feeRules));
+  const audit = createDifferentialChecker(toBankMachine(components, feeRules));
   try {
     for (const line of lines) {
       const violation = audit.apply(line);
-      if (violation) return violation.promise;
+      if (violation) return violation.property;
     }
-    return checkNextRelease(parts, audit)?.promise;
+    return checkNextRelease(components, audit)?.property;
   } catch (error) {
-    if (error instanceof WorldError) return 'rules';
+    if (error instanceof WorldError) return 'execution';
     throw error;
   }
 }

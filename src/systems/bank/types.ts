@@ -1,12 +1,24 @@
+import type { Entry } from '#solution/capstone/audit-trail';
+import type { IdempotencyRecord } from '#solution/capstone/idempotency-keys';
+import type { Account } from '#solution/state-machines/bank-account';
 import type { StateMachine } from '../voting/index.ts';
-import type { Bank } from '#solution/capstone/fault-injection';
 
-/** The types of the capstone's bank, which the learner writes in five steps. All of it is plain data that JSON can represent. */
-export type { Account } from '#solution/state-machines/bank-account';
-export type { Accounts, Command } from '#solution/capstone/ledger';
-export type { Book, Order, Receipt } from '#solution/capstone/idempotency-keys';
-export type { Entry, Posting } from '#solution/capstone/audit-trail';
+export type { Entry } from '#solution/capstone/audit-trail';
+export type { Bank, BankCommand, FeeRules } from '#solution/capstone/fault-injection';
+export type { PaymentRequest } from '#solution/capstone/idempotency-keys';
+export type { Command } from '#solution/capstone/ledger';
 export type { Statement } from '#solution/capstone/statement';
-export type { Bank, FeeRules, Transition } from '#solution/capstone/fault-injection';
 
-export type BankMachine = StateMachine<Bank, string, string>;
+/** A `Bank` as immutable data that JSON can represent, which the simulator and Raft's snapshots require. */
+export interface BankSnapshot {
+  readonly accounts: Readonly<Record<string, Account>>;
+  readonly today: number;
+  readonly records: Readonly<Record<string, IdempotencyRecord>>;
+  readonly feeRule: number;
+  readonly trail: readonly Entry[];
+}
+
+/** Its commands and responses are text. */
+export type BankMachine = StateMachine<BankSnapshot, string, string>;
+
+export type Transition = ReturnType<BankMachine['apply']>;

@@ -1,12 +1,13 @@
 import { bankSystem, referenceBank, type BankComponents } from '#course/bank';
 import { parseScenario, runScenario } from '#course/sim';
-import { dedupeFallbackReports, withReferenceFallback } from '#systems/harness/reference-fallback';
+import { buildReadModel, fromSnapshot, toSnapshot } from '#systems/bank/components';
+import { dedupeFallbackReports, isUnfinished } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'Three of your Raft servers run your bank, and another node builds the customer statements.',
   runsOn: ['n1', 'n2', 'n3', 'statement'],
-  does: 'runs its part of what you wrote in this chapter',
+  does: 'runs the components that you wrote in this chapter',
   scenario: `seed 1
 latency 5ms to 20ms
 at 400ms client Ana-phone sends a1 on day 1: open Ana to n1
@@ -45,44 +46,67 @@ until 4s`,
     { name: 'Drop one message in ten', lines: 'at 300ms loss 10%\nat 2200ms loss 0%' },
   ],
   build(own, onFallback) {
-    const { applyLine, entriesAfter } = withReferenceFallback(own, lines, onFallback);
+    const report = dedupeFallbackReports(onFallback);
+    const solution = own as Partial<BankComponents>;
+    function withFallback<Result>(
+      name: string,
+      run: (() => Result) | undefined,
+      fallback: () => Result,
+    ): Result {
+      try {
+        if (run) return run();
+      } catch (error) {
+        if (!isUnfinished(error)) throw error;
+      }
+      report(name);
+      return fallback();
+    }
+    const { applyCommand, entriesAfter } = solution;
     return bankSystem({
-      ...partsOf(own['parts'] as Partial<BankComponents>, dedupeFallbackReports(onFallback)),
-      applyLine,
-      entriesAfter,
+      ...withImplemented(own['components'] as Partial<BankComponents>, report),
+      applyCommand(bank, command, rules) {
+        // The solution can change the bank before it reaches unfinished code.
+        const before = fromSnapshot(toSnapshot(bank));
+        return withFallback('applyCommand', applyCommand && (() => applyCommand(bank, command, rules)), () =>
+          referenceBank.applyCommand(Object.assign(bank, before), command, rules),
+        );
+      },
+      entriesAfter: (bank, position) =>
+        withFallback('entriesAfter', entriesAfter && (() => entriesAfter(bank, position)), () =>
+          referenceBank.entriesAfter(bank, position),
+        ),
     });
   },
 };
-
-const { applyLine, entriesAfter } = referenceBank;
-const lines = { applyLine, entriesAfter };
 
 /**
  * Collects the learner's solutions to earlier exercises. The Raft server and the read model each have their
  * own state, so if any of their functions is unimplemented, the reference replaces the whole component.
  */
-function partsOf(own: Partial<BankComponents> = {}, onFallback: (name: string) => void): BankComponents {
-  const { createRaftNode, newView, take, statementOf } = own;
-  const raftPart = createRaftNode && isImplemented(() => smokeTest(createRaftNode)) && { createRaftNode };
-  const readModelPart = newView &&
-    take &&
-    statementOf &&
-    isImplemented(() => statementOf(take(newView, [firstEntry]), 'Ana', 1)) && { newView, take, statementOf };
-  if (!raftPart) onFallback('createRaftNode');
-  if (!readModelPart) onFallback('statementOf');
-  return { ...referenceBank, ...raftPart, ...readModelPart };
+function withImplemented(
+  own: Partial<BankComponents> = {},
+  onFallback: (name: string) => void,
+): BankComponents {
+  const { createRaftNode, StatementReadModel } = own;
+  const raft = createRaftNode && isImplemented(() => smokeTest(createRaftNode)) && { createRaftNode };
+  const readModel = StatementReadModel &&
+    isImplemented(() => buildReadModel({ StatementReadModel }, [firstEntry]).getStatement('Ana', 1)) && {
+      StatementReadModel,
+    };
+  if (!raft) onFallback('createRaftNode');
+  if (!readModel) onFallback('StatementReadModel');
+  return { ...referenceBank, ...raft, ...readModel };
 }
 
 const firstEntry = {
   position: 1,
   day: 1,
-  order: 'a1',
-  rule: 1,
+  key: 'a1',
   postings: [
     { account: 'Ana', cents: 100 },
     { account: 'cash', cents: -100 },
   ],
-} as const;
+};
 
 /** Any other error is a bug in the solution, which the real run will show. */
 function isImplemented(run: () => void): boolean {
@@ -94,7 +118,7 @@ function isImplemented(run: () => void): boolean {
   }
 }
 
-/** Smoke test: runs two orders through a cluster of these servers, and throws if that fails. */
+/** Smoke test: runs two requests through a cluster of these servers, and throws if that fails. */
 function smokeTest(createRaftNode: BankComponents['createRaftNode']): void {
   const system = bankSystem({ ...referenceBank, createRaftNode });
   const { failure } = runScenario(system, parseScenario(faultFreeScenario, system));

@@ -2,7 +2,7 @@ import { it } from 'vitest';
 import { transitiveExerciseDependencies } from '../../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { cachedSeedTest } from '../cached.ts';
-import { runStorm, describeStormFailure } from './storms.ts';
+import { checkSeed, describeFailure } from './fault-injection.ts';
 
 const exercise = 'capstone/fault-injection';
 const sources = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)].map(
@@ -10,7 +10,12 @@ const sources = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)
 );
 
 /** `npm run maintain -- fuzz --bank` runs more, if there is time. */
-it('the bank of the reference solutions satisfies every property in a storm', () =>
-  cachedSeedTest('bank-storms', [...sources, 'test/course/bank/storm.test.ts'], 150, (seed) => {
-    if (runStorm(seed).kind !== 'kept') throw new Error(describeStormFailure(seed));
-  }));
+it('the bank of the reference solutions satisfies every property under random faults', () =>
+  cachedSeedTest(
+    'bank-fault-injection',
+    [...sources, 'test/course/bank/fault-injection.test.ts'],
+    150,
+    (seed) => {
+      if (checkSeed(seed).kind !== 'kept') throw new Error(describeFailure(seed));
+    },
+  ));

@@ -1,5 +1,5 @@
-import { formatMoney } from './commands-and-fees.ts';
-import type { Command, Order } from './types.ts';
+import { formatMoney } from './fees.ts';
+import type { Command, PaymentRequest } from './types.ts';
 
 /** Describes a command as an action: `Ana paid Ben 40.00`. */
 export function describeCommand(command: Command): string {
@@ -23,8 +23,8 @@ export function describeDuplicateEffect(command: Command): string {
   return command.kind === 'open' || command.kind === 'close' ? 'was debited twice' : 'was charged twice';
 }
 
-/** Describes an order as a noun phrase: `the payment of 40.00 from Ana to Ben`. */
-export function describeOrder({ command }: Pick<Order, 'command'>): string {
+/** Describes a request as a noun phrase: `the payment of 40.00 from Ana to Ben`. */
+export function describeRequest({ command }: Pick<PaymentRequest, 'command'>): string {
   switch (command.kind) {
     case 'open':
       return `the account of ${command.account}`;

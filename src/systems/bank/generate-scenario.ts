@@ -3,8 +3,8 @@ import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '.
 import { randomBetween, scriptLine, faultsEndMs, randomTimes } from '../raft/fuzz/schedule.ts';
 import { crashesWithinSteps, delayedMessages, environmentFaults, randomFaults } from '../raft/fuzz/faults.ts';
 import { healAll } from '../raft/fuzz/storm.ts';
-import { feesAccount } from './reference.ts';
-import { formatMoney } from './commands-and-fees.ts';
+import { FEES } from './reference.ts';
+import { formatMoney } from './fees.ts';
 import { statementNodeId } from './statement-node.ts';
 
 /**
@@ -13,18 +13,21 @@ import { statementNodeId } from './statement-node.ts';
  */
 const faultsStartAt: Time = 700;
 const faultsEndAt: Time = faultsStartAt + faultsEndMs;
-/** After the faults end, every customer resends all their orders from the bank's counter. */
+/** After the faults end, every customer resends all their requests from the bank's counter. */
 const resendAllAt: Time = faultsEndAt + 700;
+
+/** A device creates a request this long before it sends it, so some requests are from an earlier day. */
+const offlineMs: Time = 500;
 
 const customers = ['Ana', 'Ben', 'Cleo'] as const;
 
 /**
- * Generates a random scenario for the bank from a seed. Customers send orders, and retry them from another
+ * Generates a random scenario for the bank from a seed. Customers send requests, and retry them from another
  * device. Meanwhile the day advances, the fee rule changes, members crash, and messages are lost. With even
  * seeds, the servers take snapshots.
  */
-export function generateBankStorm(seed: number): Scenario {
-  const random = randomStream(seed, 'bank storm');
+export function generateBankScenario(seed: number): Scenario {
+  const random = randomStream(seed, 'bank faults');
   const letter = seed % 2 === 0 ? 's' : 'n';
   const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, at) => `${letter}${at + 1}`);
   const generatedFaults = [
@@ -37,12 +40,12 @@ export function generateBankStorm(seed: number): Scenario {
   const nodes = [...members, statementNodeId];
   const faults = [...generatedFaults, ...healAll(nodes, generatedFaults)].map(afterSetup);
   const dayEnds = randomDayEnds(random);
-  const orders = customers.flatMap((name) => ordersOf(random, name, members, dayEnds));
-  const last = Math.max(...orders.map(({ at }) => at));
-  const script = [...faults, ...orders, ...adminRequests(random, members, dayEnds)].sort(
+  const requests = customers.flatMap((name) => requestsOf(random, name, members, dayEnds));
+  const last = Math.max(...requests.map(({ at }) => at));
+  const script = [...faults, ...requests, ...adminRequests(random, members, dayEnds)].sort(
     (one, other) => one.at - other.at,
   );
-  return { title: `Storm ${seed}`, system: '', seed, nodes, script, until: last + 800 };
+  return { title: `Seed ${seed}`, system: '', seed, nodes, script, until: last + 800 };
 }
 
 /** Shifts a fault to after the setup phase, because Raft's fault generators start at time 0. */
@@ -51,7 +54,7 @@ function afterSetup({ at, intervention: what }: ScriptLine): ScriptLine {
   return { at: at + faultsStartAt, intervention: moved };
 }
 
-/** In some storms, servers start elections although they have a live leader. */
+/** In some runs, servers start elections although they have a live leader. */
 const spuriousElections = (random: Random, members: readonly NodeId[]): ScriptLine[] =>
   random.chance(0.5)
     ? randomTimes(random, 150).map((at) =>
@@ -66,8 +69,8 @@ const requestToAnyMember =
   (at, client, command) =>
     scriptLine(at, { kind: 'request', client, to: random.pick(members), command });
 
-/** Generates all orders of one customer. Their IDs start with the customer's initial: a1, a2, … for Ana. */
-function ordersOf(
+/** Generates all requests of one customer. Their idempotency keys start with the customer's initial: a1, a2, … for Ana. */
+function requestsOf(
   random: Random,
   name: string,
   members: readonly NodeId[],
@@ -77,14 +80,14 @@ function ordersOf(
   const dayAt = (time: Time) => 1 + dayEnds.filter((dayEnd) => dayEnd <= time).length;
   const letter = name[0]!.toLowerCase();
   const [phone, laptop] = [`${name}-phone`, `${name}-laptop`];
-  const orders = [`open ${name}`, `deposit ${random.pick(['60.00', '100.00', '250.00'])} to ${name}`];
+  const setup = [`open ${name}`, `deposit ${random.pick(['60.00', '100.00', '250.00'])} to ${name}`];
   const lines = [
-    request(400, phone, `${letter}1 on day 1: ${orders[0]}`),
-    request(550, phone, `${letter}2 on day 1: ${orders[1]}`),
+    request(400, phone, `${letter}1 on day 1: ${setup[0]}`),
+    request(550, phone, `${letter}2 on day 1: ${setup[1]}`),
   ];
   const commands = lines.map(({ intervention: what }) => (what as { readonly command: string }).command);
   for (const at of randomTimes(random, random.pick([200, 350]))) {
-    const command = `${letter}${commands.length + 1} on day ${dayAt(faultsStartAt + at)}: ${randomCommand(random, name)}`;
+    const command = `${letter}${commands.length + 1} on day ${dayAt(faultsStartAt + at - offlineMs)}: ${randomCommand(random, name)}`;
     const [first, other] = random.chance(0.5) ? [phone, laptop] : [laptop, phone];
     commands.push(command);
     lines.push(request(faultsStartAt + at, first, command));
@@ -108,7 +111,7 @@ function randomCommand(random: Random, name: string): string {
     transfer,
     `deposit ${amount} to ${name}`,
     `withdraw ${amount} from ${name}`,
-    `${name} pays ${amount} to ${random.pick([feesAccount, name, 'Dora'])}`,
+    `${name} pays ${amount} to ${random.pick([FEES, name, 'Dora'])}`,
   ]);
 }
 
