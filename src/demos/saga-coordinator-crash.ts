@@ -10,19 +10,24 @@ import {
   type Program,
   type System,
 } from '../sim/index.ts';
-import {
-  carryOut,
-  onOutcome,
-  stepOf,
-  type Group,
-  type Outcome,
-  type Step,
-  type Transfer,
-} from '#solution/beyond-the-log/transfer-saga';
 import type { Demo } from './demo.ts';
 import precomputed from './saga-coordinator-crash.json' with { type: 'json' };
 
-type Message = Step | { readonly id: string; readonly outcome: Outcome };
+interface Step {
+  readonly id: string;
+  readonly account: string;
+  /** Negative for a debit. */
+  readonly euros: number;
+}
+/** Ana's €30 for Ben. No shard rejects a step here, so there's no refund. */
+interface Transfer {
+  readonly phase: 'debit' | 'credit' | 'completed';
+}
+interface Shard {
+  readonly balances: Readonly<Record<string, number>>;
+  readonly appliedIds: readonly string[];
+}
+type Message = Step | { readonly id: string; readonly outcome: 'done' };
 interface Coordinator {
   readonly transfer: Transfer | null;
   /** Whether it has sent the current step. */
@@ -59,10 +64,9 @@ export default {
         if (input.kind === 'start') return work((input.disk['transfer'] as Transfer | undefined) ?? null);
         if (input.kind === 'timer') return work(state.transfer);
         if (input.kind === 'request')
-          return { state: { transfer: thirtyFromAna, hasAsked: false }, effects: [] };
+          return { state: { transfer: { phase: 'debit' }, hasAsked: false }, effects: [] };
         if (!state.transfer || !('outcome' in input.message)) return { state, effects: [] };
-        const { id, outcome } = input.message;
-        const transfer = onOutcome(state.transfer, id, outcome);
+        const transfer = afterResponse(state.transfer, input.message.id);
         return { state: { transfer, hasAsked: transfer === state.transfer }, effects: [] };
       },
     };
@@ -85,9 +89,9 @@ export default {
       }
     }
     const programs: Readonly<Record<string, unknown>> = {
-      berlin: groupWith('ana'),
+      berlin: shardWith('ana'),
       program,
-      paris: groupWith('ben'),
+      paris: shardWith('ben'),
     };
     const system = { nodes: Object.keys(programs), program: (node: string) => programs[node] } as System;
     const world = startScenario(
@@ -104,7 +108,7 @@ export default {
       { checks: false },
     );
     world.run({ until: 600 });
-    const euros = (city: string, name: string) => (world.state(city) as Group).balances[name]!;
+    const euros = (city: string, name: string) => (world.state(city) as Shard).balances[name]!;
     const isBroken = euros('berlin', 'ana') + euros('paris', 'ben') !== 200;
     return {
       isBroken,
@@ -128,30 +132,44 @@ export default {
   },
 } satisfies Demo;
 
-const thirtyFromAna: Transfer = { id: 't1', from: 'ana', to: 'ben', cents: 30, phase: 'take' };
+function stepOf({ phase }: Transfer): Step | null {
+  if (phase === 'completed') return null;
+  return phase === 'debit'
+    ? { id: phase, account: 'ana', euros: -30 }
+    : { id: phase, account: 'ben', euros: 30 };
+}
 
-/** A shard, modeled as one node. Its amounts are in euros. */
-const groupWith = (account: string): Program<Group, Message> => ({
-  init: () => ({ balances: { [account]: 100 }, outcomes: {} }),
+/** Ignores a response to any step but the current one. */
+function afterResponse(transfer: Transfer, stepId: string): Transfer {
+  if (stepOf(transfer)?.id !== stepId) return transfer;
+  return { phase: transfer.phase === 'debit' ? 'credit' : 'completed' };
+}
+
+/** A shard, modeled as one node. It applies each step once. */
+const shardWith = (account: string): Program<Shard, Message> => ({
+  init: () => ({ balances: { [account]: 100 }, appliedIds: [] }),
   step(state, input) {
     if (input.kind !== 'message' || 'outcome' in input.message) return { state, effects: [] };
-    const { group, outcome } = carryOut(state, input.message);
-    return { state: group, effects: [send(input.from, { id: input.message.id, outcome })] };
+    const { id, euros } = input.message;
+    const effects = [send(input.from, { id, outcome: 'done' } as const)];
+    if (state.appliedIds.includes(id)) return { state, effects };
+    const balances = { [account]: state.balances[account]! + euros };
+    return { state: { balances, appliedIds: [...state.appliedIds, id] }, effects };
   },
 });
 
 /** Where the 30 euros are. */
 function moneyLabelOf(state: unknown): string {
-  const { balances, transfer, hasAsked } = state as Group & Coordinator;
+  const { balances, transfer, hasAsked } = state as Shard & Coordinator;
   if (balances) return balances['ana'] === 100 || balances['ben'] === 130 ? coin : '';
-  return transfer?.phase === 'add' && !hasAsked ? coin : '';
+  return transfer?.phase === 'credit' && !hasAsked ? coin : '';
 }
 
 /** The label of a message. The customer's request, a string, isn't drawn. */
 function labelOf(message: Message | string): string | undefined {
   if (typeof message === 'string') return undefined;
-  if ('cents' in message) return message.cents < 0 ? 'debit' : 'credit';
-  return message.id.endsWith('take') ? 'OK' : undefined;
+  if ('euros' in message) return message.euros < 0 ? 'debit' : 'credit';
+  return message.id === 'debit' ? 'OK' : undefined;
 }
 
 /** A shard's balance changes when the money leaves or arrives. */

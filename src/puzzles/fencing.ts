@@ -1,12 +1,12 @@
-import { handle, type Request, type Stored, type Term } from '#solution/beyond-the-log/fencing';
 import { send, type Program } from '../sim/index.ts';
 import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
-type Message = Request | { readonly kind: 'elected' };
+type Term = number;
+type Message = { readonly kind: 'write'; readonly token: Term } | { readonly kind: 'elected' };
 
 interface Database {
-  readonly stored: Stored;
+  readonly highestToken: Term;
   /** The terms of the leaders whose prices were written, in this order. */
   readonly terms: readonly Term[];
 }
@@ -16,7 +16,6 @@ interface Leader {
 type Nodes = { readonly voters: null; readonly database: Database } & Readonly<Record<'Ada' | 'Bo', Leader>>;
 type FencingState = GlobalState<Nodes, Message>;
 
-const key = 'lamp';
 const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
 
 /** Writes its price as soon as it becomes leader. */
@@ -26,22 +25,20 @@ const leader = (term: Term, since: 'start' | 'message'): Program<Leader, Message
     kind === since && !state.leads
       ? {
           state: { leads: true },
-          effects: [send('database', { kind: 'write', token: term, key, value: prices[term]! })],
+          effects: [send('database', { kind: 'write', token: term })],
         }
       : { state, effects: [] },
 });
 
 /** Without fencing, it forgets which terms it has seen. */
 const database = (isFenced: boolean): Program<Database, Message> => ({
-  init: () => ({ stored: { token: 0, values: {} }, terms: [] }),
+  init: () => ({ highestToken: 0, terms: [] }),
   step(state, input) {
     if (input.kind !== 'message' || input.message.kind === 'elected') return { state, effects: [] };
-    const { message } = input;
+    const { token } = input.message;
     // The leaders ignore replies, so none is sent.
-    const save = handle(state.stored, message).find((effect) => effect.kind === 'save');
-    if (!save) return { state, effects: [] };
-    const stored = { ...state.stored, ...save.fields, ...(!isFenced && { token: 0 }) };
-    return { state: { stored, terms: [...state.terms, message.token] }, effects: [] };
+    if (token < state.highestToken) return { state, effects: [] };
+    return { state: { highestToken: isFenced ? token : 0, terms: [...state.terms, token] }, effects: [] };
   },
 });
 
@@ -96,11 +93,13 @@ export const fencingPuzzle: Puzzle<Nodes, Message> = {
       const note = node === 'Ada' ? 'term 1' : 'term 2';
       return { name: node, badges: [{ text: 'Leader', note, ...(!leads && { is: 'empty' }) }] };
     }
-    const { token, values } = database.state.stored;
+    const { highestToken, terms } = database.state;
     return {
       name: 'Database',
-      badges: [{ text: values[key] ?? '€0', note: 'price', ...(hasStaleWrite(at) && { is: 'wrong' }) }],
-      notes: token > 0 ? [{ text: `highest token: ${token}`, is: 'disk' }] : [],
+      badges: [
+        { text: prices[terms.at(-1) ?? 0] ?? '€0', note: 'price', ...(hasStaleWrite(at) && { is: 'wrong' }) },
+      ],
+      notes: highestToken > 0 ? [{ text: `highest token: ${highestToken}`, is: 'disk' }] : [],
     };
   },
   labelPacket: ({ message }) =>

@@ -1,6 +1,4 @@
 import { afterCanvass, compareLog, type LogEnd } from '#solution/aeron-cluster/election';
-import { ask as askGate, newGate } from '#solution/events/read-your-writes';
-import { handle } from '#solution/beyond-the-log/fencing';
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { ClientSessions } from '#solution/raft/client-sessions';
 import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/request-vote';
@@ -361,15 +359,7 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
 function fencingQuestion(random: Random): GeneratedQuestion {
   const tokens = Array.from({ length: 3 }, () => randomBetween(random, 2, 6));
   const kinds = tokens.map(() => random.pick(['read', 'write'] as const));
-  let stored = { token: 1, values: {} as Readonly<Record<string, string>> };
-  let isRejected = false;
-  tokens.forEach((token, index) => {
-    const request = { token, key: 'rate', value: `v${index}`, kind: kinds[index]! };
-    for (const effect of handle(stored, request)) {
-      if (effect.kind === 'save') stored = { ...stored, ...effect.fields };
-      else isRejected = effect.reply.kind === 'refused';
-    }
-  });
+  const isRejected = tokens[2]! < Math.max(...tokens);
   return {
     facts: tokens.map((token, index) => [
       `request ${index + 1}`,
@@ -389,8 +379,7 @@ function readYourWritesQuestion(random: Random): GeneratedQuestion {
     randomBetween(random, 3, 7),
     random.pick([0, 500]),
   ];
-  const gate = { ...newGate, versions: { ana: shown } };
-  const [reply] = askGate(gate, { id: 'q', stream: 'ana', version: wanted, patience: timeoutMs }).replies;
+  const ifBehind = timeoutMs === 0 ? 'not-yet' : 'waits';
   const answers = {
     answer: 'It returns the data immediately',
     'not-yet': 'It responds “not yet” immediately',
@@ -398,14 +387,14 @@ function readYourWritesQuestion(random: Random): GeneratedQuestion {
   };
   return {
     facts: [
-      ['read model', `is at version ${shown} of Ana’s account`],
-      ['query', `requires version ${wanted} or newer, with a timeout of ${timeoutMs} ms`],
+      ['read model', `has reached position ${shown}`],
+      ['query', `requires position ${wanted} or later, with a timeout of ${timeoutMs} ms`],
     ],
     ask: 'How does the read side handle the query?',
-    right: answers[reply?.kind ?? 'waits'],
+    right: answers[shown >= wanted ? 'answer' : ifBehind],
     wrong: Object.values(answers),
     because:
-      'If the read model has reached the required version, the query gets its data immediately. Otherwise, it waits for that version until its timeout, so a timeout of 0 means an immediate “not yet”.',
+      'If the read model has reached the required position, the query gets its data immediately. Otherwise, it waits for that position until its timeout, so a timeout of 0 means an immediate “not yet”.',
   };
 }
 
