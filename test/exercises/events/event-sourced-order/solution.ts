@@ -1,203 +1,83 @@
-import {
-  CommandRejected,
-  type Decider,
-  type DomainEvent,
-} from '#course/events';
-
 /**
- * Implement an event-sourced order as a decider. `decide` returns the events
- * that a command causes, or rejects the command. `evolve` returns the state
- * after an event. Only the events are stored, and the state is rebuilt from
- * them for each command.
+ * Ana paid €120 for a lamp in March. In May, the shop changed its rules and
+ * added a discount, and now the warehouse can't ship her lamp. For each
+ * command, the shop replays the order's events with `evolve`, and then calls
+ * `decide`. Write `decide`, and then fix what Ana's order exposes.
  *
- * `decide` rejects anything that these rules don't allow, with
- * `throw new CommandRejected('the reason')`.
+ * ```text
+ * OrderPlaced with a total of 12000, PaymentReceived of 12000, then ShipOrder
+ *   → [{ type: 'OrderShipped' }]
+ * ```
  *
- * - An order is placed once, for a price in whole cents above 0. The total due
- *   is what `totalToday` returns for that price.
- * - An order is paid in one or more payments. Each is a whole number of cents
- *   above 0, and no more than the amount still due. Return a PaymentReceived
- *   event for each payment, followed by OrderPaid if nothing more is due.
- *   Accept payments until the order is paid, and only until `payWithin` after
- *   it was placed. A payment at exactly that time is still accepted.
- * - An order is shipped once, after it is paid.
- * - An order can be cancelled until it is shipped, and the event says by whom.
- *   A cancelled order can be neither paid nor shipped. Cancelling it again is a
- *   no-op: return no events, and don't reject the command.
- * - `evolve` accepts every event as it is. The event has already happened, so
- *   don't validate it again: other rules may have applied at the time, or an
- *   administrator may have made an exception.
- * - Both functions are deterministic and use only their arguments. They don't
- *   read the clock, use random numbers or keep state between calls.
- * - Don't mutate the arguments. `evolve` returns a new state.
+ * To reject a command, `throw new CommandRejected('any reason')`.
+ *
+ * - An order is placed once. Its total is `discountedTotal` of its price.
+ * - A payment can't exceed what's still due. An order can be paid in parts.
+ * - An order is shipped once, and only after its whole total has been paid.
+ * - Old events count as they were recorded. The shop used to have other
+ *   discounts, to accept overpayments, and to ship before it was paid.
  */
+import { CommandRejected } from '#course/events';
 
-/** Milliseconds since 1970. */
-export type Time = number;
-
+/** Amounts in commands are always whole cents above 0. */
 export type OrderCommand =
-  | {
-      readonly kind: 'place';
-      /** Any string. */
-      readonly item: string;
-      readonly price: number;
-      readonly at: Time;
-    }
-  | { readonly kind: 'pay'; readonly cents: number; readonly at: Time }
-  | { readonly kind: 'ship'; readonly at: Time }
-  | { readonly kind: 'cancel'; readonly by: CancelledBy; readonly at: Time };
+  | { type: 'PlaceOrder'; priceCents: number }
+  | { type: 'PayOrder'; cents: number }
+  | { type: 'ShipOrder' };
 
-export type CancelledBy = 'the customer' | 'an administrator';
-
-/** `at` is the time of the command that led to the event. */
 export type OrderEvent =
-  | DomainEvent<
-      'OrderPlaced',
-      {
-        readonly item: string;
-        readonly price: number;
-        readonly total: number;
-        readonly at: Time;
-      }
-    >
-  | DomainEvent<
-      'PaymentReceived',
-      { readonly cents: number; readonly at: Time }
-    >
-  | DomainEvent<'OrderPaid', { readonly at: Time }>
-  | DomainEvent<'OrderShipped', { readonly at: Time }>
-  | DomainEvent<
-      'OrderCancelled',
-      { readonly by: CancelledBy; readonly at: Time }
-    >;
+  | { type: 'OrderPlaced'; priceCents: number; totalCents: number }
+  | { type: 'PaymentReceived'; cents: number }
+  | { type: 'OrderShipped' };
 
-/** Only what `decide` needs to know. */
 export interface Order {
-  readonly status: 'new' | 'placed' | 'paid' | 'shipped' | 'cancelled';
-  /** Cents to be paid: the total that the customer was told. */
-  readonly total: number;
-  /** Cents received so far. */
-  readonly received: number;
-  readonly placedAt: Time;
+  isPlaced: boolean;
+  isShipped: boolean;
+  dueCents: number;
 }
 
-export const initialState = (): Order => ({
-  status: 'new',
-  total: 0,
-  received: 0,
-  placedAt: 0,
-});
-
-/** Two weeks. */
-export const payWithin = 14 * 24 * 60 * 60 * 1_000;
-
-/** Today's rule: an order of 100.00 or more gets 10% off. */
-export const totalToday = (price: number): number =>
-  price < 10_000 ? price : price - Math.floor(price / 10);
-
-export const isAmount = (cents: number): boolean =>
-  Number.isSafeInteger(cents) && cents > 0;
-
-/** The events that the command causes. Throws `CommandRejected` to reject it. */
-export function decide(
-  order: Order,
-  command: OrderCommand,
-): readonly OrderEvent[] {
-  switch (command.kind) {
-    case 'place':
-      return place(order, command);
-    case 'pay':
-      return pay(order, command);
-    case 'ship':
-      return ship(order, command);
-    case 'cancel':
-      return cancel(order, command);
-  }
+export function initialState(): Order {
+  return { isPlaced: false, isShipped: false, dueCents: 0 };
 }
 
-type Asked<Kind> = Extract<OrderCommand, { kind: Kind }>;
-
-function place(
-  order: Order,
-  { item, price, at }: Asked<'place'>,
-): readonly OrderEvent[] {
-  // BEGIN SOLUTION: place a new order, for the total that the rule gives today
-  if (order.status !== 'new')
-    throw new CommandRejected('The order has already been placed.');
-  if (!isAmount(price))
-    throw new CommandRejected(`A price of ${price} cents is not valid.`);
-  return [
-    {
-      type: 'OrderPlaced',
-      data: { item, price, total: totalToday(price), at },
-    },
-  ];
-  // END SOLUTION
+/** Since May, a price of €100 or more gets 10% off. */
+export function discountedTotal(priceCents: number): number {
+  return priceCents < 10_000 ? priceCents : Math.round(priceCents * 0.9);
 }
 
-function pay(order: Order, { cents, at }: Asked<'pay'>): readonly OrderEvent[] {
-  // BEGIN SOLUTION: accept a payment in time, and add OrderPaid after the last
-  const due = order.total - order.received;
-  if (order.status !== 'placed')
-    throw new CommandRejected(
-      `The order is ${order.status}, and takes no payment.`,
-    );
-  if (!isAmount(cents))
-    throw new CommandRejected(`A payment of ${cents} cents is not valid.`);
-  if (cents > due)
-    throw new CommandRejected(`Only ${due} cents are due, and not ${cents}.`);
-  if (at > order.placedAt + payWithin)
-    throw new CommandRejected('The time to pay for the order is over.');
-  const received: OrderEvent = { type: 'PaymentReceived', data: { cents, at } };
-  return cents < due
-    ? [received]
-    : [received, { type: 'OrderPaid', data: { at } }];
-  // END SOLUTION
-}
-
-function ship(order: Order, { at }: Asked<'ship'>): readonly OrderEvent[] {
-  // BEGIN SOLUTION: ship an order that is paid
-  if (order.status !== 'paid')
-    throw new CommandRejected(`The order is ${order.status}, not paid.`);
-  return [{ type: 'OrderShipped', data: { at } }];
-  // END SOLUTION
-}
-
-function cancel(
-  order: Order,
-  { by, at }: Asked<'cancel'>,
-): readonly OrderEvent[] {
-  // BEGIN SOLUTION: cancel an order once, if it is not shipped
-  if (order.status === 'cancelled') return [];
-  if (order.status === 'new' || order.status === 'shipped')
-    throw new CommandRejected(`The order is ${order.status}.`);
-  return [{ type: 'OrderCancelled', data: { by, at } }];
-  // END SOLUTION
-}
-
-/** The order after the event. */
-export function evolve(order: Order, event: OrderEvent): Order {
-  // BEGIN SOLUTION: return the order after the event
-  switch (event.type) {
-    case 'OrderPlaced': {
-      const { total, at } = event.data;
-      return { ...order, status: 'placed', total, placedAt: at };
+export function decide(order: Order, command: OrderCommand): OrderEvent[] {
+  // BEGIN SOLUTION: return the event that the command causes, or reject it
+  switch (command.type) {
+    case 'PlaceOrder': {
+      if (order.isPlaced) throw new CommandRejected('Already placed.');
+      const priceCents = command.priceCents;
+      // The event records the result, because the discount can change.
+      const totalCents = discountedTotal(priceCents);
+      return [{ type: 'OrderPlaced', priceCents, totalCents }];
     }
-    case 'PaymentReceived':
-      return { ...order, received: order.received + event.data.cents };
-    case 'OrderPaid':
-      return { ...order, status: 'paid' };
-    case 'OrderShipped':
-      return { ...order, status: 'shipped' };
-    case 'OrderCancelled':
-      return { ...order, status: 'cancelled' };
+    case 'PayOrder':
+      if (command.cents > order.dueCents)
+        throw new CommandRejected('That is more than is due.');
+      return [{ type: 'PaymentReceived', cents: command.cents }];
+    case 'ShipOrder':
+      if (!order.isPlaced) throw new CommandRejected('No such order.');
+      if (order.isShipped) throw new CommandRejected('Already shipped.');
+      if (order.dueCents > 0) throw new CommandRejected('Not paid yet.');
+      return [{ type: 'OrderShipped' }];
   }
   // END SOLUTION
 }
 
-/** The three together, for code that runs any decider. */
-export const order: Decider<Order, OrderCommand, OrderEvent> = {
-  initialState,
-  decide,
-  evolve,
-};
+export function evolve(order: Order, event: OrderEvent): Order {
+  // BEGIN SOLUTION: return the state after the event
+  // No rules here: an event was judged once, by the rules of its day.
+  switch (event.type) {
+    case 'OrderPlaced':
+      return { ...order, isPlaced: true, dueCents: event.totalCents };
+    case 'PaymentReceived':
+      return { ...order, dueCents: order.dueCents - event.cents };
+    case 'OrderShipped':
+      return { ...order, isShipped: true };
+  }
+  // END SOLUTION
+}
