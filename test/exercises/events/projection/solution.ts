@@ -1,137 +1,59 @@
 /**
- * Implement a projection that builds a read model: a list of a shop's users,
- * with the amount that each has paid. It's derived only from the events in a
- * store, so it can be discarded and rebuilt.
+ * The shop's dashboard shows revenue by city, from a read model with one row
+ * per city. Last night, that read model was rebuilt from the events. Now
+ * Berlin's March revenue is in Bonn, and the Berlin team has lost its bonus.
+ * Fix the projection. You can add and remove fields.
  *
- * The events have the positions 1, 2, 3 and so on, without gaps. They are
- * delivered in batches, in order and at least once. A batch can be empty, can
- * start with events that you've already applied, and can have events missing.
+ * ```text
+ * Ana registers in Berlin, pays 4000, moves to Bonn, and pays 1500
+ *   → revenue has 4000 for Berlin and 1500 for Bonn
+ * ```
  *
- * - The read model has one row per user, and none for a deleted user. Ignore an
- *   event about a user without a row, unless it creates the user: a payment can
- *   be recorded after the user was deleted.
- * - Apply each event once, in order. Skip duplicates. If there is a gap, apply
- *   the events before it and none after it. Always return the position from
- *   which to read the store next.
- * - An irrelevant event changes no row, but advances the checkpoint. New event
- *   types will be added.
- * - The checkpoint is the position of the last event that the rows reflect. One
- *   `save` is atomic: it writes all of its fields or none. The process can
- *   crash between any two saves.
- * - Rebuild the read model when the code version changes. The saved `code`
- *   field is the version that built the rows. If the process starts with a
- *   different one, save an empty list and read again from position 1.
- * - Don't mutate the arguments: return saves that describe what to write.
+ * - A payment counts for the city where its user lived when they paid.
+ * - A refund comes out of the city for which its order was counted. It can be
+ *   for a part of the order, and it can come any time later.
+ * - The rows are the same whenever the events are applied. The projection can
+ *   lag behind, and a rebuild replays all events into a new instance.
  */
 
-export type Event =
-  | {
-      readonly type: 'UserCreated' | 'UserMoved';
-      readonly data: { readonly user: string; readonly address: string };
-    }
-  | { readonly type: 'UserDeleted'; readonly data: { readonly user: string } }
-  | {
-      readonly type: 'OrderPaid';
-      readonly data: {
-        readonly order: number;
-        readonly user: string;
-        readonly cents: number;
-      };
-    }
-  /** One of the events that do not matter to this list. */
-  | { readonly type: 'OrderShipped'; readonly data: unknown };
+export type ShopEvent =
+  | { type: 'UserRegistered'; user: string; city: string }
+  | { type: 'UserMoved'; user: string; city: string }
+  | { type: 'OrderPaid'; user: string; orderId: number; cents: number }
+  | { type: 'OrderRefunded'; user: string; orderId: number; cents: number };
 
-export interface RecordedEvent {
-  /** 1 for the first event of the store. */
-  readonly position: number;
-  readonly event: Event;
+/** The write model. */
+export interface UserService {
+  getCity(user: string): string;
 }
 
-export interface Row {
-  readonly address: string;
-  /** How many orders the user has paid. */
-  readonly orders: number;
-  readonly cents: number;
-}
+export class RevenueByCity {
+  /** City → cents. The dashboard's query reads one row of this. */
+  revenue = new Map<string, number>();
+  // BEGIN SOLUTION: add the fields that you need
+  // GIVEN
+  // No query reads these. They hold what later events don't repeat.
+  private cityOfUser = new Map<string, string>();
+  private cityOfOrder = new Map<number, string>();
+  // END SOLUTION
 
-/** By user. */
-export type Rows = Readonly<Record<string, Row>>;
-
-/** What survives a restart. */
-export interface Saved {
-  /** The version of the code that built the rows. */
-  readonly code: number;
-  /** 0 before the first event. */
-  readonly checkpoint: number;
-  readonly rows: Rows;
-}
-
-/** Writes these fields atomically, and leaves the others as they are. */
-export interface Save {
-  readonly kind: 'save';
-  readonly fields: Partial<Saved>;
-}
-
-export interface Taken {
-  /** These are written one after the other. */
-  readonly writes: readonly Save[];
-  /** The position from which the store is read next. */
-  readonly readFrom: number;
-}
-
-/** The rows after the event. */
-export function project(rows: Rows, event: Event): Rows {
-  // BEGIN SOLUTION: create, move and delete users, and count what they pay
-  switch (event.type) {
-    case 'UserCreated': {
-      const { user, address } = event.data;
-      return { ...rows, [user]: { address, orders: 0, cents: 0 } };
+  /** Gets each event once, in order. An order is paid only once. */
+  apply(event: ShopEvent): void {
+    // BEGIN SOLUTION: update the rows
+    if (event.type === 'OrderPaid') {
+      // The write model knows only today's city, which may be another one.
+      const city = this.cityOfUser.get(event.user)!;
+      this.cityOfOrder.set(event.orderId, city);
+      this.add(city, event.cents);
+    } else if (event.type === 'OrderRefunded') {
+      this.add(this.cityOfOrder.get(event.orderId)!, -event.cents);
+    } else {
+      this.cityOfUser.set(event.user, event.city);
     }
-    case 'UserMoved': {
-      const { user, address } = event.data;
-      const row = rows[user];
-      return row ? { ...rows, [user]: { ...row, address } } : rows;
-    }
-    case 'UserDeleted': {
-      const { [event.data.user]: _, ...others } = rows;
-      return others;
-    }
-    case 'OrderPaid': {
-      const { user, cents } = event.data;
-      const row = rows[user];
-      if (!row) return rows;
-      const paid = { orders: row.orders + 1, cents: row.cents + cents };
-      return { ...rows, [user]: { ...row, ...paid } };
-    }
-    default:
-      return rows;
+    // END SOLUTION
   }
-  // END SOLUTION
-}
 
-/** A batch of events is delivered. */
-export function take(saved: Saved, batch: readonly RecordedEvent[]): Taken {
-  // BEGIN SOLUTION: process the events that come next, and save rows and checkpoint
-  let { checkpoint, rows } = saved;
-  for (const { position, event } of batch) {
-    if (position <= checkpoint) continue;
-    if (position > checkpoint + 1) break;
-    rows = project(rows, event);
-    checkpoint = position;
+  private add(city: string, cents: number): void {
+    this.revenue.set(city, (this.revenue.get(city) ?? 0) + cents);
   }
-  const readFrom = checkpoint + 1;
-  if (checkpoint === saved.checkpoint) return { writes: [], readFrom };
-  // In one save: a crash between two of them would lose events, or count them twice.
-  return { writes: [{ kind: 'save', fields: { checkpoint, rows } }], readFrom };
-  // END SOLUTION
-}
-
-/** The process starts, with this code version. */
-export function start(saved: Saved, code: number): Taken {
-  // BEGIN SOLUTION: resume, or rebuild if another code version built the rows
-  if (saved.code === code)
-    return { writes: [], readFrom: saved.checkpoint + 1 };
-  const fields: Saved = { code, checkpoint: 0, rows: {} };
-  return { writes: [{ kind: 'save', fields }], readFrom: 1 };
-  // END SOLUTION
 }

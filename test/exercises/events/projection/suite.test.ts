@@ -1,411 +1,222 @@
-import { defineRandomizedTest, edgeCase } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  project,
-  start,
-  take,
-  type Event,
-  type RecordedEvent,
-  type Row,
-  type Rows,
-  type Saved,
-  type Taken,
-} from '#exercise/events/projection';
+import { dependentTest, longHistory, recordCalls, recordStep } from '#suite';
+import { assert } from 'vitest';
+import { RevenueByCity, type ShopEvent, type UserService } from '#exercise/events/projection';
 
-const created = (user: string, address: string): Event => ({ type: 'UserCreated', data: { user, address } });
-const moved = (user: string, address: string): Event => ({ type: 'UserMoved', data: { user, address } });
-const deleted = (user: string): Event => ({ type: 'UserDeleted', data: { user } });
-const paid = (user: string, cents: number, order = 7): Event => ({
-  type: 'OrderPaid',
-  data: { order, user, cents },
-});
-const shipped: Event = { type: 'OrderShipped', data: { order: 7, user: 'ana', cents: 5, address: 'Rome' } };
-/** An event type that this version of the code doesn't know. */
-const unheardOf = { type: 'OrderReturned', data: null } as unknown as Event;
+/** A solution can keep the constructor's parameter or remove it. */
+const Projection: new (users: UserService) => RevenueByCity = RevenueByCity;
+const euros = (cents: number) => `€${cents / 100}`;
 
-const row = (address: string, orders = 0, cents = 0): Row => ({ address, orders, cents });
-const project1 = (rows: Rows, ...events: readonly Event[]) =>
-  events.reduce((before, event) => project(structuredClone(before), event), rows);
+/** The write side, which also keeps the true revenue, and a projection that applies its events on request. */
+function createShop() {
+  const events: ShopEvent[] = [];
+  const cities = new Map<string, string>();
+  const orders = new Map<number, { user: string; city: string }>();
+  const revenue = new Map<string, number>();
+  const users = { getCity: (user: string) => cities.get(user)! };
+  let isRecording = true;
+  let isLive = true;
+  let checkpoint = 0;
+  const create = () => new Projection(isRecording ? recordCalls('users', users) : users);
+  let projection = create();
 
-/** Numbers the events, starting at `from`. */
-const recorded = (events: readonly Event[], from = 1): readonly RecordedEvent[] =>
-  events.map((event, index) => ({ position: from + index, event }));
+  function catchUp() {
+    while (checkpoint < events.length) projection.apply({ ...events[checkpoint++]! });
+  }
+  function append(step: string, event: ShopEvent) {
+    if (isRecording) recordStep(step);
+    events.push(event);
+    if (isLive) catchUp();
+  }
+  const add = (city: string, cents: number) => revenue.set(city, (revenue.get(city) ?? 0) + cents);
 
-const code = 4;
-const nothing = (): Saved => ({ code, checkpoint: 0, rows: {} });
-const write = (saved: Saved, { writes }: Taken, upTo = writes.length): Saved =>
-  writes.slice(0, upTo).reduce((before, { fields }) => ({ ...before, ...fields }), saved);
-const deliver = (saved: Saved, ...batches: (readonly RecordedEvent[])[]): Saved =>
-  batches.reduce((before, batch) => write(before, take(structuredClone(before), batch)), saved);
-
-/** Six events about two users, who pay three times. */
-const log = recorded([
-  created('ana', 'Berlin'),
-  created('bo', 'Kiel'),
-  paid('ana', 100),
-  moved('bo', 'Kiel'),
-  paid('ana', 20, 8),
-  paid('bo', 3, 9),
-]);
-/** The events from one position to another. */
-const batch = (from: number, to: number) => log.slice(from - 1, to);
-const all: Rows = { ana: row('Berlin', 2, 120), bo: row('Kiel', 1, 3) };
-
-describe('the read model', () => {
-  it(
-    'has a row for each user, with the newest address',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'A new row has 0 orders and 0 cents. A move changes the address and keeps the rest.',
-      },
+  return {
+    settle(user: string, city: string) {
+      const isNew = !cities.has(user);
+      cities.set(user, city);
+      add(city, 0);
+      if (isNew) append(`${user} registers in ${city}`, { type: 'UserRegistered', user, city });
+      else append(`${user} moves to ${city}`, { type: 'UserMoved', user, city });
     },
-    () => {
-      const rows = project1({}, created('ana', 'Berlin'), created('bo', 'Kiel'), moved('ana', 'Rome'));
-      expect(rows).toEqual({ ana: row('Rome'), bo: row('Kiel') });
-    },
-  );
-
-  it(
-    'counts what each user has paid, even after a move',
-    { meta: { requirement: 1, hint: 'Add one order and its cents to the row of the user who paid.' } },
-    () => {
-      const rows = { ana: row('Berlin', 1, 100), bo: row('Kiel') };
-      const sums = Object.entries(project1(rows, paid('ana', 20), moved('ana', 'Rome'), paid('bo', 3)));
-      expect(sums.map(([user, { orders, cents }]) => ({ user, orders, cents }))).toEqual([
-        { user: 'ana', orders: 2, cents: 120 },
-        { user: 'bo', orders: 1, cents: 3 },
-      ]);
-    },
-  );
-
-  it(
-    'has no row for a deleted user, and a new one if the user is created again',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Build rows without that user: `const { [user]: _, ...others } = rows`. A user who is created again begins with 0 orders. Process the events of a batch one by one, in their order.',
-      },
-    },
-    () => {
-      const rows = { ana: row('Berlin', 2, 120), bo: row('Kiel') };
-      expect({
-        deleted: project1(rows, deleted('ana')),
-        'deleted and created again': project1(rows, deleted('ana'), created('ana', 'Rome')),
-        'created and deleted in one batch': deliver(
-          nothing(),
-          recorded([created('ana', 'Rome'), deleted('ana')]),
-        ).rows,
-      }).toEqual({
-        deleted: { bo: row('Kiel') },
-        'deleted and created again': { ana: row('Rome'), bo: row('Kiel') },
-        'created and deleted in one batch': {},
+    pay(user: string, orderId: number, cents: number) {
+      const city = cities.get(user)!;
+      orders.set(orderId, { user, city });
+      add(city, cents);
+      append(`${user} pays ${euros(cents)} for order ${orderId}`, {
+        type: 'OrderPaid',
+        user,
+        orderId,
+        cents,
       });
     },
-  );
+    refund(orderId: number, cents: number) {
+      const { user, city } = orders.get(orderId)!;
+      add(city, -cents);
+      const step = `${user} gets ${euros(cents)} back for order ${orderId}`;
+      append(step, { type: 'OrderRefunded', user, orderId, cents });
+    },
+    fallBehind() {
+      recordStep('The projection falls behind');
+      isLive = false;
+    },
+    catchUp() {
+      recordStep('The projection catches up');
+      catchUp();
+    },
+    rebuild() {
+      recordStep('A new instance replays all events');
+      [projection, checkpoint] = [create(), 0];
+      catchUp();
+    },
+    /** Summarizes many events as one step of the history. */
+    inBulk(step: string, work: () => void) {
+      recordStep(step);
+      isRecording = false;
+      work();
+      isRecording = true;
+    },
+    check(when: string) {
+      for (const city of new Set([...revenue.keys(), ...projection.revenue.keys()])) {
+        const [earned, shown] = [revenue.get(city) ?? 0, projection.revenue.get(city) ?? 0];
+        assert(
+          shown === earned,
+          `${when}, the dashboard shows ${euros(shown)} for ${city}, where the shop has earned ${euros(earned)}.`,
+        );
+      }
+    },
+  };
+}
 
-  it(
-    'gets no new row from a move or a payment',
-    { meta: { requirement: 1, hint: 'Only UserCreated adds a row. The user may have been deleted.' } },
-    () => {
-      const rows = { bo: row('Kiel') };
-      expect({
-        OrderPaid: project1(rows, paid('ana', 100)),
-        UserMoved: project1(rows, moved('ana', 'Rome')),
-        UserDeleted: project1(rows, deleted('ana')),
-      }).toEqual({ OrderPaid: rows, UserMoved: rows, UserDeleted: rows });
+dependentTest(
+  'counts each payment for the city where its user lived',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which events say where a user lives, and which rows should a move change?',
+        'Both `UserRegistered` and `UserMoved` set the city for later payments. Earlier payments stay where they are.',
+      ],
     },
-  );
+  },
+  () => {
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.settle('Bob', 'Berlin');
+    shop.settle('Cem', 'Kiel');
+    shop.pay('Ana', 1, 4000);
+    shop.pay('Bob', 2, 2500);
+    shop.pay('Cem', 3, 900);
+    shop.check('After three payments');
+    shop.settle('Ana', 'Bonn');
+    shop.pay('Ana', 4, 1500);
+    shop.pay('Bob', 5, 2500);
+    shop.check('After Ana’s move');
+  },
+);
 
-  it(
-    'does not change after an irrelevant event, known or not',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Return the rows that you were given, and throw no error. Others may publish new events without asking you.',
-      },
+dependentTest(
+  'has the same rows after a rebuild',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'When the new instance applies Ana’s first payment, how does it find her city, and for which day is that city true?',
+        'The write model knows only the present. The events before the payment say where she lived then.',
+        'Keep your own `Map` from user to city in a field, and update it for `UserRegistered` and `UserMoved`.',
+      ],
     },
-    () => {
-      const rows = { ana: row('Berlin', 1, 100) };
-      expect({ OrderShipped: project1(rows, shipped), OrderReturned: project1(rows, unheardOf) }).toEqual({
-        OrderShipped: rows,
-        OrderReturned: rows,
-      });
-    },
-  );
-});
+  },
+  () => {
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.pay('Ana', 1, 4000);
+    shop.settle('Ana', 'Bonn');
+    shop.pay('Ana', 2, 1500);
+    shop.rebuild();
+    shop.check('After the rebuild');
+  },
+);
 
-describe('a delivered event', () => {
-  it(
-    'changes the rows, and the next position is read after it',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The checkpoint is the position of the last event that you processed. `readFrom` is one more.',
-      },
-    },
-    () => {
-      const taken = take(nothing(), batch(1, 3));
-      const { rows, checkpoint } = write(nothing(), taken);
-      expect({ rows, checkpoint, readFrom: taken.readFrom }).toEqual({
-        rows: { ana: row('Berlin', 1, 100), bo: row('Kiel') },
-        checkpoint: 3,
-        readFrom: 4,
-      });
-    },
-  );
+dependentTest(
+  'subtracts each refund',
+  { meta: { requirement: 2, hint: 'How much does this refund return, and can an order have another one?' } },
+  () => {
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.pay('Ana', 1, 4000);
+    shop.refund(1, 1000);
+    shop.check('After a partial refund');
+    shop.refund(1, 1000);
+    shop.check('After a second refund');
+  },
+);
 
-  it(
-    'is counted once if it is redelivered, alone or in a batch',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'If the position is not above the checkpoint, the rows contain the event already. Skip it, and continue with the next one in the batch. Move the checkpoint with each event that you process.',
-      },
-    },
-    () => {
-      const within = [...batch(2, 5), ...batch(4, 6)];
-      const saved = deliver(nothing(), batch(1, 3), batch(3, 3), batch(1, 3), within, batch(5, 6));
-      expect(saved.rows).toEqual(all);
-    },
-  );
-
-  it(
-    'does not move the checkpoint back if it is redelivered',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The last event of a batch may be an old one. Only an event that you process moves the checkpoint.',
-      },
-    },
-    () => {
-      const saved = deliver(nothing(), batch(1, 5));
-      const taken = take(saved, batch(1, 2));
-      expect({ checkpoint: write(saved, taken).checkpoint, readFrom: taken.readFrom }).toEqual({
-        checkpoint: 5,
-        readFrom: 6,
-      });
-    },
-  );
-
-  it(
-    'is not applied after a gap, and the store is read again from the gap',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The next position is one above the checkpoint. If a higher one comes, stop. An event that you miss here is never counted.',
-      },
-    },
-    () => {
-      const taken = take(nothing(), batch(2, 6));
-      const saved = deliver(nothing(), [...batch(1, 2), ...batch(4, 6)]);
-      expect({
-        'from 2': { ...write(nothing(), taken), readFrom: taken.readFrom },
-        '1, 2, 4, 5, 6': saved,
-      }).toEqual({
-        'from 2': { ...nothing(), readFrom: 1 },
-        '1, 2, 4, 5, 6': { code, checkpoint: 2, rows: { ana: row('Berlin'), bo: row('Kiel') } },
-      });
-    },
-  );
-
-  it(
-    'advances the checkpoint even if it is irrelevant',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'No row changes, but the checkpoint does. Otherwise the next event seems to come after a gap.',
-      },
-    },
-    () => {
-      const saved: Saved = { ...nothing(), checkpoint: 3, rows: { ana: row('Berlin') } };
-      expect(deliver(saved, recorded([shipped], 4), recorded([shipped, shipped], 5))).toEqual({
-        ...saved,
-        checkpoint: 6,
-      });
-    },
-  );
-});
-
-it(
-  'an empty batch changes nothing',
+dependentTest(
+  'takes a refund from the city for which its order was counted',
   {
     meta: {
       requirement: 2,
-      hint: 'Do not read the first event of a batch before you know that there is one.',
+      hint: [
+        'The refund doesn’t name a city, and Ana has moved. When did the projection last know the right one?',
+        'When it applied the payment. Remember the city of each order then, in a second `Map`.',
+      ],
     },
   },
   () => {
-    const saved = deliver(nothing(), batch(1, 3));
-    const taken = take(saved, []);
-    expect({ saved: write(saved, taken), readFrom: taken.readFrom }).toEqual({ saved, readFrom: 4 });
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.pay('Ana', 1, 4000);
+    shop.settle('Ana', 'Bonn');
+    shop.pay('Ana', 2, 1500);
+    shop.settle('Ana', 'Kiel');
+    shop.refund(1, 1000);
+    shop.check('After Ana’s refund');
+    shop.refund(2, 1500);
+    shop.refund(1, 500);
+    shop.check('After three refunds');
   },
 );
 
-/**
- * Stops the process once, after this many writes, and continues from the position at which the next process resumes.
- */
-function crashAfter(writes: number): Rows {
-  let saved = nothing();
-  let left = writes;
-  for (const each of [batch(1, 3), batch(4, 5), batch(6, 6)]) {
-    const taken = take(structuredClone(saved), each);
-    const upTo = Math.min(left, taken.writes.length);
-    saved = write(saved, taken, upTo);
-    left -= upTo;
-    if (left > 0) continue;
-    const { readFrom } = start(structuredClone(saved), code);
-    const unread = log.slice(Math.max(0, readFrom - 1));
-    return unread.length === 0 ? saved.rows : deliver(saved, unread).rows;
-  }
-  return saved.rows;
-}
-const crashes = [0, 1, 2, 3, 4, 5, 6, 7];
-const cents = (rows: Rows) => Object.values(rows).reduce((sum, each) => sum + each.cents, 0);
-const crashesWhere = (isWrong: (cents: number) => boolean) => ({
-  'wrong when it crashes after this many writes': crashes.filter((writes) =>
-    isWrong(cents(crashAfter(writes))),
-  ),
-});
-const never = { 'wrong when it crashes after this many writes': [] };
-
-describe('a crash at any point', { meta: { requirement: 4 } }, () => {
-  it(
-    'loses no event',
-    {
-      meta: {
-        hint: 'Suppose that the checkpoint is saved before the rows, and the process crashes between the two. Then these events are never read again.',
-      },
-    },
-    () => {
-      expect(crashesWhere((sum) => sum < 123)).toEqual(never);
-    },
-  );
-
-  it(
-    'counts no event twice',
-    {
-      meta: {
-        hint: 'Suppose that the rows are saved before the checkpoint, and the process crashes between the two. Then the events are applied again. Write both in one save.',
-      },
-    },
-    () => {
-      expect(crashesWhere((sum) => sum > 123)).toEqual(never);
-    },
-  );
-});
-
-describe('a restart', { meta: { requirement: 5 } }, () => {
-  const old: Saved = { code: 3, checkpoint: 5, rows: { ana: row('Berlin', 4, 240), cy: row('Rome', 1, 9) } };
-
-  it(
-    'with the same code version resumes after the checkpoint, and changes nothing',
-    { meta: { hint: 'The next event is the one after the checkpoint.' } },
-    () => {
-      const saved: Saved = { ...old, code };
-      const begun = start(structuredClone(saved), code);
-      expect({ saved: write(saved, begun), readFrom: begun.readFrom }).toEqual({ saved, readFrom: 6 });
-    },
-  );
-
-  it(
-    'with a different code version, newer or older, reads again from position 1',
-    {
-      meta: {
-        hint: 'When a release is rolled back, older code finds the rows of newer code. Check whether the versions differ, not which one is lower.',
-      },
-    },
-    () => {
-      expect({
-        'newer code reads from': start(old, code).readFrom,
-        'older code': start(old, 2).readFrom,
-        'newer code, after the last user was deleted': start({ ...old, rows: {} }, code).readFrom,
-      }).toEqual({
-        'newer code reads from': 1,
-        'older code': 1,
-        'newer code, after the last user was deleted': 1,
-      });
-    },
-  );
-
-  it(
-    'with a different code version keeps none of the old rows',
-    { meta: { hint: 'The events are read again, and would be added to the old rows. Save an empty list.' } },
-    () => {
-      const saved = write(old, start(structuredClone(old), code));
-      expect(deliver(saved, batch(1, 6)).rows).toEqual(all);
-    },
-  );
-
-  it(
-    'rebuilds only once, because it saves the code version',
-    { meta: { hint: 'Save the code version too. Otherwise every restart rebuilds the read model.' } },
-    () => {
-      const saved = deliver(write(old, start(structuredClone(old), code)), batch(1, 6));
-      expect(write(saved, start(structuredClone(saved), code))).toEqual(saved);
-    },
-  );
-
-  it(
-    'that crashes between two saves is completed by the next one',
-    {
-      meta: {
-        hint: 'Code, checkpoint and rows belong in one save. If the code is saved alone, the next restart treats the old rows as up to date.',
-      },
-    },
-    () => {
-      const again = (saved: Saved) => write(saved, start(structuredClone(saved), code));
-      const begun = start(structuredClone(old), code);
-      const after = begun.writes.map((_, count) => again(write(old, begun, count)));
-      expect(after).toEqual(begun.writes.map(() => again(old)));
-    },
-  );
-});
-
-it(
-  'does not mutate its arguments',
+dependentTest(
+  'has the same rows after it has lagged',
   {
     meta: {
-      requirement: 6,
-      hint: 'Build new rows. Do not assign to those that you are given, or delete from them.',
+      requirement: 3,
+      hint: 'The write model is ahead of a projection that lags. Does any city still come from there, and not from the events?',
     },
   },
   () => {
-    const saved: Saved = {
-      ...nothing(),
-      checkpoint: 2,
-      rows: { ana: row('Berlin', 1, 100), bo: row('Kiel') },
-    };
-    const before = structuredClone(saved);
-    for (const event of [paid('ana', 20), moved('bo', 'Rome'), deleted('ana'), created('cy', 'Ulm')])
-      take(saved, recorded([event], 3));
-    start(saved, 9);
-    expect(saved).toEqual(before);
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.fallBehind();
+    shop.settle('Ana', 'Bonn');
+    shop.pay('Ana', 1, 4000);
+    shop.settle('Ana', 'Kiel');
+    shop.pay('Ana', 2, 1500);
+    shop.refund(1, 1000);
+    shop.settle('Ana', 'Berlin');
+    shop.catchUp();
+    shop.check('After catching up');
+    shop.rebuild();
+    shop.check('After the rebuild');
   },
 );
 
-edgeCase(
-  'an empty address, 0 cents or code version 0 is not treated as missing',
-  {
-    meta: {
-      hint: "0 and an empty string are falsy, but they're valid values. Check only whether the user has a row.",
-    },
-  },
+dependentTest(
+  'remembers a user and an order after thousands of others',
+  { meta: { requirement: 2, hint: 'A refund can come at any time. Can the projection ever forget a city?' } },
   () => {
-    const rows = { ana: { address: 'Bonn', orders: 1, cents: 500 } };
-    expect(
-      project(rows, { type: 'UserMoved', data: { user: 'ana', address: '' } }),
-      'The event replaces the address, even with an empty one',
-    ).toEqual({ ana: { address: '', orders: 1, cents: 500 } });
-    expect(
-      project(rows, { type: 'OrderPaid', data: { order: 0, user: 'ana', cents: 0 } }),
-      'A free order counts as an order',
-    ).toEqual({ ana: { address: 'Bonn', orders: 2, cents: 500 } });
-    expect(
-      start({ code: 0, checkpoint: 4, rows }, 1).readFrom,
-      'Code version 0 built these rows, so version 1 rebuilds them',
-    ).toBe(1);
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.pay('Ana', 1, 4000);
+    shop.settle('Ana', 'Bonn');
+    shop.inBulk('Thousands of other users register in Kiel and pay €1', () => {
+      for (let id = 2; id < longHistory; id++) {
+        shop.settle(`user ${id}`, 'Kiel');
+        shop.pay(`user ${id}`, id, 100);
+      }
+    });
+    shop.refund(1, 1000);
+    shop.pay('Ana', longHistory, 1500);
+    shop.check('After thousands of orders');
   },
 );
-
-defineRandomizedTest();

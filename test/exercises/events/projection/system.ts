@@ -1,188 +1,142 @@
-import { describeFirstDifference } from '../../../../src/lib/text/describe-value.ts';
-import {
-  project,
-  start,
-  take,
-  type Event,
-  type RecordedEvent,
-  type Rows,
-  type Saved,
-  type Taken,
-} from '#solution/events/projection';
-import {
-  append,
-  keptUnless,
-  note,
-  persist,
-  reply,
-  send,
-  setTimer,
-  type Program,
-  type System,
-} from '#course/sim';
+import { RevenueByCity, type ShopEvent, type UserService } from '#solution/events/projection';
+import { append, keptUnless, reply, send, setTimer, type Program, type System } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
-  about: 'An event store records a shop’s events, and your read model subscribes to it.',
-  runsOn: ['list'],
-  does: 'builds the user list from the events, and saves it',
+  about: 'The shop records events, and your projection turns them into revenue by city.',
+  runsOn: ['dashboard'],
+  does: 'applies the shop’s events, and rebuilds its rows after a restart',
   scenario: `seed 1
 latency 5ms to 30ms
-at 50ms client shop sends ana joins in Berlin to store
-at 100ms client shop sends bo joins in Paris to store
-at 200ms client shop sends ana pays 40 to store
-at 250ms client shop sends ana moves to Bonn to store
-at 300ms client shop sends bo pays 15 to store
-at 350ms client shop sends a parcel leaves to store
-at 400ms client shop sends ana pays 20 to store
-at 500ms client shop sends bo leaves to store
-at 550ms client shop sends bo pays 5 to store
-at 600ms client shop sends ana pays 10 to store
+at 50ms client ana sends Ana registers in Berlin to shop
+at 100ms client bob sends Bob registers in Kiel to shop
+at 200ms client ana sends Ana pays 40 for order 1 to shop
+at 300ms client bob sends Bob pays 25 for order 2 to shop
+at 400ms client ana sends Ana moves to Bonn to shop
+at 500ms client ana sends Ana pays 15 for order 3 to shop
+at 900ms client ana sends Ana returns 10 for order 1 to shop
 until 3s`,
   faults: [
     {
-      name: 'Drop one message in four',
-      lines: 'at 0s loss 25% on store <-> list\nat 1s loss 0% on store <-> list',
+      name: 'Restart the dashboard, so that it rebuilds its rows',
+      lines: 'at 650ms crash dashboard\nat 700ms restart dashboard',
       on: true,
     },
     {
-      name: 'Deliver messages twice and out of order',
-      lines: 'at 0s duplication 30% on store <-> list\nreordering 30% on store <-> list',
-      on: true,
+      name: 'Drop every other message, so that the projection lags',
+      lines: 'at 0s loss 50% on shop <-> dashboard\nat 1s loss 0% on shop <-> dashboard',
     },
-    {
-      name: 'Crash the read model between two writes',
-      lines:
-        'at 210ms crash list after persist\nat 320ms restart list\nat 410ms crash list after persist\nat 600ms restart list\nat 1s restart list\nat 1500ms restart list',
-      on: true,
-    },
-    { name: 'Deploy a new version of the projection', lines: 'at 700ms fire install of list' },
   ],
   build(own, onFallback): System {
-    const rowsBy = withReferenceFallback(own, { project }, onFallback);
-    const reference = { ...solution, take: takeWith(rowsBy.project) };
-    const functions = withReferenceFallback(own, reference, onFallback);
+    const Own = own['RevenueByCity'] as Projection | undefined;
+    const { apply } = withReferenceFallback(
+      { apply: Own && replayWith(Own) },
+      { apply: replayReference },
+      onFallback,
+    );
     return {
-      nodes: ['store', 'list'],
-      program: (node) => (node === 'store' ? store : list(functions)),
+      nodes: ['shop', 'dashboard'],
+      program: (node) => (node === 'shop' ? shop : dashboard(apply)),
       readCommand: (text) => text,
-      always: ({ state }) => findViolation((state('store') as Store).events, (state('list') as List).saved),
-      inTheEnd: (_, { state }) => {
-        const { checkpoint } = (state('list') as List).saved;
-        const { length } = (state('store') as Store).events;
+      always: ({ state }) => findWrongRow(state('dashboard') as Dashboard),
+      inTheEnd(_, { state }) {
+        const applied = (state('dashboard') as Dashboard).deliveries.length;
+        const { length } = (state('shop') as Shop).events;
         return keptUnless(
-          checkpoint < length ? `The read model is stuck at event ${checkpoint} of ${length}.` : undefined,
+          applied < length ? `The dashboard is stuck at event ${applied} of ${length}.` : undefined,
         );
       },
     };
   },
 };
 
-const solution = { take, start };
+type Projection = new (users: UserService) => RevenueByCity;
+type Rows = Readonly<Record<string, number>>;
 
-/** The rows must equal the projection of the events up to the checkpoint. */
-function findViolation(events: readonly RecordedEvent[], { checkpoint, rows }: Saved): string | undefined {
-  const expected = events.slice(0, checkpoint).reduce<Rows>((all, { event }) => project(all, event), {});
-  const differs = describeFirstDifference(expected, rows);
+interface Delivery {
+  readonly event: ShopEvent;
+  /** What the write model would have answered at the time of the delivery. */
+  readonly cities: Readonly<Record<string, string>>;
+}
+
+/** A node's state has to be plain data, so each step replays the deliveries into a new instance. */
+const replayWith = (Class: Projection) => (deliveries: readonly Delivery[]) => {
+  let cities: Delivery['cities'] = {};
+  const projection = new Class({ getCity: (user) => cities[user]! });
+  for (const delivery of deliveries) {
+    cities = delivery.cities;
+    const result: unknown = projection.apply({ ...delivery.event });
+    // `withReferenceFallback` explains that the method can't be `async`.
+    if (result instanceof Promise) return result as never;
+  }
+  return Object.fromEntries(projection.revenue) as Rows;
+};
+
+const replayReference = replayWith(RevenueByCity);
+
+function findWrongRow({ deliveries, rows }: Dashboard): string | undefined {
+  const earned = replayReference(deliveries);
+  const city = Object.keys({ ...earned, ...rows }).find((each) => (rows[each] ?? 0) !== (earned[each] ?? 0));
   return (
-    differs &&
-    `The read model’s checkpoint is ${checkpoint}. At that point ${differs.path} should be ${differs.one}, but it’s ${differs.other}.`
+    city &&
+    `The dashboard shows €${(rows[city] ?? 0) / 100} for ${city}, but the events that it has applied add up to €${(earned[city] ?? 0) / 100}.`
   );
 }
 
-interface Store {
-  readonly events: readonly RecordedEvent[];
+interface Shop {
+  readonly events: readonly ShopEvent[];
 }
 
-type Message = { readonly readFrom: number } | { readonly batch: readonly RecordedEvent[] };
+type Message =
+  | { readonly kind: 'read'; readonly after: number }
+  | { readonly kind: 'events'; readonly after: number; readonly batch: readonly Delivery[] };
 
-/** Pushes each new event to the read model, and serves reads in batches of up to three. */
-const store: Program<Store, Message, string, string> = {
+const shop: Program<Shop, Message, string, string> = {
   init: () => ({ events: [] }),
-  step({ events }, input) {
-    if (input.kind === 'message' && 'readFrom' in input.message) {
-      const from = input.message.readFrom - 1;
-      const batch = events.slice(from, from + 3);
-      return { state: { events }, effects: batch.length > 0 ? [send(input.from, { batch })] : [] };
+  step(state, input) {
+    if (input.kind === 'request') {
+      const event = parseEvent(input.command);
+      return {
+        state: { events: [...state.events, event] },
+        effects: [append('events', event), reply(input, 'recorded')],
+      };
     }
-    if (input.kind !== 'request') return { state: { events }, effects: [] };
-    const recorded = { position: events.length + 1, event: parseEvent(input.command, events.length) };
-    return {
-      state: { events: [...events, recorded] },
-      effects: [append('events', recorded), reply(input, 'recorded'), send('list', { batch: [recorded] })],
-    };
+    if (input.kind !== 'message') return { state, effects: [] };
+    const { after } = input.message;
+    const cities = Object.fromEntries(
+      state.events.flatMap((event) => ('city' in event ? [[event.user, event.city]] : [])),
+    );
+    const batch = state.events.slice(after).map((event) => ({ event, cities }));
+    return { state, effects: batch.length > 0 ? [send(input.from, { kind: 'events', after, batch })] : [] };
   },
 };
 
-function parseEvent(text: string, order: number): Event {
-  const [user = '', verb = '', ...rest] = text.split(' ');
-  const last = rest.at(-1) ?? '';
-  const types: Readonly<Record<string, string>> = {
-    joins: 'UserCreated',
-    moves: 'UserMoved',
-    leaves: 'UserDeleted',
-    pays: 'OrderPaid',
-  };
-  const type = types[verb] ?? 'OrderShipped';
-  const data = type === 'OrderPaid' ? { order, user, cents: 100 * Number(last) } : { user, address: last };
-  return { type, data } as Event;
+/** Parses “Ana moves to Bonn” or “Ana pays 40 for order 1”. */
+function parseEvent(text: string): ShopEvent {
+  const [user = '', verb, euros, city = '', , orderId] = text.split(' ');
+  if (verb === 'registers') return { type: 'UserRegistered', user, city };
+  if (verb === 'moves') return { type: 'UserMoved', user, city };
+  const type = verb === 'pays' ? 'OrderPaid' : 'OrderRefunded';
+  return { type, user, orderId: Number(orderId), cents: 100 * Number(euros) };
 }
 
-interface List {
-  readonly saved: Saved;
-  readonly readFrom: number;
+interface Dashboard {
+  readonly deliveries: readonly Delivery[];
+  readonly rows: Rows;
 }
 
 const pollIntervalMs = 100;
-const initialSaved: Saved = { code: 1, checkpoint: 0, rows: {} };
 
-/**
- * The read model's node. It executes the writes that the learner's functions return, in order, and then reads
- * on.
- */
-function list({ take, start }: typeof solution): Program<List, Message> {
-  const toStepResult = (before: Saved, { writes, readFrom }: Taken) => {
-    let saved = before;
-    const effects = writes.map(({ fields }) => persist('saved', (saved = { ...saved, ...fields })));
-    return {
-      state: { saved, readFrom },
-      effects: [...effects, send('store', { readFrom }), setTimer('poll', pollIntervalMs)],
-    };
-  };
-  return {
-    init: () => ({ saved: initialSaved, readFrom: 1 }),
-    step(state, input) {
-      if (input.kind === 'start') {
-        const saved = (input.disk['saved'] ?? initialSaved) as Saved;
-        return toStepResult(saved, start(saved, saved.code));
-      }
-      if (input.kind === 'message' && 'batch' in input.message)
-        return toStepResult(state.saved, take(state.saved, input.message.batch));
-      if (input.kind !== 'timer') return { state, effects: [] };
-      if (input.timer === 'poll') return toStepResult(state.saved, { writes: [], readFrom: state.readFrom });
-      // Simulate rows built by an old version, which counted every payment twice.
-      const rows = Object.fromEntries(
-        Object.entries(state.saved.rows).map(([user, row]) => [user, { ...row, cents: 2 * row.cents }]),
-      );
-      const step = toStepResult(
-        { ...state.saved, rows },
-        start({ ...state.saved, rows }, state.saved.code + 1),
-      );
-      return { ...step, effects: [note('runs new code'), ...step.effects] };
-    },
-  };
-}
-
-/** The reference selects the next events, and the learner's `project` computes the rows. */
-const takeWith =
-  (ownProject: typeof project) =>
-  (saved: Saved, batch: readonly RecordedEvent[]): Taken => {
-    const { writes, readFrom } = take(saved, batch);
-    const next = batch.filter(({ position }) => position > saved.checkpoint && position < readFrom);
-    const rows = next.reduce((rows, { event }) => ownProject(rows, event), saved.rows);
-    return {
-      writes: writes.map(({ kind, fields }) => ({ kind, fields: { ...fields, rows } })),
-      readFrom,
-    };
-  };
+/** Keeps its rows only in memory, so a restart is a rebuild. */
+const dashboard = (rowsAfter: (deliveries: readonly Delivery[]) => Rows): Program<Dashboard, Message> => ({
+  init: () => ({ deliveries: [], rows: {} }),
+  step(state, input) {
+    const after = state.deliveries.length;
+    if (input.kind !== 'message')
+      return { state, effects: [send('shop', { kind: 'read', after }), setTimer('poll', pollIntervalMs)] };
+    if (input.message.kind !== 'events' || input.message.after !== after) return { state, effects: [] };
+    const deliveries = [...state.deliveries, ...input.message.batch];
+    return { state: { deliveries, rows: rowsAfter(deliveries) }, effects: [] };
+  },
+});
