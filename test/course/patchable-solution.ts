@@ -51,15 +51,16 @@ function withPart(solution: LearnerExports, name: string, instead: Replace): Lea
     const program = original as Parts;
     return { ...solution, [name]: { ...program, step: replace(program['step']!) } };
   }
-  const isService = (value: unknown) => typeof value === 'function' && 'onStart' in (value.prototype ?? {});
+  const isService = (value: unknown) =>
+    typeof value === 'function' && ['onStart', name].some((method) => method in (value.prototype ?? {}));
   const [service, Service] = Object.entries(solution).find(([, value]) => isService(value)) as [
     string,
-    new () => object,
+    new (...inputs: unknown[]) => object,
   ];
   return {
     [service]: class extends Service {
-      constructor() {
-        super();
+      constructor(...inputs: unknown[]) {
+        super(...inputs);
         for (const holder of [this, ...Object.values(this)] as Parts[])
           if (typeof holder?.[name] === 'function') holder[name] = replace(holder[name]);
       }

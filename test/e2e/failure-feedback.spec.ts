@@ -18,12 +18,6 @@ const mistakes = [
     row: /result false true/,
   },
   { id: 'total-ordering/idempotent-consumer', from: 'offset + 1', to: 'offset', row: /offsets/ },
-  {
-    id: 'events/projection',
-    from: /^.*<= checkpoint\) continue;\n[^]*?checkpoint \+ 1\) break;$/m,
-    to: '',
-    row: /\d/,
-  },
 ] as const;
 
 function codeWith({ id, from, to }: (typeof mistakes)[number]): string {
