@@ -6,7 +6,7 @@
  *
  * ```text
  * Ana registers in Berlin, pays 4000, moves to Bonn, and pays 1500
- *   → revenue has 4000 for Berlin and 1500 for Bonn
+ *   → revenue has 4000 for Berlin and 1500 for Bonn, also after a rebuild
  * ```
  *
  * - A payment counts for the city where its user lived when they paid.

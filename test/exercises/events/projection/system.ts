@@ -97,6 +97,7 @@ const shop: Program<Shop, Message, string, string> = {
   step(state, input) {
     if (input.kind === 'request') {
       const event = parseEvent(input.command);
+      if (!isPossible(event, state.events)) return { state, effects: [reply(input, 'rejected')] };
       return {
         state: { events: [...state.events, event] },
         effects: [append('events', event), reply(input, 'recorded')],
@@ -111,6 +112,15 @@ const shop: Program<Shop, Message, string, string> = {
     return { state, effects: batch.length > 0 ? [send(input.from, { kind: 'events', after, batch })] : [] };
   },
 };
+
+/** A shrunk or edited scenario can lack the event that another one depends on. */
+function isPossible(event: ShopEvent, events: readonly ShopEvent[]): boolean {
+  const earlier = events.filter(({ user }) => user === event.user);
+  if (event.type === 'UserRegistered') return earlier.length === 0;
+  if (event.type === 'UserMoved') return earlier.length > 0;
+  const payment = events.find((each) => each.type === 'OrderPaid' && each.orderId === event.orderId);
+  return event.type === 'OrderPaid' ? earlier.length > 0 && !payment : payment?.user === event.user;
+}
 
 /** Parses “Ana moves to Bonn” or “Ana pays 40 for order 1”. */
 function parseEvent(text: string): ShopEvent {
