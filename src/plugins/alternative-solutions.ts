@@ -1,80 +1,50 @@
-import { readReferenceSolution, readBlankStub, readStubSource } from '../grading/cli/catalogue.ts';
-import {
-  isTrivialSolutionVariant,
-  readVariants,
-  type SolutionVariant,
-} from '../grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../grading/cli/catalogue.ts';
+import { isTrivialSolutionVariant, readVariants } from '../grading/cli/solution-patches.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
-import type { AlternativeSolution } from '../features/exercise/load-exercise.ts';
+import { countTaskLines } from '../features/course/stub-blanks.ts';
+import type { AlternativeSolution, SolutionListing } from '../features/exercise/load-exercise.ts';
 import { unifiedDiff } from '../features/progress/unified-diff.ts';
 
-const maxAlternatives = 4;
-const maxChangedLines = 8;
+const maxAlternatives = 3;
 /** A shorter explanation says little more than that the variant is equivalent. */
 const minExplanationWords = 10;
 
 /**
- * Selects correct variants to show next to the reference solution. They must change only a few lines, all
- * within the functions that the learner writes, and have a substantial explanation. Of more than four, those
- * with the longest explanations are kept.
+ * The reference solution, with the lines that the stub lacks. It's the whole file, because a solution can also add
+ * a field, a type or a helper.
  */
+export const readReferenceListing = (exercise: ExerciseId, course: string): SolutionListing =>
+  listingOf(readReferenceSolution(exercise, course), readStub(exercise, course));
+
+/** The correct variants with the longest explanations, with the lines that the reference solution lacks. */
 export function readAlternativeSolutions(
   exercise: ExerciseId,
   course: string,
 ): readonly AlternativeSolution[] {
-  const solution = withoutStubMarkers(readReferenceSolution(exercise, course));
-  const stubSource = withoutStubMarkers(readStubSource(exercise, course));
-  // The page shows raft/raft-node with earlier solutions in some functions, which its variants wouldn't
-  // match.
-  const names = findStubBlanks(readBlankStub(exercise, course))
-    .map(({ name }) => name)
-    .filter((name) => extractFunctionSource(solution, name) === extractFunctionSource(stubSource, name));
-  const others = readVariants(exercise, course)
+  const reference = readReferenceSolution(exercise, course);
+  return readVariants(exercise, course)
     .filter(
       (variant) =>
         variant.because.split(' ').length >= minExplanationWords && !isTrivialSolutionVariant(variant),
     )
-    .filter(({ because }, at, all) => all.findIndex((each) => each.because === because) === at)
-    .flatMap(
-      (variant) => compare(solution, { ...variant, text: withoutStubMarkers(variant.text) }, names) ?? [],
-    );
-  const bestExplained = others
+    .map(({ name, because, text }) => ({
+      does: name.replaceAll('-s-', "'s ").replaceAll('-', ' '),
+      because: because.replace(/\.?$/, '.'),
+      ...listingOf(text, reference),
+    }))
+    .filter(({ changed }) => changed.length > 0)
     .toSorted((one, other) => other.because.length - one.because.length)
     .slice(0, maxAlternatives);
-  return others.filter((each) => bestExplained.includes(each));
 }
 
-/**
- * Returns undefined if the variant changes too many lines, changes lines outside these functions, or only
- * deletes lines.
- */
-function compare(
-  solution: string,
-  { name, because, text }: SolutionVariant,
-  names: readonly string[],
-): AlternativeSolution | undefined {
-  const functions = names.flatMap((name) => {
-    const code = extractFunctionSource(text, name);
-    const before = extractFunctionSource(solution, name);
-    return code === before ? [] : [{ name, code, before, changed: newLines(before, code) }];
-  });
-  const differing = countChangedLines(solution, text);
-  const inFunctions = functions.reduce((sum, { before, code }) => sum + countChangedLines(before, code), 0);
-  if (differing > maxChangedLines || differing !== inFunctions) return undefined;
-  if (functions.some(({ changed }) => changed.length === 0)) return undefined;
-  return {
-    does: name.replaceAll('-s-', "'s ").replaceAll('-', ' '),
-    because: because.replace(/\.?$/, '.'),
-    functions: functions.map(({ name, code, changed }) => ({ name, code, changed })),
-  };
-}
-
-const countChangedLines = (before: string, after: string): number =>
-  unifiedDiff(before, after, 0).filter(({ kind }) => kind === 'removed' || kind === 'added').length;
-
-const newLines = (before: string, after: string): readonly number[] =>
-  unifiedDiff(before, after, Infinity)
+function listingOf(solution: string, comparedWith: string): SolutionListing {
+  const code = withoutTask(solution);
+  const changed = unifiedDiff(withoutTask(comparedWith), code, Infinity)
     .filter(({ kind }) => kind !== 'removed')
-    .flatMap(({ kind }, at) => (kind === 'added' ? [at + 1] : []));
+    .flatMap(({ kind }, index) => (kind === 'added' ? [index + 1] : []));
+  return { code, changed };
+}
+
+const withoutTask = (text: string): string =>
+  withoutStubMarkers(text).split('\n').slice(countTaskLines(text)).join('\n').trimStart();

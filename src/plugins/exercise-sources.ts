@@ -25,13 +25,13 @@ import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
-import { findStubBlanks, extractFunctionSource } from '../features/course/stub-blanks.ts';
+import { findStubBlanks } from '../features/course/stub-blanks.ts';
 import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
 import { minutesOfExercise } from './reading-time.ts';
-import { readAlternativeSolutions } from './alternative-solutions.ts';
+import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
 import { extractMarkedLines } from './extract-marked-lines.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
@@ -115,12 +115,7 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
     Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, read(part, course)]));
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
-    solution: isScenarioExercise(id)
-      ? [{ name: solutionPathInEditor(id).slice(1), code: solution }]
-      : findStubBlanks(readBlankStub(id, course)).map(({ name }) => ({
-          name,
-          code: extractFunctionSource(solution, name),
-        })),
+    solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
     others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),

@@ -45,7 +45,7 @@ test.describe('at 1280 × 720', () => {
     }).toPass();
   }
 
-  /** Runs in the page. Returns the requirements that are truncated, and the first blank if it's out of view. */
+  /** Runs in the page. Returns the requirements that are truncated, and the code if it's folded away. */
   function hiddenParts(): string[] {
     const isTruncated = (element: HTMLElement) =>
       element.innerText.replace(/\s/g, '') !== element.textContent.replace(/\s/g, '') ||
@@ -53,23 +53,20 @@ test.describe('at 1280 × 720', () => {
     const requirements = document.querySelectorAll<HTMLElement>(
       '[data-scrolls-apart] li[aria-labelledby] > div',
     );
-    const blank = [...document.querySelectorAll('.cm-line')]
-      .find((line) => line.textContent.includes('unfinished('))
-      ?.getBoundingClientRect();
-    const editor = document.querySelector('.cm-scroller')!.getBoundingClientRect();
-    const isBlankInView = blank && blank.top >= editor.top - 1 && blank.bottom <= editor.bottom + 1;
+    const hasCode = [...document.querySelectorAll('.cm-line')].some(({ textContent }) =>
+      /^(import|export) /.test(textContent),
+    );
     return [
       ...[...requirements].filter(isTruncated).map(({ textContent }) => textContent),
-      ...(isBlankInView ? [] : ['the first blank']),
+      ...(hasCode ? [] : ['the code']),
     ];
   }
 
-  // raft-node specifies a whole server, and a bug hunt has no blank.
   const ids = readCatalogue(repoRoot)
     .flatMap(({ exercises }) => exercises.map(({ id }) => id))
-    .filter((id) => id !== 'raft/raft-node' && !id.startsWith('hunts/'));
+    .filter((id) => !id.startsWith('hunts/'));
   for (const chapter of new Set(ids.map((id) => id.split('/')[0]!)))
-    test(`the exercises in ${chapter} show their requirements, first blank and result`, async ({ page }) => {
+    test(`the exercises in ${chapter} show their requirements, code and result`, async ({ page }) => {
       for (const id of ids.filter((id) => id.startsWith(`${chapter}/`)))
         await test.step(id, async () => {
           await openExercise(page, id);

@@ -9,4 +9,4 @@ export type InitialFoldFinder = (text: string) => FoldedRange | undefined;
 
 /** The label that replaces folded lines, in the editor and in its static placeholder. */
 export const foldLabel = ({ from, to }: FoldedRange) =>
-  from === 1 ? `▸ ${to} lines: task description and provided code` : `▸ ${to - from + 1} more lines`;
+  from === 1 ? `▸ ${to} lines: task description` : `▸ ${to - from + 1} more lines`;

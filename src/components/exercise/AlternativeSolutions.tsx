@@ -1,6 +1,6 @@
-import type { FunctionWithChangedLines, AlternativeSolution } from '../../features/exercise/load-exercise.ts';
-import { StaticCode } from '../editor/code/StaticCode.tsx';
+import type { AlternativeSolution } from '../../features/exercise/load-exercise.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
+import { MarkedSolution } from './ReferenceSolution.tsx';
 import styles from './AlternativeSolutions.module.css';
 
 interface AlternativeSolutionsProps {
@@ -16,27 +16,15 @@ export function AlternativeSolutions({ others }: AlternativeSolutionsProps) {
         {others.length === 1 ? 'Another correct solution' : `${others.length} other correct solutions`}
       </summary>
       <ul>
-        {others.map(({ does, because, functions }) => (
+        {others.map(({ does, because, ...listing }) => (
           <li key={does}>
             <p>
               <strong>It {does}.</strong> This is correct because <TextWithCode text={because} />
             </p>
-            {functions.map((each) => (
-              <StaticCode
-                key={each.name}
-                code={each.code}
-                label={labelOf(each)}
-                marked={each.changed}
-                wraps
-              />
-            ))}
+            <MarkedSolution {...listing} />
           </li>
         ))}
       </ul>
     </details>
   );
 }
-
-/** Screen readers don't announce the highlights, so the label lists the lines. */
-const labelOf = ({ name, changed }: FunctionWithChangedLines): string =>
-  `${name}, which differs from the reference solution on ${changed.length === 1 ? 'line' : 'lines'} ${changed.join(', ')}`;

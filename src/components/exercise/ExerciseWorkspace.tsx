@@ -27,13 +27,8 @@ import {
   type WorkspaceColumn,
 } from '../../features/exercise/workspace-state.ts';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
-import {
-  stubPlaceholderLine,
-  findFunctionLine,
-  countLinesBeforeFirstBlank,
-} from '../../features/course/stub-blanks.ts';
+import { stubPlaceholderLine, findFunctionLine, countTaskLines } from '../../features/course/stub-blanks.ts';
 import { CodeArea } from '../editor/code/CodeArea.tsx';
-import { countLeadingCommentLines } from '../editor/code/scenarioTokens.ts';
 import { useShouldLoadEditor } from '../editor/code/useShouldLoadEditor.ts';
 import { LazyDraftNotices, LazyHistoryPanel } from '../progress/History/CodeHistory.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
@@ -60,6 +55,12 @@ import { useRunnerProblem } from './useRunnerProblem.ts';
 import { useLiveVerdict } from './useLiveVerdict.ts';
 import { useDebouncedTestFeedback } from './useDebouncedTestFeedback.ts';
 import styles from './ExerciseWorkspace.module.css';
+
+/** The page shows the task beside the editor. The types stay in view, because they document what a solution can call. */
+function folds(text: string) {
+  const to = countTaskLines(text);
+  return to > 2 ? { from: 1, to } : undefined;
+}
 
 const SolutionSimulation = lazyComponent(() =>
   import(/* webpackChunkName: "lockstep-stage" */ './SolutionSimulation.tsx').then(
@@ -204,13 +205,6 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
   const openLab = useOpenHuntInLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
   const editing = useShouldLoadEditor(isHydrated && saved.draft !== undefined, isChecking);
-  const folds = useCallback(
-    (text: string) => {
-      const to = isHunt ? countLeadingCommentLines(text) : countLinesBeforeFirstBlank(text, blanks);
-      return to > 0 ? { from: 1, to } : undefined;
-    },
-    [isHunt, blanks],
-  );
   const importable = useImportableFiles(id, isHydrated && parts.length > 0, verdict?.fallbacks);
   const { line, failure } = feedback;
   const message = (failure && describeError(failure)) || feedback.title;
@@ -227,7 +221,6 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
   const resultKind = selectResultPaneView(state, exercise, { isHunt, hasRunLink });
   const showsRun = resultKind !== 'text';
   const lessonUrl = useBaseUrl(lesson.to);
-  const solutionProps = { code, onGoTo: goToLine, onClose: close };
   const [editorId, resultId] = [useId(), useId()];
 
   return (
@@ -283,9 +276,15 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
             {panel === 'solution' &&
               files &&
               (files.bug ? (
-                <HuntSolution {...solutionProps} solution={files.solution} bug={files.bug} />
+                <HuntSolution
+                  code={code}
+                  onGoTo={goToLine}
+                  onClose={close}
+                  solution={files.solution}
+                  bug={files.bug}
+                />
               ) : (
-                <ReferenceSolution {...solutionProps} functions={files.solution} />
+                <ReferenceSolution solution={files.solution} onClose={close} />
               ))}
             <div hidden={panel !== 'results'}>
               <TaskPanel

@@ -31,26 +31,21 @@ export function HuntSolution({ onClose, ...props }: BugExplanationProps & { read
 
 /** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
 export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationProps) {
-  const [shortest] = solution;
   const learnerCommands = countScenarioCommands(code());
   return (
     <>
       <p>Each of these servers {bug.does}. The bug is in these lines:</p>
       <StaticCode code={bug.code} label="The buggy lines" wraps />
-      {shortest && (
-        <>
-          <h2>The shortest known scenario</h2>
-          <p>
-            It has {commands(countScenarioCommands(shortest.code))}.{' '}
-            {learnerCommands > 0 && (
-              <Button look="link" onClick={() => onGoTo(1)}>
-                Yours has {commands(learnerCommands)}.
-              </Button>
-            )}
-          </p>
-          <StaticCode code={shortest.code} label={`Reference: ${shortest.name}`} wraps />
-        </>
-      )}
+      <h2>The shortest known scenario</h2>
+      <p>
+        It has {commands(countScenarioCommands(solution.code))}.{' '}
+        {learnerCommands > 0 && (
+          <Button look="link" onClick={() => onGoTo(1)}>
+            Yours has {commands(learnerCommands)}.
+          </Button>
+        )}
+      </p>
+      <StaticCode code={solution.code} label="Reference: solution.scenario" wraps />
     </>
   );
 }

@@ -1,22 +1,15 @@
 import { useEffect, useRef } from 'react';
-import { findFunctionLine } from '../../features/course/stub-blanks.ts';
-import type { SolutionFunction } from '../../features/exercise/load-exercise.ts';
+import type { SolutionListing } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
 interface ReferenceSolutionProps {
-  readonly functions: readonly SolutionFunction[];
-  /** Returns the learner's current code. */
-  readonly code: () => string;
-  readonly onGoTo: (line: number) => void;
+  readonly solution: SolutionListing;
   readonly onClose: () => void;
 }
 
-/**
- * Shows the reference solution's functions. Each heading jumps to the same function in the learner's code.
- */
-export function ReferenceSolution({ functions, code, onGoTo, onClose }: ReferenceSolutionProps) {
+export function ReferenceSolution({ solution, onClose }: ReferenceSolutionProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
@@ -27,20 +20,14 @@ export function ReferenceSolution({ functions, code, onGoTo, onClose }: Referenc
         </h2>
         <Button onClick={onClose}>Close</Button>
       </header>
-      {functions.map((each) => (
-        <div key={each.name}>
-          <h3>
-            <Button
-              look="link"
-              onClick={() => onGoTo(findFunctionLine(code(), each.name) ?? 1)}
-              title="Go to this function in your code"
-            >
-              {each.name}
-            </Button>
-          </h3>
-          <StaticCode code={each.code} label={`${each.name}, reference solution`} wraps />
-        </div>
-      ))}
+      <p>The marked lines differ from the starter code.</p>
+      <MarkedSolution {...solution} />
     </section>
   );
+}
+
+/** Screen readers don't announce the marks, so the label lists the lines. */
+export function MarkedSolution({ code, changed }: SolutionListing) {
+  const label = `Solution, which differs on ${changed.length === 1 ? 'line' : 'lines'} ${changed.join(', ')}`;
+  return <StaticCode code={code} label={label} marked={changed} wraps />;
 }

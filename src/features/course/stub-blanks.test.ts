@@ -1,10 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import {
-  findStubBlanks,
-  extractFunctionSource,
-  findFunctionLine,
-  countLinesBeforeFirstBlank,
-} from './stub-blanks.ts';
+import { findStubBlanks, extractFunctionSource, findFunctionLine, countTaskLines } from './stub-blanks.ts';
 
 const stub = `/**
  * Write it.
@@ -57,16 +52,8 @@ describe('the functions to write in a stub', () => {
   });
 });
 
-describe('the lines above the first function to write', () => {
-  it('end before its own comment', () => {
-    expect(countLinesBeforeFirstBlank(stub, findStubBlanks(stub))).toBe(10);
-  });
-
-  it('end before the class that contains it', () => {
-    expect(countLinesBeforeFirstBlank(stub, [{ name: 'onStart', todo: '' }])).toBe(18);
-  });
-
-  it('are none when the function is missing', () => {
-    expect(countLinesBeforeFirstBlank('const x = 1;\n', findStubBlanks(stub))).toBe(0);
-  });
-});
+it.each([
+  ['/**\n * A task.\n */\n// Lesson: a.mdx\n/** A type. */\n', 4],
+  ['# A task.\n# More.\n\n# A comment.\n', 2],
+  ['const x = 1;\n/** Not a task. */\n', 0],
+])('counts the lines of the task in %j', (code, lines) => expect(countTaskLines(code)).toBe(lines));

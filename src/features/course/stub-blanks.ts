@@ -51,16 +51,8 @@ export function extractFunctionSource(code: string, name: string): string {
     .join('\n');
 }
 
-/**
- * How many lines come before the first function to write, or before the class that contains it: the task and the
- * given code. 0 when there is nothing to write, or when folding would save no lines.
- */
-export function countLinesBeforeFirstBlank(code: string, blanks: readonly StubBlank[]): number {
-  const lines = code.split('\n');
-  const first = blanks.flatMap(({ name }) => findFunctionLine(code, name) ?? []).sort((a, b) => a - b)[0];
-  if (first === undefined) return 0;
-  let at = first - 1;
-  while (at > 0 && (/^[\s})]/.test(lines[at]!) || lines[at] === '')) at--;
-  while (at > 0 && /^(\/\*\*| \*|\/\/|@)/.test(lines[at - 1]!)) at--;
-  return at > 2 ? at : 0;
+/** How many lines the task takes: the comment at the start of a solution or a scenario, and the lesson's path. */
+export function countTaskLines(code: string): number {
+  const [task = ''] = /^(#.*\n)+|^\/\*\*[\s\S]*?\*\/\n(\/\/ Lesson: .*\n)?/.exec(code) ?? [];
+  return task.split('\n').length - 1;
 }

@@ -7,8 +7,8 @@ import { loaders } from '@generated/lockstep-exercises/default/loaders';
 /** The parts of an exercise that load on demand. They're hidden, but not secret. */
 export interface LazyExerciseData {
   readonly suite: CompiledSuite;
-  /** The reference solution's version of each function that the learner writes. */
-  readonly solution: readonly SolutionFunction[];
+  /** The reference solution. For a bug hunt, it's the shortest known scenario. */
+  readonly solution: SolutionListing;
   /** Correct solutions that differ from the reference. */
   readonly others: readonly AlternativeSolution[];
   /** The bug in a bug hunt's cluster. */
@@ -23,23 +23,19 @@ export interface LazyExerciseData {
   readonly hints: Readonly<Record<string, Hint>>;
 }
 
-export interface SolutionFunction {
-  readonly name: string;
+/** A solution without its task, for display. */
+export interface SolutionListing {
   readonly code: string;
+  /** The 1-based lines to mark. */
+  readonly changed: readonly number[];
 }
 
-export interface AlternativeSolution {
+/** Its marked lines are those that aren't in the reference solution. */
+export interface AlternativeSolution extends SolutionListing {
   /** Completes "It …", for example `counts the ids`. */
   readonly does: string;
   /** Completes "This is correct because …". More sentences can follow. */
   readonly because: string;
-  /** The functions that differ from the reference. */
-  readonly functions: readonly FunctionWithChangedLines[];
-}
-
-export interface FunctionWithChangedLines extends SolutionFunction {
-  /** The 1-based lines that aren't in the reference. */
-  readonly changed: readonly number[];
 }
 
 export interface HuntBug {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countScenarioCommands, countLeadingCommentLines, tokenizeScenarioLine } from './scenarioTokens.ts';
+import { countScenarioCommands, tokenizeScenarioLine } from './scenarioTokens.ts';
 
 const tokensOf = (line: string) =>
   tokenizeScenarioLine(line)
@@ -36,8 +36,6 @@ restart n2
 until 1s
 `;
 
-it('counts the commands of a scenario, and the lines of its task', () => {
+it('counts the commands of a scenario', () => {
   expect(countScenarioCommands(solution)).toBe(2);
-  expect(countLeadingCommentLines(solution)).toBe(3);
-  expect(countLeadingCommentLines('# One line.\ncrash n1'), 'folding it would save nothing').toBe(0);
 });

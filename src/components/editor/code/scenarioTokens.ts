@@ -37,12 +37,3 @@ const nonCommandLine = /^\s*(?:#|$|(?:scenario|system|seed|nodes|until)\b)/;
 /** Counts a scenario's commands: its lines other than comments, setup and `until`. */
 export const countScenarioCommands = (text: string): number =>
   text.split('\n').filter((line) => !nonCommandLine.test(line)).length;
-
-/**
- * Counts the leading comment lines, which describe the task. Returns 0 if there are too few to be worth
- * folding.
- */
-export function countLeadingCommentLines(text: string): number {
-  const first = text.split('\n').findIndex((line) => !line.startsWith('#'));
-  return first > 2 ? first : 0;
-}
