@@ -148,7 +148,7 @@ async function generated(): Promise<Plugin> {
   );
   const files: LazyExerciseData = {
     suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], parts: {} }, {}),
-    solution: [],
+    solution: { code: '', changed: [] },
     others: [],
     parts: {},
     hints: {},

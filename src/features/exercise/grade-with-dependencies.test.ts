@@ -7,7 +7,7 @@ import type { LazyExerciseData } from './load-exercise.ts';
 const bank = "import { book } from '#exercise/bank/book';";
 const filesOf = (parts: LazyExerciseData['parts']): LazyExerciseData => ({
   suite: { requiredExports: [], mayImport: {}, modules: {}, referenceCount: 0 },
-  solution: [],
+  solution: { code: '', changed: [] },
   others: [],
   hints: {},
   parts,
