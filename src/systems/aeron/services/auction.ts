@@ -8,6 +8,7 @@ import {
   type Cluster,
   type ClusteredService,
   type ExclusivePublication,
+  type Header,
   type Image,
 } from '../service.ts';
 
@@ -62,6 +63,7 @@ export class AuctionClusteredService implements ClusteredService {
     buffer: DirectBuffer,
     offset: number,
     length: number,
+    _header: Header,
   ): void {
     if (length < BID_MESSAGE_LENGTH) return;
     const correlationId = buffer.getLong(offset + CORRELATION_ID_OFFSET);
