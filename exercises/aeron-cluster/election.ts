@@ -1,71 +1,61 @@
 /**
- * Write the rules of an Aeron Cluster election: when a member moves from the
- * canvass to a nomination, and when a candidate wins the ballot. Your rules
- * must provide four guarantees:
+ * The leader of three members has crashed, and nobody can bid until one of the
+ * other two takes over. Write the two decisions of an Aeron Cluster election,
+ * for a cluster of any size.
  *
- * - No committed entry is lost. A leader needs the votes of more than half of
- *   all members, including its own. No member votes for a log that could be
- *   missing a committed entry that its own log has.
- * - The most up-to-date log is preferred. A member that hasn't responded yet
- *   could have it, so before the timeout, only a unanimous result counts.
+ * ```text
+ * votes of the others   timed out   the candidate's next state
+ * ['yes', null]         false       CANDIDATE_BALLOT
+ * ['yes', null]         true        LEADER_LOG_REPLICATION
+ * ```
+ *
+ * - No committed entry is lost. To proceed from either phase, a member needs
+ *   more than half of all members, including itself. In the canvass, it can
+ *   count on those that have reported a log no more up to date than its own.
+ * - Only a unanimous result ends a phase early. In every other case, the member
+ *   stays in its state until the timeout.
  * - Crashed members don't block the election. After the timeout, a majority is
- *   enough, even if a member reported a better log in the canvass before it
- *   crashed.
- * - A single vote against a candidate defeats it. When such a ballot times out,
- *   the members canvass again.
+ *   enough, even if a member reported a better log in the canvass.
+ * - A single vote against a candidate defeats it. When a ballot times out
+ *   without a winner, the candidate canvasses again.
+ *
+ * Unlike in Java, `/` doesn't round: `3 / 2` is 1.5.
  */
 // Lesson: docs/04-aeron-cluster/06-elections-in-aeron/index.mdx
 import { unfinished } from '#course/unfinished';
 
-/** Where the log of a member ends. */
+/** Where a member's log ends. */
 export interface LogEnd {
-  /** The last term that is recorded for the log; -1 before the first. */
-  readonly logLeadershipTermId: number;
-  /** In bytes, from the beginning of the log. */
-  readonly logPosition: number;
+  logLeadershipTermId: number;
+  logPosition: number;
 }
 
-/** What a member knows in the state `CANVASS`. */
-export interface Canvass {
-  readonly own: LogEnd;
-  /** One per other member; null if it hasn't reported yet. */
-  readonly others: readonly (LogEnd | null)[];
-  /** Whether the canvass has timed out. */
-  readonly isOver: boolean;
-}
+export type Vote = 'yes' | 'no' | null; // null: no vote has arrived
 
-/** What a candidate knows in the state `CANDIDATE_BALLOT`. */
-export interface Ballot {
-  /** The vote of each other member; null if it has not voted yet. */
-  readonly others: readonly ('yes' | 'no' | null)[];
-  /** Whether the ballot has timed out. */
-  readonly isOver: boolean;
-}
-
-/**
- * @returns a positive number if the first log is better, a negative one if the
- *   second is, and 0 if neither is
- */
+/** Like a comparator: positive if the first log is more up to date. */
 export function compareLog(one: LogEnd, other: LogEnd): number {
-  unfinished('decide which log is more up to date');
+  if (one.logLeadershipTermId !== other.logLeadershipTermId) {
+    return one.logLeadershipTermId - other.logLeadershipTermId;
+  }
+  return one.logPosition - other.logPosition;
 }
 
-/** The next state of a canvassing member: `CANVASS` or `NOMINATE`. */
-export function afterCanvass({
-  own,
-  others,
-  isOver,
-}: Canvass): 'CANVASS' | 'NOMINATE' {
+/** @param otherLogs one per other member; null if it hasn't reported */
+export function nextCanvassState(
+  ownLog: LogEnd,
+  otherLogs: (LogEnd | null)[],
+  timedOut: boolean,
+): 'CANVASS' | 'NOMINATE' {
   unfinished('decide whether this member nominates itself');
 }
 
 /**
- * The next state of a candidate: the same one, `LEADER_LOG_REPLICATION` if it is
- * elected, or `CANVASS` if the ballot has no winner.
+ * @param otherVotes one per other member
+ * @returns `LEADER_LOG_REPLICATION` if the candidate is elected
  */
-export function afterBallot({
-  others,
-  isOver,
-}: Ballot): 'CANDIDATE_BALLOT' | 'LEADER_LOG_REPLICATION' | 'CANVASS' {
+export function nextBallotState(
+  otherVotes: Vote[],
+  timedOut: boolean,
+): 'CANDIDATE_BALLOT' | 'LEADER_LOG_REPLICATION' | 'CANVASS' {
   unfinished('decide whether this candidate leads, waits, or canvasses again');
 }

@@ -1,4 +1,4 @@
-import { afterCanvass, compareLog, type LogEnd } from '#solution/aeron-cluster/election';
+import { compareLog, nextCanvassState, type LogEnd } from '#solution/aeron-cluster/election';
 import { handleAppendEntries } from '#solution/raft/append-entries';
 import { ClientSessions } from '#solution/raft/client-sessions';
 import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/request-vote';
@@ -418,7 +418,7 @@ function nominationQuestion(random: Random): GeneratedQuestion {
       ['canvass timeout', isOver ? 'expired' : 'not expired yet'],
     ],
     ask: 'What does member 0 do?',
-    right: answers[afterCanvass({ own, others, isOver })],
+    right: answers[nextCanvassState(own, others, isOver)],
     wrong: Object.values(answers),
     because: `${better === 0 ? 'None' : better} of the reported logs ${better > 1 ? 'are' : 'is'} more up to date than member 0’s. Before the timeout, it nominates itself only if every member has reported and none is ahead of it. After the timeout, a majority is enough, counting itself.`,
   };

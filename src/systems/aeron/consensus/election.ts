@@ -2,7 +2,7 @@
  * Aeron Cluster's leader election (`io.aeron.cluster.Election`): canvass, nominate, ballot, and then lead or
  * follow.
  */
-import { afterBallot, afterCanvass, compareLog } from '#solution/aeron-cluster/election';
+import { compareLog, nextBallotState, nextCanvassState } from '#solution/aeron-cluster/election';
 import type { ClusterMessageOf } from '../messages.ts';
 import { canvass } from './canvassing.ts';
 import { follow } from './joining.ts';
@@ -59,15 +59,13 @@ export function onCanvassPosition(
 function nominateIfElectable(context: MemberStepContext): void {
   const { state, options } = context;
   if (state.electionState !== 'CANVASS') return;
-  const logEnds = {
-    own: logEndOf(state),
-    others: otherMemberIds(context).map((id) =>
-      state.peers[id]!.heardAt === null ? null : state.peers[id]!,
-    ),
-  };
-  if (afterCanvass({ ...logEnds, isOver: state.canvass.isOver }) === 'CANVASS') return;
+  const ownLog = logEndOf(state);
+  const otherLogs = otherMemberIds(context).map((id) =>
+    state.peers[id]!.heardAt === null ? null : state.peers[id]!,
+  );
+  if (nextCanvassState(ownLog, otherLogs, state.canvass.isOver) === 'CANVASS') return;
   updateState(context, { canvass: { ...state.canvass, isExtended: false } });
-  const isUnanimous = afterCanvass({ ...logEnds, isOver: false }) === 'NOMINATE';
+  const isUnanimous = nextCanvassState(ownLog, otherLogs, false) === 'NOMINATE';
   enterElectionState(context, 'NOMINATE', `${isUnanimous ? 'all' : 'a majority'} would vote for it`);
   startTimer(context, 'election', [0, options.timings.electionTimeout >> 1]);
 }
@@ -144,7 +142,7 @@ export function onVote(context: MemberStepContext, from: number, message: Cluste
 
 function countVotes(context: MemberStepContext, isOver: boolean): void {
   const votes = otherMemberIds(context).map((id) => context.state.peers[id]!.vote);
-  const next = afterBallot({ others: votes, isOver });
+  const next = nextBallotState(votes, isOver);
   if (next === 'LEADER_LOG_REPLICATION') lead(context);
   if (next === 'CANVASS') canvass(context, 'it didn’t win a majority, or a member voted against it');
 }

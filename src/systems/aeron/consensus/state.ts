@@ -1,4 +1,4 @@
-import type { Ballot, LogEnd } from '#solution/aeron-cluster/election';
+import type { LogEnd, Vote } from '#solution/aeron-cluster/election';
 import { majorityOf } from '../../ordering/quorum/majority.ts';
 import type { NodeId, Time } from '../../../sim/index.ts';
 import { appendPositionOf, type ClusterAction, type AeronLog, type Payload } from '../log.ts';
@@ -87,7 +87,7 @@ export interface Canvass {
 export interface Peer extends LogEnd {
   /** Whether the peer has recorded the current term, and has the log up to its beginning. */
   readonly hasJoined: boolean;
-  readonly vote: Ballot['others'][number];
+  readonly vote: Vote;
   /** When the peer's last message arrived, or null if it has sent none in this election. */
   readonly heardAt: Time | null;
 }

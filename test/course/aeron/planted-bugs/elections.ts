@@ -44,10 +44,14 @@ export const elections: readonly PlantedBug[] = [
     name: 'votes for every candidate, without comparing logs',
     seed: 1,
     replace: [
-      inModule<typeof Ballots>(ballot, ({ afterCanvass }) => ({
+      inModule<typeof Ballots>(ballot, ({ nextCanvassState }) => ({
         compareLog: () => 0,
-        afterCanvass: ({ own, others, isOver }) =>
-          afterCanvass({ own, others: others.map((log) => log && own), isOver }),
+        nextCanvassState: (own, others, timedOut) =>
+          nextCanvassState(
+            own,
+            others.map((log) => log && own),
+            timedOut,
+          ),
       })),
     ],
   },
@@ -55,14 +59,14 @@ export const elections: readonly PlantedBug[] = [
     name: 'compares the lengths of logs, but not their terms',
     seed: 97,
     replace: [
-      inModule<typeof Ballots>(ballot, ({ afterCanvass }) => ({
+      inModule<typeof Ballots>(ballot, ({ nextCanvassState }) => ({
         compareLog: (one, other) => one.logPosition - other.logPosition,
-        afterCanvass: ({ own, others, isOver }) =>
-          afterCanvass({
+        nextCanvassState: (own, others, timedOut) =>
+          nextCanvassState(
             own,
-            others: others.map((log) => log && { ...own, logPosition: log.logPosition }),
-            isOver,
-          }),
+            others.map((log) => log && { ...own, logPosition: log.logPosition }),
+            timedOut,
+          ),
       })),
     ],
   },
