@@ -14,8 +14,6 @@ const members = 'unique(it.members) && (!it.members || !it.self || it.members.in
  * These can't be in `variants.diff`, because the grader ignores generated calls on which a variant disagrees.
  */
 const invariants: Readonly<Record<string, string>> = {
-  'aeron-cluster/retry-after-failover':
-    'unique(it.bids, "correlationId") && sorted(it.bids, "correlationId")',
   'events/event-carried-state': 'unique(it.settled)',
   'events/read-your-writes': 'unique(it.waiting, "id")',
   'beyond-the-log/fencing': 'unique(it.jobs, "id")',

@@ -24,10 +24,10 @@ export {
   type Role,
   type TimeUnit,
 } from './service.ts';
+export type { AeronCluster, EgressListener } from './client-library.ts';
 export { clusterSystem, membersOf, type Application, type ClusterOptions } from './cluster.ts';
 export { quick, type Timings } from './timings.ts';
 export { createSolo, type SingleMember } from './single-member.ts';
-export { drill, type DrillResult, type DrillOptions } from './determinism-check.ts';
 export { clusterInvariants } from './invariants.ts';
 export type { ClusterMessage } from './messages.ts';
 export type { LogEvent } from './log.ts';

@@ -1,687 +1,488 @@
+import { dependentTest, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
+import { assert } from 'vitest';
 import {
-  clusterInvariants,
+  ADMIN_ACTION,
+  BACK_PRESSURED,
+  bufferOf,
+  bytesOf,
+  CLOSED,
   clusterSystem,
   ExpandableArrayBuffer,
-  bytesOf,
-  bufferOf,
+  NOT_CONNECTED,
+  type AeronCluster,
   type Application,
-  type ClientSession,
-  type Cluster,
-  type ClusteredService,
   type ClusterMessage,
   type DirectBuffer,
-  type ExclusivePublication,
-  type Image,
+  type EgressListener,
 } from '#course/aeron';
-import {
-  parseScenario,
-  reply,
-  runScenario,
-  send,
-  setTimer,
-  type Effect as Deed,
-  type NodeId,
-  type Program,
-} from '#course/sim';
-import { rerunSeedHint, defineRandomizedTest, edgeCase, seeds, requireEarlierTests } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  newClient,
-  onInput,
-  type Answer,
-  type Bid,
-  type Client,
-  type Effect,
-  type Input,
-  type SessionEvent,
-} from '#exercise/aeron-cluster/retry-after-failover';
+import { parseScenario, runScenario, send, setTimer, withFakeGlobals, type Effect } from '#course/sim';
+import { BiddingClient } from '#exercise/aeron-cluster/retry-after-failover';
 
-const onceStepsPass = requireEarlierTests('The cluster simulation runs once the single-step tests pass.');
+const timeout = 1_000;
+const tick = 50;
+/** A client that calls the library this often in one callback is taken to be stuck. */
+const endlessCalls = 5_000;
 
-const event = (code: SessionEvent['code'], change: Partial<SessionEvent> = {}): Input => ({
-  kind: 'SessionEvent',
-  code,
-  clusterSessionId: 40,
-  correlationId: 1,
-  leadershipTermId: 3,
-  leaderMemberId: 0,
-  ...change,
-});
-const newLeader = (leaderMemberId: number, leadershipTermId: number, clusterSessionId = 40): Input => ({
-  kind: 'NewLeaderEvent',
-  clusterSessionId,
-  leadershipTermId,
-  leaderMemberId,
-});
-const answered = (correlationId: number, accepted = true): Answer => ({
-  correlationId,
-  accepted,
-  bestPrice: 10,
-});
-const answer = (correlationId: number, accepted = true): Input => ({
-  kind: 'answer',
-  answer: answered(correlationId, accepted),
-});
-const raise = (by: number): Input => ({ kind: 'bid', raise: by });
-const timeOut: Input = { kind: 'time-out' };
+/** The service's state: it deduplicates, as in the lesson. */
+class Auction {
+  bestPrice = 0;
+  lastId = -Infinity;
+  wasAccepted = false;
 
-/** The client of customer 7. */
-function customer(members = 3) {
-  let client: Client = newClient(7, members);
-  const everything = (...inputs: readonly Input[]): Effect[] =>
-    inputs.flatMap((input) => {
-      const reaction = onInput(structuredClone(client), input);
-      client = reaction.client;
-      // Notifications to the customer and messages to the cluster may be in any order.
-      return reaction.effects.toSorted(
-        (one, other) => Number(other.kind === 'tell') - Number(one.kind === 'tell'),
-      );
-    });
-  return {
-    /**
-     * Passes the inputs to the client one by one.
-     *
-     * @returns its messages to the cluster and notifications to the customer
-     */
-    on: (...inputs: readonly Input[]): Effect[] =>
-      everything(...inputs).filter(({ kind }) => kind !== 'wait'),
-    isWaitingAfter: (input: Input): boolean => everything(input).some(({ kind }) => kind === 'wait'),
-    bids: () => client.bids.length,
-  };
+  /** @returns whether the bid is accepted, or undefined if it's ignored */
+  bid(correlationId: number, price: number): boolean | undefined {
+    if (correlationId < this.lastId) return undefined;
+    if (correlationId > this.lastId) {
+      this.lastId = correlationId;
+      this.wasAccepted = price > this.bestPrice;
+      if (this.wasAccepted) this.bestPrice = price;
+    }
+    return this.wasAccepted;
+  }
 }
 
-/** A client in session 40 with member 0, the leader of term 3. Its first bid has no response yet. */
-function bidding() {
-  const client = customer();
-  client.on(raise(10), event('OK'));
-  return client;
-}
-
-const bid = (correlationId: number, by = 10): Bid => ({ customerId: 7, correlationId, raise: by });
-const connect = (to: number, correlationId: number): Effect => ({ kind: 'connect', to, correlationId });
-const offer = (which: Bid, { to = 0, clusterSessionId = 40, leadershipTermId = 3 } = {}): Effect => ({
-  kind: 'offer',
-  to,
-  clusterSessionId,
-  leadershipTermId,
-  bid: which,
-});
-const tell = (correlationId: number): Effect => ({ kind: 'tell', answer: answered(correlationId) });
-
-describe('a client', () => {
-  it(
-    'connects when it has a bid, and offers the bid in the new session',
-    {
-      meta: {
-        requirement: 2,
-        hint: '`OK` names the leader and its term. Offer the bid to that leader, even if the client connected to another member.',
-      },
-    },
-    () => {
-      const { on } = customer();
-      expect(on(raise(10))).toEqual([connect(0, 1)]);
-      expect(on(event('OK', { leaderMemberId: 2 }))).toEqual([offer(bid(1), { to: 2 })]);
-    },
-  );
-
-  it(
-    'follows a redirect to the leader, with a new correlation ID',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The event names the leader. A new correlation ID distinguishes the response to this connect from earlier ones.',
-      },
-    },
-    () => {
-      const { on } = customer();
-      on(raise(10));
-      expect(on(event('REDIRECT', { leaderMemberId: 2 }))).toEqual([connect(2, 2)]);
-    },
-  );
-
-  it(
-    'ignores a response to any connect but the latest',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Compare the event’s correlation ID with `lastConnect`. Once there’s a session, no connect is pending.',
-      },
-    },
-    () => {
-      const { on } = customer();
-      on(raise(10), event('REDIRECT', { leaderMemberId: 2 }));
-      const late = on(event('REDIRECT', { leaderMemberId: 1 }), event('OK', { clusterSessionId: 41 }));
-      const inTime = on(event('OK', { correlationId: 2, leaderMemberId: 2 }));
-      on(newLeader(1, 5));
-      const again = on(event('OK', { correlationId: 2, leaderMemberId: 2 }));
-      expect({ late, inTime, again }).toEqual({ late: [], inTime: [offer(bid(1), { to: 2 })], again: [] });
-    },
-  );
-
-  it(
-    'keeps the bid and waits for the timeout after an error',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'An error says nothing about the bid, and reconnecting immediately would probably fail too. The timeout is already running.',
-      },
-    },
-    () => {
-      const { on, bids } = customer();
-      on(raise(10));
-      expect({ sent: on(event('ERROR')), bids: bids() }).toEqual({ sent: [], bids: 1 });
-    },
-  );
-
-  it(
-    'keeps one bid in flight, and offers the next one after the response',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The auction stores one response per customer. With two bids in flight, the second response would replace the first.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      expect(on(raise(5), raise(6))).toEqual([]);
-      expect(on(answer(1))).toEqual([tell(1), offer(bid(2, 5))]);
-      expect(on(answer(2))).toEqual([tell(2), offer(bid(3, 6))]);
-      expect(on(answer(3))).toEqual([tell(3)]);
-    },
-  );
-
-  it(
-    'reports a rejection to the customer too',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'A rejection is a response. The customer is waiting for it, and so is the next bid.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      expect(on(answer(1, false))).toEqual([{ kind: 'tell', answer: answered(1, false) }]);
-    },
-  );
-
-  it(
-    'ignores a duplicate response while another bid is in flight',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'Compare the response’s correlation ID with that of the first bid in the queue.',
-      },
-    },
-    () => {
-      const { on, bids } = bidding();
-      on(raise(5), answer(1));
-      expect({ again: on(answer(1)), bids: bids() }).toEqual({ again: [], bids: 1 });
-      expect(on(raise(6), answer(2)).at(-1)).toEqual(offer(bid(3, 6)));
-    },
-  );
-
-  it(
-    'reconnects when its session is closed, and resends the same bid',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Keep the bid in the queue. Set the session to null, and continue as you would without one.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      const again = on(event('CLOSED', { correlationId: -1 }));
-      const offered = on(event('OK', { correlationId: 2, clusterSessionId: 41 }));
-      expect({ again, offered }).toEqual({
-        again: [connect(0, 2)],
-        offered: [offer(bid(1), { clusterSessionId: 41 })],
-      });
-      on(answer(1), event('CLOSED', { clusterSessionId: 41, correlationId: -1 }));
-      expect(on(raise(5)), 'the first bid after a session was closed').toEqual([connect(0, 3)]);
-    },
-  );
-
-  it(
-    'ignores the closing of an earlier session',
-    { meta: { requirement: 3, hint: 'Compare the event’s session ID with the client’s current one.' } },
-    () => {
-      const { on } = bidding();
-      expect(on(event('CLOSED', { clusterSessionId: 39, correlationId: -1 }))).toEqual([]);
-      const closed = event('CLOSED', { correlationId: -1 });
-      on(closed);
-      expect(on(closed), 'the same again, while it connects').toEqual([]);
-    },
-  );
-});
-
-describe('a new leader', { meta: { requirement: 4 } }, () => {
-  it(
-    'is sent the bid again, with the same session and correlation ID and the new term',
-    {
-      meta: {
-        hint: 'The old leader might or might not have logged the bid. Update the leader and term first, then resend the bid with its original correlation ID.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      expect(on(newLeader(2, 5))).toEqual([offer(bid(1), { to: 2, leadershipTermId: 5 })]);
-      expect(on(newLeader(0, 6)), 'member 0 leads again').toEqual([offer(bid(1), { leadershipTermId: 6 })]);
-    },
-  );
-
-  it(
-    'gets the next bid if none was in flight',
-    { meta: { hint: 'Store the leader and its term even if there’s nothing to send.' } },
-    () => {
-      const { on } = bidding();
-      on(answer(1));
-      expect(on(newLeader(2, 5))).toEqual([]);
-      expect(on(raise(5))).toEqual([offer(bid(2, 5), { to: 2, leadershipTermId: 5 })]);
-    },
-  );
-
-  it(
-    'is ignored if the event is for an earlier term or another session',
-    {
-      meta: {
-        hint: 'Act on the event only if its term is higher than the client’s, and it names the client’s session.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      on(newLeader(2, 5));
-      expect(on(newLeader(1, 4), newLeader(2, 5), newLeader(1, 6, 39))).toEqual([]);
-    },
-  );
-});
-
-describe('a timeout', () => {
-  it(
-    'makes the client connect to the next member and resend the same bid',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'A timeout isn’t a rejection: the bid might have been accepted. The member might be down, so try the next one.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      const after = on(timeOut);
-      const connected = on(event('OK', { correlationId: 2, clusterSessionId: 41, leaderMemberId: 1 }));
-      expect({ after, connected }).toEqual({
-        after: [connect(1, 2)],
-        connected: [offer(bid(1), { to: 1, clusterSessionId: 41 })],
-      });
-    },
-  );
-
-  it(
-    'while connecting makes the client try each member in turn, wrapping around',
-    { meta: { requirement: 5, hint: 'The member after the last one is member 0.' } },
-    () => {
-      const asked = (members: number) => {
-        const { on } = customer(members);
-        on(raise(10));
-        return on(timeOut, timeOut, timeOut, timeOut).flatMap((effect) =>
-          effect.kind === 'connect' ? [effect.to] : [],
-        );
-      };
-      expect({ '3 members': asked(3), '5 members': asked(5) }).toEqual({
-        '3 members': [1, 2, 0, 1],
-        '5 members': [1, 2, 3, 4],
-      });
-    },
-  );
-
-  it(
-    'can be followed by the response, which counts even from an earlier session',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'The correlation ID identifies the bid. It doesn’t matter which session delivers the response.',
-      },
-    },
-    () => {
-      const { on } = bidding();
-      on(timeOut);
-      expect(on(answer(1))).toEqual([tell(1)]);
-    },
-  );
-
-  it(
-    'with no bid in flight changes nothing',
-    { meta: { requirement: 5, hint: 'The client started this timeout before the response arrived.' } },
-    () => {
-      const { on } = bidding();
-      on(answer(1));
-      expect(on(timeOut, timeOut)).toEqual([]);
-      expect(on(raise(5)), 'the next bid').toEqual([offer(bid(2, 5))]);
-    },
-  );
-
-  it(
-    'is started with every message, so that no bid waits forever',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'Any message can be lost. Return a `wait` with every connect and every offer.',
-      },
-    },
-    () => {
-      const { isWaitingAfter } = customer();
-      const steps: readonly (readonly [string, Input])[] = [
-        ['a connect', raise(10)],
-        ['a connect after a redirect', event('REDIRECT', { leaderMemberId: 1 })],
-        ['an offer', event('OK', { correlationId: 2 })],
-        ['a connect after the end of a session', event('CLOSED', { correlationId: -1 })],
-        ['an offer in a new session', event('OK', { correlationId: 3, clusterSessionId: 41 })],
-        ['an offer to a new leader', newLeader(2, 5, 41)],
-        ['a connect after a time-out', timeOut],
-      ];
-      const endless = steps.filter(([, input]) => !isWaitingAfter(input)).map(([name]) => name);
-      const inSession = bidding();
-      inSession.on(raise(5));
-      const nextBid = inSession.isWaitingAfter(answer(1));
-      inSession.on(answer(2));
-      const laterBid = inSession.isWaitingAfter(raise(6));
-      expect({ endless, nextBid, laterBid }).toEqual({ endless: [], nextBid: true, laterBid: true });
-    },
-  );
-});
-
-it(
-  'does not mutate the client that it was given',
-  {
-    meta: {
-      requirement: 7,
-      hint: 'Build new arrays and objects instead of assigning to the ones you were given.',
-    },
-  },
-  () => {
-    const client: Client = { ...newClient(7, 3), lastBid: 1, bids: [bid(1)], lastConnect: 1 };
-    const before = structuredClone(client);
-    for (const input of [raise(5), timeOut, event('OK'), answer(1)]) onInput(client, input);
-    expect(client).toEqual(before);
-  },
-);
-
-// The code below tests whole runs, with a cluster that runs the auction and two customers.
-
-const longsIn = (buffer: DirectBuffer, offset: number, length: number) =>
-  Array.from({ length: length >> 3 }, (_, at) => buffer.getLong(offset + 8 * at));
-
-function bufferWith(longs: readonly number[]): ExpandableArrayBuffer {
-  const buffer = new ExpandableArrayBuffer(8 * longs.length);
-  longs.forEach((long, at) => buffer.putLong(8 * at, long));
+function responseOf(correlationId: number, accepted: boolean, offset = 0): DirectBuffer {
+  const buffer = new ExpandableArrayBuffer(offset + 16);
+  buffer.putLong(offset, correlationId);
+  buffer.putLong(offset + 8, Number(accepted));
   return buffer;
 }
 
-interface Auction {
-  readonly bestPrice: number;
-  readonly winner: number;
-  readonly answers: Readonly<Record<number, Answer>>;
+const verdictOf = (accepted: boolean) => (accepted ? 'accepted' : 'rejected');
+
+interface PlacedBid {
+  price: number;
+  previous: PlacedBid | undefined;
+  correlationId?: number;
+  firstOfferAt?: number;
+  sent: number;
+  /** The new leaders and sessions since it was placed. Each justifies a resend. */
+  changes: number;
+  /** The response that has reached the client. */
+  response?: boolean;
+  isReported: boolean;
 }
 
-/**
- * Gives a retried bid the same response as the first time. Learners write this function in `deduplicate-bids`.
- */
-function attemptBid(auction: Auction, { customerId, correlationId, raise: by }: Bid) {
-  const last = auction.answers[customerId];
-  if (last && correlationId <= last.correlationId)
-    return { auction, answer: correlationId === last.correlationId ? last : null };
-  const accepted = by >= 1 && customerId !== auction.winner;
-  const bestPrice = auction.bestPrice + (accepted ? by : 0);
-  const answer: Answer = { correlationId, accepted, bestPrice };
-  const answers = { ...auction.answers, [customerId]: answer };
-  return { auction: { bestPrice, winner: accepted ? customerId : auction.winner, answers }, answer };
-}
-
-/** Runs the auction on every member. A response consists of three longs. */
-class AuctionService implements ClusteredService {
-  auction: Auction = { bestPrice: 0, winner: -1, answers: {} };
-
-  onStart(_cluster: Cluster, image: Image | null): void {
-    while (image && !image.isEndOfStream)
-      image.poll((buffer, offset) => {
-        this.auction = JSON.parse(buffer.getStringAscii(offset)) as Auction;
-      }, 1);
-  }
-
-  onSessionMessage(
-    session: ClientSession | null,
-    _timestamp: number,
-    buffer: DirectBuffer,
-    offset: number,
-    length: number,
-  ): void {
-    const [customerId = 0, correlationId = 0, by = 0] = longsIn(buffer, offset, length);
-    const { auction, answer: said } = attemptBid(this.auction, { customerId, correlationId, raise: by });
-    this.auction = auction;
-    if (said && session)
-      session.offer(bufferWith([said.correlationId, said.accepted ? 1 : 0, said.bestPrice]), 0, 24);
-  }
-
-  onTakeSnapshot(publication: ExclusivePublication): void {
-    const buffer = new ExpandableArrayBuffer();
-    publication.offer(buffer, 0, buffer.putStringAscii(0, JSON.stringify(this.auction)));
-  }
-
-  onSessionOpen(): void {}
-  onSessionClose(): void {}
-  onTimerEvent(): void {}
-  onRoleChange(): void {}
-  onTerminate(): void {}
-}
-
-const readAnswer = (buffer: DirectBuffer): Answer => {
-  const [correlationId = 0, accepted, bestPrice = 0] = longsIn(buffer, 0, 24);
-  return { correlationId, accepted: accepted === 1, bestPrice };
-};
-const tellAnswer = ({ accepted, bestPrice }: Answer) =>
-  `${accepted ? 'accepted' : 'refused'}, best is ${bestPrice}`;
-const application: Application = {
-  service: () => new AuctionService(),
-  protocol: {
-    encode: () => 0,
-    decode: (buffer) => ({ correlationId: null, words: tellAnswer(readAnswer(buffer)) }),
-  },
-};
-
-interface Customer {
-  readonly client: Client;
-  readonly asked: readonly Asked[];
-}
-
-interface Asked {
-  readonly user: NodeId;
-  readonly request: number;
-  readonly correlationId: number;
-  readonly raise: number;
-}
-
-const members = ['m0', 'm1', 'm2'];
-
-/** Runs the learner's client as a simulator node, and executes its effects. */
-function customerProgram(customerId: number): Program<Customer, ClusterMessage, string, string> {
-  const deedOf = (effect: Effect, { asked }: Customer): Deed<ClusterMessage, string>[] => {
-    switch (effect.kind) {
-      case 'wait':
-        return [setTimer('wait', 250)];
-      case 'connect':
-        return [
-          send(members[effect.to]!, { kind: 'SessionConnectRequest', correlationId: effect.correlationId }),
-        ];
-      case 'offer': {
-        const { bid: wanted, clusterSessionId, leadershipTermId, to } = effect;
-        const buffer = bufferWith([wanted.customerId, wanted.correlationId, wanted.raise]);
-        const payload = {
-          bytes: bytesOf(buffer, 0, 24),
-          says: `raise ${wanted.raise} by ${wanted.customerId}`,
-        };
-        return [send(members[to]!, { kind: 'SessionMessage', clusterSessionId, leadershipTermId, payload })];
-      }
-      case 'tell':
-        return asked
-          .filter(({ correlationId }) => correlationId === effect.answer.correlationId)
-          .map(({ user, request, raise: by }) =>
-            reply({ client: user, request }, `raise ${by}: ${tellAnswer(effect.answer)}`),
-          );
-    }
-  };
-  const react = (
-    state: Customer,
-    input: Input,
-    note: (client: Client) => Customer['asked'] = () => state.asked,
-  ) => {
-    const { client, effects } = onInput(state.client, input);
-    const next = { client, asked: note(client) };
-    return { state: next, effects: effects.flatMap((effect) => deedOf(effect, next)) };
-  };
-  return {
-    init: () => ({ client: newClient(customerId, members.length), asked: [] }),
-    step(state, input) {
-      switch (input.kind) {
-        case 'start':
-          return { state, effects: [] };
-        case 'timer':
-          return react(state, timeOut);
-        case 'request': {
-          const { client: user, request } = input;
-          const by = Number(input.command);
-          return react(state, raise(by), ({ lastBid }) => [
-            ...state.asked,
-            { user, request, correlationId: lastBid, raise: by },
-          ]);
-        }
-        case 'message': {
-          const { message } = input;
-          if (message.kind === 'SessionEgress')
-            return react(state, { kind: 'answer', answer: readAnswer(bufferOf(message.payload.bytes)) });
-          return react(state, message as Input);
-        }
-      }
-    },
-  };
-}
-
-const customers = ['c1', 'c2'];
-const cluster = clusterSystem(application, { clients: customers });
-const programOf = (node: NodeId) =>
-  customers.includes(node) ? customerProgram(1 + customers.indexOf(node)) : cluster.program(node);
-
-/**
- * Each member fails for a while, even the leader: one crashes, one is paused, and one is partitioned with a
- * customer.
- */
-function troubles(seed: number): readonly string[] {
-  const [one, two, three] = members.map((_, at) => members[(seed + at) % 3]!);
-  return [
-    `at ${900 + 7 * seed}ms crash ${one}`,
-    `at 1900ms restart ${one}`,
-    `at ${2_000 + 11 * seed}ms pause ${two}`,
-    `at 3s resume ${two}`,
-    `at ${3_100 + 13 * seed}ms partition ${three} c1 | ${one} ${two} c2`,
-    'at 4200ms heal everything',
-  ];
-}
-
-/** Applies a fault only between the customers' processes and the members, so that users' requests still arrive. */
-const onLines = (fault: string): readonly string[] =>
-  customers.flatMap((name) => members.map((member) => `${fault} on ${name} <-> ${member}`));
-
-/** Two customers bid in turn, while members fail and the network loses and repeats messages. */
-function bidThrough(seed: number) {
-  const bids = Array.from({ length: 12 }, (_, at) => {
-    const name = customers[at % 2]!;
-    return `at ${600 + 330 * at}ms client u${name} sends ${10 + at} to ${name}`;
-  });
-  const lines = [
-    `seed ${seed}`,
-    'latency 1ms to 20ms',
-    ...onLines('loss 15%'),
-    ...onLines('duplication 15%'),
-    ...onLines('reordering 15%'),
-    ...troubles(seed),
-    ...bids,
-    ...onLines('at 5s loss 0%'),
-    'until 11s',
-  ];
-  const system = { ...cluster, program: programOf, always: clusterInvariants() } as typeof cluster;
-  const { trace, world, failure } = runScenario(system, parseScenario(lines.join('\n'), system));
-  const told = trace.events.flatMap((each) => (each.kind === 'return' ? [String(each.reply)] : []));
-  const { service } = world.state('m0') as { service?: unknown };
-  return { sentence: failure?.sentence, told, auction: (service as AuctionService).auction };
-}
-
-const raised = (told: readonly string[]) =>
-  told
-    .map((words) => Number(/^raise (\d+): accepted/.exec(words)?.[1] ?? 0))
-    .reduce((sum, by) => sum + by, 0);
-
-it(
-  'every bid gets a response and counts once, despite cluster failures',
-  {
-    meta: {
-      hint: 'The best price must be the sum of all accepted raises. If it’s higher, a bid counted twice. If a response is missing, a client is waiting forever.',
-    },
-  },
-  ({ skip }) => {
-    onceStepsPass({ skip });
-    for (const seed of seeds(6)) {
-      const { sentence, told, auction } = bidThrough(seed);
-      const again = rerunSeedHint('aeron-cluster/retry-after-failover', seed);
-      if (sentence !== undefined) expect.fail(`${sentence}\n${again}`);
-      expect(told.length, `responses to 12 bids. ${again}`).toBe(12);
-      expect(
-        auction.bestPrice,
-        `the best price, where customers were told:\n${told.join('\n')}\n${again}`,
-      ).toBe(raised(told));
-    }
-  },
-);
-
-edgeCase(
-  'session 0 is a session like any other',
-  {
-    meta: {
-      requirement: 2,
-      hint: "Only `null` means that there's no session. Compare with `=== null`, because 0 is falsy.",
-    },
-  },
-  () => {
-    const asking = onInput(newClient(7, 3), { kind: 'bid', raise: 5 }).client;
-    const ok = {
-      kind: 'SessionEvent',
-      code: 'OK',
-      clusterSessionId: 0,
-      correlationId: 1,
-      leadershipTermId: 0,
-      leaderMemberId: 0,
-    } as const;
-    const { client, effects } = onInput(asking, ok);
-    expect(
-      effects.filter(({ kind }) => kind !== 'wait'),
-      'The session has ID 0, so the client offers its bid',
-    ).toMatchObject([{ kind: 'offer', clusterSessionId: 0, leadershipTermId: 0 }]);
-    expect(onInput(client, ok).effects, 'The client has session 0, so it ignores a duplicate `OK`').toEqual(
-      [],
+/** Ana's client, with a fake library. Every message and result is checked against the task's rules. */
+function createAna({ isQuiet = false } = {}) {
+  const auction = new Auction();
+  const network = { loses: '' as '' | 'bid' | 'response', responseDelay: tick, offerResult: 1 };
+  /** By price, which is unique. */
+  const bids = new Map<number, PlacedBid>();
+  let latest: PlacedBid | undefined;
+  let inbox: { at: number; deliver(listener: EgressListener): void }[] = [];
+  let session = { isClosed: false };
+  let [now, calls] = [0, 0];
+  const record = (step: string) => isQuiet || recordStep(`${now} ms: ${step}`);
+  const countCall = () =>
+    assert(
+      ++calls < endlessCalls,
+      `Ana’s client hangs: it has called the library ${endlessCalls} times without returning.`,
     );
-  },
-);
 
-edgeCase(
-  'a raise of 0 or less is queued unchanged',
+  function checkSend(bid: PlacedBid, correlationId: number): void {
+    const { price, previous } = bid;
+    assert(
+      (bid.correlationId ??= correlationId) === correlationId,
+      `Ana’s €${price} was sent with ID ${bid.correlationId}, and then with ID ${correlationId}. The service takes that for a new bid, so she competes with herself.`,
+    );
+    assert(
+      !previous || previous.response !== undefined,
+      `Ana’s €${price} was sent before her €${previous?.price} had a response. If the earlier bid has to be resent, the service will ignore it.`,
+    );
+    assert(
+      !previous || correlationId > previous.correlationId!,
+      `Ana’s €${price} has ID ${correlationId}, and her previous bid had ID ${previous?.correlationId}, so the service takes it for a duplicate.`,
+    );
+    assert(bid.response === undefined, `Ana’s €${price} was resent although its response had arrived.`);
+    // The margin allows for a client that remembers the time of its last `doWork`.
+    const elapsed = now - bid.firstOfferAt!;
+    assert(
+      ++bid.sent <= 1 + bid.changes + Math.floor((elapsed + 2 * tick) / timeout),
+      `Ana’s €${price} was sent ${bid.sent} times within ${elapsed} ms, which adds load to a cluster that’s only slow.`,
+    );
+  }
+
+  function connect(listener: EgressListener): AeronCluster {
+    const own = (session = { isClosed: false });
+    return {
+      offer(buffer, offset) {
+        countCall();
+        const [correlationId, price] = [buffer.getLong(offset), buffer.getLong(offset + 8)];
+        const bid = bids.get(price);
+        assert(bid, `The client sent a bid of €${price} with ID ${correlationId}, which Ana never placed.`);
+        bid.firstOfferAt ??= now;
+        if (own.isClosed) return CLOSED;
+        if (network.offerResult < 0) return network.offerResult;
+        record(
+          `the client sends €${price} with ID ${correlationId}${network.loses && `, and the ${network.loses} is lost`}`,
+        );
+        checkSend(bid, correlationId);
+        const accepted = network.loses === 'bid' ? undefined : auction.bid(correlationId, price);
+        if (accepted !== undefined && network.loses === '')
+          inbox.push({
+            at: now + network.responseDelay,
+            deliver(to) {
+              record(`\`onMessage\`: ID ${correlationId} is ${verdictOf(accepted)}`);
+              bid.response = accepted;
+              to.onMessage(1, now, responseOf(correlationId, accepted, 32), 32, 16);
+            },
+          });
+        return 64;
+      },
+      pollEgress() {
+        countCall();
+        const due = own.isClosed ? [] : inbox.filter(({ at }) => at <= now);
+        inbox = inbox.filter((message) => !due.includes(message));
+        for (const message of due) message.deliver(listener);
+        return due.length;
+      },
+      sendKeepAlive: () => !own.isClosed,
+      isClosed: () => own.isClosed,
+    };
+  }
+
+  /** A client can read the clock, so `Date.now()` agrees with the time that `doWork` receives. */
+  function call<Result>(run: () => Result): Result {
+    calls = 0;
+    return withFakeGlobals({ now: () => now, random: () => 0.5 }, run);
+  }
+  const client = call(() => new BiddingClient(connect));
+
+  function run(duration: number): void {
+    for (const end = now + duration; now < end;) {
+      now += tick;
+      call(() => client.doWork(now));
+    }
+  }
+
+  run(5 * tick);
+  return {
+    auction,
+    network,
+    run,
+    placeBid(price: number): void {
+      record(`Ana bids €${price}`);
+      const bid: PlacedBid = { price, previous: latest, sent: 0, changes: 0, isReported: false };
+      bids.set(price, (latest = bid));
+      call(() =>
+        client.placeBid(price, (accepted) => {
+          const told = `Ana was told that her €${price} was ${verdictOf(accepted)}`;
+          assert(!bid.isReported, `Ana got a second result for her €${price}.`);
+          assert(bid.response !== undefined, `${told}, but no response to that bid has arrived.`);
+          assert(accepted === bid.response, `${told}, but it was ${verdictOf(bid.response)}.`);
+          record(told);
+          bid.isReported = true;
+        }),
+      );
+    },
+    electLeader(): void {
+      network.loses = '';
+      inbox.push({
+        at: now,
+        deliver(to) {
+          record('`onNewLeader`');
+          for (const bid of bids.values()) bid.changes++;
+          to.onNewLeader(1, 1, 2);
+        },
+      });
+    },
+    closeSession(): void {
+      record('the cluster restarts, which closes the session');
+      for (const bid of bids.values()) bid.changes++;
+      session.isClosed = true;
+      inbox = [];
+    },
+    /** Runs for this long, by when every bid must have its result. */
+    checkResultsWithin(duration: number): void {
+      run(duration);
+      for (const { price, sent, response, isReported } of bids.values()) {
+        const waiting = `At ${now} ms, Ana is still waiting for the result of her €${price}`;
+        assert(isReported || sent > 0, `${waiting}, which hasn’t been sent.`);
+        assert(isReported || response !== undefined, `${waiting}, which wasn’t resent in time.`);
+        assert(isReported, `${waiting}, although its response has arrived.`);
+      }
+    },
+  };
+}
+
+dependentTest(
+  'sends a bid and reports its result',
   {
     meta: {
       requirement: 1,
-      hint: 'The auction decides whether a raise is valid. The client queues each bid as it is.',
+      hint: [
+        'What does the client have to remember between `placeBid` and `onMessage`?',
+        'Store each bid with a new, higher correlation ID and its `onResult`. Pass it to `this.send`, and forget it when the response arrives.',
+      ],
     },
   },
   () => {
-    const queued = (raise: number) =>
-      onInput(newClient(7, 3), { kind: 'bid', raise }).client.bids.map((bid) => bid.raise);
-    expect([0, -5].map(queued), 'Only the auction can reject a bid').toEqual([[0], [-5]]);
+    const ana = createAna();
+    ana.placeBid(110);
+    ana.checkResultsWithin(4 * tick);
+    recordStep('Ben bids €200');
+    ana.auction.bestPrice = 200;
+    ana.placeBid(120);
+    ana.checkResultsWithin(4 * tick);
+    ana.run(2 * timeout);
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'resends the bid to the new leader',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'The library doesn’t resend anything. How does the service recognize your retry, and does it have to wait for the timeout?',
+        'After `onNewLeader`, send the bid in flight again, if there is one, with its original correlation ID.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    for (const [loses, price] of [
+      ['response', 110],
+      ['bid', 120],
+    ] as const) {
+      ana.network.loses = loses;
+      ana.placeBid(price);
+      ana.run(4 * tick);
+      ana.electLeader();
+      ana.checkResultsWithin(5 * tick);
+    }
+    ana.electLeader();
+    ana.run(4 * tick);
+  },
+);
+
+dependentTest(
+  'resends after each timeout, for as long as it takes',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'A message can be lost without a failover. Can the client tell whether the bid or its response is missing?',
+        'Remember when you last sent the bid. In `doWork`, resend it once `RETRY_TIMEOUT_MS` has passed, and start the timeout again.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    for (const [loses, price, timeouts] of [
+      ['response', 110, 0],
+      ['bid', 120, 2],
+      ['response', 130, 120],
+    ] as const) {
+      ana.network.loses = loses;
+      ana.placeBid(price);
+      ana.run(timeouts * timeout + 4 * tick);
+      ana.network.loses = '';
+      ana.checkResultsWithin(timeout + 4 * tick);
+    }
+  },
+);
+
+dependentTest(
+  'sends several bids one at a time',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'If the first bid is lost and the second arrives, what does the service do with a retry of the first?',
+        'Keep the bids in a queue, and send the next one only when the first has its response.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    ana.network.loses = 'bid';
+    for (const price of [110, 120, 100]) ana.placeBid(price);
+    ana.run(4 * tick);
+    ana.electLeader();
+    ana.checkResultsWithin(12 * tick);
+  },
+);
+
+dependentTest(
+  'ignores a second response to an earlier bid',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'A slow response causes a retry, and the retry gets a response too. Which bid is in flight by then?',
+        'Ignore a response unless its correlation ID is that of the bid in flight.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    recordStep('Each response takes 1500 ms');
+    ana.network.responseDelay = 1_500;
+    ana.placeBid(110);
+    ana.placeBid(100);
+    ana.checkResultsWithin(5 * timeout);
+  },
+);
+
+dependentTest(
+  'keeps a bid that can’t be sent yet',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What happens to a bid if `send` returns false, or if the session is replaced?',
+        'Keep the bid and its ID, and try again in a later `doWork`. Don’t retry in a loop: the library finds the new leader only while you poll.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    let price = 100;
+    for (const [name, result] of Object.entries({ BACK_PRESSURED, ADMIN_ACTION, NOT_CONNECTED })) {
+      recordStep(`For 200 ms, \`offer\` returns \`${name}\``);
+      ana.network.offerResult = result;
+      ana.placeBid((price += 10));
+      ana.run(4 * tick);
+      ana.network.offerResult = 1;
+      ana.checkResultsWithin(timeout + 4 * tick);
+    }
+    ana.network.loses = 'response';
+    ana.placeBid(140);
+    ana.run(4 * tick);
+    ana.network.loses = '';
+    ana.closeSession();
+    ana.placeBid(150);
+    ana.checkResultsWithin(timeout + 8 * tick);
+  },
+);
+
+dependentTest(
+  'keeps thousands of waiting bids',
+  {
+    meta: {
+      requirement: 2,
+      hint: ['What happens to a bid if the queue is long?', 'Keep every bid until it has a response.'],
+    },
+  },
+  () => {
+    recordStep(`Ana places ${longHistory} bids at once`);
+    const ana = createAna({ isQuiet: true });
+    for (let price = 1; price <= longHistory; price++) ana.placeBid(price);
+    ana.checkResultsWithin(3 * tick * longHistory);
+  },
+);
+
+const application: Application = {
+  service() {
+    const auction = new Auction();
+    const ignore = () => {};
+    return {
+      onSessionMessage(session, _timestamp, buffer, offset) {
+        const accepted = auction.bid(buffer.getLong(offset), buffer.getLong(offset + 8));
+        if (accepted !== undefined) session?.offer(responseOf(buffer.getLong(offset), accepted), 0, 16);
+      },
+      onStart: ignore,
+      onSessionOpen: ignore,
+      onSessionClose: ignore,
+      onTimerEvent: ignore,
+      onTakeSnapshot: ignore,
+      onRoleChange: ignore,
+      onTerminate: ignore,
+    };
+  },
+  protocol: {
+    // The solution encodes the requests.
+    encode: () => 0,
+    decode: (buffer) => ({ correlationId: buffer.getLong(0), words: verdictOf(buffer.getLong(8) === 1) }),
+  },
+};
+
+/** Three members, and the solution on top of the model's client, which finds the leader and keeps a session. */
+function clusterWithSolution(onTick: (client: BiddingClient, now: number) => void) {
+  const cluster = clusterSystem(application);
+  const library = cluster.program('client');
+  const inbox: ((listener: EgressListener) => void)[] = [];
+  let offer: AeronCluster['offer'] = () => NOT_CONNECTED;
+  const client = new BiddingClient((listener) => ({
+    offer: (...message) => offer(...message),
+    pollEgress: () => inbox.splice(0).map((deliver) => deliver(listener)).length,
+    sendKeepAlive: () => true,
+    isClosed: () => false,
+  }));
+
+  const step: typeof library.step = (state, input) => {
+    if (!('clusterSessionId' in state)) throw new Error('This program is only for the client.');
+    const { members, leaderMemberId, leadershipTermId, clusterSessionId, silentSince } = state;
+    if (input.kind === 'timer' && input.timer === 'doWork') {
+      const sends: Effect<ClusterMessage, string>[] = [];
+      offer = (buffer, offset, length) => {
+        if (clusterSessionId === null) return NOT_CONNECTED;
+        const payload = { bytes: bytesOf(buffer, offset, length), says: `bid ${buffer.getLong(offset + 8)}` };
+        const message = { kind: 'SessionMessage', clusterSessionId, leadershipTermId, payload } as const;
+        return sends.push(send(members[leaderMemberId]!, message));
+      };
+      withFakeGlobals({ now: () => input.clock, random: () => 0.5 }, () => onTick(client, input.clock));
+      return {
+        state: sends.length > 0 ? { ...state, silentSince: silentSince ?? input.clock } : state,
+        effects: [...sends, setTimer('doWork', tick)],
+      };
+    }
+    const message = input.kind === 'message' ? input.message : undefined;
+    if (message?.kind === 'SessionEgress')
+      inbox.push((to) => to.onMessage(1, message.timestamp, bufferOf(message.payload.bytes, 32), 32, 16));
+    if (message?.kind === 'NewLeaderEvent')
+      inbox.push((to) => to.onNewLeader(1, message.leadershipTermId, message.leaderMemberId));
+    const next = library.step(state, input);
+    return input.kind === 'start' ? { ...next, effects: [...next.effects, setTimer('doWork', tick)] } : next;
+  };
+  return {
+    ...cluster,
+    program: (node: string) => (node === 'client' ? { ...library, step } : cluster.program(node)),
+  };
+}
+
+dependentTest(
+  'gets every result from a cluster whose members crash in turn',
+  {
+    meta: {
+      hint: [
+        'Here a failover, a timeout and a duplicate response can all affect one bid. Does handling one of them undo another?',
+        'Whatever happens, keep the bid and its ID until a response with that ID arrives, and keep its timeout running.',
+      ],
+    },
+  },
+  () => {
+    for (const seed of seeds(3)) {
+      const results = new Map<number, boolean[]>();
+      recordStep(`Seed ${seed}: each member crashes once, and the network loses and repeats messages`);
+      const system = clusterWithSolution((client, now) => {
+        client.doWork(now);
+        if (results.size === 8 || now < 500 * (results.size + 1)) return;
+        const price = 110 + 10 * results.size;
+        const own: boolean[] = [];
+        results.set(price, own);
+        client.placeBid(price, (accepted) => {
+          recordStep(`${Math.round(now)} ms: Ana bids €${price}, which is later ${verdictOf(accepted)}`);
+          own.push(accepted);
+        });
+      });
+      const faults = ['m0', 'm1', 'm2'].flatMap((member, at) => [
+        `loss 15% on client <-> ${member}`,
+        `duplication 15% on client <-> ${member}`,
+        `at ${1_000 + 1_500 * at + 20 * seed}ms crash ${member}`,
+        `at ${2_000 + 1_500 * at}ms restart ${member}`,
+        `at 5s loss 0% on client <-> ${member}`,
+      ]);
+      const script = [`seed ${seed}`, 'latency 1ms to 20ms', ...faults, 'until 12s'].join('\n');
+      const { failure } = runScenario(system, parseScenario(script, system));
+      const again = rerunSeedHint('aeron-cluster/retry-after-failover', seed);
+      assert(!failure, `${failure?.sentence}\n${again}`);
+      for (const [price, own] of results) {
+        assert(own.length === 1, `Ana got ${own.length} results for her €${price}.\n${again}`);
+        assert(own[0], `Ana was the only bidder, but was told that her €${price} was rejected.\n${again}`);
+      }
+    }
+  },
+);
