@@ -52,10 +52,7 @@ export function apply(account: Account, command: Command): Transition {
   unfinished('handle a new account and a closed one');
 }
 
-function applyToOpenAccount(
-  account: Account,
-  command: Command,
-): Transition {
+function applyToOpenAccount(account: Account, command: Command): Transition {
   if (command.kind === 'open') return { account, outcome: 'already-open' };
   if (command.kind === 'deposit') {
     if (!isValidAmount(command.cents))

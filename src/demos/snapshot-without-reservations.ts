@@ -1,10 +1,12 @@
-import { BoxOfficeService, type BoxOffice, type Reservation } from '#solution/aeron-cluster/service-snapshot';
+import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import type { Hue } from '../figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../sim/index.ts';
 import { seededRandom } from '../sim/random.ts';
 import type { AeronMemberState } from '../systems/aeron/consensus/state.ts';
 import { clusterSystem, quick, type Application } from '../systems/aeron/index.ts';
+import { nameOf } from '../systems/aeron/services/bid-protocol.ts';
+import { boxOfficeProtocol, type Reservation } from '../systems/aeron/services/box-office.ts';
 import type { Demo } from './demo.ts';
 import precomputed from './snapshot-without-reservations.json' with { type: 'json' };
 
@@ -93,23 +95,25 @@ const hueOf = (words: string) => (words in hues ? { hue: hues[words]! } : {});
 
 /** The status of the only seat, according to the service. */
 function seatIn({ service }: AeronMemberState): string {
-  const { office } = service as {
-    readonly office: Pick<BoxOffice, 'seatsLeft'> & {
-      reservations: readonly (readonly [number, Reservation])[];
-    };
+  const office = service as {
+    readonly seatsLeft: number;
+    readonly reservations: readonly (readonly [number, Reservation])[];
   };
   const [reservation] = office.reservations;
-  return reservation ? `held for ${reservation[1].customer}` : office.seatsLeft > 0 ? 'free' : 'taken';
+  return reservation
+    ? `held for ${nameOf(reservation[1].customerId)}`
+    : office.seatsLeft > 0
+      ? 'free'
+      : 'taken';
 }
 
 /** The box office of the exercise, with one seat and a snapshot of its own. */
 function boxOffice(isFixed: boolean, onSnapshot: (isUnpaid: boolean) => void): BoxOfficeService {
   const service = new BoxOfficeService();
-  service.office.seatsLeft = 1;
+  service.seatsLeft = 1;
   service.onTakeSnapshot = function (publication) {
     const written = new BoxOfficeService();
-    const write = (field: keyof BoxOffice) =>
-      Object.assign(written.office, { [field]: service.office[field] });
+    const write = (field: keyof BoxOfficeService) => Object.assign(written, { [field]: service[field] });
     // BEGIN DISPLAYED CODE
     function takeSnapshot() {
       write('seatsLeft');
@@ -118,20 +122,15 @@ function boxOffice(isFixed: boolean, onSnapshot: (isUnpaid: boolean) => void): B
     }
     // END DISPLAYED CODE
     takeSnapshot();
-    onSnapshot(service.office.reservations.size > 0);
-    written.onStart(service['cluster'], null);
+    onSnapshot(service.reservations.size > 0);
+    written.onStart(service.cluster, null);
     written.onTakeSnapshot(publication);
   };
   return service;
 }
 
 const protocol: Application['protocol'] = {
-  encode(name, id, buffer) {
-    buffer.putLong(0, id);
-    buffer.putByte(8, 1);
-    buffer.putLong(9, 1);
-    return 17 + buffer.putStringAscii(17, name);
-  },
+  encode: (name, id, buffer) => boxOfficeProtocol.encode(`reserve 1 for ${name}`, id, buffer),
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),
     words: buffer.getLong(8) > 0 ? 'reserved' : soldOut,

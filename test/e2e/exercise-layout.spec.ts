@@ -21,7 +21,7 @@ const bottomOf = async (element: Locator) => boxOf(element).then(({ y, height })
 test.describe('at 1280 × 720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  const withTimeline = ['raft/request-vote', 'raft/replicate-log', 'aeron-cluster/auction-service'];
+  const withTimeline = ['raft/request-vote', 'raft/replicate-log', 'aeron-cluster/first-service'];
   const withFailure = ['state-machines/bank-account', 'total-ordering/sequencer', 'raft/append-entries'];
 
   async function expectWholeTimeline(page: Page) {

@@ -3,7 +3,7 @@ import { bytesOf, ExpandableArrayBuffer } from './buffer.ts';
 import { timedAuction } from './services/index.ts';
 import { createSolo } from './single-member.ts';
 
-it('a service on a single member responds to messages, keeps its timers, and restarts from its snapshot', () => {
+it('a service on a single member responds to messages and keeps its timers', () => {
   const solo = createSolo({ service: timedAuction.service, refusals: 1 });
   const ask = (words: string, timestamp: number) => {
     const buffer = new ExpandableArrayBuffer();
@@ -13,7 +13,6 @@ it('a service on a single member responds to messages, keeps its timers, and res
   };
   expect(ask('open 1 for 500ms', 100)).toEqual(['session 2 receives']);
   expect([...solo.timers]).toEqual([[1, 600]]);
-  solo.restart();
   expect(Object.keys(solo.take({ kind: 'TimerEvent', correlationId: 1 }, 600))).toHaveLength(3);
   expect([...solo.timers]).toEqual([]);
 });

@@ -14,8 +14,6 @@ export interface SingleMember {
   /** The pending timers. The event of a timer removes it. */
   readonly timers: ReadonlyMap<number, Time>;
   become(role: Role): void;
-  /** Starts the service again from a snapshot that it has just written. */
-  restart(): void;
 }
 
 interface SingleMemberOptions extends Omit<ContainerOptions, 'memberId'> {
@@ -50,11 +48,6 @@ export function createSolo({ clockAheadMs = 0, ...options }: SingleMemberOptions
     },
     become(role) {
       context = { ...context, role };
-      container.changeRole(context);
-    },
-    restart() {
-      const { messages } = container.takeSnapshot(context);
-      container.start({ ...context, role: 'FOLLOWER' }, messages);
       container.changeRole(context);
     },
   };

@@ -1,4 +1,5 @@
 import type { ClientMessageCodec } from '../client.ts';
+import { putLongs } from './longs.ts';
 
 /** The people in the exercises' stories, by ID. */
 export const people = ['nobody', 'Ana', 'Ben', 'Cleo'];
@@ -12,10 +13,7 @@ export const nameOf = (id: number): string => people[id] ?? `customer ${id}`;
 export const bidProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [name = '', price] = text.split(' ');
-    [correlationId, people.indexOf(name), Number(price)].forEach((value, at) =>
-      buffer.putLong(8 * at, value),
-    );
-    return 24;
+    return putLongs(buffer, [correlationId, people.indexOf(name), Number(price)]);
   },
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),

@@ -1,4 +1,12 @@
 export { auction, auctionProtocol } from './auction.ts';
+export {
+  announceSale,
+  auctionHouseProtocol,
+  decodeBid,
+  sendResponse,
+  type Bid,
+} from './auction-house-protocol.ts';
 export { bidProtocol } from './bid-protocol.ts';
+export { AbstractBoxOffice } from './box-office.ts';
 export { echo } from './echo.ts';
 export { timedAuction } from './timed-auction.ts';

@@ -7,21 +7,14 @@ import { keptUnless, WorldError, type System, type Trace, type World } from '../
 import { withReferenceMethods, dedupeFallbackReports } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 
-/**
- * Checks the reference service's fields after it has replayed the committed log. Returns a violation message,
- * if any.
- */
-type FinalStateCheck = (fields: unknown, now: number) => string | undefined;
-
 interface ServiceExercise<Service extends ClusteredService> {
   /** The name of the class that the learner exports. */
   readonly name: string;
   /** The reference solution. Each unimplemented method falls back to it separately. */
   readonly Reference: new () => Service;
-  /** The name of a field that holds an object whose methods the learner also implements. */
-  readonly part?: string;
   readonly protocol: ClientMessageCodec;
-  readonly checkFinalState?: FinalStateCheck;
+  /** Patches each new service, to inject a fault that a scenario can't express. */
+  readonly instrument?: (service: ClusteredService) => void;
   /** Applies back pressure, for an exercise that requires retrying an offer. See `ContainerOptions`. The default is 0. */
   readonly refusals?: number;
   /** Whether the members' fields may differ, such as one that holds the role. Then only the responses are checked. */
@@ -34,15 +27,7 @@ interface ServiceExercise<Service extends ClusteredService> {
  */
 export function clusteredServiceSystem<Service extends ClusteredService>(
   learnerExports: LearnerExports,
-  {
-    name,
-    Reference,
-    part,
-    protocol,
-    checkFinalState = () => undefined,
-    refusals = 0,
-    checksOnlyResponses,
-  }: ServiceExercise<Service>,
+  { name, Reference, protocol, instrument, refusals = 0, checksOnlyResponses }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {
   const reportFallback = dedupeFallbackReports(onFallback);
@@ -51,10 +36,8 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
   const service = () => {
     if (typeof LearnerService !== 'function' || !('prototype' in LearnerService))
       throw new WorldError(`${name} must be a class.`);
-    const reference = new Reference();
-    const service = withReferenceMethods(new LearnerService(), reference, reportFallback);
-    const partOf = (of: Service) => (of as unknown as Readonly<Record<string, object>>)[part!]!;
-    if (part) withReferenceMethods(partOf(service), partOf(reference), reportFallback);
+    const service = withReferenceMethods(new LearnerService(), new Reference(), reportFallback);
+    instrument?.(service);
     return service;
   };
   const reference: Application = { service: () => new Reference(), protocol };
@@ -63,7 +46,7 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
     clients: { retryAfter: 1_000, insists: true },
     ...(!checksOnlyResponses && { always: clusterInvariants() }),
     inTheEnd: (trace, world) =>
-      keptUnless(checkResponses(reference, checkFinalState, trace, world as World<AeronNodeState, string>)),
+      keptUnless(checkResponses(reference, trace, world as World<AeronNodeState, string>)),
   };
 }
 
@@ -73,16 +56,15 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
  */
 function checkResponses(
   reference: Application,
-  checkFinalState: FinalStateCheck,
   { events }: Trace,
-  { nodes, state, now }: World<AeronNodeState, string>,
+  { nodes, state }: World<AeronNodeState, string>,
 ): string | undefined {
   const [longest] = nodes
     .map(state)
     .filter(isMember)
     .sort((one, other) => other.commitPosition - one.commitPosition);
   const { log, commitPosition } = longest!;
-  const { answers, service } = replay(
+  const { answers } = replay(
     reference,
     log.filter(({ position }) => position <= commitPosition),
   );
@@ -98,21 +80,11 @@ function checkResponses(
     open.delete(`${event.node} ${event.request}`);
   }
   const [unanswered] = open.values();
-  return unanswered ? `“${unanswered}” never received a response.` : checkFinalState(service, now);
+  return unanswered && `“${unanswered}” never received a response.`;
 }
 
 /** Faults that every clustered service must survive. They end before the run does. */
 export const memberFaults = {
-  restartFromSnapshot: {
-    name: 'Take a snapshot, and restart m1 from it',
-    lines: [
-      'at 1s fire snapshot of m0',
-      'fire snapshot of m1',
-      'fire snapshot of m2',
-      'at 1200ms stop m1',
-      'at 1400ms restart m1',
-    ].join('\n'),
-  },
   crashEach: {
     name: 'Crash each member in turn, including the leader',
     lines: [0, 1, 2]

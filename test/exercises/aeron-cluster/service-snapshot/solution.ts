@@ -1,272 +1,98 @@
 /**
- * Write and load the snapshot of a box office. Customers reserve seats and have
- * three seconds to pay. Each unpaid reservation has a pending timer, whose
- * correlation ID is the reservation's ID.
+ * Ana reserves the last seat and never pays. The cluster restarts, and the seat
+ * must still be released for Ben. Write the box office's snapshot, and load it.
+ * Start it with `SNAPSHOT_VERSION`, as a long. The rest of the format is yours.
  *
- * - Write a header, and then one fragment per reservation, in the map's order.
- *   The constants below define the layouts. Offer each fragment with its own
- *   length, not the buffer's. Taking a snapshot must not change the office or
- *   its timers.
- * - Retry under back-pressure. On `BACK_PRESSURED` or `ADMIN_ACTION`, nothing
- *   was written: idle, and offer the same fragment again. On any other negative
- *   result, throw a `SnapshotError`, so that a partial snapshot isn't mistaken
- *   for a complete one.
- * - Restore the reservations, but don't schedule their timers. Pending timers
- *   are in the consensus module's snapshot and fire after a restart. `onStart`
- *   isn't allowed to schedule any.
- * - Restore the counters exactly. The header's number of free seats already
- *   excludes the reserved ones.
- * - Read the snapshot to its end. A poll returns the fragments that have
- *   arrived, up to the limit, and that can be 0. Idle, and poll again until
- *   `isEndOfStream`.
- * - Read each fragment at its offset in the buffer. It starts at `offset` and
- *   is `length` bytes long. The buffer is reused after your handler returns.
- * - Reject an invalid snapshot with a `SnapshotError`. If its version differs,
- *   name both versions in the message. Check the version first, because another
- *   version's header can have another length. Also reject an image with no
- *   header, a fragment whose length doesn't match its layout, and a number of
- *   reservations that differs from the header's. A member that guessed would
- *   diverge from the others.
+ * ```text
+ * snapshot   0 seats left, and Ana's reservation 7 holds 1 seat
+ * restart    timer 7 fires, so 1 seat is left, and Ben gets reservation 8
+ * ```
  *
- * Buffers have `putInt(index, value)` and `getInt(index)`, and the same with
- * `Byte`, `Long` and `StringAscii`. `putStringAscii` writes the string's length
- * first, as an int, and returns the total number of bytes written.
+ * - A restart restores all of the state. There can be thousands of
+ *   reservations, and a message over 1,376 bytes arrives in several fragments.
+ * - Back-pressure loses nothing. Idle between attempts, for as long as it
+ *   takes. If `offer` fails for any other reason, throw an error.
+ * - A truncated snapshot doesn't load. If its end is missing, throw an error.
+ * - A snapshot with another version doesn't load. Throw an error then, too.
+ *
+ * Write with `publication.offer(buffer, 0, length)`. Read with
+ * `image.poll((buffer, offset) => { … }, 10)`, which calls your function for up
+ * to 10 fragments and reuses the buffer, until `image.isEndOfStream` is true.
  */
 import {
   ADMIN_ACTION,
   BACK_PRESSURED,
   ExpandableArrayBuffer,
-  type ClientSession,
   type Cluster,
-  type ClusteredService,
-  type DirectBuffer,
   type ExclusivePublication,
   type Image,
 } from '#course/aeron';
+import { AbstractBoxOffice } from '#course/aeron-services';
 
-/** The version of the layouts that this release writes and reads. */
 export const SNAPSHOT_VERSION = 2;
 
-/** The header: an int, two longs, an int. */
-export const VERSION_OFFSET = 0;
-export const SEATS_LEFT_OFFSET = 4;
-export const NEXT_RESERVATION_ID_OFFSET = 12;
-export const RESERVATION_COUNT_OFFSET = 20;
-export const HEADER_LENGTH = 24;
-
-/** A reservation: two longs, and a string with its length before it. */
-export const RESERVATION_ID_OFFSET = 0;
-export const SEATS_OFFSET = 8;
-export const CUSTOMER_OFFSET = 16;
-/** Includes the name's length prefix, but not its characters. */
-export const RESERVATION_BLOCK_LENGTH = 20;
-
-export class SnapshotError extends Error {
-  override readonly name = 'SnapshotError';
+interface Reservation {
+  customerId: number;
+  seats: number;
 }
 
-export interface Reservation {
-  readonly customer: string;
-  readonly seats: number;
-}
-
-/** Given: the business logic, independent of the cluster. */
-export class BoxOffice {
+/** The base class handles the requests and the timers, using these fields. */
+export class BoxOfficeService extends AbstractBoxOffice {
+  // All numbers are longs.
   seatsLeft = 100;
-  /** IDs are never reused, because an old one's timer can be pending. */
   nextReservationId = 1;
-  /** The unpaid reservations, by ID. */
-  readonly reservations = new Map<number, Reservation>();
-
-  /** @returns the id of the reservation; 0 when too few seats are left */
-  reserve(customer: string, seats: number): number {
-    if (seats > this.seatsLeft) return 0;
-    const id = this.nextReservationId++;
-    this.seatsLeft -= seats;
-    this.reservations.set(id, { customer, seats });
-    return id;
-  }
-
-  /** @returns the number of seats sold; 0 if the reservation has expired */
-  pay(id: number): number {
-    const seats = this.reservations.get(id)?.seats ?? 0;
-    this.reservations.delete(id);
-    return seats;
-  }
-
-  lapse(id: number): void {
-    this.seatsLeft += this.pay(id);
-  }
-}
-
-export class BoxOfficeService implements ClusteredService {
-  readonly office = new BoxOffice();
-  private readonly snapshotBuffer = new ExpandableArrayBuffer();
-  private readonly egressBuffer = new ExpandableArrayBuffer();
-  private cluster!: Cluster;
+  /** The unpaid reservations, by ID. Each has a timer with the same ID. */
+  reservations = new Map<number, Reservation>();
 
   onStart(cluster: Cluster, snapshotImage: Image | null): void {
     this.cluster = cluster;
     if (snapshotImage !== null) this.loadSnapshot(snapshotImage);
   }
 
-  onTakeSnapshot(snapshotPublication: ExclusivePublication): void {
-    // BEGIN SOLUTION: write the header and each reservation into snapshotBuffer, and offer it
-    const { snapshotBuffer: buffer, office } = this;
-    buffer.putInt(VERSION_OFFSET, SNAPSHOT_VERSION);
-    buffer.putLong(SEATS_LEFT_OFFSET, office.seatsLeft);
-    buffer.putLong(NEXT_RESERVATION_ID_OFFSET, office.nextReservationId);
-    buffer.putInt(RESERVATION_COUNT_OFFSET, office.reservations.size);
-    this.offer(snapshotPublication, HEADER_LENGTH);
-    for (const [id, { customer, seats }] of office.reservations) {
-      buffer.putLong(RESERVATION_ID_OFFSET, id);
-      buffer.putLong(SEATS_OFFSET, seats);
-      const length = buffer.putStringAscii(CUSTOMER_OFFSET, customer);
-      this.offer(snapshotPublication, CUSTOMER_OFFSET + length);
-    }
-    // END SOLUTION
-  }
-
-  /** Offers the first bytes of snapshotBuffer until it succeeds. */
-  private offer(publication: ExclusivePublication, length: number): void {
-    // BEGIN SOLUTION: offer it, retry under back-pressure, and throw on any other failure
-    const { idleStrategy } = this.cluster;
-    idleStrategy.reset();
-    for (;;) {
-      const result = publication.offer(this.snapshotBuffer, 0, length);
-      if (result >= 0) return;
-      if (result !== BACK_PRESSURED && result !== ADMIN_ACTION)
-        throw new SnapshotError(`The publication returned ${result}.`);
-      idleStrategy.idle();
-    }
-    // END SOLUTION
-  }
-
-  private loadSnapshot(snapshotImage: Image): void {
-    // BEGIN SOLUTION: poll the image to its end, restore the office, and reject an incomplete snapshot
-    /** How many fragments are still to come; null before the header. */
-    let missing: number | null = null;
-    const take = (buffer: DirectBuffer, offset: number, length: number) => {
-      if (missing === null) {
-        missing = this.loadHeader(buffer, offset, length);
-        return;
+  onTakeSnapshot(publication: ExclusivePublication): void {
+    // BEGIN SOLUTION: write the version and the state
+    const buffer = new ExpandableArrayBuffer();
+    const write = (...longs: number[]) => {
+      longs.forEach((long, index) => buffer.putLong(8 * index, long));
+      while (true) {
+        const result = publication.offer(buffer, 0, 8 * longs.length);
+        if (result > 0) return;
+        if (result !== BACK_PRESSURED && result !== ADMIN_ACTION) {
+          throw new Error(`The snapshot failed: offer returned ${result}.`);
+        }
+        this.cluster.idleStrategy.idle();
       }
-      missing -= 1;
-      if (missing < 0)
-        throw new SnapshotError('There is more than the header announces.');
-      this.loadReservation(buffer, offset, length);
     };
-    while (!snapshotImage.isEndOfStream) {
-      const fragments = snapshotImage.poll(take, 10);
+
+    const count = this.reservations.size;
+    write(SNAPSHOT_VERSION, this.seatsLeft, this.nextReservationId, count);
+    for (const [id, { customerId, seats }] of this.reservations) {
+      write(id, customerId, seats);
+    }
+    // END SOLUTION
+  }
+
+  private loadSnapshot(image: Image): void {
+    // BEGIN SOLUTION: restore the state, or throw an error
+    let count = -1; // until the header has arrived
+    while (!image.isEndOfStream) {
+      const fragments = image.poll((buffer, offset) => {
+        if (count === -1) {
+          const version = buffer.getLong(offset);
+          if (version !== SNAPSHOT_VERSION) throw new Error('Unknown version');
+          this.seatsLeft = buffer.getLong(offset + 8);
+          this.nextReservationId = buffer.getLong(offset + 16);
+          count = buffer.getLong(offset + 24);
+        } else {
+          // The consensus module restores this reservation's timer.
+          const customerId = buffer.getLong(offset + 8);
+          const seats = buffer.getLong(offset + 16);
+          this.reservations.set(buffer.getLong(offset), { customerId, seats });
+        }
+      }, 10);
       this.cluster.idleStrategy.idle(fragments);
     }
-    if (missing !== 0)
-      throw new SnapshotError(
-        missing === null
-          ? 'The snapshot has no header.'
-          : `The snapshot ends before its last ${missing} reservations.`,
-      );
+    if (this.reservations.size !== count) throw new Error('Truncated snapshot');
     // END SOLUTION
   }
-
-  /** @returns how many reservations follow */
-  private loadHeader(
-    buffer: DirectBuffer,
-    offset: number,
-    length: number,
-  ): number {
-    // BEGIN SOLUTION: reject a wrong version or length, and restore what the header holds
-    const version = length >= 4 ? buffer.getInt(offset + VERSION_OFFSET) : null;
-    if (version !== null && version !== SNAPSHOT_VERSION)
-      throw new SnapshotError(
-        `The snapshot has version ${version}, and this release reads version ${SNAPSHOT_VERSION}.`,
-      );
-    if (length !== HEADER_LENGTH)
-      throw new SnapshotError(
-        `The header has ${length} bytes instead of ${HEADER_LENGTH}.`,
-      );
-    this.office.seatsLeft = buffer.getLong(offset + SEATS_LEFT_OFFSET);
-    this.office.nextReservationId = buffer.getLong(
-      offset + NEXT_RESERVATION_ID_OFFSET,
-    );
-    return buffer.getInt(offset + RESERVATION_COUNT_OFFSET);
-    // END SOLUTION
-  }
-
-  private loadReservation(
-    buffer: DirectBuffer,
-    offset: number,
-    length: number,
-  ): void {
-    // BEGIN SOLUTION: reject a wrong length, and restore the reservation
-    const expected =
-      length < RESERVATION_BLOCK_LENGTH
-        ? RESERVATION_BLOCK_LENGTH
-        : RESERVATION_BLOCK_LENGTH + buffer.getInt(offset + CUSTOMER_OFFSET);
-    if (length !== expected)
-      throw new SnapshotError(
-        `A reservation has ${length} bytes instead of ${expected}.`,
-      );
-    this.office.reservations.set(
-      buffer.getLong(offset + RESERVATION_ID_OFFSET),
-      {
-        customer: buffer.getStringAscii(offset + CUSTOMER_OFFSET),
-        seats: buffer.getLong(offset + SEATS_OFFSET),
-      },
-    );
-    // END SOLUTION
-  }
-
-  /** Given. A request: id, a byte (1 reserves, 2 pays), a number, a name. */
-  onSessionMessage(
-    session: ClientSession | null,
-    timestamp: number,
-    buffer: DirectBuffer,
-    offset: number,
-  ): void {
-    const requestId = buffer.getLong(offset);
-    const isPayment = buffer.getByte(offset + 8) === 2;
-    const number = buffer.getLong(offset + 9);
-    const result = isPayment
-      ? this.pay(number)
-      : this.reserve(buffer.getStringAscii(offset + 17), number, timestamp);
-    if (session !== null) this.answer(session, requestId, result);
-  }
-
-  private reserve(customer: string, seats: number, timestamp: number): number {
-    const { cluster, office } = this;
-    const id = office.reserve(customer, seats);
-    const deadline = timestamp + 3_000;
-    if (id > 0)
-      while (!cluster.scheduleTimer(id, deadline)) cluster.idleStrategy.idle();
-    return id;
-  }
-
-  private pay(id: number): number {
-    const { cluster, office } = this;
-    while (!cluster.cancelTimer(id)) cluster.idleStrategy.idle();
-    return office.pay(id);
-  }
-
-  private answer(session: ClientSession, requestId: number, result: number) {
-    const { egressBuffer, office, cluster } = this;
-    egressBuffer.putLong(0, requestId);
-    egressBuffer.putLong(8, result);
-    egressBuffer.putLong(16, office.seatsLeft);
-    // Bounded, so that a client that has stopped reading can't block the rest.
-    for (let attempt = 1; attempt <= 3; attempt++) {
-      const offered = session.offer(egressBuffer, 0, 24);
-      if (offered !== BACK_PRESSURED && offered !== ADMIN_ACTION) return;
-      cluster.idleStrategy.idle();
-    }
-  }
-
-  onTimerEvent(correlationId: number): void {
-    this.office.lapse(correlationId);
-  }
-
-  onSessionOpen(): void {}
-  onSessionClose(): void {}
-  onRoleChange(): void {}
-  onTerminate(): void {}
 }

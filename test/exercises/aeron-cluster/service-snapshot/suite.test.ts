@@ -1,575 +1,345 @@
+import { dependentTest, longHistory, recordStep } from '#suite';
+import { assert, expect } from 'vitest';
 import {
   ADMIN_ACTION,
   BACK_PRESSURED,
   bufferOf,
   bytesOf,
   CLOSED,
-  drill,
   ExpandableArrayBuffer,
   NOT_CONNECTED,
-  type Application,
   type Bytes,
   type Cluster,
-  type ExclusivePublication,
   type Image,
 } from '#course/aeron';
-import { defineRandomizedTest, requireEarlierTests, valuesMissingFrom } from '#suite';
-import { describe, expect, it } from 'vitest';
 import { BoxOfficeService } from '#exercise/aeron-cluster/service-snapshot';
 
-/** Defines the layouts a second time, so that no expected value comes from the learner's code. */
-function header(version: number, seatsLeft: number, nextReservationId: number, reservations: number): Bytes {
-  const buffer = new ExpandableArrayBuffer();
-  buffer.putInt(0, version);
-  buffer.putLong(4, seatsLeft);
-  buffer.putLong(12, nextReservationId);
-  buffer.putInt(20, reservations);
-  return bytesOf(buffer, 0, 24);
+type State = Pick<BoxOfficeService, 'seatsLeft' | 'nextReservationId' | 'reservations'>;
+
+const version = 2;
+const maxFragmentLength = 1_376;
+const MAX_POSITION_EXCEEDED = -5;
+/** A service that makes this many calls without progress is taken to be stuck. */
+const endlessAttempts = 20_000;
+
+/** Reservations 4, 8 and 9 were paid for, so the next ID can't be derived from the others. */
+const evening: State = {
+  seatsLeft: 0,
+  nextReservationId: 10,
+  reservations: new Map([
+    [3, { customerId: 12, seats: 30 }],
+    [5, { customerId: 13, seats: 4 }],
+    [7, { customerId: 11, seats: 1 }],
+  ]),
+};
+const allPaid: State = { seatsLeft: 62, nextReservationId: 6, reservations: new Map() };
+
+/** The error that the solution throws, if any. A failed assertion and an unfinished method don't count. */
+function errorOf(run: () => void): string | undefined {
+  try {
+    run();
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof Error)) return String(error);
+    if (['AssertionError', 'UnfinishedError'].includes(error.name)) throw error;
+    return error.message;
+  }
 }
 
-function reservation(id: number, seats: number, customer: string): Bytes {
-  const buffer = new ExpandableArrayBuffer();
-  buffer.putLong(0, id);
-  buffer.putLong(8, seats);
-  return bytesOf(buffer, 0, 16 + buffer.putStringAscii(16, customer));
-}
-
-/** Describes fragments as text, for the message of a failed test. */
-function tell(fragments: readonly Bytes[]): readonly string[] {
-  return fragments.map((bytes, index) => {
-    const buffer = bufferOf(bytes);
-    const length = `${buffer.capacity} bytes`;
-    try {
-      return index === 0
-        ? `header of ${length}: version ${buffer.getInt(0)}, ${buffer.getLong(4)} seats left, next id ${buffer.getLong(12)}, ${buffer.getInt(20)} reservations`
-        : `reservation of ${length}: ${buffer.getLong(0)}, ${buffer.getLong(8)} seats for ${buffer.getStringAscii(16)}`;
-    } catch {
-      return `${length} that are not a ${index === 0 ? 'header' : 'reservation'}: ${bytes}`;
-    }
-  });
-}
-
-/** The snapshot of an office with 100 seats. Reservations 1 and 3 are not paid, and 2 is paid. */
-const written = [header(2, 84, 4, 2), reservation(1, 4, 'ana'), reservation(3, 10, 'clara')];
-
-/** A service that tries 1,000 times without idling is assumed to try forever. */
-const patience = 1_000;
-
-/** A fake cluster that records the service's calls, and how often it idles. */
-function createCluster() {
-  const asked: string[] = [];
-  const noted = <Result>(what: string, result: Result) => {
-    asked.push(what);
-    return result;
-  };
-  let idles = 0;
-  const cluster: Cluster = {
-    memberId: 0,
+function createCluster(onIdle: () => void = () => {}): Cluster {
+  const cluster: Partial<Cluster> = {
     role: 'FOLLOWER',
-    logPosition: 640,
-    time: () => 5_000,
-    timeUnit: 'MILLISECONDS',
-    getClientSession: () => null,
-    clientSessions: () => [],
-    closeClientSession: (id) => noted(`close session ${id}`, true),
-    scheduleTimer: (id) => noted(`schedule timer ${id}`, true),
-    cancelTimer: (id) => noted(`cancel timer ${id}`, true),
-    offer: () => noted('offer a message', 640),
-    idleStrategy: { reset: () => undefined, idle: (work = 0) => void (idles += work > 0 ? 0 : 1) },
+    time: () => 0,
+    idleStrategy: { reset() {}, idle: onIdle },
+    scheduleTimer: (id) =>
+      expect.fail(
+        `The service scheduled timer ${id}, which Aeron doesn’t allow here. The consensus module saves and restores the timers.`,
+      ),
+    cancelTimer: (id) =>
+      expect.fail(`The service canceled timer ${id}, so that reservation will never expire.`),
   };
-  return { cluster, asked, idles: () => idles };
-}
-type FakeCluster = ReturnType<typeof createCluster>;
-
-interface ImageOptions {
-  readonly offset?: number;
-  /** The maximum number of fragments per poll. */
-  readonly atOnce?: number;
-  /** Polls return no more fragments until the service has idled in this cluster. */
-  readonly slowFor?: FakeCluster;
-  readonly lends?: boolean;
-  /** The bytes after a fragment in the buffer, which are not part of it. */
-  readonly leftOver?: Bytes;
+  return cluster as Cluster;
 }
 
-/** A recorded snapshot. */
-function imageOf(
-  fragments: readonly Bytes[],
-  { offset = 0, atOnce = Infinity, slowFor, lends, leftOver = '00'.repeat(64) }: ImageOptions,
-): Image {
-  let next = 0;
-  let idled = 0;
-  let inVain = 0;
-  return {
-    poll(handler, fragmentLimit) {
-      if (slowFor?.idles() === idled && next < fragments.length) {
-        if ((inVain += 1) > patience)
-          throw new Error('1,000 polls returned no fragments, and the service did not idle in between.');
-        return 0;
-      }
-      idled = slowFor?.idles() ?? 0;
-      inVain = 0;
-      const coming = fragments.slice(next, next + Math.min(fragmentLimit, atOnce));
-      for (const bytes of coming) {
-        const length = bytes.length / 2;
-        const buffer = bufferOf(`${bytes}${leftOver}`, offset);
-        next += 1;
-        handler(buffer, offset, length, { position: 64 * next });
-        if (lends) for (let at = 0; at < buffer.capacity; at++) buffer.putByte(at, 0);
-      }
-      return coming.length;
-    },
-    get isEndOfStream() {
-      return next >= fragments.length;
-    },
-  };
+/** The first way in which a service's state differs, as the end of a sentence. */
+function difference(expected: State, actual: State): string | undefined {
+  for (const [id, { customerId, seats }] of expected.reservations) {
+    const found = actual.reservations.get(id);
+    if (!found) return `reservation ${id} is missing, so its timer will never release its seats`;
+    if (found.seats !== seats) return `reservation ${id} holds ${found.seats} seats instead of ${seats}`;
+    if (found.customerId !== customerId)
+      return `reservation ${id} belongs to customer ${found.customerId} instead of ${customerId}`;
+  }
+  for (const id of actual.reservations.keys())
+    if (!expected.reservations.has(id)) return `there’s a reservation ${id} that nobody made`;
+  if (actual.seatsLeft !== expected.seatsLeft)
+    return `${actual.seatsLeft} seats are for sale instead of ${expected.seatsLeft}`;
+  if (actual.nextReservationId !== expected.nextReservationId)
+    return `Ben’s reservation gets ID ${actual.nextReservationId} on this member, and ${expected.nextReservationId} on the others`;
+  return undefined;
 }
 
-/** A service that has started from a snapshot with these fragments. */
-function restored(fragments: readonly Bytes[], options: ImageOptions = {}, fake = createCluster()) {
+/**
+ * Lets a service with this state write a snapshot.
+ *
+ * @param refusal the result of an offer, or undefined to accept it. It receives the number of accepted messages, and of
+ *   attempts for this one.
+ */
+function tryToWrite(state: State, refusal: (written: number, attempts: number) => number | undefined) {
+  const messages: Bytes[] = [];
+  let [attempts, idles] = [0, 0];
   const service = new BoxOfficeService();
-  service.onStart(fake.cluster, imageOf(fragments, options));
-  return service;
+  service.onStart(
+    createCluster(() => idles++),
+    null,
+  );
+  service.seatsLeft = state.seatsLeft;
+  service.nextReservationId = state.nextReservationId;
+  for (const [id, reservation] of state.reservations) service.reservations.set(id, { ...reservation });
+  const error = errorOf(() =>
+    service.onTakeSnapshot({
+      position: 0,
+      offer(buffer, offset, length) {
+        assert(
+          ++attempts < endlessAttempts,
+          `The whole cluster is paused: the service has offered one message ${endlessAttempts} times, and is still trying.`,
+        );
+        const result = refusal(messages.length, attempts);
+        if (result !== undefined) return result;
+        assert(
+          attempts < 100 || idles > 0,
+          `The service offered one message ${attempts} times without idling, which takes the CPU from the archive that has to make room.`,
+        );
+        [attempts, idles] = [0, 0];
+        return 64 * messages.push(bytesOf(buffer, offset, length));
+      },
+    }),
+  );
+  const changed = difference(state, service);
+  assert(!changed, `Taking the snapshot changed the running service: ${changed}.`);
+  return { messages, error };
 }
 
-const summary = ({ office }: BoxOfficeService) => ({
-  'seats left': office.seatsLeft,
-  'next id': office.nextReservationId,
-  reservations: Object.fromEntries(office.reservations),
-});
-
-/** A service with the reservations that `written` contains. */
-function atWork(fake = createCluster()) {
-  const service = new BoxOfficeService();
-  service.onStart(fake.cluster, null);
-  service.office.reserve('ana', 4);
-  service.office.reserve('bo', 2);
-  service.office.reserve('clara', 10);
-  service.office.pay(2);
-  return service;
-}
-
-function snapshotOf(service: BoxOfficeService): readonly Bytes[] {
-  const fragments: Bytes[] = [];
-  service.onTakeSnapshot({
-    offer: (buffer, offset, length) => fragments.push(bytesOf(buffer, offset, length)),
-    get position() {
-      return fragments.length;
-    },
-  });
+/** @returns the snapshot's fragments */
+function write(state: State, refusal: Parameters<typeof tryToWrite>[1] = () => undefined): Bytes[] {
+  recordStep(
+    `A member takes a snapshot: ${state.seatsLeft} seats left, ${state.reservations.size} unpaid reservations, next ID ${state.nextReservationId}`,
+  );
+  const { messages, error } = tryToWrite(state, refusal);
+  assert(error === undefined, `No snapshot was saved, because \`onTakeSnapshot\` threw an error: ${error}`);
+  const fragments = messages.flatMap(fragmentsOf);
+  const split = fragments.length > messages.length ? `, which arrive as ${fragments.length} fragments` : '';
+  recordStep(`Messages written: ${messages.length}${split}`);
   return fragments;
 }
 
-const noError = 'No SnapshotError was thrown.';
-/** Returns the message of the expected error, or a placeholder if nothing was thrown. */
-function sentenceOf(run: () => unknown): string {
-  try {
-    run();
-  } catch (error) {
-    if (error instanceof Error && error.name === 'SnapshotError') return error.message;
-    throw error;
-  }
-  return noError;
-}
+const fragmentsOf = (message: Bytes): Bytes[] =>
+  message.match(new RegExp(`.{1,${2 * maxFragmentLength}}`, 'g')) ?? [''];
 
-const onceStepsPass = requireEarlierTests('The three-member test runs once the single-service tests pass.');
-
-describe('a snapshot', () => {
-  it(
-    'begins with a header: version, seats left, next id, and how many reservations follow',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The constants give each field’s offset in the header, and the comment above them gives the types.',
-      },
+/** Starts a new service. As in Aeron, all fragments share one buffer. A slow image has a fragment at every third poll. */
+function tryToRestart(fragments: Bytes[], isSlow = false) {
+  const shared = new ExpandableArrayBuffer(2 * maxFragmentLength);
+  let [next, polls, pollsAtEnd] = [0, 0, 0];
+  const image: Image = {
+    get isEndOfStream() {
+      return next === fragments.length;
     },
-    () => {
-      const service = atWork();
-      service.office.nextReservationId = 2 ** 33;
-      expect(tell(snapshotOf(service).slice(0, 1))).toEqual(tell([header(2, 84, 2 ** 33, 2)]));
-    },
-  );
-
-  it(
-    'has one fragment per unpaid reservation, in the map’s order',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'You can reuse the buffer for the next fragment. `putStringAscii` returns the number of bytes written, including the length prefix.',
-      },
-    },
-    () => {
-      expect(tell(snapshotOf(atWork())).slice(1)).toEqual(tell(written).slice(1));
-    },
-  );
-
-  it(
-    'contains no leftover bytes from the previous one',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The buffer still holds what you last wrote. Write every byte of the layout: a long has eight.',
-      },
-    },
-    () => {
-      const service = atWork();
-      const first = tell(snapshotOf(service));
-      expect(tell(snapshotOf(service))).toEqual(first);
-    },
-  );
-
-  it(
-    'of an office without reservations is only a header, and loads',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Without a header, an empty office would look like a lost snapshot. If the count is 0, the snapshot ends after the header.',
-      },
-    },
-    () => {
-      const service = new BoxOfficeService();
-      service.onStart(createCluster().cluster, null);
-      expect({
-        written: tell(snapshotOf(service)),
-        loaded: sentenceOf(() => restored([header(2, 40, 9, 0)])),
-      }).toEqual({
-        written: tell([header(2, 100, 1, 0)]),
-        loaded: noError,
-      });
-    },
-  );
-
-  it(
-    'retries the same fragment for as long as it is back-pressured',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Check the result of `offer`. On BACK_PRESSURED or ADMIN_ACTION, idle and offer again.',
-      },
-    },
-    () => {
-      const fake = createCluster();
-      const fragments: Bytes[] = [];
-      let idledBefore = 0;
-      let refused = 0;
-      // Accepts each fragment after the service has idled 50 times. Every third rejection reports a full
-      // buffer.
-      const publication: ExclusivePublication = {
-        offer(buffer, offset, length) {
-          if (fake.idles() - idledBefore < 50) {
-            if ((refused += 1) > patience)
-              throw new Error('1,000 offers were back-pressured, and the service did not idle in between.');
-            return refused % 3 === 1 ? ADMIN_ACTION : BACK_PRESSURED;
-          }
-          idledBefore = fake.idles();
-          return fragments.push(bytesOf(buffer, offset, length));
-        },
-        position: 0,
-      };
-      atWork(fake).onTakeSnapshot(publication);
-      expect(tell(fragments)).toEqual(tell(snapshotOf(atWork())));
-    },
-  );
-
-  it(
-    'fails with a SnapshotError if the publication is closed or not connected',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Only BACK_PRESSURED and ADMIN_ACTION are temporary. Every other negative result is final, including -5, MAX_POSITION_EXCEEDED.',
-      },
-    },
-    () => {
-      const endBy = (reason: number) => {
-        const service = atWork();
-        let offers = 0;
-        // Accepts the header, and rejects everything after it.
-        const publication: ExclusivePublication = {
-          offer: () => ((offers += 1) === 1 || offers > patience ? offers : reason),
-          position: 0,
-        };
-        const sentence = sentenceOf(() => service.onTakeSnapshot(publication));
-        if (offers > patience) return 'It was offered 1,000 times.';
-        return sentence === noError ? noError : 'given up';
-      };
-      // -5 is MAX_POSITION_EXCEEDED: the stream accepts no more data.
-      expect({ CLOSED: endBy(CLOSED), NOT_CONNECTED: endBy(NOT_CONNECTED), '-5': endBy(-5) }).toEqual({
-        CLOSED: 'given up',
-        NOT_CONNECTED: 'given up',
-        '-5': 'given up',
-      });
-    },
-  );
-
-  it(
-    'changes neither the office nor its timers, even if it cannot be written',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Taking a snapshot only reads the office. Don’t release seats or cancel timers.',
-      },
-    },
-    () => {
-      const fake = createCluster();
-      const service = atWork(fake);
-      snapshotOf(service);
-      const refusals = [CLOSED];
-      sentenceOf(() => service.onTakeSnapshot({ offer: () => refusals.pop() ?? 64, position: 0 }));
-      expect({ ...summary(service), 'asked of the cluster': fake.asked }).toEqual({
-        ...summary(atWork()),
-        'asked of the cluster': [],
-      });
-    },
-  );
-});
-
-describe('a restored service', () => {
-  it(
-    'has the same number of free seats',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Assign the value that you read to the office. Reserved seats are already subtracted, so don’t subtract them again.',
-      },
-    },
-    () => {
-      const seatsOf = (...fragments: readonly Bytes[]) => restored(fragments).office.seatsLeft;
-      expect({ '84 are left': seatsOf(...written), 'none is left': seatsOf(header(2, 0, 9, 0)) }).toEqual({
-        '84 are left': 84,
-        'none is left': 0,
-      });
-    },
-  );
-
-  it(
-    'gives the next reservation a new id',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Restore `nextReservationId` from the header. The highest remaining ID might not be the highest ever issued, and a timer for an old one can still be pending.',
-      },
-    },
-    () => {
-      const { office } = restored([header(2, 90, 7, 1), reservation(2, 4, 'ana')]);
-      expect({ 'the next id': office.reserve('dora', 1) }).toEqual({ 'the next id': 7 });
-    },
-  );
-
-  it(
-    'releases a reservation’s seats when its timer fires',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'A timer event carries only its correlation ID. Which key does `lapse` use to find the reservation?',
-      },
-    },
-    () => {
-      const service = restored(written);
-      const before = service.office.seatsLeft;
-      const pending = Object.fromEntries(service.office.reservations);
-      service.onTimerEvent(3);
-      expect({
-        pending,
-        'after timer 3': Object.fromEntries(service.office.reservations),
-        'seats that it frees': service.office.seatsLeft - before,
-      }).toEqual({
-        pending: { 1: { customer: 'ana', seats: 4 }, 3: { customer: 'clara', seats: 10 } },
-        'after timer 3': { 1: { customer: 'ana', seats: 4 } },
-        'seats that it frees': 10,
-      });
-      const id = 2 ** 33 + 1;
-      const large = restored([header(2, 90, id + 1, 1), reservation(id, 4, 'ana')]);
-      expect([...large.office.reservations.keys()], 'an id with more than 32 bits').toEqual([id]);
-    },
-  );
-
-  it(
-    'schedules no timers, because the consensus module restores them',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'The consensus module has its own snapshot, with every timer and its deadline.',
-      },
-    },
-    () => {
-      const fake = createCluster();
-      restored(written, {}, fake);
-      expect({ 'asked of the cluster': fake.asked }).toEqual({ 'asked of the cluster': [] });
-    },
-  );
-
-  it(
-    'polls until the end of the image, even if a poll returns few fragments or none',
-    {
-      meta: { requirement: 5, hint: 'Only `isEndOfStream` marks the end. Idle when a poll returns nothing.' },
-    },
-    () => {
-      const slowFor = createCluster();
-      expect(summary(restored(written, { atOnce: 1, slowFor }, slowFor))).toEqual(summary(restored(written)));
-    },
-  );
-
-  it(
-    'reads a fragment at its offset',
-    { meta: { requirement: 6, hint: 'Add `offset` to the position of every field that you read.' } },
-    () => {
-      expect(summary(restored(written, { offset: 32 }))).toEqual(summary(restored(written)));
-    },
-  );
-
-  it(
-    'keeps no reference to a fragment’s buffer',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'Read the fields inside the handler. After it returns, the buffer holds other bytes.',
-      },
-    },
-    () => {
-      expect(summary(restored(written, { lends: true }))).toEqual(summary(restored(written)));
-    },
-  );
-});
-
-function expectRefused(fragments: readonly Bytes[], options: ImageOptions = {}): void {
-  if (sentenceOf(() => restored(fragments, options)) !== noError) return;
-  const image = fragments.length === 0 ? ['(nothing)'] : tell(fragments);
-  expect.fail(`The service has started, with no SnapshotError, from this snapshot:\n${image.join('\n')}`);
-}
-
-describe('a SnapshotError is thrown for', { meta: { requirement: 7 } }, () => {
-  it(
-    'a snapshot of another version, with a message that names both',
-    {
-      meta: { hint: 'Check the version before the length, because another version can have another length.' },
-    },
-    () => {
-      // Version 3 has one more int in its header, and version 4 has only the version.
-      const others = {
-        0: header(0, 0, 0, 0),
-        1: header(1, 84, 4, 0),
-        3: `${header(3, 84, 4, 0)}05000000`,
-        4: header(4, 84, 4, 0).slice(0, 8),
-        258: header(258, 84, 4, 0),
-      };
-      for (const [version, fragment] of Object.entries(others)) {
-        const sentence = sentenceOf(() => restored([fragment]));
-        if (valuesMissingFrom(sentence, [Number(version), 2]).length > 0)
-          expect.fail(`The message should name the versions ${version} and 2, and is “${sentence}”`);
-      }
-    },
-  );
-
-  it(
-    'an empty image',
-    { meta: { hint: 'An empty image has no header. Throw instead of starting with every seat free.' } },
-    () => {
-      expectRefused([]);
-    },
-  );
-
-  it(
-    'a snapshot that ends before its last reservation',
-    {
-      meta: {
-        hint: 'The header has the number of reservations. Compare it with what you’ve read at the end of the image.',
-      },
-    },
-    () => {
-      expectRefused(written.slice(0, 2));
-      expectRefused(written.slice(0, 1));
-    },
-  );
-
-  it(
-    'a snapshot that has more reservations than its header says',
-    {
-      meta: {
-        hint: 'Too many reservations are as wrong as too few, because you can’t know whether the header or the records are right.',
-      },
-    },
-    () => {
-      for (const atOnce of [1, 10]) expectRefused([...written, reservation(4, 1, 'dora')], { atOnce });
-    },
-  );
-
-  it(
-    'a header that is shorter or longer than its layout',
-    {
-      meta: {
-        hint: 'Compare length with HEADER_LENGTH before you read the fields. The bytes after the fragment are not part of it.',
-      },
-    },
-    () => {
-      for (const bytes of [20, 23]) expectRefused([header(2, 84, 4, 0).slice(0, 2 * bytes)]);
-      for (const more of ['00', '00000000']) expectRefused([`${header(2, 84, 4, 0)}${more}`]);
-    },
-  );
-
-  it(
-    'a reservation that is shorter or longer than its layout',
-    {
-      meta: {
-        hint: 'Its length is RESERVATION_BLOCK_LENGTH plus the length of the name, which can be 0. Check that the fragment is long enough before you read the name’s length.',
-      },
-    },
-    () => {
-      const [first, ana] = [header(2, 84, 4, 1), reservation(1, 4, 'ana')];
-      for (const bytes of [8, 18, 20, 22]) expectRefused([first, ana.slice(0, 2 * bytes)]);
-      expectRefused([first, `${ana}00`]);
-      // The bytes after a fragment may be anything, such as the int -4.
-      expectRefused([first, ana.slice(0, 2 * 16)], { leftOver: 'fcffffff'.repeat(16) });
-      const namesOf = (customer: string) =>
-        [...restored([first, reservation(1, 4, customer)]).office.reservations.values()].map(
-          (each) => each.customer,
-        );
-      const long = 'clara'.repeat(40);
-      expect({ 'no letters': namesOf(''), '200 letters': namesOf(long) }).toEqual({
-        'no letters': [''],
-        '200 letters': [long],
-      });
-    },
-  );
-});
-
-/** Requests as text: `reserve 4 for ana`, `pay 1`. */
-const protocol: Application['protocol'] = {
-  encode(words, requestId, buffer) {
-    const [, seats, customer] = /^reserve (\d+) for (\w+)$/.exec(words) ?? [];
-    buffer.putLong(0, requestId);
-    buffer.putByte(8, seats === undefined ? 2 : 1);
-    buffer.putLong(9, Number(seats ?? words.replace('pay ', '')));
-    return 17 + buffer.putStringAscii(17, customer ?? '');
-  },
-  decode: (buffer) => ({
-    correlationId: buffer.getLong(0),
-    words: `${buffer.getLong(8)}, and ${buffer.getLong(16)} seats are left`,
-  }),
-};
-
-describe('three members that are restarted from their snapshots', () => {
-  it(
-    'agree at every position of the log',
-    {
-      meta: {
-        hint: 'The message names the first difference. A map’s order is part of the state, so restore that too.',
-      },
-    },
-    ({ skip }) => {
-      onceStepsPass({ skip });
-      const requests = ['ana', 'bo', 'clara', 'dora', 'eve', 'finn', 'gil', 'hana'].flatMap(
-        (customer, index) => [
-          `reserve ${index + 1} for ${customer}`,
-          ...(index % 3 === 1 ? [`pay ${index}`] : []),
-        ],
+    poll(handler, limit) {
+      assert(
+        !image.isEndOfStream || ++pollsAtEnd < endlessAttempts,
+        'The member never starts: it keeps polling after the end of the snapshot.',
       );
-      for (const refusals of [0, 2]) {
-        const application = { service: () => new BoxOfficeService(), protocol };
-        const { sentence } = drill(application, { requests, refusals });
-        if (sentence !== null) expect.fail(sentence);
+      const count = Math.min(limit, fragments.length - next, isSlow ? Number(++polls % 3 === 0) : Infinity);
+      for (let delivered = 0; delivered < count; delivered++) {
+        const fragment = bufferOf(fragments[next++]!);
+        for (let at = 0; at < fragment.capacity; at++) shared.putByte(32 + at, fragment.getByte(at));
+        handler(shared, 32, fragment.capacity, { position: 64 * next });
       }
+      return count;
     },
-  );
-});
+  };
+  const service = new BoxOfficeService();
+  return { service, error: errorOf(() => service.onStart(createCluster(), image)) };
+}
 
-defineRandomizedTest();
+function checkRestart(state: State, fragments: Bytes[], isSlow = false): void {
+  recordStep(`The member restarts${isSlow ? ', and two of every three polls return 0' : ''}`);
+  const { service, error } = tryToRestart(fragments, isSlow);
+  assert(error === undefined, `The member can’t start from the snapshot that it wrote: ${error}`);
+  const lost = difference(state, service);
+  assert(!lost, `After the restart, ${lost}.`);
+}
+
+dependentTest(
+  'starts the snapshot with its version',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What does a later release have to read first, before it knows the rest of the format?',
+        'Create an `ExpandableArrayBuffer`, call `putLong(0, SNAPSHOT_VERSION)`, add further longs at 8, 16 and so on, and offer those bytes.',
+      ],
+    },
+  },
+  () => {
+    const [first] = write(evening);
+    assert(first !== undefined, 'The snapshot is empty, so a restart would lose every reservation.');
+    assert(
+      first.length >= 16 && bufferOf(first).getInt(0) === version && bufferOf(first).getInt(4) === 0,
+      `A later release can’t tell which format this is: the snapshot doesn’t start with ${version} as a long.`,
+    );
+  },
+);
+
+dependentTest(
+  'restores the seats, the reservations and the next ID',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Is every field both written and read? A fragment starts at `offset`, not at 0.',
+        'Write a header with the counters, and then one message per reservation, with its ID. Read the values inside the function that you pass to `poll`.',
+      ],
+    },
+  },
+  () => {
+    for (const state of [evening, allPaid]) checkRestart(state, write(state));
+  },
+);
+
+dependentTest(
+  'reads a snapshot that arrives slowly',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does a poll that returns 0 mean that the snapshot has ended?',
+        'Keep polling until `image.isEndOfStream` is true.',
+      ],
+    },
+  },
+  () => checkRestart(evening, write(evening), true),
+);
+
+dependentTest(
+  'restores thousands of reservations',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'How long is your longest message with this many reservations, and does every number fit?',
+        'Write one message per reservation, and use `putLong` and `getLong` for every number.',
+      ],
+    },
+  },
+  () => {
+    const large = 5_000_000_000;
+    const reservations = new Map(
+      Array.from({ length: longHistory }, (_, at) => [
+        large + at,
+        { customerId: 2 * large + at, seats: 1 + (at % 4) },
+      ]),
+    );
+    const state = { seatsLeft: large, nextReservationId: large + longHistory, reservations };
+    checkRestart(state, write(state));
+  },
+);
+
+dependentTest(
+  'writes the whole snapshot under back-pressure',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'A response can be dropped after three attempts. Can a part of a snapshot?',
+        'After `BACK_PRESSURED` or `ADMIN_ACTION`, call `this.cluster.idleStrategy.idle()` and offer the same message again, without a limit.',
+      ],
+    },
+  },
+  () => {
+    for (const [name, result, times] of [
+      ['BACK_PRESSURED', BACK_PRESSURED, 2],
+      ['ADMIN_ACTION', ADMIN_ACTION, 2],
+      ['BACK_PRESSURED', BACK_PRESSURED, longHistory],
+    ] as const) {
+      recordStep(`\`offer\` returns \`${name}\` ${times} times for each message`);
+      checkRestart(
+        evening,
+        write(evening, (_, attempts) => (attempts <= times ? result : undefined)),
+      );
+    }
+  },
+);
+
+dependentTest(
+  'throws if the snapshot can’t be written',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'If `onTakeSnapshot` returns normally, what does Aeron assume about the snapshot?',
+        'Throw an error for every negative result other than `BACK_PRESSURED` and `ADMIN_ACTION`.',
+      ],
+    },
+  },
+  () => {
+    const { length } = tryToWrite(evening, () => undefined).messages;
+    for (const [name, result] of Object.entries({ CLOSED, NOT_CONNECTED, MAX_POSITION_EXCEEDED }))
+      for (let failsAt = 0; failsAt < length; failsAt++) {
+        recordStep(`A member takes a snapshot, and \`offer\` returns \`${name}\` for message ${failsAt + 1}`);
+        const { error } = tryToWrite(evening, (written) => (written === failsAt ? result : undefined));
+        assert(
+          error !== undefined,
+          `Only ${failsAt} of ${length} messages were written, but \`onTakeSnapshot\` returned normally, so Aeron records the snapshot as complete.`,
+        );
+      }
+  },
+);
+
+dependentTest(
+  'refuses to start from a truncated snapshot',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'At the end of the stream, how can the loader know that nothing more should have come?',
+        'Put the number of reservations in the header, and compare it after the last poll. A snapshot without a header is truncated too.',
+      ],
+    },
+  },
+  () => {
+    const fragments = write(evening);
+    for (let length = fragments.length - 1; length >= 0; length--) {
+      const { service, error } = tryToRestart(fragments.slice(0, length));
+      const lost = difference(evening, service);
+      assert(
+        error !== undefined || !lost,
+        `A member started without an error from ${length} of the snapshot’s ${fragments.length} fragments. Now ${lost}.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'refuses to start from a snapshot with another version',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What would the bytes after the version mean if another release had written them?',
+        'Throw an error unless the first long equals `SNAPSHOT_VERSION`.',
+      ],
+    },
+  },
+  () => {
+    const [first = '', ...rest] = write(evening);
+    for (const other of [1, 3, 0, 258]) {
+      const changed = bufferOf(first);
+      changed.putLong(0, other);
+      assert(
+        tryToRestart([bytesOf(changed, 0, first.length / 2), ...rest]).error !== undefined,
+        `A member that reads version ${version} started from a snapshot with version ${other}, whose bytes can mean something else.`,
+      );
+    }
+  },
+);

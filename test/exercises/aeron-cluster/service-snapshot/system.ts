@@ -1,5 +1,5 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
-import type { ClientMessageCodec } from '#systems/aeron/client';
+import { boxOfficeProtocol as protocol } from '#systems/aeron/services/box-office';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
@@ -9,36 +9,38 @@ export const system: ExerciseSystem = {
   does: 'writes the snapshot, and loads it after a restart',
   scenario: `seed 1
 latency 1ms to 15ms
-at 600ms client ana sends reserve 2 for ana to c1
-client ben sends reserve 30 for ben to c2
-at 700ms client ana sends reserve 5 for clara to c1
-at 800ms client ana sends pay 1 to c1
-at 900ms client ben sends reserve 1 for dora to c2
-at 1500ms client ana sends reserve 3 for eve to c1
-at 1600ms client ben sends pay 3 to c2
-at 2500ms client ben sends reserve 60 for finn to c2
-at 4500ms client ana sends reserve 4 for gil to c1
+at 500ms client ben sends reserve 60 for Ben to c2
+at 600ms client ana sends reserve 35 for Ana to c1
+at 700ms client cleo sends reserve 5 for Cleo to c1
+at 800ms client ben sends pay 1 to c2
+at 1500ms client cleo sends pay 3 to c1
+at 4500ms client ben sends reserve 1 for Ben to c2
 until 9s`,
-  faults: [{ ...memberFaults.restartFromSnapshot, on: true }, memberFaults.crashEach, memberFaults.lossy],
+  faults: [
+    {
+      name: 'Take a snapshot, and restart all members from it',
+      lines: ['m0', 'm1', 'm2']
+        .map(
+          (member) =>
+            `at 1s fire snapshot of ${member}\nat 1200ms stop ${member}\nat 1400ms restart ${member}`,
+        )
+        .join('\n'),
+      on: true,
+    },
+    memberFaults.crashEach,
+    memberFaults.lossy,
+  ],
+  // A loader can keep its progress in fields, which then differ between members.
   build: (own, onFallback) =>
     clusteredServiceSystem(
       own,
-      { name: 'BoxOfficeService', Reference: BoxOfficeService, protocol, refusals: 1 },
+      {
+        name: 'BoxOfficeService',
+        Reference: BoxOfficeService,
+        protocol,
+        refusals: 1,
+        checksOnlyResponses: true,
+      },
       onFallback,
     ),
-};
-
-/** Requests as text: `reserve 2 for ana`, `pay 1`. */
-const protocol: ClientMessageCodec = {
-  encode(text, correlationId, buffer) {
-    const [verb, number, , customer = ''] = text.split(' ');
-    buffer.putLong(0, correlationId);
-    buffer.putByte(8, verb === 'pay' ? 2 : 1);
-    buffer.putLong(9, Number(number));
-    return 17 + buffer.putStringAscii(17, customer);
-  },
-  decode: (buffer) => ({
-    correlationId: buffer.getLong(0),
-    words: `${buffer.getLong(8)} is the result, ${buffer.getLong(16)} seats are left`,
-  }),
 };

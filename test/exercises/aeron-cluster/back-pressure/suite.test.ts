@@ -1,0 +1,287 @@
+import { dependentTest, recordStep } from '#suite';
+import { assert } from 'vitest';
+import {
+  ADMIN_ACTION,
+  BACK_PRESSURED,
+  bufferOf,
+  bytesOf,
+  CLOSED,
+  ExpandableArrayBuffer,
+  MOCKED_OFFER,
+  NOT_CONNECTED,
+  type ClientSession,
+  type Cluster,
+  type ClusteredService,
+  type Role,
+} from '#course/aeron';
+import { bidProtocol } from '#course/aeron-services';
+import { AuctionService } from '#exercise/aeron-cluster/back-pressure';
+
+const maxIdles = 100;
+/** A service that makes this many attempts for one bid is taken to be stuck. */
+const endlessAttempts = 5_000;
+const MAX_POSITION_EXCEEDED = -5;
+const resultNames = new Map([
+  [BACK_PRESSURED, 'BACK_PRESSURED'],
+  [ADMIN_ACTION, 'ADMIN_ACTION'],
+  [NOT_CONNECTED, 'NOT_CONNECTED'],
+  [CLOSED, 'CLOSED'],
+  [MAX_POSITION_EXCEEDED, 'MAX_POSITION_EXCEEDED'],
+]);
+
+/** One member, whose clients' buffers the test controls. */
+function createMember(initialRole: Role = 'LEADER') {
+  let role = initialRole;
+  let idles = 0;
+  let correlationId = 0;
+  const sessions: ClientSession[] = [];
+  const sessionOf = (id: number) => sessions.find((session) => session.id === id) ?? null;
+  const cluster: Partial<Cluster> = {
+    get role() {
+      return role;
+    },
+    time: () => correlationId,
+    idleStrategy: { reset() {}, idle: () => void idles++ },
+    clientSessions: () => sessions,
+    getClientSession: sessionOf,
+    closeClientSession: (id) => (sessionOf(id)?.close(), true),
+  };
+  const service: ClusteredService = new AuctionService();
+  service.onStart(cluster as Cluster, null);
+  if (role === 'LEADER') service.onRoleChange(role);
+
+  /** Every `offer` to this client returns `error`, until the service has idled `forIdles` times for that bid. */
+  function connect(name: string, error = BACK_PRESSURED, forIdles = 0) {
+    let [attempts, idlesBefore] = [0, 0];
+    let responses: string[] = [];
+    const session = {
+      id: sessions.length + 1,
+      responseChannel: name,
+      isClosing: false,
+      close() {
+        if (!session.isClosing) recordStep(`The service closes ${name}’s session`);
+        session.isClosing = true;
+      },
+      offer(...[buffer, offset, length]: Parameters<ClientSession['offer']>) {
+        assert(
+          ++attempts < endlessAttempts,
+          `Nobody else can bid: the service has offered one response to ${name} ${endlessAttempts} times, and is still trying.`,
+        );
+        if (role !== 'LEADER') return MOCKED_OFFER;
+        if (idles - idlesBefore < forIdles) return error;
+        const response = bidProtocol.decode(bufferOf(bytesOf(buffer, offset, length).padEnd(48, '0')), 24);
+        if (response.correlationId === correlationId) responses.push(response.words);
+        return 96 * correlationId;
+      },
+    };
+    sessions.push(session);
+    service.onSessionOpen(session, 0);
+
+    function send(price: number) {
+      const request = new ExpandableArrayBuffer();
+      const length = bidProtocol.encode(`${name} ${price}`, ++correlationId, request);
+      [attempts, idlesBefore, responses] = [0, idles, []];
+      const buffer = bufferOf(bytesOf(request, 0, length), 32);
+      service.onSessionMessage(session, correlationId, buffer, 32, length, { position: 96 * correlationId });
+    }
+    const buffer =
+      forIdles === 0
+        ? ''
+        : `, and \`offer\` returns \`${resultNames.get(error)}\` ${forIdles === Infinity ? 'every time' : `until the service has idled ${forIdles} times`}`;
+
+    return {
+      session,
+      /** Places `count` bids that rise from €1. @returns how often the service idled */
+      flood(count: number): number {
+        recordStep(`${name} bids ${count === 1 ? '€1' : `${count} times, up to €${count}`}${buffer}`);
+        const before = idles;
+        for (let price = 1; price <= count; price++) send(price);
+        return idles - before;
+      },
+      /** @returns the winning bid, according to the response */
+      bid(price: number): string {
+        recordStep(`${name} bids €${price}${buffer}`);
+        send(price);
+        assert(
+          responses.length > 0,
+          `${name}’s client is reading, but got no response to the bid of €${price}. Calls of \`offer\`: ${attempts}. Idles: ${idles - idlesBefore}.`,
+        );
+        assert(responses.length === 1, `${name} bid once and got ${responses.length} responses.`);
+        assert(!session.isClosing, `${name}’s client is reading its responses, but was disconnected.`);
+        return responses[0]!;
+      },
+    };
+  }
+
+  return {
+    connect,
+    becomeLeader() {
+      recordStep('The member becomes the leader');
+      service.onRoleChange((role = 'LEADER'));
+    },
+  };
+}
+
+dependentTest(
+  'responds to a client that is briefly slow',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which results of `offer` are worth another attempt, and what has to happen between two attempts?',
+        'Make at least three attempts for each response, and idle after each `BACK_PRESSURED` or `ADMIN_ACTION`.',
+      ],
+    },
+  },
+  () => {
+    for (const error of [BACK_PRESSURED, ADMIN_ACTION]) {
+      const winner = createMember().connect('Ana', error, 2).bid(120);
+      assert(
+        winner === 'Ana at €120',
+        `Ana’s €120 is the only bid, but she was told that ${winner} is winning.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'responds to Ana when Ben has stopped reading',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'One thread serves every client. What ends the loop if Ben never reads again?',
+        'Limit the attempts for one response, for example to three.',
+      ],
+    },
+  },
+  () => {
+    for (const error of [BACK_PRESSURED, ADMIN_ACTION]) {
+      const member = createMember();
+      const idles = member.connect('Ben', error, Infinity).flood(1);
+      assert(
+        idles <= maxIdles,
+        `Ana had to wait while the service idled ${idles} times for Ben. The limit is ${maxIdles}.`,
+      );
+      member.connect('Ana').bid(120);
+    }
+  },
+);
+
+dependentTest(
+  'disconnects a client whose buffer stays full',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'How does Ben’s client find out that a response was dropped?',
+        'Call `session.close()` after the last attempt.',
+      ],
+    },
+  },
+  () => {
+    const ben = createMember().connect('Ben', BACK_PRESSURED, Infinity);
+    ben.flood(1);
+    assert(
+      ben.session.isClosing,
+      'Ben’s response was dropped, but his session is still open, so his client doesn’t know that it has to reconnect.',
+    );
+  },
+);
+
+dependentTest(
+  'doesn’t wait for Ben again for each bid that is already in the log',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The close joins the log behind Ben’s other bids. What does the service do for each of them until then?',
+        'Skip the response while `session.isClosing` is true.',
+      ],
+    },
+  },
+  () => {
+    const idles = createMember().connect('Ben', BACK_PRESSURED, Infinity).flood(1_000);
+    assert(
+      idles <= maxIdles,
+      `Ana had to wait while the service idled ${idles} times for Ben’s 1000 bids. The limit is ${maxIdles}.`,
+    );
+  },
+);
+
+dependentTest(
+  'counts the bids whose responses were dropped',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'On a follower, every `offer` succeeds and Ben’s session isn’t closing. Does the leader end up in the same state?',
+        'Always apply the bid. Only the response can depend on `offer` or on `isClosing`.',
+      ],
+    },
+  },
+  () => {
+    for (const role of ['LEADER', 'FOLLOWER'] as const)
+      for (const count of [1, 50]) {
+        recordStep(`A new auction starts on ${role === 'LEADER' ? 'the leader' : 'a follower'}`);
+        const member = createMember(role);
+        const ben = member.connect('Ben', BACK_PRESSURED, role === 'LEADER' ? Infinity : 0);
+        ben.flood(count);
+        if (role === 'FOLLOWER') {
+          assert(
+            !ben.session.isClosing,
+            'A follower closed Ben’s session, although every `offer` succeeded there.',
+          );
+          member.becomeLeader();
+        }
+        const winner = member.connect('Ana').bid(1);
+        assert(
+          winner === `Ben at €${count}`,
+          `Ben’s €${count} is in the log, but according to this member, ${winner} is winning.`,
+        );
+      }
+  },
+);
+
+dependentTest(
+  'doesn’t wait for a client that has disconnected',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Can idling change this result of `offer`?',
+        'Retry only after `BACK_PRESSURED` and `ADMIN_ACTION`.',
+      ],
+    },
+  },
+  () => {
+    for (const error of [NOT_CONNECTED, CLOSED, MAX_POSITION_EXCEEDED]) {
+      const idles = createMember().connect('Ben', error, Infinity).flood(1_000);
+      assert(
+        idles <= maxIdles,
+        `Ben has disconnected, but Ana had to wait while the service idled ${idles} times for him. The limit is ${maxIdles}.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'keeps responding to slow clients after it has given up on one',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What does the service remember from one response to the next?',
+        'Count the attempts for each response separately, and give up on a session, not on a bidder or on everyone.',
+      ],
+    },
+  },
+  () => {
+    const member = createMember();
+    member.connect('Ben', BACK_PRESSURED, Infinity).flood(10);
+    recordStep('Ben reconnects');
+    member.connect('Ben', BACK_PRESSURED, 2).bid(10);
+    const ana = member.connect('Ana', BACK_PRESSURED, 2);
+    for (let price = 11; price <= 11 + maxIdles; price++) ana.bid(price);
+  },
+);
