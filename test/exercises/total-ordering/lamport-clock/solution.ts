@@ -1,68 +1,56 @@
 /**
- * Implement a Lamport clock: a counter in each process that gives every effect
- * a later time than its cause, without reading a wall clock.
+ * Ana deposits €100 and then withdraws €80. The ATMs timestamp their commands
+ * with this Lamport clock, and the replicas sort them with `compareTimestamps`.
+ * Some days, her withdrawal comes first and is rejected. On others, the
+ * replicas disagree. Find the bugs, and fix them.
  *
- * - A local event advances the process's clock by 1.
- * - Sending a message is also an event. The message carries a timestamp
- *   (`Stamp`): the name of the process and its new time.
- * - Receiving a message sets the clock to one more than the message's time or
- *   the receiver's own time, whichever is greater.
- * - Events are totally ordered by time. Break ties by process name, comparing
- *   the names with the `<` operator.
- * - Don't mutate the clock that you're given. Return a new one.
+ * ```text
+ * deposit = atm1.send()
+ * atm2.receive(deposit)
+ * withdrawal = atm2.send()   → withdrawal.time > deposit.time
+ * ```
+ *
+ * - A command has a higher time than everything that happened before it. That's
+ *   whatever its ATM has sent or received. Messages can arrive late.
+ * - A command with a lower time sorts first.
+ * - Every replica sorts the commands into the same order. The order in which
+ *   they arrived must make no difference.
  */
 
-export interface Clock {
-  readonly process: string;
-  /** The time of the latest event in this process; 0 before the first. */
-  readonly time: number;
+export interface Timestamp {
+  time: number;
+  process: string; // the ATM that sent the command, such as 'atm-1'
 }
 
-/** A message's timestamp: the sending process and its time. */
-export interface Stamp {
-  readonly process: string;
-  readonly time: number;
+export class LamportClock {
+  private process: string;
+  private time = 0;
+
+  constructor(process: string) {
+    this.process = process;
+  }
+
+  /** Returns the timestamp for a command that this ATM sends. */
+  send(): Timestamp {
+    this.time++;
+    return { time: this.time, process: this.process };
+  }
+
+  /** Called when another ATM's command arrives. */
+  receive(timestamp: Timestamp): void {
+    // BEGIN SOLUTION: move the clock past the timestamp
+    // A late message must not set the clock back.
+    this.time = Math.max(this.time, timestamp.time) + 1;
+    // END SOLUTION
+  }
 }
 
-export const newClock = (process: string): Clock => ({ process, time: 0 });
-
-/** Records a local event. Returns the updated clock. */
-export function tick(clock: Clock): Clock {
-  // BEGIN SOLUTION: advance the clock by one
-  return { ...clock, time: clock.time + 1 };
-  // END SOLUTION
-}
-
-/**
- * Records the sending of a message. Returns the updated clock and the message's
- * timestamp.
- */
-export function send(clock: Clock): {
-  readonly clock: Clock;
-  readonly stamp: Stamp;
-} {
-  // BEGIN SOLUTION: count the sending as an event, and stamp the message
-  const sent = tick(clock);
-  return { clock: sent, stamp: { process: sent.process, time: sent.time } };
-  // END SOLUTION
-}
-
-/** Records the receipt of a message. Returns the updated clock. */
-export function receive(clock: Clock, stamp: Stamp): Clock {
-  // BEGIN SOLUTION: add one to the later of the two times
-  // Without the 1, a receipt could have the same time as the sending.
-  return { ...clock, time: Math.max(clock.time, stamp.time) + 1 };
-  // END SOLUTION
-}
-
-/**
- * A comparator for `sort`. Returns a negative number if `one` comes first, a
- * positive number if `other` does, and 0 if they're the same event.
- */
-export function compare(one: Stamp, other: Stamp): number {
-  // BEGIN SOLUTION: order by time, and break ties by process name
-  if (one.time !== other.time) return one.time - other.time;
-  if (one.process === other.process) return 0;
-  return one.process < other.process ? -1 : 1;
+/** Negative if `a` comes first, and positive if `b` does, as in Java. */
+export function compareTimestamps(a: Timestamp, b: Timestamp): number {
+  // BEGIN SOLUTION: put the timestamps in a total order
+  if (a.time !== b.time) return a.time - b.time;
+  // Any tie-breaker works, as long as it's the same on every replica.
+  if (a.process === b.process) return 0;
+  return a.process < b.process ? -1 : 1;
   // END SOLUTION
 }

@@ -1,163 +1,163 @@
-import { defineRandomizedTest } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  compare,
-  newClock,
-  receive,
-  send,
-  tick,
-  type Clock,
-  type Stamp,
-} from '#exercise/total-ordering/lamport-clock';
+import { dependentTest, recordStep } from '#suite';
+import { expect } from 'vitest';
+import { compareTimestamps, LamportClock, type Timestamp } from '#exercise/total-ordering/lamport-clock';
 
-const clock = (process: string, time: number): Clock => ({ process, time });
-const stamp = (process: string, time: number): Stamp => ({ process, time });
-const named = ({ time, process }: Stamp) => `${time} ${process}`;
+interface Command {
+  name: string;
+  timestamp: Timestamp;
+}
 
-describe('an event', () => {
-  it(
-    'inside a process advances its clock by one',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Return a new clock with the same process, and with a time that is one higher.',
-      },
+/** ATMs that check each new timestamp against everything that happened before it. */
+function createBank() {
+  const atms = new Map<string, { clock: LamportClock; seen: Command[] }>();
+  function atm(name: string) {
+    if (!atms.has(name)) atms.set(name, { clock: new LamportClock(name), seen: [] });
+    return atms.get(name)!;
+  }
+  return {
+    send(from: string, name: string): Command {
+      const { clock, seen } = atm(from);
+      const command = { name, timestamp: clock.send() };
+      const { time } = command.timestamp;
+      recordStep(`${from} sends ${name} with time ${time}`);
+      const cause = seen.findLast(({ timestamp }) => !(timestamp.time < time));
+      if (cause)
+        expect.fail(
+          `The replicas can apply ${name} (time ${time}) before ${cause.name} (time ${cause.timestamp.time}), which happened before it.`,
+        );
+      seen.push(command);
+      return command;
     },
-    () => {
-      expect({ 'new clock': tick(newClock('ana')), 'clock at 41': tick(clock('bo', 41)) }).toEqual({
-        'new clock': clock('ana', 1),
-        'clock at 41': clock('bo', 42),
-      });
+    receive(at: string, command: Command): void {
+      recordStep(`${at} receives ${command.name}`);
+      atm(at).clock.receive({ ...command.timestamp });
+      atm(at).seen.push(command);
     },
+  };
+}
+
+/** Two replicas receive the commands in opposite orders, and sort them. */
+function checkSameOrder(commands: readonly Command[]): void {
+  const [first, second] = [commands, commands.toReversed()].map((arrivals) =>
+    arrivals.toSorted((a, b) => compareTimestamps(a.timestamp, b.timestamp)),
   );
-
-  it(
-    'of sending advances the clock, and the message carries the new time',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Sending is an event. Advance the clock first, then put its new time into the stamp.',
-      },
-    },
-    () => {
-      const { clock: after, stamp: carried } = send(clock('ana', 4));
-      expect({ clock: after, message: carried.time }).toEqual({ clock: clock('ana', 5), message: 5 });
-    },
+  const at = first!.findIndex((command, index) => command !== second![index]);
+  if (at < 0) return;
+  const [one, other] = [first![at]!, second![at]!].map(
+    ({ name, timestamp }) => `${name} (time ${timestamp.time}, ${timestamp.process})`,
   );
+  recordStep('Two replicas receive the commands in opposite orders, and sort them');
+  expect.fail(`The replicas diverge: one applies ${one} first, and the other ${other}.`);
+}
 
-  it(
-    'of sending puts the name of the process into the stamp',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'A stamp is a time and a process. Two processes may send with the same time.',
-      },
+dependentTest(
+  'gives a withdrawal a higher time than the deposit that its ATM has received',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'What does a message tell its receiver about the sender’s clock? The next command must have a higher time than that.',
     },
-    () => {
-      expect(send(clock('bo', 4)).stamp.process).toBe('bo');
-    },
-  );
-});
-
-describe('a receipt', { meta: { requirement: 3 } }, () => {
-  it(
-    'of a message with a later time sets the clock to one more than that time',
-    {
-      meta: {
-        hint: 'The receipt comes after the sending, so its time has to be greater than the time in the stamp.',
-      },
-    },
-    () => {
-      expect({
-        'own time 3, message 7': receive(clock('ana', 3), stamp('bo', 7)).time,
-        'own time 0, message 1': receive(clock('ana', 0), stamp('bo', 1)).time,
-        'own time 3, message 3000000000': receive(clock('ana', 3), stamp('bo', 3_000_000_000)).time,
-      }).toEqual({
-        'own time 3, message 7': 8,
-        'own time 0, message 1': 2,
-        'own time 3, message 3000000000': 3_000_000_001,
-      });
-    },
-  );
-
-  it(
-    'of a message with an earlier time still advances the clock by one',
-    {
-      meta: {
-        hint: 'An old message does not turn the clock back. Its receipt is an event, and every event advances the clock.',
-      },
-    },
-    () => {
-      expect({
-        'own time 9, message 3': receive(clock('ana', 9), stamp('bo', 3)).time,
-        'own time 9, own message 3': receive(clock('ana', 9), stamp('ana', 3)).time,
-      }).toEqual({ 'own time 9, message 3': 10, 'own time 9, own message 3': 10 });
-    },
-  );
-
-  it(
-    'does not change the process of the clock',
-    { meta: { hint: 'The stamp names the sender. The clock belongs to the receiver.' } },
-    () => {
-      expect(receive(clock('ana', 3), stamp('bo', 7)).process).toBe('ana');
-    },
-  );
-});
-
-describe('the total order', { meta: { requirement: 4 } }, () => {
-  it(
-    'sorts events by time first, whatever their process names',
-    { meta: { hint: 'Compare the times as numbers. As text, 10 comes before 2.' } },
-    () => {
-      const events = [stamp('ana', 10), stamp('zoe', 2), stamp('mia', 9)];
-      expect(events.sort(compare).map(named)).toEqual(['2 zoe', '9 mia', '10 ana']);
-    },
-  );
-
-  it(
-    'is the same for every process, even if two times are equal',
-    {
-      meta: {
-        hint: 'If the comparator returns 0 for two different events, they stay in arrival order, which differs from process to process.',
-      },
-    },
-    () => {
-      const [ana, bo] = [stamp('ana', 4), stamp('bo', 4)];
-      expect({
-        'sign of compare(ana, bo)': Math.sign(compare(ana, bo)),
-        'sign of compare(bo, ana)': Math.sign(compare(bo, ana)),
-      }).toEqual({ 'sign of compare(ana, bo)': -1, 'sign of compare(bo, ana)': 1 });
-    },
-  );
-
-  it(
-    'sorts equal times by code unit, so that no locale can change it',
-    { meta: { hint: "localeCompare depends on the machine's locale. The < operator doesn't." } },
-    () => {
-      const places = ['Zoe', 'ana'].map((process) => stamp(process, 4)).sort(compare);
-      expect(places.map(named)).toEqual(['4 Zoe', '4 ana']);
-    },
-  );
-
-  it(
-    'puts an event neither before nor after itself',
-    { meta: { hint: 'Two stamps with the same time and the same process belong to the same event.' } },
-    () => {
-      expect(compare(stamp('ana', 4), stamp('ana', 4))).toBe(0);
-    },
-  );
-});
-
-it(
-  'does not change the clock that it was given',
-  { meta: { requirement: 5, hint: 'Return a new clock instead of assigning to the one you were given.' } },
+  },
   () => {
-    const before = clock('ana', 3);
-    tick(before);
-    send(before);
-    receive(before, stamp('bo', 7));
-    expect(before).toEqual(clock('ana', 3));
+    const { send, receive } = createBank();
+    for (const name of ['Ben’s deposit', 'Cleo’s deposit']) send('atm-1', name);
+    receive('atm-2', send('atm-1', 'Ana’s deposit'));
+    send('atm-2', 'Ana’s withdrawal');
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'keeps cause before effect when a message arrives late',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What is atm-2’s time before it receives the late message, and what is it afterward?',
+        'A clock must never go back. Continue from the larger of the two times.',
+      ],
+    },
+  },
+  () => {
+    const { send, receive } = createBank();
+    const late = send('atm-1', 'Ben’s deposit');
+    for (const name of ['Cleo’s deposit', 'Dev’s deposit', 'Eva’s deposit', 'Ana’s deposit'])
+      send('atm-2', name);
+    receive('atm-2', late);
+    send('atm-2', 'Ana’s withdrawal');
+  },
+);
+
+dependentTest(
+  'sorts a lower time first',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Which field do you compare first? Compare the times as numbers, and look at anything else only if they’re equal.',
+    },
+  },
+  () => {
+    for (const [low, high] of [
+      [1, 2],
+      [9, 10],
+      [3, 5000],
+    ] as const)
+      for (const [one, other] of [
+        ['atm-1', 'atm-2'],
+        ['atm-2', 'atm-1'],
+        ['atm-1', 'atm-1'],
+      ] as const) {
+        const [deposit, withdrawal] = [
+          { time: low, process: one },
+          { time: high, process: other },
+        ];
+        if (!(compareTimestamps(deposit, withdrawal) < 0 && compareTimestamps(withdrawal, deposit) > 0))
+          expect.fail(
+            `A replica can sort Ana’s withdrawal (time ${high}, ${other}) before her deposit (time ${low}, ${one}), and reject it.`,
+          );
+      }
+  },
+);
+
+dependentTest(
+  'sorts concurrent commands the same way on every replica',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'What does your comparator return for these two, in each direction? With 0, a sort keeps the order of arrival.',
+        'Break the tie by process name. In JavaScript, `<` and `>` compare strings, and subtracting them gives `NaN`.',
+      ],
+    },
+  },
+  () => {
+    const { send } = createBank();
+    const commands = [send('atm-1', 'Ana’s deposit'), send('atm-2', 'Ben’s withdrawal')];
+    checkSameOrder(commands);
+    const [a, b] = commands.map(({ timestamp }) => timestamp) as [Timestamp, Timestamp];
+    const [forward, backward] = [compareTimestamps(a, b), compareTimestamps(b, a)];
+    if (!(forward * backward < 0))
+      expect.fail(
+        `Replicas can sort Ana’s deposit and Ben’s withdrawal differently. Comparing them gives ${forward} in one direction and ${backward} in the other, but one result must be negative and the other positive.`,
+      );
+    checkSameOrder([...commands, send('atm-3', 'Cleo’s deposit'), send('atm-12', 'Dev’s deposit')]);
+  },
+);
+
+dependentTest(
+  'gives one order to the commands of ATMs that exchange messages',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Can two commands have the same time and the same process? Each ATM must keep its own name and its own clock.',
+    },
+  },
+  () => {
+    const { send, receive } = createBank();
+    const first = send('atm-1', 'Ana’s deposit');
+    for (const atm of ['atm-2', 'atm-3']) receive(atm, first);
+    const concurrent = [send('atm-2', 'Ana’s withdrawal'), send('atm-3', 'Ben’s withdrawal')];
+    receive('atm-2', concurrent[1]!);
+    receive('atm-2', first);
+    checkSameOrder([first, ...concurrent, send('atm-1', 'Cleo’s deposit'), send('atm-2', 'Dev’s deposit')]);
+  },
+);
