@@ -1,65 +1,68 @@
 /**
- * Implement a consumer that reads payments from a partitioned log and maintains
- * account balances. The log delivers each record at least once, and each
- * payment must take effect exactly once.
+ * Ana pays Ben €20, this Kafka consumer crashes, and Ben ends up with €40. Fix
+ * it. All calls are synchronous, as with JDBC, so you don't need `await`.
  *
- * - A crash must not lose or repeat a payment. The process can crash at any
- *   time, even between two `save` effects: earlier saves are kept, and later
- *   ones never happen. Each save is atomic, so it writes all of its fields or
- *   none. After a restart, the log redelivers records from the saved offsets.
- *   It can also redeliver without a restart, after a rebalance.
- * - For each partition, save the offset of the *next* record to read. It never
- *   decreases. Offsets increase, but can have gaps.
- * - A settled payment never takes effect again. A payment is settled once it
- *   has been applied or rejected. An application that gets no response retries,
- *   which creates a new record with a new offset and the same payment ID. A
- *   retry can arrive after any number of other payments.
- * - Reject a payment that would take a balance below 0.
- * - A record changes only its partition's offset, its account's balance and the
- *   list of settled payments.
- * - Don't mutate the saved data that you're given. Return effects that describe
- *   what to write.
+ * ```text
+ * offset 0: payment p1, Ben +2000     a crash, and a restart
+ * offset 1: payment p1, Ben +2000     Ana's phone has sent it again
+ *   → Ben has 2000 cents
+ * ```
+ *
+ * - Apply each payment exactly once, even if you crash after any call. Only
+ *   the database and Kafka's committed offsets survive.
+ * - A retry has no effect. It's a new record with the same `paymentId`.
+ * - Reject a withdrawal that the balance doesn't cover. It stays rejected, even
+ *   if a retry arrives after a deposit.
+ * - Resume where the last consumer stopped. Unless it crashed, no record is
+ *   read again after a restart or a rebalance.
  */
 // Lesson: docs/02-total-ordering/04-external-ordered-queues/index.mdx
-import { unfinished } from '#course/unfinished';
 
 export interface PaymentRecord {
-  readonly partition: number;
-  readonly offset: number;
+  partition: number;
+  offset: number; // can have gaps
+  paymentId: string;
+  account: string;
+  cents: number; // negative for a withdrawal
+}
+
+/** Outside a transaction, each write commits by itself. */
+export interface Database {
+  /** Commits all of the database writes in `work`, or none of them. */
+  transaction(work: (tx: Database) => void): void;
+  getBalance(account: string): number;
+  credit(account: string, cents: number): void; // adds to the balance
+  insertIfAbsent(paymentId: string): boolean; // false if it was already there
+  getOffset(partition: number): number; // 0 until you save one
+  saveOffset(partition: number, offset: number): void;
+}
+
+export interface Kafka {
+  commitSync(partition: number, offset: number): void;
+  seek(partition: number, offset: number): void; // deliver from this offset
+}
+
+export class PaymentConsumer {
+  private db: Database;
+  private kafka: Kafka;
+
+  constructor(db: Database, kafka: Kafka) {
+    this.db = db;
+    this.kafka = kafka;
+  }
+
   /**
-   * Any string, chosen by the application. A retry of the payment has the same
-   * ID.
+   * Called at every start and rebalance. Kafka then delivers the partition's
+   * records from its committed offset, unless you `seek` here.
    */
-  readonly paymentId: string;
-  readonly account: string;
-  /** Negative for a debit. */
-  readonly cents: number;
-}
+  onPartitionAssigned(partition: number): void {
+  }
 
-/** What survives a restart. */
-export interface Saved {
-  /** Partition → next offset to read. Absent if it has never been read. */
-  readonly offsets: Readonly<Record<number, number>>;
-  /** Account → cents. Absent if the account has never had a payment. */
-  readonly balances: Readonly<Record<string, number>>;
-  /** The IDs of the settled payments, whether applied or rejected. */
-  readonly settled: readonly string[];
-}
-
-/** Atomically replaces these fields, and keeps the others. */
-export interface Save {
-  readonly kind: 'save';
-  readonly fields: Partial<Saved>;
-}
-
-export const nothingSaved: Saved = { offsets: {}, balances: {}, settled: [] };
-
-/** Returns the offset from which to read the partition after a restart. */
-export function resumeAt(saved: Saved, partition: number): number {
-  unfinished('return the saved offset, or the beginning of the partition');
-}
-
-/** Handles a delivered record. Returns the saves to perform, in order. */
-export function onRecord(saved: Saved, record: PaymentRecord): readonly Save[] {
-  unfinished('settle the payment unless it is settled, and advance the offset');
+  onRecord(record: PaymentRecord): void {
+    const { partition, offset, account, cents } = record;
+    if (this.db.getBalance(account) + cents >= 0) {
+      this.db.credit(account, cents);
+    }
+    this.kafka.commitSync(partition, offset + 1);
+  }
 }

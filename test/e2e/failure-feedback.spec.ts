@@ -17,7 +17,6 @@ const mistakes = [
     to: 'log[log.length]?.term',
     row: /result false true/,
   },
-  { id: 'total-ordering/idempotent-consumer', from: 'offset + 1', to: 'offset', row: /offsets/ },
 ] as const;
 
 function codeWith({ id, from, to }: (typeof mistakes)[number]): string {

@@ -22,6 +22,12 @@ export { quorumMember, quorumSolution, type QuorumMemberState, type QuorumOption
 export type { QuorumMessage } from './quorum/messages.ts';
 export { quorumSystem } from './quorum/system.ts';
 export { partitionFor } from './kafka/partitioner.ts';
+export {
+  createPaymentFakes,
+  emptyPaymentStorage,
+  findWrongPayment,
+  type PaymentStorage,
+} from './kafka/payment-fakes.ts';
 export type { BrokerState } from './kafka/broker.ts';
 export type { Acks } from './kafka/messages.ts';
 export { kafkaSystem, type KafkaOptions } from './kafka/system.ts';

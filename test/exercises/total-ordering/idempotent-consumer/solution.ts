@@ -1,79 +1,77 @@
 /**
- * Implement a consumer that reads payments from a partitioned log and maintains
- * account balances. The log delivers each record at least once, and each
- * payment must take effect exactly once.
+ * Ana pays Ben €20, this Kafka consumer crashes, and Ben ends up with €40. Fix
+ * it. All calls are synchronous, as with JDBC, so you don't need `await`.
  *
- * - A crash must not lose or repeat a payment. The process can crash at any
- *   time, even between two `save` effects: earlier saves are kept, and later
- *   ones never happen. Each save is atomic, so it writes all of its fields or
- *   none. After a restart, the log redelivers records from the saved offsets.
- *   It can also redeliver without a restart, after a rebalance.
- * - For each partition, save the offset of the *next* record to read. It never
- *   decreases. Offsets increase, but can have gaps.
- * - A settled payment never takes effect again. A payment is settled once it
- *   has been applied or rejected. An application that gets no response retries,
- *   which creates a new record with a new offset and the same payment ID. A
- *   retry can arrive after any number of other payments.
- * - Reject a payment that would take a balance below 0.
- * - A record changes only its partition's offset, its account's balance and the
- *   list of settled payments.
- * - Don't mutate the saved data that you're given. Return effects that describe
- *   what to write.
+ * ```text
+ * offset 0: payment p1, Ben +2000     a crash, and a restart
+ * offset 1: payment p1, Ben +2000     Ana's phone has sent it again
+ *   → Ben has 2000 cents
+ * ```
+ *
+ * - Apply each payment exactly once, even if you crash after any call. Only
+ *   the database and Kafka's committed offsets survive.
+ * - A retry has no effect. It's a new record with the same `paymentId`.
+ * - Reject a withdrawal that the balance doesn't cover. It stays rejected, even
+ *   if a retry arrives after a deposit.
+ * - Resume where the last consumer stopped. Unless it crashed, no record is
+ *   read again after a restart or a rebalance.
  */
 
 export interface PaymentRecord {
-  readonly partition: number;
-  readonly offset: number;
-  /**
-   * Any string, chosen by the application. A retry of the payment has the same
-   * ID.
-   */
-  readonly paymentId: string;
-  readonly account: string;
-  /** Negative for a debit. */
-  readonly cents: number;
+  partition: number;
+  offset: number; // can have gaps
+  paymentId: string;
+  account: string;
+  cents: number; // negative for a withdrawal
 }
 
-/** What survives a restart. */
-export interface Saved {
-  /** Partition → next offset to read. Absent if it has never been read. */
-  readonly offsets: Readonly<Record<number, number>>;
-  /** Account → cents. Absent if the account has never had a payment. */
-  readonly balances: Readonly<Record<string, number>>;
-  /** The IDs of the settled payments, whether applied or rejected. */
-  readonly settled: readonly string[];
+/** Outside a transaction, each write commits by itself. */
+export interface Database {
+  /** Commits all of the database writes in `work`, or none of them. */
+  transaction(work: (tx: Database) => void): void;
+  getBalance(account: string): number;
+  credit(account: string, cents: number): void; // adds to the balance
+  insertIfAbsent(paymentId: string): boolean; // false if it was already there
+  getOffset(partition: number): number; // 0 until you save one
+  saveOffset(partition: number, offset: number): void;
 }
 
-/** Atomically replaces these fields, and keeps the others. */
-export interface Save {
-  readonly kind: 'save';
-  readonly fields: Partial<Saved>;
+export interface Kafka {
+  commitSync(partition: number, offset: number): void;
+  seek(partition: number, offset: number): void; // deliver from this offset
 }
 
-export const nothingSaved: Saved = { offsets: {}, balances: {}, settled: [] };
+export class PaymentConsumer {
+  private db: Database;
+  private kafka: Kafka;
 
-/** Returns the offset from which to read the partition after a restart. */
-export function resumeAt(saved: Saved, partition: number): number {
-  // BEGIN SOLUTION: return the saved offset, or the beginning of the partition
-  return saved.offsets[partition] ?? 0;
-  // END SOLUTION
-}
-
-/** Handles a delivered record. Returns the saves to perform, in order. */
-export function onRecord(saved: Saved, record: PaymentRecord): readonly Save[] {
-  // BEGIN SOLUTION: settle the payment unless it is settled, and advance the offset
-  const { partition, offset, paymentId, account, cents } = record;
-  if (offset < resumeAt(saved, partition)) return [];
-
-  const offsets = { ...saved.offsets, [partition]: offset + 1 };
-  if (saved.settled.includes(paymentId)) {
-    return [{ kind: 'save', fields: { offsets } }];
+  constructor(db: Database, kafka: Kafka) {
+    this.db = db;
+    this.kafka = kafka;
   }
-  const balance = (saved.balances[account] ?? 0) + cents;
-  const balances =
-    balance < 0 ? saved.balances : { ...saved.balances, [account]: balance };
-  const settled = [...saved.settled, paymentId];
-  // One save: a crash between two would lose the payment, or repeat it.
-  return [{ kind: 'save', fields: { offsets, balances, settled } }];
-  // END SOLUTION
+
+  /**
+   * Called at every start and rebalance. Kafka then delivers the partition's
+   * records from its committed offset, unless you `seek` here.
+   */
+  onPartitionAssigned(partition: number): void {
+    // BEGIN SOLUTION: resume where the last consumer stopped
+    this.kafka.seek(partition, this.db.getOffset(partition));
+    // END SOLUTION
+  }
+
+  onRecord(record: PaymentRecord): void {
+    // BEGIN SOLUTION: apply the payment exactly once
+    const { partition, offset, account, cents } = record;
+    // One transaction: a crash between two would lose or repeat the payment.
+    this.db.transaction((tx) => {
+      // The ID comes first, so that a rejected payment is recorded too.
+      const isNew = tx.insertIfAbsent(record.paymentId);
+      if (isNew && tx.getBalance(account) + cents >= 0) {
+        tx.credit(account, cents);
+      }
+      tx.saveOffset(partition, offset + 1);
+    });
+    // END SOLUTION
+  }
 }

@@ -1,33 +1,22 @@
+import { PaymentConsumer, type PaymentRecord } from '#solution/total-ordering/idempotent-consumer';
 import {
-  nothingSaved,
-  onRecord,
-  resumeAt,
-  type PaymentRecord,
-  type Saved,
-} from '#solution/total-ordering/idempotent-consumer';
-import {
-  keptUnless,
-  persist,
-  reply,
-  send,
-  setTimer,
-  type NodeId,
-  type Program,
-  type World,
-} from '#course/sim';
+  createPaymentFakes,
+  emptyPaymentStorage,
+  findWrongPayment,
+  type PaymentStorage,
+} from '#course/ordering';
+import { keptUnless, persist, reply, send, setTimer, type Program, type World } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem } from '#systems/harness/exercise-system';
-
-const reference = { resumeAt, onRecord };
+import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 
 type Message =
   | { readonly kind: 'fetch'; readonly offsets: readonly number[] }
-  | { readonly kind: 'fetched'; readonly records: readonly PaymentRecord[] };
+  | { readonly kind: 'fetched'; readonly offsets: readonly number[]; readonly records: Log };
 type Payment = Pick<PaymentRecord, 'account' | 'cents'>;
 type Log = readonly PaymentRecord[];
 
 /** Each account has a partition of its own. A payment that is sent again becomes a new record. */
-const accounts = ['ana', 'bob'];
+const accounts = ['Ben', 'Cleo'];
 
 const log: Program<Log, Message, Payment, { readonly offset: number }> = {
   init: () => [],
@@ -36,7 +25,7 @@ const log: Program<Log, Message, Payment, { readonly offset: number }> = {
       const { client, request, command } = input;
       const partition = accounts.indexOf(command.account);
       const offset = records.filter((record) => record.partition === partition).length;
-      const record = { partition, offset, paymentId: `${client} ${request}`, ...command };
+      const record = { partition, offset, paymentId: `${client}-${request}`, ...command };
       return { state: [...records, record], effects: [reply(input, { offset })] };
     }
     if (input.kind !== 'message' || input.message.kind !== 'fetch') return { state: records, effects: [] };
@@ -44,77 +33,86 @@ const log: Program<Log, Message, Payment, { readonly offset: number }> = {
     const next = records.filter(({ partition, offset }) => offset >= offsets[partition]!).slice(0, 2);
     return {
       state: records,
-      effects: next.length === 0 ? [] : [send(input.from, { kind: 'fetched', records: next })],
+      effects: next.length === 0 ? [] : [send(input.from, { kind: 'fetched', offsets, records: next })],
     };
   },
 };
 
-/** What is on the disk. */
-interface Consumer {
-  readonly saved: Saved;
-  /** The payments that changed a balance, in order. The solution doesn't see this list. */
-  readonly paid: readonly string[];
+/** A node's state must be plain data, so it has what the consumer was given since its start, and no instance. */
+export interface ConsumerState {
+  readonly atStart: PaymentStorage;
+  readonly delivered: Log;
+  /** The storage after each durable write since the start. */
+  readonly commits: readonly PaymentStorage[];
+  /** The next offset to fetch from each partition. */
+  readonly offsets: readonly number[];
 }
 
-/** Returns the disk's contents after each save that the solution requests. */
-function applyRecord({ onRecord }: typeof reference, before: Consumer, record: PaymentRecord): Consumer[] {
-  const { account, paymentId } = record;
-  let { saved, paid } = before;
-  return onRecord(saved, record).map(({ fields }) => {
-    const after = { ...saved, ...fields };
-    if (after.balances[account] !== saved.balances[account]) paid = [...paid, paymentId];
-    saved = after;
-    return { saved, paid };
-  });
-}
+/** Starts a new consumer, and delivers the records to it. */
+const runWith =
+  (Consumer: typeof PaymentConsumer) =>
+  (atStart: PaymentStorage, delivered: Log): ConsumerState => {
+    const commits: PaymentStorage[] = [];
+    const { db, kafka, assign, deliver } = createPaymentFakes(atStart, (storage) => commits.push(storage));
+    const consumer = new Consumer(db, kafka);
+    const offsets = accounts.map((_, partition) => assign(consumer, partition));
+    for (const record of delivered) {
+      deliver(consumer, record);
+      offsets[record.partition] = record.offset + 1;
+    }
+    return { atStart, delivered, commits, offsets };
+  };
 
-const newConsumer: Consumer = { saved: nothingSaved, paid: [] };
-
-const consumerWith = (part: typeof reference): Program<Consumer, Message, Payment, never> => {
-  const fetch = ({ saved }: Consumer) => [
-    send('log', {
-      kind: 'fetch',
-      offsets: accounts.map((_, partition) => part.resumeAt(saved, partition)),
-    } as const),
+function consumerWith(
+  own: LearnerExports,
+  onFallback: (name: string) => void,
+): Program<ConsumerState, Message, Payment, never> {
+  const Learner = own['PaymentConsumer'] as typeof PaymentConsumer | undefined;
+  const { PaymentConsumer: run } = withReferenceFallback(
+    { PaymentConsumer: Learner && runWith(Learner) },
+    { PaymentConsumer: runWith(PaymentConsumer) },
+    onFallback,
+  );
+  const fetch = ({ offsets }: ConsumerState) => [
+    send('log', { kind: 'fetch', offsets } as const),
     setTimer('fetch', 50),
   ];
   return {
-    init: () => newConsumer,
+    init: () => ({ atStart: emptyPaymentStorage, delivered: [], commits: [], offsets: [0, 0] }),
     step(before, input) {
+      const writes = ({ commits }: ConsumerState) =>
+        commits.slice(before.commits.length).map((storage) => persist('storage', storage));
       if (input.kind === 'start') {
-        const state = (input.disk['consumer'] as Consumer | undefined) ?? before;
-        return { state, effects: fetch(state) };
+        const state = run((input.disk['storage'] as PaymentStorage | undefined) ?? emptyPaymentStorage, []);
+        return { state, effects: [...writes(state), ...fetch(state)] };
       }
       if (input.kind !== 'message' || input.message.kind !== 'fetched')
         return { state: before, effects: fetch(before) };
-      let state = before;
-      const effects = input.message.records.flatMap((record) => {
-        const states = applyRecord(part, state, record);
-        state = states.at(-1) ?? state;
-        return states.map((each) => persist('consumer', each));
-      });
-      return { state, effects };
+      // Like Kafka's client, it discards the response to a fetch from another position.
+      if (String(input.message.offsets) !== String(before.offsets)) return { state: before, effects: [] };
+      const state = run(before.atStart, [...before.delivered, ...input.message.records]);
+      return { state, effects: writes(state) };
     },
   };
-};
+}
 
 export const system: ExerciseSystem = {
-  about: 'Two applications write payments into a log, and your consumer applies them.',
+  about: 'Two phones write payments to a log, and your consumer applies them.',
   runsOn: ['consumer'],
   does: 'applies each payment once',
   scenario: `seed 2
-at 10ms client Ana sends ana 500 to log
-at 20ms client Bob sends bob 300 to log
-at 110ms client Ana sends ana -900 to log
-at 120ms client Bob sends bob -110 to log
-at 210ms client Ana sends ana 1000 to log
-at 310ms client Bob sends bob -190 to log
-at 410ms client Ana sends ana -130 to log
-at 420ms client Bob sends bob 40 to log
+at 10ms client Ana sends Ben 2000 to log
+at 20ms client Dev sends Cleo 3000 to log
+at 110ms client Ana sends Ben -9000 to log
+at 120ms client Dev sends Cleo -1100 to log
+at 210ms client Ana sends Ben 10000 to log
+at 310ms client Dev sends Cleo -1900 to log
+at 410ms client Ana sends Ben -1300 to log
+at 420ms client Dev sends Cleo 400 to log
 until 2s`,
   faults: [
     {
-      name: 'Crash the consumer after it has written to its disk',
+      name: 'Crash the consumer after it has committed a write',
       lines: `at 60ms crash consumer after persist
 at 200ms restart consumer
 at 400ms crash consumer after persist
@@ -123,51 +121,29 @@ at 1s restart consumer`,
       on: true,
     },
     {
-      name: 'Drop half of the responses to the applications',
-      lines: 'at 0ms loss 50% on log -> Ana\nloss 50% on log -> Bob\nat 1s loss 0%',
+      name: 'Drop half of the responses to the phones',
+      lines: 'at 0ms loss 50% on log -> Ana\nloss 50% on log -> Dev\nat 1s loss 0%',
       on: true,
     },
-    { name: 'Deliver records twice and late', lines: 'at 0ms duplication 50%\nreordering 50%' },
+    { name: 'Deliver messages twice and late', lines: 'at 0ms duplication 50%\nreordering 50%' },
   ],
   build(own, onFallback) {
-    const programs: Readonly<Record<NodeId, unknown>> = {
-      log,
-      consumer: consumerWith(withReferenceFallback(own, reference, onFallback)),
-    };
+    const consumer = consumerWith(own, onFallback);
     return {
       nodes: ['log', 'consumer'],
-      program: (node) => programs[node] as Program<unknown, unknown>,
+      program: (node) => (node === 'log' ? log : consumer) as Program<unknown, unknown>,
       clients: { retryAfter: 100, insists: true, tries: 40 },
       readCommand(text) {
         const [account = '', cents] = text.split(' ');
         return { account, cents: Number(cents) };
       },
-      always: wrongPayment,
-      inTheEnd: (_, world) => keptUnless(wrongBalance(world)),
+      always: (world) => wrongPayment(world, false),
+      inTheEnd: (_, world) => keptUnless(wrongPayment(world, true)),
     };
   },
 };
 
-function wrongPayment(world: World): string | undefined {
-  const { saved, paid } = world.state('consumer') as Consumer;
-  const twice = paid.find((payment, at) => paid.indexOf(payment) < at);
-  if (twice !== undefined) return `Payment ${twice} took effect twice.`;
-  const overdrawn = accounts.find((account) => saved.balances[account]! < 0);
-  return overdrawn && `The balance of ${overdrawn} is ${saved.balances[overdrawn]} cents.`;
-}
-
-/** Compares the consumer with one that reads the log without a crash. */
-function wrongBalance(world: World): string | undefined {
-  const { saved, paid } = world.state('consumer') as Consumer;
-  const expected = (world.state('log') as Log).reduce(
-    (before, record) => applyRecord(reference, before, record).at(-1) ?? before,
-    newConsumer,
-  );
-  const lost = expected.paid.find((payment) => !paid.includes(payment));
-  if (lost !== undefined) return `Payment ${lost} never took effect.`;
-  const wrong = accounts.find((account) => saved.balances[account] !== expected.saved.balances[account]);
-  return (
-    wrong &&
-    `${wrong} has ${saved.balances[wrong]} cents, but the payments add up to ${expected.saved.balances[wrong]}.`
-  );
+function wrongPayment(world: World, hasReadAll: boolean): string | undefined {
+  const { atStart, commits } = world.state('consumer') as ConsumerState;
+  return findWrongPayment(world.state('log') as Log, commits.at(-1) ?? atStart, hasReadAll);
 }
