@@ -1,220 +1,178 @@
-import { defineRandomizedTest } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  acknowledge,
-  append,
-  commitPosition,
-  newLeader,
-  type Leader,
-} from '#exercise/total-ordering/quorum-commit';
+import { dependentTest, recordStep } from '#suite';
+import { expect } from 'vitest';
+import { CommitTracker } from '#exercise/total-ordering/quorum-commit';
 
-const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
+/** A replica has stored the entries up to this position. n1 is the leader. */
+type Report = readonly [replica: string, position: number];
 
-/** A leader `a` of a group of this size. It has stored entries up to `end`, and has no acknowledgements yet. */
-const leaderOf = (members: number, end: number) => append(newLeader('a', names.slice(0, members)), end);
+/** Gives these reports to the leader of a new cluster, and checks its commit position after each one. */
+function checkCluster(size: number, reports: readonly Report[]): void {
+  const replicas = Array.from({ length: size }, (_, at) => `n${at + 1}`);
+  const tracker = new CommitTracker(replicas.slice(1));
+  const stored = new Map(replicas.map((replica) => [replica, 0]));
+  // Recorded only after a failure, because a test can check many clusters.
+  const steps = [`A cluster of ${size} starts, with n1 as its leader`];
+  function fail(sentence: string): never {
+    for (const step of steps) recordStep(step);
+    expect.fail(sentence);
+  }
+  const holdersOf = (entry: number) => replicas.filter((replica) => stored.get(replica)! >= entry);
+  const isCommitted = (entry: number) => holdersOf(entry).length > size / 2;
+  const copiesOf = (entry: number) =>
+    `${holdersOf(entry).length} of ${size} replicas (${holdersOf(entry).join(', ') || 'none'})`;
 
-/** Acknowledgements in the order in which they arrive: `['b', 3]` means that b has stored 3 entries. */
-const hear = (leader: Leader, says: readonly (readonly [string, number])[]) =>
-  says.reduce((before, [from, position]) => acknowledge(before, from, position), leader);
+  for (const [replica, position] of reports) {
+    steps.push(replica === 'n1' ? `n1 stores up to ${position}` : `${replica} acknowledges ${position}`);
+    if (replica === 'n1') tracker.onAppend(position);
+    else tracker.onAck(replica, position);
+    stored.set(replica, Math.max(stored.get(replica)!, position));
 
-/**
- * The commit position in a group of this size, in which `others` members besides the leader have stored all 5 entries.
- */
-const committedWith = (members: number, others: number) =>
-  hear(
-    leaderOf(members, 5),
-    names.slice(1, 1 + others).map((name) => [name, 5] as const),
-  ).commit;
-
-describe('an entry is committed', { meta: { requirement: 1 } }, () => {
-  it(
-    'immediately in a group of one',
-    { meta: { hint: 'There is nobody to acknowledge an entry. The leader alone is more than half.' } },
-    () => {
-      expect(leaderOf(1, 5).commit).toBe(5);
-    },
-  );
-
-  it(
-    'when more than half have it, the leader included, without waiting for the others',
-    {
-      meta: {
-        hint: 'In a group of three the leader needs one other member. If it waited for all, one stopped member would stop the group.',
-      },
-    },
-    () => {
-      expect({
-        '3 members, the leader and 1 more': committedWith(3, 1),
-        '5 members, the leader and 2 more': committedWith(5, 2),
-        '7 members, the leader and 3 more': committedWith(7, 3),
-      }).toEqual({
-        '3 members, the leader and 1 more': 5,
-        '5 members, the leader and 2 more': 5,
-        '7 members, the leader and 3 more': 5,
-      });
-    },
-  );
-
-  it(
-    'not with fewer, and not with exactly half',
-    {
-      meta: {
-        hint: 'More than half of five is three, and more than half of four is three as well. Count the leader once.',
-      },
-    },
-    () => {
-      const tooFew = {
-        '3 members, the leader alone': committedWith(3, 0),
-        '5 members, the leader and 1 more': committedWith(5, 1),
-        '7 members, the leader and 2 more': committedWith(7, 2),
-        '2 members, the leader alone': committedWith(2, 0),
-        '4 members, the leader and 1 more': committedWith(4, 1),
-        '6 members, the leader and 2 more': committedWith(6, 2),
-      };
-      expect(tooFew).toEqual(Object.fromEntries(Object.keys(tooFew).map((group) => [group, 0])));
-      const { commit } = hear(leaderOf(3, 10), [['b', 9]]);
-      expect({ 'entry 10, which only the leader has': commit >= 10 ? 'committed' : 'not committed' }).toEqual(
-        {
-          'entry 10, which only the leader has': 'not committed',
-        },
+    const actual = tracker.commitPosition();
+    const expected = Math.max(0, ...[...stored.values()].filter(isCommitted));
+    if (actual === expected) continue;
+    if (!Number.isInteger(actual) || actual < 0)
+      fail(
+        `The commit position is ${actual}, but it should be ${expected}. In JavaScript, \`3 / 2\` is 1.5, and a missing array element or map entry is \`undefined\`.`,
       );
-    },
-  );
+    fail(
+      actual > expected
+        ? `The leader confirmed entry ${actual}, which is on only ${copiesOf(actual)}. A failover can lose it.`
+        : `Entry ${expected} is on ${copiesOf(expected)}, but its client is still waiting: the commit position is ${actual}.`,
+    );
+  }
+}
 
-  it(
-    'by members with different positions, since each position includes all earlier entries',
-    {
-      meta: {
-        hint: 'A member at 7 has entry 5 as well. Sort the positions. Which is the highest that more than half have reached?',
-      },
-    },
-    () => {
-      const { commit } = hear(leaderOf(3, 9), [['b', 5], ['c', 3]]); // oxfmt-ignore
-      expect({ 'entry 3, which a, b and c have': commit >= 3 ? 'committed' : 'not committed' }).toEqual({
-        'entry 3, which a, b and c have': 'committed',
-      });
-    },
-  );
-});
+/** The leader stores the first position, and the followers acknowledge the others in turn. */
+const reportsOf = (positions: readonly number[]): Report[] =>
+  positions.map((position, at) => [`n${at + 1}`, position]);
 
-describe('a member', () => {
-  it(
-    'counts once, however often it acknowledges',
-    { meta: { requirement: 2, hint: 'Keep one position for each member. Do not count messages.' } },
-    () => {
-      const once = hear(leaderOf(5, 4), [['b', 4]]); // oxfmt-ignore
-      const thrice = hear(leaderOf(5, 4), [['b', 4], ['b', 4], ['b', 4]]); // oxfmt-ignore
-      expect(thrice.commit).toBe(once.commit);
-    },
-  );
-
-  it(
-    'counts once, even if it is the leader and acknowledges its own entries',
-    { meta: { requirement: 2, hint: 'Go through the list of members, and look up one position for each.' } },
-    () => {
-      const leader = leaderOf(3, 4);
-      expect(hear(leader, [['a', 4]]).commit).toBe(leader.commit);
-    },
-  );
-
-  it(
-    'keeps its position when an older acknowledgment arrives late',
-    { meta: { requirement: 2, hint: 'Messages can overtake each other. Keep the higher position.' } },
-    () => {
-      const inOrder = hear(leaderOf(5, 9), [['b', 2], ['b', 8], ['c', 8]]); // oxfmt-ignore
-      const late = hear(leaderOf(5, 9), [['b', 8], ['b', 2], ['c', 8]]); // oxfmt-ignore
-      expect(late.commit).toBe(inOrder.commit);
-    },
-  );
-
-  it(
-    'keeps its position when the leader stores more entries',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'A longer log does not take away what the others have stored. Keep their positions.',
-      },
-    },
-    () => {
-      const before = hear(append(leaderOf(5, 5), 1), [['b', 5], ['c', 5]]); // oxfmt-ignore
-      const between = hear(append(hear(leaderOf(5, 5), [['b', 5]]), 1), [['c', 5]]);
-      expect({ 'commit position': between.commit }).toEqual({ 'commit position': before.commit });
-    },
-  );
-
-  it(
-    'does not change the end of the leader’s own log',
-    {
-      meta: {
-        requirement: 2,
-        hint: "An acknowledgment changes only that member's position, and possibly the commit position.",
-      },
-    },
-    () => {
-      expect({ end: hear(leaderOf(3, 9), [['b', 5]]).end }).toEqual({ end: 9 });
-    },
-  );
-
-  it(
-    'counts only if it belongs to the group',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'A machine that was removed from the group may still send messages. Look at the list of members only.',
-      },
-    },
-    () => {
-      const leader = leaderOf(3, 4);
-      expect(hear(leader, [['x', 4], ['y', 4]]).commit).toBe(leader.commit); // oxfmt-ignore
-    },
-  );
-});
-
-describe('the commit position', () => {
-  it(
-    'does not pass the end of the leader’s own log',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Others may hold entries of an earlier leader that this one does not have. It cannot commit what it cannot apply.',
-      },
-    },
-    () => {
-      const { commit } = hear(leaderOf(5, 4), [['b', 9], ['c', 9], ['d', 9]]); // oxfmt-ignore
-      expect(commit).toBeLessThanOrEqual(4);
-    },
-  );
-
-  it(
-    'does not go back when a new leader takes over and has few acknowledgments',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'The new leader knows less about the other members. But what was committed stays committed.',
-      },
-    },
-    () => {
-      const successor = newLeader('b', ['a', 'b', 'c'], 9, 7);
-      expect(commitPosition(successor)).toBeGreaterThanOrEqual(7);
-      expect(acknowledge(successor, 'c', 2).commit).toBeGreaterThanOrEqual(7);
-    },
-  );
-});
-
-it(
-  'does not change the leader that it was given',
+dependentTest(
+  'doesn’t commit an entry that only the leader has',
   {
     meta: {
-      requirement: 6,
-      hint: 'Build a new leader with a new `acknowledged` object, instead of assigning to the one you were given.',
+      requirement: 1,
+      hint: [
+        'How many replicas are there, and what do you assume about a follower that hasn’t responded?',
+        'Count it with position 0: `map.get(follower) ?? 0`.',
+      ],
+    },
+  },
+  () => checkCluster(3, reportsOf([1])),
+);
+
+dependentTest(
+  'commits an entry that the leader and one of two followers have',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Does the leader’s own copy count?',
+        'Keep a position for every replica, including the leader. A majority of `n` is `Math.floor(n / 2) + 1`.',
+      ],
+    },
+  },
+  () => checkCluster(3, [...reportsOf([1, 1]), ['n1', 2], ['n3', 2]]),
+);
+
+dependentTest(
+  'finds the highest position that three of five have reached',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'A follower that acknowledges 7 also has entry 5. Which entries are on three replicas?',
+        'Sort all five positions from high to low with `sort((a, b) => b - a)`, and take the third.',
+      ],
     },
   },
   () => {
-    const before = newLeader('a', ['a', 'b', 'c'], 2);
-    append(before, 1);
-    acknowledge(before, 'b', 2);
-    expect(before).toEqual(newLeader('a', ['a', 'b', 'c'], 2));
+    checkCluster(5, reportsOf([7, 4, 7, 2, 5]));
+    checkCluster(5, [...reportsOf([2, 2]), ['n1', 3], ['n3', 3], ['n4', 3]]);
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'needs more than half in a cluster of any size',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Could a new leader take over with the replicas that don’t have the entry? Exactly half isn’t enough, and a leader without followers is a majority by itself.',
+        'With `n` replicas, including the leader, take the position at index `Math.floor(n / 2)`, counting from the highest.',
+      ],
+    },
+  },
+  () => {
+    for (const size of [4, 2, 1, 6, 7, 9]) {
+      const positions = Array.from({ length: size }, (_, at) => 9 - at);
+      checkCluster(size, reportsOf(positions));
+    }
+  },
+);
+
+dependentTest(
+  'counts a follower once, however often it acknowledges',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Are you counting replicas or messages? Keep one position for each follower.',
+    },
+  },
+  () => checkCluster(5, [...reportsOf([2, 1]), ['n2', 1], ['n2', 2], ['n3', 2]]),
+);
+
+dependentTest(
+  'ignores an acknowledgment that a newer one has overtaken',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'n2 acknowledged 5, and then its older message arrived. Which entries does it have?',
+        'Keep the highest position that each follower has acknowledged.',
+      ],
+    },
+  },
+  () => {
+    checkCluster(3, [...reportsOf([5, 5]), ['n2', 2]]);
+    checkCluster(5, [...reportsOf([5, 5]), ['n2', 2], ['n3', 5]]);
+  },
+);
+
+dependentTest(
+  'compares positions as numbers, not as text',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Do you call `sort()` without a comparator? JavaScript then sorts numbers as text, so 10 comes before 9. Use `sort((a, b) => b - a)`.',
+    },
+  },
+  () => {
+    for (const positions of [
+      [10, 9, 8],
+      [100, 20, 3, 100, 11],
+    ]) {
+      try {
+        checkCluster(positions.length, reportsOf(positions));
+      } catch (error) {
+        if ((error as Error).name !== 'AssertionError') throw error;
+        expect.fail(
+          `${(error as Error).message} Smaller positions work: note that JavaScript’s \`sort()\` without a comparator puts 10 before 9.`,
+        );
+      }
+    }
+  },
+);
+
+dependentTest(
+  'handles every order of acknowledgments',
+  { meta: { hint: 'Follow the list. What is the highest position of each replica at its end?' } },
+  () => {
+    const acks = ['n2', 'n3', 'n4'].flatMap((follower) =>
+      [1, 2, 3].map((position): Report => [follower, position]),
+    );
+    for (const size of [4, 5])
+      for (const first of acks)
+        for (const second of acks)
+          for (const third of acks) checkCluster(size, [['n1', 3], first, second, ['n1', 4], third]);
+  },
+);

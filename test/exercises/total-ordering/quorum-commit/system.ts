@@ -1,15 +1,40 @@
+import { CommitTracker } from '#solution/total-ordering/quorum-commit';
 import { oneOrder, quorumSolution, quorumSystem } from '#course/ordering';
 import { keptUnless, together } from '#course/sim';
-import { withReferenceFallback } from '#systems/harness/reference-fallback';
-import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import { findUnansweredRequest } from '#systems/harness/liveness';
+import { createReplayer, type MethodCall } from '#systems/harness/total-ordering/replay-calls';
+import type { Leader } from '#systems/ordering/quorum/commit-position';
 
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+type TrackedLeader = Leader & { readonly calls?: readonly MethodCall[] };
+
+/** The course's leader, with the commit position that the learner's tracker calculates. */
+function countingWith(own: LearnerExports, onFallback: (name: string) => void): typeof quorumSolution {
+  const replay = createReplayer(own['CommitTracker'], CommitTracker, onFallback);
+  function track(before: TrackedLeader, after: Leader, call: MethodCall): TrackedLeader {
+    const earlier = before.calls ?? [];
+    // Each heartbeat is acknowledged again. Two copies expose a bug, and hundreds would make the run slow.
+    const copies = earlier.filter((each) => String(each) === String(call)).length;
+    if (copies >= 2) return { ...after, commit: before.commit };
+    const calls = [...earlier, call];
+    const followers = members.filter((member) => member !== before.self);
+    return { ...after, calls, commit: replay([...calls, ['commitPosition']], [followers]) };
+  }
+  const { newLeader, append, acknowledge } = quorumSolution;
+  return {
+    newLeader,
+    append: (leader, count) => track(leader, append(leader, count), ['onAppend', leader.end + count]),
+    acknowledge: (leader, from, position) =>
+      track(leader, acknowledge(leader, from, position), ['onAck', from, position]),
+  };
+}
 
 export const system: ExerciseSystem = {
   about: 'Five members replicate a log, and their leader uses your code to decide what is committed.',
   runsOn: members,
-  does: 'advances the commit index when it’s the leader',
+  does: 'advances the commit position when it’s the leader',
   scenario: `seed 1
 latency 10ms
 at 10ms client Ana sends deposit 5 to n1
@@ -36,7 +61,7 @@ until 4s`,
   ],
   build(own, onFallback) {
     return {
-      ...quorumSystem(members, { counting: withReferenceFallback(own, quorumSolution, onFallback) }),
+      ...quorumSystem(members, { counting: countingWith(own, onFallback) }),
       inTheEnd: (trace) => together([keptUnless(findUnansweredRequest(trace)), oneOrder(members)(trace)]),
     };
   },
