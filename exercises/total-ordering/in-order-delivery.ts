@@ -1,72 +1,32 @@
 /**
- * Implement the receiver that sits between the network and a state machine. A
- * sequencer has given every message a sequence number: 1, 2, 3 and so on. The
- * network can lose, duplicate and reorder messages.
+ * Ana deposits €100, and Ben withdraws €80. The sequencer numbers them 1 and 2,
+ * but one replica receives 2 first. If it applies that now, it turns Ben down
+ * while the others pay him. Write the buffer between the network and a replica.
  *
- * - Deliver every message exactly once, in sequence order, with no gaps. Buffer
- *   a message that arrives early. Drop a duplicate, and change nothing.
- * - Request newly discovered missing messages immediately, with one `ask`
- *   effect from the first to the last, inclusive. A message proves that all
- *   lower sequence numbers exist. A heartbeat carries the sequencer's latest
- *   sequence number, and proves that all numbers up to it exist. If one step
- *   both delivers and requests, the effects can be in either order.
- * - Don't request the same message again until the timer fires. Then request
- *   everything that's still missing, with one effect per gap, in order.
- * - A receiver that joins late starts from a snapshot, and never requests a
- *   message that the snapshot covers. Without a snapshot, it needs every
- *   message from number 1.
- * - Don't mutate the receiver that you're given. Return a new one.
+ * ```text
+ * receive(#2 withdraw 80) → []
+ * receive(#1 deposit 100) → [#1 deposit 100, #2 withdraw 80]
+ * receive(#2 withdraw 80) → []
+ * ```
+ *
+ * - Deliver messages in sequence order. Start at 1, and never skip a number.
+ * - Deliver each message as soon as you can. That's when it has arrived, and so
+ *   have all earlier ones. Don't count on receiving it a second time.
+ * - Deliver each message only once. The network can repeat one at any time.
  */
 // Lesson: docs/02-total-ordering/02-atomic-broadcast-with-a-sequencer/index.mdx
 import { unfinished } from '#course/unfinished';
 
 export interface Message {
-  readonly sequence: number;
-  readonly command: string;
+  sequence: number;
+  command: string;
 }
 
-export interface Receiver {
-  /** The sequence number of the next message to deliver. */
-  readonly next: number;
-  /** The highest number known to exist. `next - 1` if all are delivered. */
-  readonly highest: number;
-  /** Buffered early messages, sorted by sequence number, without duplicates. */
-  readonly waiting: readonly Message[];
-}
+export class HoldBackBuffer {
+  // What this replica has to remember:
 
-export type Effect =
-  /** Deliver the message to the state machine. */
-  | { readonly kind: 'deliver'; readonly message: Message }
-  /** Request retransmission of this range, inclusive. */
-  | { readonly kind: 'ask'; readonly from: number; readonly to: number };
-
-export interface Step {
-  readonly receiver: Receiver;
-  readonly effects: readonly Effect[];
-}
-
-/**
- * Returns a receiver for a machine that has applied everything up to
- * `position`: the position of a snapshot, or 0 for a new machine.
- */
-export function joinAt(position: number): Receiver {
-  unfinished('start after the position, with no message waiting');
-}
-
-/** Handles a message: the next one, an early one or a duplicate. */
-export function onMessage(receiver: Receiver, message: Message): Step {
-  unfinished('drop it, or deliver what is next and ask for what is missing');
-}
-
-/**
- * Handles a heartbeat, in which `last` is the latest sequence number assigned.
- * Without heartbeats, a receiver couldn't detect the loss of the last message.
- */
-export function onHeartbeat(receiver: Receiver, last: number): Step {
-  unfinished('ask for the numbers that were not known to exist before');
-}
-
-/** Handles the retry timer. Requests and retransmissions can be lost too. */
-export function onTimer(receiver: Receiver): Step {
-  unfinished('request retransmission of every gap up to the highest sequence number');
+  /** Returns the messages that the replica can apply now, in order. */
+  receive(message: Message): Message[] {
+    unfinished('return the messages that can be delivered now');
+  }
 }

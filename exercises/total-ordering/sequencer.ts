@@ -1,70 +1,63 @@
 /**
- * Implement a sequencer: the one process that gives every request a sequence
- * number. Receivers apply requests in sequence order, so they all apply the
- * same requests in the same order.
+ * Ben withdraws €80, and the sequencer crashes. After its restart, one replica
+ * says €20 and another says €105. Write `recover`, and then fix `onRequest`.
+ * The simulator performs the effects that you return, in order.
  *
- * - Sequence numbers are 1, 2, 3 and so on, across all clients. No number is
- *   skipped, and no two requests share one.
- * - A retried request keeps its sequence number. Two requests are the same if
- *   they have the same client and the same ID. Publish the original entry
- *   again, and don't persist it again. A retry can arrive after any number of
- *   other requests.
- * - Persist an entry before you publish it. The process can crash between any
- *   two effects, and a published entry can't be taken back.
- * - After a restart, continue after the last sequence number in the journal
- *   (the log on disk), and keep all of its entries. The oldest entries can have
- *   been deleted from the journal, but never the last one.
- * - When a receiver requests missing entries, publish the ones that the
- *   sequencer has again, in order.
- * - Don't mutate the sequencer that you're given. Return a new one.
+ * ```text
+ * Ben's request 1 gets sequence number 2. A crash, and then recover(log).
+ * Ben retries request 1  → it's published with number 2 again
+ * Ana sends request 2    → it gets number 3
+ * ```
+ *
+ * - Number the requests 1, 2, 3 and so on. Persist and publish each entry.
+ *   After a restart, continue where the log ends.
+ * - Never publish two commands with the same number. The process can crash
+ *   between any two effects, and only the log survives.
+ * - A retry keeps its number, for as long as its entry is in the log. It has
+ *   the same `client` and `id`. Publish the entry again, but don't persist it.
+ * - Don't change the state that you're given. Return a changed copy.
  */
 // Lesson: docs/02-total-ordering/03-sequencer-failover/index.mdx
 import { unfinished } from '#course/unfinished';
 
-export interface Request {
-  readonly client: string;
-  /** The request ID. Each client numbers its own requests. */
-  readonly id: number;
-  readonly command: string;
+export interface ClientRequest {
+  client: string;
+  id: number; // each client numbers its own requests
+  command: string;
 }
 
-/** A request with its sequence number. */
-export interface Entry extends Request {
-  readonly sequence: number;
+export interface Entry extends ClientRequest {
+  sequence: number;
 }
 
+/** The simulator reads these two fields for heartbeats and retransmissions. */
 export interface Sequencer {
-  /** The sequence number for the next new request. */
-  readonly next: number;
-  /** Every entry so far, in order. */
-  readonly entries: readonly Entry[];
+  nextSequence: number;
+  entries: Entry[]; // the whole log, oldest first
 }
 
-/** Write an entry to the journal, or send it to all receivers. */
-export type Effect =
-  | { readonly kind: 'persist'; readonly entry: Entry }
-  | { readonly kind: 'publish'; readonly entry: Entry };
+export interface Effect {
+  kind: 'persist' | 'publish'; // append to the log, or send to the replicas
+  entry: Entry;
+}
 
-export const newSequencer: Sequencer = { next: 1, entries: [] };
+/**
+ * Runs at every start. The log is empty the first time. Later, its oldest
+ * entries can have been deleted, but never its last one.
+ */
+export function recover(log: Entry[]): Sequencer {
+  unfinished('rebuild the state from the log');
+}
 
-/** Handles a client's request, which can be a retry. */
 export function onRequest(
-  sequencer: Sequencer,
-  request: Request,
-): { readonly sequencer: Sequencer; readonly effects: readonly Effect[] } {
-  unfinished('number a new request, and republish the entry of a retried one');
-}
-
-/** Handles a retransmission request for `from` to `to`, inclusive. */
-export function onMissing(
-  sequencer: Sequencer,
-  from: number,
-  to: number,
-): readonly Effect[] {
-  unfinished('publish the entries from `from` to `to` again');
-}
-
-/** Rebuilds the sequencer from its journal after a restart. */
-export function restart(journal: readonly Entry[]): Sequencer {
-  unfinished('keep all entries, and continue after the last one');
+  state: Sequencer,
+  request: ClientRequest,
+): { state: Sequencer; effects: Effect[] } {
+  const entry: Entry = { ...request, sequence: state.nextSequence };
+  const entries = [...state.entries, entry];
+  const effects: Effect[] = [
+    { kind: 'publish', entry },
+    { kind: 'persist', entry },
+  ];
+  return { state: { nextSequence: entry.sequence + 1, entries }, effects };
 }

@@ -53,7 +53,10 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
         label: 'Received',
         rows: [
           ...applied.map((entry) => ({ text: textOf(entry) })),
-          ...(receiver?.waiting ?? []).map((entry) => ({ text: textOf(entry), isPending: true })),
+          // A learner's buffer can deliver a message early.
+          ...(receiver?.waiting ?? [])
+            .filter(({ sequence }) => !applied.some((entry) => entry.sequence === sequence))
+            .map((entry) => ({ text: textOf(entry), isPending: true })),
         ],
       },
     ],
@@ -88,7 +91,7 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [226, 153, 150, 54],
       narrow: [1, 140, 124, 54],
-      show: (state: SequencerState) => ({ status: `next number: ${state.sequencer.next}` }),
+      show: (state: SequencerState) => ({ status: `next number: ${state.sequencer.nextSequence}` }),
     },
     {
       id: 'log',

@@ -21,8 +21,9 @@ const expectedStates: Readonly<Record<string, number>> = {
   'raft/request-vote': 10_201,
   'raft/persist-before-reply': 4_451,
   'raft/run-election': 4_142,
-  'total-ordering/idempotent-consumer': 3_584,
-  'total-ordering/in-order-delivery': 15_681,
+  'total-ordering/idempotent-consumer': 4_646,
+  'total-ordering/gap-detection': 2_165,
+  'total-ordering/in-order-delivery': 7_339,
   'total-ordering/sequencer': 16_498,
 };
 

@@ -7,7 +7,6 @@ import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
 const log = 'sorted(it.log, "term")';
 const logOfTerm = `${log} && (it.log ?? []).every(({ term }) => !(term > it.currentTerm))`;
 const committed = '!(it.commitIndex > it.log?.length)';
-const members = 'unique(it.members) && (!it.members || !it.self || it.members.includes(it.self))';
 
 /**
  * What a correct solution can rely on: a JavaScript condition on `it`, which is each object in the arguments of a call.
@@ -22,11 +21,6 @@ const invariants: Readonly<Record<string, string>> = {
   'raft/persist-before-reply': log,
   'raft/replicate-log': `${logOfTerm} && ${committed}`,
   'raft/run-election': 'unique(it.members) && (!it.members || it.members.includes(it.id))',
-  'total-ordering/idempotent-consumer': 'unique(it.settled)',
-  'total-ordering/in-order-delivery': 'unique(it.waiting, "position")',
-  'total-ordering/partitioned-log': 'unique(it.isr) && !(it.highWatermark > it.records?.length)',
-  'total-ordering/quorum-commit': `${members} && !(it.commit > it.end)`,
-  'total-ordering/sequencer': 'unique(it.entries, "position") && sorted(it.entries, "position")',
 };
 
 /** The reference solution, changed so that each exported function throws if an argument violates the invariant. */

@@ -27,13 +27,13 @@ it('shows the voter’s log', async () => {
 it('accepts a state that is a class instance with private fields and getters', async () => {
   const { outcome, failure } = await gradeWith(
     'total-ordering/sequencer',
-    'sequencer: { next: next + 1, entries: [...entries, entry] }',
-    'sequencer: new Journal([...entries, entry])',
+    'state: { nextSequence: entry.sequence + 1, entries }',
+    'state: new Journal(entries)',
     `class Journal implements Sequencer {
-      readonly #entries: readonly Entry[];
-      constructor(entries: readonly Entry[]) { this.#entries = entries; }
+      readonly #entries: Entry[];
+      constructor(entries: Entry[]) { this.#entries = entries; }
       get entries() { return this.#entries; }
-      get next() { return this.newestEntry.sequence + 1; }
+      get nextSequence() { return this.newestEntry.sequence + 1; }
       get newestEntry() { return this.#entries.at(-1)!; }
     }`,
   );

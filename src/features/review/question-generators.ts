@@ -3,8 +3,8 @@ import { handleAppendEntries } from '#solution/raft/append-entries';
 import { ClientSessions } from '#solution/raft/client-sessions';
 import { handleRequestVote, type RequestVote, type Voter } from '#solution/raft/request-vote';
 import { vote } from '#solution/state-machines/majority-vote';
-import { highWatermark } from '#solution/total-ordering/partitioned-log';
-import { newSequencer, onRequest } from '#solution/total-ordering/sequencer';
+import { PartitionLeader } from '#solution/total-ordering/high-watermark';
+import { onRequest, recover } from '#solution/total-ordering/sequencer';
 import type { Random } from '../../sim/random.ts';
 import { conflictAt } from '../../systems/raft/append-entries.ts';
 import { advanceCommit } from '../../systems/raft/commit.ts';
@@ -291,11 +291,11 @@ function sequencerQuestion(random: Random): GeneratedQuestion {
     id: randomBetween(random, 1, 2),
     command: '',
   }));
-  let sequencer = newSequencer;
+  let sequencer = recover([]);
   let number = 0;
   for (const request of requests) {
     const step = onRequest(sequencer, request);
-    sequencer = step.sequencer;
+    sequencer = step.state;
     number = step.effects[0]!.entry.sequence;
   }
   const last = requests.at(-1)!;
@@ -305,18 +305,23 @@ function sequencerQuestion(random: Random): GeneratedQuestion {
       ['sequencer', 'numbers from 1, and receives the requests in this order'],
     ],
     ask: `Which sequence number does the last request (${last.client} ${last.id}) get?`,
-    ...numbers(number, [requests.length, sequencer.next, sequencer.next - 1, last.id]),
+    ...numbers(number, [requests.length, sequencer.nextSequence, sequencer.nextSequence - 1, last.id]),
     because:
       'A request is a duplicate if it has the same client and request ID as an earlier one. A duplicate keeps its original sequence number, and a new request gets the next one.',
   };
 }
 
-function highWatermarkQuestion(random: Random): GeneratedQuestion {
+function highWatermarkQuestion(random: Random): GeneratedQuestion | undefined {
   const [leader, ...followers] = ['b1', 'b2', 'b3', 'b4'];
   const ends = Object.fromEntries(followers.map((each) => [each, randomBetween(random, 1, 8)]));
   const isr = [leader!, ...followers.filter(() => random.chance(0.6))];
   const length = randomBetween(random, 8, 10);
-  const records = Array.from({ length }, () => ({ key: '', value: '' }));
+  // With the leader alone, the answer would depend on min.insync.replicas.
+  if (isr.length === 1) return undefined;
+  const partition = new PartitionLeader();
+  partition.onIsrChange(isr);
+  for (let offset = 0; offset < length; offset++) partition.append('');
+  for (const follower of followers) partition.onFollowerFetch(follower, ends[follower]!);
   const sorted = [length, ...Object.values(ends)].toSorted((one, other) => one - other);
   return {
     facts: [
@@ -325,7 +330,7 @@ function highWatermarkQuestion(random: Random): GeneratedQuestion {
       ['in-sync replicas', formatList(isr)],
     ],
     ask: 'How many records can a consumer read?',
-    ...numbers(highWatermark({ leader: leader!, isr, followers: ends, records, highWatermark: 0 }), sorted),
+    ...numbers(partition.read(0).length, sorted),
     because:
       'Consumers can read up to the high watermark: the end of the shortest log among the in-sync replicas, including the leader. Other replicas don’t count.',
   };
@@ -487,7 +492,7 @@ export const questionGenerators: readonly QuestionGenerator[] = [
   { id: 'total-ordering/lamport-clock#?time', make: lamportClockQuestion },
   { id: 'total-ordering/in-order-delivery#?delivered', make: deliveryQuestion },
   { id: 'total-ordering/sequencer#?number', make: sequencerQuestion },
-  { id: 'total-ordering/partitioned-log#?readable', make: highWatermarkQuestion },
+  { id: 'total-ordering/high-watermark#?readable', make: highWatermarkQuestion },
   { id: 'total-ordering/quorum-commit#?position', make: quorumCommitQuestion },
   { id: 'raft/request-vote#?vote', make: voteQuestion },
   { id: 'raft/append-entries#?log', make: appendEntriesQuestion },

@@ -5,8 +5,9 @@ import { receiverSolution } from '../ordering/index.ts';
 import { replicaIds, sequencedCounterSystem } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
 import type { ExerciseSystem, LearnerExports } from './exercise-system.ts';
-import { isUnfinished, withResultDiagnostics, withReferenceFallback } from './reference-fallback.ts';
+import { isUnfinished, withResultDiagnostics } from './reference-fallback.ts';
 import { checkedRaftCluster } from './raft/cluster.ts';
+import { withLearnerBuffer } from './total-ordering/learner-receiver.ts';
 import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
 
 const servers = ['n1', 'n2', 'n3'];
@@ -18,7 +19,7 @@ const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
   'raft/append-entries': (learnerExports, onFallback) =>
     checkedRaftCluster(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
   'total-ordering/in-order-delivery': (learnerExports, onFallback): System => ({
-    ...sequencedCounterSystem(withReferenceFallback(learnerExports, receiverSolution, onFallback)),
+    ...sequencedCounterSystem(withLearnerBuffer(receiverSolution, learnerExports, onFallback)),
     always: (world) => deliveryOrderViolation(replicaIds, world),
   }),
 };
@@ -63,16 +64,30 @@ export function runInDiagram(
 }
 
 /**
- * Collects what a function throws, because the simulator keeps only an error's message and drops its stack.
+ * Collects what a function or the methods of a class throw, because the simulator keeps only an error's
+ * message and drops its stack.
  */
-const recordingErrors = (value: unknown, thrown: unknown[]): unknown =>
-  typeof value !== 'function'
-    ? value
-    : (...inputs: unknown[]): unknown => {
-        try {
-          return value(...inputs);
-        } catch (error) {
-          if (!isUnfinished(error)) thrown.push(error);
-          throw error;
-        }
-      };
+function recordingErrors(value: unknown, thrown: unknown[]): unknown {
+  if (typeof value !== 'function') return value;
+  function record<Result>(run: () => Result): Result {
+    try {
+      return run();
+    } catch (error) {
+      if (!isUnfinished(error)) thrown.push(error);
+      throw error;
+    }
+  }
+  return new Proxy(value, {
+    apply: (target, self, inputs) => record(() => Reflect.apply(target, self, inputs) as unknown),
+    construct: (target, inputs) =>
+      new Proxy(
+        record(() => Reflect.construct(target, inputs) as object),
+        {
+          get(instance, key) {
+            const member: unknown = Reflect.get(instance, key);
+            return typeof member === 'function' ? recordingErrors(member.bind(instance), thrown) : member;
+          },
+        },
+      ),
+  });
+}

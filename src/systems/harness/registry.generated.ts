@@ -17,9 +17,10 @@ import { system as raftRequestVoteSystem } from '../../../test/exercises/raft/re
 import { system as stateMachinesBankAccountSystem } from '../../../test/exercises/state-machines/bank-account/system.ts';
 import { system as stateMachinesMajorityVoteSystem } from '../../../test/exercises/state-machines/majority-vote/system.ts';
 import { system as stateMachinesSnapshotRestoreSystem } from '../../../test/exercises/state-machines/snapshot-restore/system.ts';
+import { system as totalOrderingGapDetectionSystem } from '../../../test/exercises/total-ordering/gap-detection/system.ts';
+import { system as totalOrderingHighWatermarkSystem } from '../../../test/exercises/total-ordering/high-watermark/system.ts';
 import { system as totalOrderingIdempotentConsumerSystem } from '../../../test/exercises/total-ordering/idempotent-consumer/system.ts';
 import { system as totalOrderingInOrderDeliverySystem } from '../../../test/exercises/total-ordering/in-order-delivery/system.ts';
-import { system as totalOrderingPartitionedLogSystem } from '../../../test/exercises/total-ordering/partitioned-log/system.ts';
 import { system as totalOrderingQuorumCommitSystem } from '../../../test/exercises/total-ordering/quorum-commit/system.ts';
 import { system as totalOrderingSequencerSystem } from '../../../test/exercises/total-ordering/sequencer/system.ts';
 import { modelCheckSpec as beyondTheLogFencingSpec } from '../../../test/exercises/beyond-the-log/fencing/model-check.ts';
@@ -28,6 +29,7 @@ import { modelCheckSpec as raftClientSessionsSpec } from '../../../test/exercise
 import { modelCheckSpec as raftPersistBeforeReplySpec } from '../../../test/exercises/raft/persist-before-reply/model-check.ts';
 import { modelCheckSpec as raftRequestVoteSpec } from '../../../test/exercises/raft/request-vote/model-check.ts';
 import { modelCheckSpec as raftRunElectionSpec } from '../../../test/exercises/raft/run-election/model-check.ts';
+import { modelCheckSpec as totalOrderingGapDetectionSpec } from '../../../test/exercises/total-ordering/gap-detection/model-check.ts';
 import { modelCheckSpec as totalOrderingIdempotentConsumerSpec } from '../../../test/exercises/total-ordering/idempotent-consumer/model-check.ts';
 import { modelCheckSpec as totalOrderingInOrderDeliverySpec } from '../../../test/exercises/total-ordering/in-order-delivery/model-check.ts';
 import { modelCheckSpec as totalOrderingSequencerSpec } from '../../../test/exercises/total-ordering/sequencer/model-check.ts';
@@ -49,9 +51,10 @@ export const systems: readonly RegisteredSystem[] = [
   { exercise: 'state-machines/bank-account', ...stateMachinesBankAccountSystem },
   { exercise: 'state-machines/majority-vote', ...stateMachinesMajorityVoteSystem },
   { exercise: 'state-machines/snapshot-restore', ...stateMachinesSnapshotRestoreSystem },
+  { exercise: 'total-ordering/gap-detection', ...totalOrderingGapDetectionSystem },
+  { exercise: 'total-ordering/high-watermark', ...totalOrderingHighWatermarkSystem },
   { exercise: 'total-ordering/idempotent-consumer', ...totalOrderingIdempotentConsumerSystem },
   { exercise: 'total-ordering/in-order-delivery', ...totalOrderingInOrderDeliverySystem },
-  { exercise: 'total-ordering/partitioned-log', ...totalOrderingPartitionedLogSystem },
   { exercise: 'total-ordering/quorum-commit', ...totalOrderingQuorumCommitSystem },
   { exercise: 'total-ordering/sequencer', ...totalOrderingSequencerSystem },
 ];
@@ -63,6 +66,7 @@ export const modelCheckSpecs: readonly ModelCheckSpec[] = [
   { exercise: 'raft/persist-before-reply', ...raftPersistBeforeReplySpec },
   { exercise: 'raft/request-vote', ...raftRequestVoteSpec },
   { exercise: 'raft/run-election', ...raftRunElectionSpec },
+  { exercise: 'total-ordering/gap-detection', ...totalOrderingGapDetectionSpec },
   { exercise: 'total-ordering/idempotent-consumer', ...totalOrderingIdempotentConsumerSpec },
   { exercise: 'total-ordering/in-order-delivery', ...totalOrderingInOrderDeliverySpec },
   { exercise: 'total-ordering/sequencer', ...totalOrderingSequencerSpec },

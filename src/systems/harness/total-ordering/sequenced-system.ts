@@ -8,25 +8,33 @@ import { keptUnless, type NodeId, type System, type Trace, type World } from '..
 import { withReferenceFallback } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 import { findUnansweredRequest } from '../liveness.ts';
+import { withLearnerBuffer, withLearnerGapDetector } from './learner-receiver.ts';
 
 type FallbackListener = (name: string) => void;
 
 /**
- * Builds a system that runs the learner's sequencer and receiver. Fallbacks to the reference are reported
- * separately for each.
+ * Builds a system that runs the learner's sequencer, hold-back buffer and gap detector. Fallbacks to the
+ * reference are reported separately for each.
  */
 export function learnerSequencedSystem(
   learnerExports: LearnerExports,
-  onFallback: { readonly sequencer?: FallbackListener; readonly receiver?: FallbackListener },
+  onFallback: Partial<Record<'sequencer' | 'buffer' | 'gapDetector', FallbackListener>>,
   replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
 ): System {
+  const { sequencer = () => {}, buffer, gapDetector } = onFallback;
+  // A learner's class adds its calls to the state, which a model check of another exercise can't afford.
+  let receiver = receiverSolution;
+  if (buffer || 'HoldBackBuffer' in learnerExports)
+    receiver = withLearnerBuffer(receiver, learnerExports, buffer ?? (() => {}));
+  if (gapDetector || 'GapDetector' in learnerExports)
+    receiver = withLearnerGapDetector(receiver, learnerExports, gapDetector ?? (() => {}));
   return {
     ...sequencedSystem({
       replicas,
       // Only one replica responds, so clients often miss the response and retry.
       answering: replicas.slice(0, 1),
-      sequencer: withReferenceFallback(learnerExports, sequencerSolution, onFallback.sequencer ?? (() => {})),
-      receiver: withReferenceFallback(learnerExports, receiverSolution, onFallback.receiver ?? (() => {})),
+      sequencer: withReferenceFallback(learnerExports, sequencerSolution, sequencer),
+      receiver,
     }),
     clients: { retryAfter: 150, insists: true, tries: 40 },
     always: (world) => sequencerViolation(replicas, world) ?? deliveryOrderViolation(replicas, world),

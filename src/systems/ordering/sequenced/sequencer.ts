@@ -1,10 +1,8 @@
 import {
-  newSequencer,
-  onMissing,
   onRequest,
-  restart,
+  recover,
+  type ClientRequest,
   type Entry,
-  type Request,
   type Sequencer,
 } from '#solution/total-ordering/sequencer';
 import {
@@ -20,7 +18,7 @@ import type { SequencerMessage } from './messages.ts';
 
 /** The sequencer's logic: a solution to the exercise. */
 export type SequencerSolution = typeof sequencerSolution;
-export const sequencerSolution = { onRequest, onMissing, restart };
+export const sequencerSolution = { onRequest, recover };
 
 export interface SequencerOptions {
   /** The nodes that apply the entries. */
@@ -44,7 +42,7 @@ export interface SequencerState {
 /** The process that puts all requests into a total order by assigning each a sequence number. */
 export function sequencer(
   { receivers, standby, gating = false }: SequencerOptions,
-  { onRequest, onMissing, restart }: SequencerSolution = sequencerSolution,
+  { onRequest, recover }: SequencerSolution = sequencerSolution,
 ): Program<SequencerState, SequencerMessage, string, never> {
   type Effects = Effect<SequencerMessage, never>[];
 
@@ -57,8 +55,8 @@ export function sequencer(
   const copy = (entries: readonly Entry[]): Effects =>
     standby === undefined ? [] : entries.map((entry) => send(standby, { kind: 'copy', entry }));
 
-  function order(before: SequencerState, request: Request) {
-    const { sequencer, effects } = onRequest(before.sequencer, request);
+  function order(before: SequencerState, request: ClientRequest) {
+    const { state: sequencer, effects } = onRequest(before.sequencer, request);
     const state = { ...before, sequencer };
     const persisted = effects.flatMap(({ kind, entry }) => (kind === 'persist' ? [entry] : []));
     const executed = effects.flatMap(({ kind, entry }): Effects => {
@@ -75,8 +73,8 @@ export function sequencer(
   }
 
   function sendHeartbeats(state: SequencerState): Effects {
-    const { entries, next } = state.sequencer;
-    const last = next - 1;
+    const { entries, nextSequence } = state.sequencer;
+    const last = nextSequence - 1;
     return [
       ...sendAll(receivers, { kind: 'heartbeat', last: state.gating ? state.copied : last } as const),
       ...(standby === undefined ? [] : [send(standby, { kind: 'heartbeat', last } as const)]),
@@ -87,14 +85,14 @@ export function sequencer(
   }
 
   return {
-    init: () => ({ sequencer: newSequencer, gating, copied: 0 }),
+    init: () => ({ sequencer: sequencerSolution.recover([]), gating, copied: 0 }),
 
     step(state, input) {
       switch (input.kind) {
         case 'start': {
-          const journal = (input.disk['journal'] ?? []) as readonly Entry[];
+          const journal = (input.disk['journal'] ?? []) as Entry[];
           return {
-            state: { ...state, sequencer: restart(journal) },
+            state: { ...state, sequencer: recover(journal) },
             effects: [setTimer('heartbeat', heartbeatIntervalMs)],
           };
         }
@@ -110,7 +108,9 @@ export function sequencer(
           if (message.kind === 'copied')
             return release(state, { ...state, copied: Math.max(state.copied, message.last) });
           if (message.kind !== 'ask') return { state, effects: [] };
-          const missing = onMissing(state.sequencer, message.from, message.to).map(({ entry }) => entry);
+          const missing = state.sequencer.entries.filter(
+            ({ sequence }) => message.from <= sequence && sequence <= message.to,
+          );
           if (from === standby) return { state, effects: copy(missing) };
           return {
             state,

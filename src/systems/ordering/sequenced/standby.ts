@@ -1,4 +1,4 @@
-import { newSequencer, restart, type Entry } from '#solution/total-ordering/sequencer';
+import { recover, type Entry } from '#solution/total-ordering/sequencer';
 import { append, note, persist, send, type Program } from '../../../sim/index.ts';
 import type { SequencerMessage } from './messages.ts';
 import { joinAt, onHeartbeat, onMessage, onTimer, type Receiver } from './receiver.ts';
@@ -24,12 +24,12 @@ export function standby(
       if ('sequencer' in state) return sequencer.step(state, input);
       if (input.kind === 'start') {
         if (input.disk['promoted'] === true)
-          return sequencer.step({ sequencer: newSequencer, ...alone }, input);
+          return sequencer.step({ sequencer: recover([]), ...alone }, input);
         const entries = (input.disk['journal'] ?? []) as readonly Entry[];
         return { state: { entries, receiver: joinAt(entries.length) }, effects: [] };
       }
       if (input.kind === 'timer' && input.timer === 'promote') {
-        const promoted = { sequencer: restart(state.entries), ...alone };
+        const promoted = { sequencer: recover([...state.entries]), ...alone };
         return {
           state: promoted,
           effects: [

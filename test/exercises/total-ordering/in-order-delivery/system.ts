@@ -2,8 +2,7 @@ import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 
 export const system: ExerciseSystem = {
-  also: ['total-ordering/sequencer'],
-  about: 'Three replicas run your receiver and apply requests in the sequencer’s order.',
+  about: 'Three replicas run your buffer and apply requests in the sequencer’s order.',
   runsOn: ['r1', 'r2', 'r3'],
   does: 'delivers requests to its state machine in sequence order',
   scenario: `seed 48${sequencerWorkload}`,
@@ -17,5 +16,5 @@ export const system: ExerciseSystem = {
     { name: 'Deliver one message in three twice', lines: 'at 0ms duplication 30%', on: true },
     { name: 'Restart a replica with empty memory', lines: 'at 500ms crash r3\nat 800ms restart r3' },
   ],
-  build: (own, receiver) => learnerSequencedSystem(own, { receiver }),
+  build: (own, buffer) => learnerSequencedSystem(own, { buffer }),
 };

@@ -31,7 +31,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
         faults: { copies: 1 },
         broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
       }),
-      // The first entry was deleted from the journal.
+      // The first entry was deleted from the log.
       sequencerModel(system, { journal: [2, 3], requestCounts: one, broken: findDuplicateSequenceNumber }),
     ];
   },

@@ -2,7 +2,7 @@ import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
 
 export const system: ExerciseSystem = {
-  also: ['total-ordering/in-order-delivery'],
+  also: ['total-ordering/in-order-delivery', 'total-ordering/gap-detection'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
   runsOn: ['sequencer'],
   does: 'assigns each request a sequence number',
@@ -14,13 +14,13 @@ export const system: ExerciseSystem = {
       on: true,
     },
     {
-      name: 'Crash the sequencer before it writes to its journal',
+      name: 'Crash the sequencer before it writes to its log',
       lines:
         'at 200ms crash sequencer before append\nat 400ms restart sequencer\nat 1300ms restart sequencer',
       on: true,
     },
     {
-      name: 'Crash the sequencer after it has written to its journal',
+      name: 'Crash the sequencer after it has written to its log',
       lines: 'at 600ms crash sequencer after append\nat 700ms restart sequencer\nat 1300ms restart sequencer',
     },
     { name: 'Restart a replica with empty memory', lines: 'at 500ms crash r3\nat 800ms restart r3' },

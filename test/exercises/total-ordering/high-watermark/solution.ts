@@ -1,0 +1,71 @@
+/**
+ * The leader, b1, stores an €80 withdrawal, and a consumer reads it and pays
+ * out. Then b1 crashes, and the new leader has no such record. Finish the
+ * partition leader, so that consumers read only below the high watermark.
+ *
+ * ```text
+ * b1 has 6 records. b2 fetches from offset 5, and b3 from offset 4.
+ * read(2) → the records at offsets 2 and 3
+ * ```
+ *
+ * - Consumers can read exactly the records that every in-sync replica has. A
+ *   follower that hasn't fetched yet has none.
+ * - Only the current in-sync replicas count. A follower that has been removed
+ *   keeps fetching, and can be added again.
+ * - Nothing new becomes readable while the ISR is too small. It needs at least
+ *   `MIN_INSYNC_REPLICAS` brokers, counting the leader.
+ * - A readable record stays readable. That holds even if the ISR shrinks, or a
+ *   follower is a little behind when it's added.
+ */
+
+const LEADER = 'b1';
+const MIN_INSYNC_REPLICAS = 2;
+
+export class PartitionLeader {
+  private log: string[] = []; // a record's index is its offset
+  private isr = [LEADER, 'b2', 'b3'];
+  // What else the leader has to remember:
+  // BEGIN SOLUTION: add the fields
+  // GIVEN
+  private logEndOffsets = new Map<string, number>();
+  private highWatermark = 0;
+
+  private advanceHighWatermark(): void {
+    if (this.isr.length < MIN_INSYNC_REPLICAS) return;
+    let smallest = this.log.length;
+    for (const broker of this.isr) {
+      if (broker === LEADER) continue;
+      smallest = Math.min(smallest, this.logEndOffsets.get(broker) ?? 0);
+    }
+    // Consumers can have acted on everything below the old value.
+    this.highWatermark = Math.max(this.highWatermark, smallest);
+  }
+  // END SOLUTION
+
+  append(record: string): void {
+    this.log.push(record);
+  }
+
+  /** A follower requests the records from `offset` onward. */
+  onFollowerFetch(follower: string, offset: number): void {
+    // BEGIN SOLUTION: record what the follower has
+    this.logEndOffsets.set(follower, offset);
+    this.advanceHighWatermark();
+    // END SOLUTION
+  }
+
+  /** The in-sync replicas have changed. They always include the leader. */
+  onIsrChange(isr: string[]): void {
+    // BEGIN SOLUTION: switch to the new in-sync replicas
+    this.isr = isr;
+    this.advanceHighWatermark();
+    // END SOLUTION
+  }
+
+  /** Returns the records that a consumer can read, from `offset` onward. */
+  read(offset: number): string[] {
+    // BEGIN SOLUTION: return the records below the high watermark
+    return this.log.slice(offset, this.highWatermark);
+    // END SOLUTION
+  }
+}
