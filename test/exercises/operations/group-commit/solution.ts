@@ -1,110 +1,71 @@
 /**
- * Decide when a server syncs its log, and which commands it then acknowledges.
+ * The shop now syncs its log, with group commit. Yet after a power failure,
+ * Ben has a confirmation for an order that no longer exists. Fix the log.
  *
- * - Write each command to the log file immediately. It is then in the page
- *   cache, and a power failure can lose it until a sync puts it on disk.
- * - Only one sync can run at a time. It takes a few milliseconds, and covers
- *   the commands that were written before it started. Later commands wait for
- *   the next sync.
- * - Acknowledge a command when a sync that covers it has finished. Send these
- *   `answer` effects in log order.
- * - Start a sync when the batch is full or its oldest command is old enough.
- *   The limits are `limits.commands` commands and `limits.ms` milliseconds. If
- *   another sync is running, start as soon as that one finishes.
- * - If a sync fails, acknowledge nothing and stop the server. The contents of
- *   the disk are then unknown, and a second sync can succeed although data is
- *   missing. The server can start again once its machine has rebooted.
- * - Don't mutate the log that you are given. Return a new one.
+ * ```text
+ * Ana orders → sync 1 starts.  Ben and Cleo order while it runs.
+ * Sync 1 finishes → acknowledge Ana, and start sync 2.
+ * Sync 2 finishes → acknowledge Ben and Cleo.
+ * ```
+ *
+ * - Acknowledge an order only when it's on disk. A sync covers only the writes
+ *   that came before it started. Acknowledge each order once, in log order.
+ * - No order waits for another one to arrive. While one is waiting, a sync is
+ *   running.
+ * - Orders share syncs. Run one at a time, and let the next one cover all the
+ *   orders that have arrived in the meantime.
+ * - After a failed sync, stop the server and acknowledge nothing more. A later
+ *   sync can succeed although the data is lost.
  */
 
-/** In milliseconds. */
-export type Time = number;
-
-export interface Written {
-  readonly id: string;
-  /** When it was written. */
-  readonly at: Time;
+export interface LogFile {
+  /** Appends to the page cache, and returns immediately. */
+  write(order: string): void;
+  /** fsync. It takes a few milliseconds, and throws if the disk fails. */
+  sync(): Promise<void>;
 }
 
-export interface Log {
-  /** Written commands that no sync covers yet, in log order. */
-  readonly waiting: readonly Written[];
-  /** The commands that the running sync covers. Empty if none is running. */
-  readonly syncing: readonly Written[];
+export interface Server {
+  acknowledge(order: string): void;
+  /** Begins to shut down. Orders can still arrive for a moment. */
+  stop(): void;
 }
 
-export interface Limits {
-  /** 1 or more. */
-  readonly commands: number;
-  /** 1 or more. */
-  readonly ms: Time;
-}
+export class OrderLog {
+  private readonly file: LogFile;
+  private readonly server: Server;
+  private waiting: string[] = [];
+  private isSyncing = false;
 
-export type Effect =
-  /** Appends a command to the log file. */
-  | { readonly kind: 'write'; readonly id: string }
-  /** Starts a sync. `onSyncEnd` is called when it finishes. */
-  | { readonly kind: 'sync' }
-  /** Acknowledges the command to its client. */
-  | { readonly kind: 'answer'; readonly id: string }
-  /** Ends the process. */
-  | { readonly kind: 'stop' };
+  constructor(file: LogFile, server: Server) {
+    this.file = file;
+    this.server = server;
+  }
 
-export interface Step {
-  readonly log: Log;
-  /** What the server does, in this order. */
-  readonly effects: readonly Effect[];
-}
+  /** There's one thread, but this can run while `flush` is at an `await`. */
+  append(order: string): void {
+    this.file.write(order);
+    this.waiting.push(order);
+    if (!this.isSyncing) void this.flush(); // starts it, without waiting
+  }
 
-export const emptyLog: Log = { waiting: [], syncing: [] };
-
-/** Whether a sync has to start now. */
-export function isDue(log: Log, limits: Limits, now: Time): boolean {
-  // BEGIN SOLUTION: compare the waiting commands with both limits
-  const [first] = log.waiting;
-  if (first === undefined || log.syncing.length > 0) return false;
-  return log.waiting.length >= limits.commands || now - first.at >= limits.ms;
-  // END SOLUTION
-}
-
-/** A millisecond has passed. This is called before the commands of `now`. */
-export function onTick(log: Log, limits: Limits, now: Time): Step {
-  // BEGIN SOLUTION: start a sync if one is due
-  if (!isDue(log, limits, now)) return { log, effects: [] };
-  return {
-    log: { waiting: [], syncing: log.waiting },
-    effects: [{ kind: 'sync' }],
-  };
-  // END SOLUTION
-}
-
-/** A client has sent the command `id`. */
-export function onCommand(
-  log: Log,
-  limits: Limits,
-  now: Time,
-  id: string,
-): Step {
-  // BEGIN SOLUTION: write the command, and start a sync if one is due
-  const waiting = [...log.waiting, { id, at: now }];
-  const next = onTick({ ...log, waiting }, limits, now);
-  return { log: next.log, effects: [{ kind: 'write', id }, ...next.effects] };
-  // END SOLUTION
-}
-
-/** The running sync has finished, successfully or not. */
-export function onSyncEnd(
-  log: Log,
-  limits: Limits,
-  now: Time,
-  succeeded: boolean,
-): Step {
-  // BEGIN SOLUTION: acknowledge the commands that the sync covered, or stop
-  if (!succeeded) return { log, effects: [{ kind: 'stop' }] };
-  const answers = log.syncing.map(
-    ({ id }) => ({ kind: 'answer', id }) as const,
-  );
-  const next = onTick({ ...log, syncing: [] }, limits, now);
-  return { log: next.log, effects: [...answers, ...next.effects] };
-  // END SOLUTION
+  private async flush(): Promise<void> {
+    // BEGIN SOLUTION: sync, and acknowledge the orders that are on disk
+    this.isSyncing = true;
+    while (this.waiting.length > 0) {
+      // Orders that arrive from now on need the next sync.
+      const batch = this.waiting;
+      this.waiting = [];
+      try {
+        await this.file.sync();
+      } catch {
+        // `isSyncing` stays true, so no later order starts another sync.
+        this.server.stop();
+        return;
+      }
+      for (const order of batch) this.server.acknowledge(order);
+    }
+    this.isSyncing = false;
+    // END SOLUTION
+  }
 }

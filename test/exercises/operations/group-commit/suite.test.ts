@@ -1,237 +1,212 @@
-import { defineRandomizedTest, edgeCase, requireEarlierTests } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  emptyLog,
-  onCommand,
-  onSyncEnd,
-  onTick,
-  type Limits,
-  type Log,
-  type Step,
-} from '#exercise/operations/group-commit';
+import { dependentTest, longHistory } from '#suite';
+import { assert } from 'vitest';
+import { OrderLog } from '#exercise/operations/group-commit';
 
-/** The commands that arrive at each millisecond, such as `{ 0: 'a b', 3: 'c' }`. */
-type Arrivals = Readonly<Record<number, string>>;
+type Event = 'order' | 'sync finishes' | 'sync fails' | 'rush';
+
+const customers = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva', 'Fay', 'Gus'];
 
 /**
- * Runs a server for 40 ms, where a sync takes 4 ms. In each millisecond, the sync may finish, then the clock
- * ticks, and then commands arrive. Returns the server's actions, such as `4 ms: answer a`.
+ * Runs the events against a fake disk, and then finishes every sync. It checks the rules of the task after each event.
+ * An event that ends a sync is skipped if none is running.
  */
-function run(limits: Limits, arrivals: Arrivals, { syncFails = false } = {}) {
-  const did: { readonly at: number; readonly told: string; readonly kind: string }[] = [];
-  let syncEnds = -1;
-  let log: Log = { waiting: [], syncing: [] };
-  let isUp = true;
+async function run(events: readonly Event[]): Promise<void> {
+  const history: string[] = [];
+  // The fakes don't throw an assertion, because the solution would take it for a failed sync.
+  let problem: string | undefined;
+  const report = (sentence: string) => (problem ??= [sentence, ...history.slice(-20)].join('\n'));
 
-  const carryOut = (at: number, step: Step) => {
-    log = step.log;
-    for (const effect of step.effects) {
-      const told = 'id' in effect ? `${effect.kind} ${effect.id}` : effect.kind;
-      did.push({ at, told, kind: effect.kind });
-      if (effect.kind === 'sync') syncEnds = at + 4;
-      if (effect.kind === 'stop') isUp = false;
-    }
-  };
-  for (let at = 0; at <= 40 && isUp; at += 1) {
-    if (syncEnds === at) carryOut(at, onSyncEnd(log, limits, at, !syncFails));
-    if (!isUp) break;
-    carryOut(at, onTick(log, limits, at));
-    for (const id of arrivals[at]?.split(' ') ?? []) carryOut(at, onCommand(log, limits, at, id));
+  const arrived: string[] = [];
+  const written = new Map<string, number>();
+  const acknowledged = new Set<string>();
+  let onDisk = 0;
+  let running: { covers: number; finish(): void; fail(error: Error): void } | undefined;
+  let [syncs, calls, hasFailed, hasStopped] = [0, 0, false, false];
+
+  const log = new OrderLog(
+    {
+      write(order) {
+        calls++;
+        if (written.has(order)) report(`${order}’s order is in the log twice.`);
+        else written.set(order, written.size);
+      },
+      sync: () =>
+        new Promise((finish, fail) => {
+          calls++;
+          history.push(`Sync ${++syncs} starts`);
+          if (running)
+            report(`Sync ${syncs} starts while another is running, so the orders don’t share one.`);
+          running = { covers: written.size, finish, fail };
+        }),
+    },
+    {
+      acknowledge(order) {
+        calls++;
+        if (arrived.length < longHistory) history.push(`${order}’s order is acknowledged`);
+        const next = arrived[acknowledged.size];
+        if (acknowledged.has(order)) report(`${order} gets two confirmations for one order.`);
+        else if ((written.get(order) ?? Infinity) >= onDisk)
+          report(
+            hasFailed
+              ? `${order}’s order is acknowledged after a failed sync, which can have lost part of the log.`
+              : `A power failure now would lose ${order}’s acknowledged order: no sync that started after its write has finished.`,
+          );
+        else if (order !== next)
+          report(`${order}’s order is acknowledged before ${next}’s, which came first.`);
+        acknowledged.add(order);
+      },
+      stop() {
+        calls++;
+        history.push('The server begins to stop');
+        if (!hasFailed) report('The shop goes down, although no sync has failed.');
+        hasStopped = true;
+      },
+    },
+  );
+
+  function order(): void {
+    const name = customers[arrived.length] ?? `Customer ${arrived.length + 1}`;
+    arrived.push(name);
+    log.append(name);
   }
-  const only = (...kinds: readonly string[]) =>
-    did.filter(({ kind }) => kinds.includes(kind)).map(({ at, told }) => `${at} ms: ${told}`);
-  return { only };
+
+  async function perform(event: Event): Promise<void> {
+    if (event === 'order') {
+      history.push(`${customers[arrived.length]} orders`);
+      order();
+    } else if (event === 'rush') {
+      history.push(`${longHistory} more customers order`);
+      for (let count = 0; count < longHistory; count++) order();
+    } else if (running) {
+      const { covers, finish, fail } = running;
+      running = undefined;
+      history.push(`Sync ${syncs} ${event === 'sync fails' ? 'fails' : 'finishes'}`);
+      if (event === 'sync fails') hasFailed = true;
+      if (!hasFailed) onDisk = covers;
+      if (event === 'sync fails') fail(new Error('EIO: i/o error, fsync'));
+      else finish();
+    }
+    // Lets the solution continue after its `await`s, until it has nothing left to do.
+    for (let seen = -1; seen !== calls && problem === undefined;) {
+      seen = calls;
+      for (let turn = 0; turn < 20; turn++) await undefined;
+    }
+    const next = arrived[acknowledged.size];
+    if (!hasFailed && next !== undefined) {
+      if (acknowledged.size < onDisk)
+        report(
+          `${next} gets no confirmation, although the order is on disk since sync ${running ? syncs - 1 : syncs} finished.`,
+        );
+      else if (!running)
+        report(
+          `${next} waits until someone else orders, maybe all night: the order isn’t on disk, and no sync is running.`,
+        );
+      else if (event === 'sync finishes' && running.covers < arrived.length)
+        report(
+          `${arrived[running.covers]} waits for an extra sync: the order had arrived, but wasn’t written before sync ${syncs} started.`,
+        );
+    }
+    assert(problem === undefined, problem ?? '');
+  }
+
+  for (const event of events) await perform(event);
+  for (let round = 0; round < 3; round++) await perform('sync finishes');
+  if (hasFailed && !hasStopped) report('The server keeps running with a log that might have a hole in it.');
+  assert(problem === undefined, problem ?? '');
 }
 
-const onceOthersPass = requireEarlierTests('Tests with several syncs run once the other tests pass.');
-
-describe('a command', () => {
-  it(
-    'is written immediately, even while a sync is running',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Writing to the page cache doesn’t wait for the disk. Return a `write` effect for every command.',
-      },
-    },
-    () => {
-      const { only } = run({ commands: 1, ms: 9 }, { 0: 'a', 2: 'b' });
-      expect(only('write')).toEqual(['0 ms: write a', '2 ms: write b']);
-    },
-  );
-
-  it(
-    'is acknowledged only after its sync has finished',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'An acknowledgment says that the command is durable, which is true only once `onSyncEnd` reports success.',
-      },
-    },
-    () => {
-      const { only } = run({ commands: 1, ms: 9 }, { 0: 'a' });
-      const [sync = NaN] = only('sync').map(parseFloat);
-      expect({ 'a sync takes 4 ms, and began at': sync, answers: only('answer') }).toEqual({
-        'a sync takes 4 ms, and began at': sync,
-        answers: [`${sync + 4} ms: answer a`],
-      });
-    },
-  );
-});
-
-describe('a sync', () => {
-  it(
-    'starts when enough commands are waiting, and not before',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'The command that was just written counts too. If `limits.commands` is 3, the third command starts the sync.',
-      },
-    },
-    () => {
-      const { only } = run({ commands: 3, ms: 100 }, { 0: 'a', 1: 'b', 2: 'c' });
-      expect(only('sync')).toEqual(['2 ms: sync']);
-    },
-  );
-
-  it(
-    'starts when the oldest command has waited long enough, even if no other arrives',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Compare `now` with the time of the first waiting command, not the last. `onTick` is called every millisecond, even if no command arrives.',
-      },
-    },
-    () => {
-      const hasBegun = (arrivals: Arrivals) =>
-        run({ commands: 9, ms: 5 }, arrivals)
-          .only('sync')
-          .some((line) => parseInt(line) <= 5);
-      expect({
-        'one command, at 0 ms': hasBegun({ 0: 'a' }),
-        'a second one, at 3 ms': hasBegun({ 0: 'a', 3: 'b' }),
-      }).toEqual({ 'one command, at 0 ms': true, 'a second one, at 3 ms': true });
-    },
-  );
-
-  it(
-    'that fails stops the server, with no acknowledgment and no retry',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'A second sync can report success for data that was lost. Return only the `stop` effect.',
-      },
-    },
-    () => {
-      const atItsEnd = (arrivals: Arrivals) => {
-        const { only } = run({ commands: 2, ms: 9 }, arrivals, { syncFails: true });
-        const [sync = NaN] = only('sync').map(parseFloat);
-        return only('sync', 'answer', 'stop')
-          .filter((line) => parseFloat(line) >= sync + 4)
-          .map((line) => line.replace(`${sync + 4} ms: `, ''));
-      };
-      expect({
-        'no other command waits': atItsEnd({ 0: 'a b' }),
-        'another one waits for the next sync': atItsEnd({ 0: 'a b', 1: 'c' }),
-      }).toEqual({ 'no other command waits': ['stop'], 'another one waits for the next sync': ['stop'] });
-    },
-  );
-});
-
-it(
-  'does not mutate the log that it is given',
+dependentTest(
+  'acknowledges an order after its sync',
   {
     meta: {
-      requirement: 6,
-      hint: 'Build new arrays. `push` and `splice` mutate the one that you are given.',
+      requirement: 1,
+      hint: [
+        'Does each order get a write, then a sync, and then an acknowledgment?',
+        'Put `await` in front of `this.file.sync()`, and reset `isSyncing` when nothing is left to sync.',
+      ],
     },
   },
-  () => {
-    const log = (): Log => ({ waiting: [{ id: 'b', at: 2 }], syncing: [{ id: 'a', at: 0 }] });
-    const limits = { commands: 1, ms: 9 };
-    const given = [log(), log(), log()] as const;
-    onCommand(given[0], limits, 3, 'c');
-    onTick(given[1], limits, 3);
-    onSyncEnd(given[2], limits, 4, true);
-    expect(given).toEqual([log(), log(), log()]);
-  },
+  () => run(['order', 'sync finishes', 'order']),
 );
 
-describe('while a sync is running,', () => {
-  it(
-    'no other sync starts, and new commands wait for the next one',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The running sync covers only `log.syncing`. Later commands belong in `log.waiting`.',
-      },
+dependentTest(
+  'gives an order that arrives during a sync the next one',
+  {
+    meta: {
+      hint: [
+        'Ben’s order is written while sync 1 is running. Does that sync cover it? If not, what starts sync 2?',
+        'Take the batch out of `waiting` before the `await`, and acknowledge only that. Repeat while `waiting` isn’t empty.',
+      ],
     },
-    (context) => {
-      onceOthersPass(context);
-      const { only } = run({ commands: 1, ms: 9 }, { 0: 'a', 1: 'b' });
-      expect(only('sync', 'answer').sort()).toEqual([
-        '0 ms: sync',
-        '4 ms: answer a',
-        '4 ms: sync',
-        '8 ms: answer b',
-      ]);
-    },
-  );
+  },
+  () => run(['order', 'order']),
+);
 
-  it(
-    'all new commands join the next sync, and are acknowledged in log order',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'A sync covers every command that is waiting when it starts, even if there are more than `limits.commands`. They move from `log.waiting` to `log.syncing` until it finishes.',
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const { only } = run({ commands: 1, ms: 9 }, { 0: 'a', 1: 'b c' });
-      expect(only('answer')).toEqual(['4 ms: answer a', '8 ms: answer b', '8 ms: answer c']);
-    },
-  );
-
-  it(
-    'the next one can become due, and starts when this one finishes',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'When a sync finishes, check the waiting commands. There might be enough of them by now, or the first might be old enough.',
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const syncs = (ms: number, arrivals: Arrivals) => run({ commands: 2, ms }, arrivals).only('sync');
-      expect({
-        'two commands wait': syncs(9, { 0: 'a b', 1: 'c', 2: 'd' }),
-        'one has waited for 2 ms': syncs(2, { 0: 'a b', 1: 'c' }),
-        'one has to wait until 12 ms': syncs(9, { 0: 'a b', 3: 'c' }),
-      }).toEqual({
-        'two commands wait': ['0 ms: sync', '4 ms: sync'],
-        'one has waited for 2 ms': ['0 ms: sync', '4 ms: sync'],
-        'one has to wait until 12 ms': ['0 ms: sync', '12 ms: sync'],
-      });
-    },
-  );
-});
-
-edgeCase(
-  'a command with an empty ID is acknowledged',
+dependentTest(
+  'lets all waiting orders share one sync',
   {
     meta: {
       requirement: 3,
-      hint: "An empty string is falsy, but it's an ID like any other. Acknowledge every command that the sync covered.",
+      hint: [
+        'Which orders are on disk when sync 2 finishes? And can `append` start a sync between two of yours?',
+        'Each batch is everything that’s waiting, however much. Keep `isSyncing` true until `waiting` is empty.',
+      ],
     },
   },
-  () => {
-    const single = { commands: 1, ms: 5 };
-    const { log } = onCommand(emptyLog, single, 0, '');
-    expect(onSyncEnd(log, single, 1, true).effects, 'The sync covered the command with the empty ID').toEqual(
-      [{ kind: 'answer', id: '' }],
-    );
+  async () => {
+    await run(['order', 'order', 'order', 'sync finishes', 'order', 'order', 'sync finishes', 'order']);
+    await run(['order', 'rush']);
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'stops the server when a sync fails',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What does a second sync prove, if Linux has already marked the pages as written?',
+        'In the `catch`, call `this.server.stop()` and return without acknowledging anything.',
+      ],
+    },
+  },
+  async () => {
+    await run(['order', 'sync fails']);
+    await run(['order', 'order', 'sync fails']);
+  },
+);
+
+dependentTest(
+  'acknowledges no order that arrives while the server is stopping',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What does `append` do with the next order after the failure?',
+        'Remember that a sync has failed, and never start another one.',
+      ],
+    },
+  },
+  () => run(['order', 'sync fails', 'order']),
+);
+
+dependentTest(
+  'keeps every rule in each sequence of up to six orders and sync results',
+  {
+    meta: {
+      hint: [
+        'Follow the list with your code. What are `waiting` and `isSyncing` after each step?',
+        'Treat the second and third sync exactly like the first: one loop that takes a batch, syncs and acknowledges.',
+      ],
+    },
+  },
+  async () => {
+    let sequences: Event[][] = [['order']];
+    for (let length = 2; length <= 6; length++) {
+      sequences = sequences.flatMap((events) =>
+        (['order', 'sync finishes', 'sync fails'] as const).map((event) => [...events, event]),
+      );
+      for (const events of sequences) await run(events);
+    }
+  },
+);
