@@ -1,297 +1,187 @@
-import { defineRandomizedTest, edgeCase, requireEarlierTests } from '#suite';
-import { afterEach, describe, expect, it, vi } from 'vitest';
-import {
-  announce,
-  apply,
-  begin,
-  TooOld,
-  type Entry,
-  type Program,
-  type State,
-} from '#exercise/operations/version-gate';
+import { dependentTest } from '#suite';
+import { assert } from 'vitest';
+import { Ledger, type Entry } from '#exercise/operations/version-gate';
 
-const fees: Program['fee'] = {
-  1: (cents) => Math.floor(cents / 100),
-  2: (cents) => Math.round(cents / 100),
-  3: (cents) => Math.ceil(cents / 100),
-  9: () => 0,
-  10: () => 0,
-};
-const program = (release: number): Program => ({
-  release,
-  fee: Object.fromEntries(Object.entries(fees).filter(([version]) => Number(version) <= release)),
-});
+const pay: Entry = { kind: 'pay', cents: 130 };
+const announce = (member: string, release: number): Entry => ({ kind: 'announce', member, release });
+const activate = (version: number): Entry => ({ kind: 'activate', version });
 
-const members = ['n1', 'n2', 'n3'];
-const pay = (cents: number): Entry => ({ kind: 'pay', cents });
-const started = (member: string, release: number): Entry => ({ kind: 'started', member, release });
-const left = (member: string): Entry => ({ kind: 'left', member });
-const use = (version: number): Entry => ({ kind: 'use', version });
-const state = (version: number, releases: readonly number[], paid = 0): State => ({
-  fees: paid,
-  version,
-  releases: Object.fromEntries(releases.map((release, nth) => [`n${nth + 1}`, release])),
-});
+const cluster = ['n1', 'n2', 'n3'];
+const upgradeAll = (release: number) => cluster.map((member) => announce(member, release));
 
-/** The active version after each of these entries, on a member with the newest program. */
-const versionsAfter = (before: State, ...entries: readonly Entry[]) => {
-  let now = before;
-  return entries.map((entry) => (now = apply(now, entry, program(10))).version);
-};
+function formatEntry(entry: Entry): string {
+  if (entry.kind === 'announce') return `${entry.member} announces release ${entry.release}`;
+  return entry.kind === 'pay' ? 'Ana pays' : `The operator submits “activate ${entry.version}”`;
+}
 
-const onceOthersPass = requireEarlierTests('The whole state is compared once the other tests pass.');
+/** Applies the log to a new replica with this release. Under version N, the fee is N cents. */
+function replay(log: readonly Entry[], release: number, members = cluster): void {
+  const ledger = new Ledger([...members], {
+    number: release,
+    feeFor: (_, version) => Math.min(version, release),
+  });
+  const announced = new Map(members.map((member) => [member, 1]));
+  let version = 1;
+  let why = 'nothing has been activated';
 
-afterEach(() => {
-  vi.useRealTimers();
-});
+  for (const [index, entry] of log.entries()) {
+    const fail = (sentence: string) =>
+      assert.fail(
+        [
+          sentence,
+          `A replica with release ${release} starts, in a cluster of ${members.join(', ')}`,
+          ...log.slice(0, index + 1).map(formatEntry),
+        ].join('\n'),
+      );
+    if (entry.kind === 'announce') announced.set(entry.member, entry.release);
+    if (entry.kind === 'activate' && entry.version !== version) {
+      const [member, oldest] = [...announced].sort(([, one], [, other]) => one - other)[0]!;
+      if (entry.version < version) why = 'the version never decreases';
+      else if (entry.version > oldest)
+        why = `${member} had release ${oldest} when the operator asked for version ${entry.version}`;
+      else [version, why] = [entry.version, 'every member supported it when the operator activated it'];
+    }
 
-describe('the active version', () => {
-  it(
-    'changes when the operator requests it and every member supports it',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Find the oldest release among the members. All of them support the versions up to that number. A `use` entry for a later version changes nothing.',
-      },
-    },
-    () => {
-      expect({
-        'n2 still has release 1': versionsAfter(state(1, [2, 1, 2]), use(2)),
-        'n2 is upgraded': versionsAfter(state(1, [2, 2, 2]), use(2)),
-        'from 1 to 3': versionsAfter(state(1, [3, 3, 3]), use(3)),
-        'from 1 to 2, although all support 3': versionsAfter(state(1, [3, 3, 3]), use(2)),
-        'from 9 to 10, while n2 has release 9': versionsAfter(state(9, [10, 9, 10]), use(10)),
-        'n1 went back to release 1': versionsAfter(state(1, [2, 2, 2]), started('n1', 1), use(2)),
-      }).toEqual({
-        'n2 still has release 1': [1],
-        'n2 is upgraded': [2],
-        'from 1 to 3': [3],
-        'from 1 to 2, although all support 3': [2],
-        'from 9 to 10, while n2 has release 9': [9],
-        'n1 went back to release 1': [1, 1],
-      });
-    },
-  );
+    const before = ledger.totalFees;
+    try {
+      ledger.apply({ ...entry });
+    } catch (error) {
+      if (version > release) return;
+      if (error instanceof TypeError || error instanceof ReferenceError) throw error;
+      fail(`A replica with release ${release} stops, although it supports the active version, ${version}.`);
+    }
+    const fee = ledger.totalFees - before;
+    if (entry.kind !== 'pay') {
+      if (fee !== 0)
+        fail(`The total of the fees changes from ${before}¢ to ${ledger.totalFees}¢, although nobody paid.`);
+    } else if (version > release)
+      fail(
+        `A replica with release ${release} diverges silently: it books ${fee}¢ where the others book ${version}¢. It doesn’t have version ${version}, and should have stopped.`,
+      );
+    else if (fee !== version)
+      fail(
+        `Ana’s receipt says ${version}¢, but this replica books ${fee}¢. Version ${version} is active, because ${why}.`,
+      );
+  }
+}
 
-  it(
-    'stays as it is after the last upgrade, until the operator changes it',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'A `started` entry changes `releases`, but never the version. The operator might still want to roll back on the day after the upgrade.',
-      },
-    },
-    () => {
-      const upgrade = [started('n3', 2), started('n1', 2), started('n2', 2)];
-      expect(versionsAfter(state(1, [1, 1, 1]), ...upgrade, pay(160), use(2))).toEqual([1, 1, 1, 1, 2]);
-    },
-  );
-
-  it(
-    'applies to every payment, whatever the release of the member is',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Use `program.fee[state.version]`. The program’s own release doesn’t select the rule.',
-      },
-    },
-    () => {
-      const feeOn = (release: number, version: number) =>
-        apply(state(version, [3, release, version]), pay(160), program(release)).fees;
-      expect({
-        'version 1, on release 1': feeOn(1, 1),
-        'version 1, on release 2': feeOn(2, 1),
-        'version 1, on release 3': feeOn(3, 1),
-        'version 2, on release 3': feeOn(3, 2),
-      }).toEqual({
-        'version 1, on release 1': 1,
-        'version 1, on release 2': 1,
-        'version 1, on release 3': 1,
-        'version 2, on release 3': 2,
-      });
-    },
-  );
-
-  it(
-    'never decreases',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Payments have already been applied under the new version. A `use` entry for an older one changes nothing. Neither does a member that starts with an old program: it has to stop, and the others continue.',
-      },
-    },
-    () => {
-      expect(versionsAfter(state(2, [2, 2, 2]), use(1), started('n1', 1), use(1))).toEqual([2, 2, 2]);
-    },
-  );
-
-  it(
-    'does not wait for a member that has left',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Remove the member from `releases`, so that the next `use` entry checks only the others.',
-      },
-    },
-    () => {
-      expect(versionsAfter(state(1, [2, 2, 1]), left('n3'), use(2))).toEqual([1, 2]);
-    },
-  );
-
-  it(
-    'does not depend on the clock',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Two members read their clocks at different moments. Only the log is the same for both.',
-      },
-    },
-    () => {
-      const versionIn = (year: number) => {
-        vi.useFakeTimers();
-        vi.setSystemTime(Date.UTC(year, 0, 1));
-        return versionsAfter(state(1, [1, 1, 2]), use(2));
-      };
-      expect({ 'in 2040': versionIn(2040) }).toEqual({ 'in 2040': versionIn(2020) });
-    },
-  );
-});
-
-describe('a member', () => {
-  it(
-    'starts a replay under version 1, whatever its release is',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The log starts before the upgrade. Its first entries have to be applied as they were the first time.',
-      },
-    },
-    () => {
-      expect({
-        'release 1': begin(members, program(1)).version,
-        'release 2': begin(members, program(2)).version,
-      }).toEqual({ 'release 1': 1, 'release 2': 1 });
-    },
-  );
-
-  it(
-    'announces its release, unless the state already has it',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The state has the last release that each member announced. A rollback has to be announced too, and so does any release of a new member.',
-      },
-    },
-    () => {
-      expect({
-        'new release': announce(state(1, [1, 1, 1]), 'n2', program(2)),
-        'older release': announce(state(1, [2, 1, 1]), 'n1', program(1)),
-        'known release': announce(state(1, [1, 2, 1]), 'n2', program(2)),
-        'a new member, with release 1': announce(state(1, [1, 1, 1]), 'n4', program(1)),
-      }).toEqual({
-        'new release': started('n2', 2),
-        'older release': started('n1', 1),
-        'known release': null,
-        'a new member, with release 1': started('n4', 1),
-      });
-    },
-  );
-
-  it(
-    'stops if its program does not support the active version',
-    {
-      meta: {
-        requirement: 5,
-        hint: '`program.fee` has no entry for a version later than its release. Throw `TooOld` instead of continuing with other rules.',
-      },
-    },
-    () => {
-      const old = program(1);
-      expect(() => apply(state(2, [2, 2, 2]), pay(160), old), 'version 2 was active').toThrow(TooOld);
-      const risen = () => apply(state(1, [2, 2, 2]), use(2), old);
-      expect(() => apply(risen(), pay(160), old), 'version 2 has been activated').toThrow(TooOld);
-    },
-  );
-});
-
-describe('in every case,', () => {
-  it(
-    'the whole state is correct, and the given one is not mutated',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'Each entry changes one field: `pay` changes the fees, `started` and `left` the releases, and `use` the version. A `started` entry can name a new member.',
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const given = () => state(1, [2, 1, 3], 7);
-      const before = given();
-      const after = (entry: Entry) => apply(before, entry, program(3));
-      expect({
-        'at the beginning': begin(members, program(3)),
-        'after a payment': after(pay(250)),
-        'after n2 started with release 2': after(started('n2', 2)),
-        'after n2 started with release 3': after(started('n2', 3)),
-        'after n1 started with release 3': after(started('n1', 3)),
-        'after n4 joined with release 1': after(started('n4', 1)),
-        'after n2 left': after(left('n2')),
-        'after version 2 was rejected': after(use(2)),
-        'after n2 left and version 2 was accepted': apply(after(left('n2')), use(2), program(3)),
-        'the given state': before,
-      }).toEqual({
-        'at the beginning': state(1, [1, 1, 1]),
-        'after a payment': state(1, [2, 1, 3], 9),
-        'after n2 started with release 2': state(1, [2, 2, 3], 7),
-        'after n2 started with release 3': state(1, [2, 3, 3], 7),
-        'after n1 started with release 3': state(1, [3, 1, 3], 7),
-        'after n4 joined with release 1': state(1, [2, 1, 3, 1], 7),
-        'after n2 left': { fees: 7, version: 1, releases: { n1: 2, n3: 3 } },
-        'after version 2 was rejected': given(),
-        'after n2 left and version 2 was accepted': { fees: 7, version: 2, releases: { n1: 2, n3: 3 } },
-        'the given state': given(),
-      });
-    },
-  );
-
-  it(
-    'a replay under release 3 gives the fees that were charged',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The new version applies to the entries after the one that changed it. The sum of earlier fees stays as it is.',
-      },
-    },
-    (context) => {
-      onceOthersPass(context);
-      const log = [
-        ...[pay(160), started('n1', 2), use(2), pay(160), started('n2', 2), started('n3', 2), pay(160)],
-        ...[use(2), pay(160), started('n1', 3), started('n2', 3), left('n3'), pay(130), use(3), pay(130)],
-      ];
-      const feesAfter = (entries: readonly Entry[]) =>
-        entries.reduce((now, entry) => apply(now, entry, program(3)), begin(members, program(3))).fees;
-      expect(log.map((_, nth) => feesAfter(log.slice(0, nth + 1)))).toEqual([
-        1, 1, 1, 2, 2, 2, 3, 3, 5, 5, 5, 5, 6, 6, 8,
-      ]);
-    },
-  );
-});
-
-edgeCase(
-  'a fee of 0 is a valid fee',
+dependentTest(
+  'charges the old fee until the new version is activated',
   {
     meta: {
       requirement: 1,
-      hint: 'A fee of 0 is falsy, but the version is supported. Check whether the function exists, and not what it returns.',
+      hint: [
+        'An upgraded server replays the log from its first entry. Which version was active then, and what may change it?',
+        'Start at version 1, whatever is installed. Change the version only for an `activate` entry.',
+      ],
     },
   },
   () => {
-    const first = program(1);
-    expect(
-      apply(begin(members, first), { kind: 'pay', cents: 50 }, first).fees,
-      'Version 1 rounds this fee down to 0',
-    ).toBe(0);
+    for (const release of [1, 2]) replay([pay, ...upgradeAll(2), pay], release);
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'charges the new fee from the activation on',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which version does the operator ask for, and do members with an even newer release support it?',
+        'Activate exactly `entry.version`, if every member’s release is at least that.',
+      ],
+    },
+  },
+  () => {
+    replay([pay, ...upgradeAll(2), pay, activate(2), pay], 2);
+    replay([...upgradeAll(3), activate(2), pay, activate(3), pay], 3);
+    replay([announce('n1', 10), announce('n2', 9), announce('n3', 10), activate(9), pay], 10);
+  },
+);
+
+dependentTest(
+  'ignores an activation until every member supports the version',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'How many members have to apply the payments that follow?',
+        'Require all members, not a majority. An ignored `activate` has no effect, now or later, and doesn’t stop a replica either.',
+      ],
+    },
+  },
+  () => {
+    for (const release of [2, 1]) {
+      replay([announce('n3', 2), announce('n2', 2), activate(2), pay, announce('n1', 2), pay], release);
+      replay([announce('n3', 2), announce('n3', 2), announce('n3', 2), activate(2), pay], release);
+    }
+    replay([announce('n1', 10), announce('n2', 9), announce('n3', 10), activate(10), pay], 10);
+  },
+);
+
+dependentTest(
+  'ignores an activation after a member has been rolled back',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What does `releases` say about n2 after it has gone back to release 1?',
+        'Store the release that a member announced last, even if it’s lower.',
+      ],
+    },
+  },
+  () =>
+    replay([...upgradeAll(2), announce('n2', 1), activate(2), pay, announce('n2', 2), activate(2), pay], 2),
+);
+
+dependentTest(
+  'never goes back to an older version',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Every member supports version 1. Is that enough to activate it?',
+        'Ignore an `activate` for a version below the active one, and never change the version for an announcement.',
+      ],
+    },
+  },
+  () => replay([...upgradeAll(2), activate(2), pay, activate(1), pay, announce('n2', 1), pay], 2),
+);
+
+dependentTest(
+  'stops a replica that’s rolled back after the activation',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What does `feeFor` do with a version that this release doesn’t have?',
+        'Activate a version whatever is installed here. Before you charge a fee, `throw new Error(…)` if it’s above `installed.number`.',
+      ],
+    },
+  },
+  () => replay([pay, ...upgradeAll(2), pay, activate(2), pay], 1),
+);
+
+dependentTest(
+  'charges the right fees for every log of up to four announcements and activations',
+  {
+    meta: {
+      hint: [
+        'Follow the list with your code. What are `releases` and `activeVersion` after each entry?',
+        'Neither may depend on `installed`, which only decides whether this replica has to stop.',
+      ],
+    },
+  },
+  () => {
+    const members = ['n1', 'n2'];
+    const entries = [1, 2, 3].flatMap((number) => [
+      activate(number),
+      ...members.map((member) => announce(member, number)),
+    ]);
+    let logs: Entry[][] = [[]];
+    for (let length = 1; length <= 4; length++) {
+      logs = logs.flatMap((log) => entries.map((entry) => [...log, entry]));
+      for (const log of logs) for (const release of [3, 2]) replay([...log, pay], release, members);
+    }
+  },
+);
