@@ -1,117 +1,68 @@
 /**
- * Some servers in a cluster have lost their disks, and you are the operator.
- * Plan the recovery, and decide which messages a server handles afterward. Any
- * approach is fine if it meets these requirements:
+ * A fire has taken some of the bank's servers, and you're the operator. Plan a
+ * recovery that loses as few acknowledged payments as it can.
  *
- * - Don't rebuild while the surviving members can still elect a leader. In that
- *   case, the lost servers are replaced one at a time.
- * - Lose no acknowledged command that is on a surviving disk. If a command
- *   might have been committed and a survivor has it, the new cluster has it
- *   too.
- * - No other old member ever affects the new cluster. That includes one that
- *   was presumed lost, and returns years later with a very high term.
- * - Report that a committed entry might be missing if, and only if, that is
- *   possible.
- * - A new cluster starts from one of the disks. That disk gets the new cluster
- *   ID and one more entry, in the server's current term: a configuration with
- *   this server as the only member. If no disk is left, restore a backup.
- * - Don't mutate your arguments.
+ * ```text
+ * members n1 to n5; the terms in n1's log are 1 1 1 1 1 1, in n2's 1 1 2 2
+ *   → rebuild from n2 with its 4 entries, erase the other four servers,
+ *     and report that acknowledged payments can be missing
+ * ```
+ *
+ * - Rebuild only if you have to. While the survivors can elect a leader,
+ *   replace the lost servers. If no disk is left, restore a backup.
+ * - Start from the survivor with the most up-to-date log. Keep each of its
+ *   entries that a client might have seen acknowledged.
+ * - No other old member can come back with its data. That includes the ones
+ *   that you believe were destroyed.
+ * - Warn if, and only if, acknowledged payments can be missing. Go by the number
+ *   of lost disks: a payment is acknowledged once a majority has stored it.
  */
 
-export type NodeId = string;
-export type ClusterId = string;
-export type Term = number;
+export interface Entry {
+  term: number;
+  command: string;
+}
 
-export type Entry =
-  | { readonly kind: 'command'; readonly term: Term; readonly command: string }
-  | {
-      readonly kind: 'configuration';
-      readonly term: Term;
-      readonly members: readonly NodeId[];
-    };
-
-/** What is on the disk of a server. */
 export interface Disk {
-  readonly self: NodeId;
-  readonly cluster: ClusterId;
-  readonly currentTerm: Term;
-  readonly log: readonly Entry[];
-  /** The highest index that the server knew to be committed, or 0. */
-  readonly commitIndex: number;
+  server: string;
+  currentTerm: number;
+  commitIndex: number; // how many entries this server knew to be committed
+  log: Entry[]; // can be empty
 }
 
 export type Plan =
-  /** A majority has its disks. These servers have to be replaced. */
-  | { readonly kind: 'replace'; readonly lost: readonly NodeId[] }
+  | { action: 'replace-lost-servers' }
+  | { action: 'restore-backup' }
   | {
-      readonly kind: 'rebuild';
-      /** The disk that the new cluster starts from. */
-      readonly first: Disk;
-      /** The servers whose disks have to be erased before they join. */
-      readonly erase: readonly NodeId[];
-      /** Whether an entry that was committed may be missing. */
-      readonly mayLack: boolean;
-    }
-  | { readonly kind: 'restore-backup' };
+      action: 'rebuild';
+      server: string; // becomes the only member, under a new cluster ID
+      log: Entry[]; // what the new cluster starts with
+      erase: string[]; // the servers that must be wiped before they run again
+      mayHaveLostData: boolean;
+    };
 
-/**
- * @param members the members of the old cluster
- * @param survivors the disks that are left, each from a different member
- * @param newId a cluster ID that has never been used
- */
-export function planRecovery(
-  members: readonly NodeId[],
-  survivors: readonly Disk[],
-  newId: ClusterId,
-): Plan {
+/** @param survivors the disks that are left, each from a different member */
+export function planRecovery(members: string[], survivors: Disk[]): Plan {
   // BEGIN SOLUTION: decide what to do with the disks that are left
-  if (survivors.length > members.length / 2) {
-    const alive = survivors.map(({ self }) => self);
-    const lost = members.filter((member) => !alive.includes(member));
-    return { kind: 'replace', lost };
-  }
-  const [any, ...others] = survivors;
-  if (any === undefined) return { kind: 'restore-backup' };
-  const best = others.reduce(
-    (best, disk) => (isBetter(disk.log, best.log) ? disk : best),
-    any,
-  );
+  if (survivors.length > members.length / 2)
+    return { action: 'replace-lost-servers' };
+  if (survivors.length === 0) return { action: 'restore-backup' };
+
+  const lastTerm = (disk: Disk) => disk.log.at(-1)?.term ?? 0;
+  const best = survivors.reduce((best, disk) => {
+    if (lastTerm(disk) !== lastTerm(best))
+      return lastTerm(disk) > lastTerm(best) ? disk : best;
+    return disk.log.length > best.log.length ? disk : best;
+  });
+  const lostCount = members.length - survivors.length;
   return {
-    kind: 'rebuild',
-    first: found(best, newId),
-    erase: members.filter((member) => member !== best.self),
-    mayLack: survivors.length < members.length / 2,
+    action: 'rebuild',
+    server: best.server,
+    // All of it: a follower learns only later that an entry is committed.
+    log: best.log,
+    erase: members.filter((member) => member !== best.server),
+    // Exactly half isn't a majority, so it can't hold every copy of an entry.
+    mayHaveLostData: lostCount > members.length / 2,
   };
-  // END SOLUTION
-}
-
-/** Whether this log is a better one to rebuild from than the other. */
-function isBetter(log: readonly Entry[], other: readonly Entry[]): boolean {
-  // BEGIN SOLUTION: decide which log to trust
-  const term = log.at(-1)?.term ?? 0;
-  const otherTerm = other.at(-1)?.term ?? 0;
-  return term === otherTerm ? log.length > other.length : term > otherTerm;
-  // END SOLUTION
-}
-
-/** The disk after its server has become the only member of a new cluster. */
-function found(disk: Disk, cluster: ClusterId): Disk {
-  // BEGIN SOLUTION: write the new ID, and append the new configuration
-  const { self, currentTerm: term, log } = disk;
-  const alone: Entry = { kind: 'configuration', term, members: [self] };
-  return { ...disk, cluster, log: [...log, alone] };
-  // END SOLUTION
-}
-
-export interface Message {
-  readonly from: NodeId;
-  readonly cluster: ClusterId;
-  readonly term: Term;
-}
-
-/** Whether the server handles the message. Otherwise, it ignores it. */
-export function handles(server: Disk, message: Message): boolean {
-  // BEGIN SOLUTION: decide which messages to accept
-  return message.cluster === server.cluster;
   // END SOLUTION
 }
