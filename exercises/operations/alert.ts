@@ -1,62 +1,60 @@
 /**
- * Write the alert for a three-server cluster that stores payments. Monitoring
- * samples its metrics once a second. `mustWake` receives all readings so far,
- * and returns whether to page the on-call engineer now.
+ * Payments are timing out, and nobody has been paged, because all three servers
+ * are up. Design a better alert. Many rules pass, but none that uses only one
+ * metric. The load is ten payments per second.
  *
- * - The alert fires within 30 seconds of a problem that won't resolve itself.
- *   The tests have three: the leader's disk is slow, a server is partitioned
- *   from the others, and the disks are filling up.
- * - It stays silent during brief, harmless events. The tests have two: a
- *   rolling upgrade restarts each server, and a report keeps all disks busy for
- *   five seconds.
+ * ```text
+ * healthy:      slowest request   20 ms, fsync   5 ms, disks 50% full → false
+ * for a while:  slowest request 1200 ms, fsync 400 ms on the leader   → true
+ * ```
  *
- * Many rules pass, but none that uses only one metric. In a healthy cluster, an
- * fsync takes 5 ms and the slowest request 20 ms. The load is ten payments per
- * second.
+ * - Page within 30 seconds of a problem that won't resolve itself. The tests
+ *   have three: the leader's disk is slow, a server is partitioned from the
+ *   others, and the disks are filling up.
+ * - Stay silent otherwise, even during brief, harmless events. The tests have
+ *   two: a rolling upgrade restarts each server, and a report keeps all disks
+ *   busy for five seconds.
  */
 // Lesson: docs/07-operations/05-gray-failures/index.mdx
 import { unfinished } from '#course/unfinished';
 
 export interface Member {
-  readonly name: string;
+  name: string;
   /** Whether it responds to monitoring. In Prometheus: `up`. */
-  readonly isUp: boolean;
+  isUp: boolean;
   /** In etcd: `etcd_server_is_leader`. */
-  readonly isLeader: boolean;
+  isLeader: boolean;
   /**
-   * The mean fsync time in this second, in milliseconds; 0 if there was
-   * none. In etcd: `etcd_disk_wal_fsync_duration_seconds`.
+   * The mean fsync time in this second, or 0 if there was no fsync.
+   * In etcd: `etcd_disk_wal_fsync_duration_seconds`.
    */
-  readonly syncTime: number;
+  fsyncMs: number;
   /**
-   * How many committed entries it's missing. In etcd, compare
-   * `etcd_server_proposals_committed_total` between the members.
+   * How many committed entries it's missing.
+   * In etcd: compare the members' `etcd_server_proposals_committed_total`.
    */
-  readonly behind: number;
+  replicationLag: number;
   /**
-   * The share of its storage in use, in percent. At 100, it rejects writes. In
-   * etcd: `etcd_mvcc_db_total_size_in_bytes`, divided by
-   * `etcd_server_quota_backend_bytes`.
+   * At 100, it rejects writes. In etcd: `etcd_mvcc_db_total_size_in_bytes`,
+   * divided by `etcd_server_quota_backend_bytes`.
    */
-  readonly used: number;
+  diskUsedPercent: number;
 }
 
 /** The metrics for one second. */
-export interface Reading {
-  readonly members: readonly Member[];
-  /**
-   * How often the leader has changed so far. In etcd:
-   * `etcd_server_leader_changes_seen_total`.
-   */
-  readonly leaderChanges: number;
-  /**
-   * The highest request latency in this second, in milliseconds. In etcd:
-   * the 99th percentile of `grpc_server_handling_seconds`.
-   */
-  readonly slowestAnswer: number;
+export interface MetricsSample {
+  members: Member[];
+  /** The total so far. In etcd: `etcd_server_leader_changes_seen_total`. */
+  leaderChanges: number;
+  /** In etcd: the 99th percentile of `grpc_server_handling_seconds`. */
+  maxLatencyMs: number;
 }
 
-/** @param night one reading per second so far, oldest first */
-export function mustWake(night: readonly Reading[]): boolean {
+/**
+ * Called every second. Returns whether to page the on-call engineer now.
+ *
+ * @param samples one for each second so far, oldest first: at first only one
+ */
+export function shouldPage(samples: MetricsSample[]): boolean {
   unfinished('decide whether to page someone now');
 }

@@ -8,12 +8,12 @@ for (const [nth, run] of [first!, second!, third!].entries()) {
   const servers = ['n1 (leader)', 'n2', 'n3'].map((name) => name.padEnd(20));
   console.log(`Run ${nth + 1}    latency   ${servers.join('')}`);
   for (const at of seconds) {
-    const { slowestAnswer, members } = run.readings[at - 1]!;
-    const row = members.map(({ syncTime, behind, used }) =>
-      `${syncTime || '–'} ms, ${behind}, ${used}%`.padEnd(20),
+    const { maxLatencyMs, members } = run.samples[at - 1]!;
+    const row = members.map(({ fsyncMs, replicationLag, diskUsedPercent }) =>
+      `${fsyncMs || '–'} ms, ${replicationLag}, ${diskUsedPercent}%`.padEnd(20),
     );
     console.log(
-      `${at} s     ${`${slowestAnswer} ms`.padEnd(10)}${row.join('')}`,
+      `${at} s     ${`${maxLatencyMs} ms`.padEnd(10)}${row.join('')}`,
     );
   }
 }

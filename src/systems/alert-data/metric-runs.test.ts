@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Reading } from '#solution/operations/alert';
+import type { MetricsSample } from '#solution/operations/alert';
 import { cachedTest } from '../../../test/course/cached.ts';
 import { metricRuns, describeMoment } from './metric-runs.ts';
 import { recordClusterMetrics } from './record-metrics.ts';
@@ -14,25 +14,27 @@ it('the recorded metrics match the simulation', () =>
   }));
 
 it('no threshold on a single metric is correct in all runs, for any duration', () => {
-  const most = (of: (member: Reading['members'][number]) => number) => (reading: Reading) =>
-    Math.max(...reading.members.map(of));
-  const numbers: Readonly<Record<string, (reading: Reading) => number>> = {
+  const most = (of: (member: MetricsSample['members'][number]) => number) => (sample: MetricsSample) =>
+    Math.max(...sample.members.map(of));
+  const numbers: Readonly<Record<string, (sample: MetricsSample) => number>> = {
     'members that are down': ({ members }) => members.filter(({ isUp }) => !isUp).length,
     'changes of the leader': ({ leaderChanges }) => leaderChanges,
-    'slowest answer': ({ slowestAnswer }) => slowestAnswer,
-    'time of a sync': most(({ syncTime }) => syncTime),
-    'entries behind': most(({ behind }) => behind),
-    'room used': most(({ used }) => used),
+    'slowest answer': ({ maxLatencyMs }) => maxLatencyMs,
+    'time of a sync': most(({ fsyncMs }) => fsyncMs),
+    'entries behind': most(({ replicationLag }) => replicationLag),
+    'room used': most(({ diskUsedPercent }) => diskUsedPercent),
   };
   const right = Object.entries(numbers).flatMap(([name, read]) => {
-    const all = metricRuns.map(({ sickFrom, readings }) => ({ sickFrom, values: readings.map(read) }));
+    const all = metricRuns.map(({ incidentFrom, samples }) => ({ incidentFrom, values: samples.map(read) }));
     const limits = [...new Set(all.flatMap(({ values }) => values))];
     return limits.flatMap((limit) =>
       Array.from({ length: 30 }, (_, nth) => nth + 1)
         .filter((seconds) =>
-          all.every(({ sickFrom, values }) => {
+          all.every(({ incidentFrom, values }) => {
             const at = firstRun(values, (value) => value >= limit, seconds);
-            return sickFrom === null ? at === null : at !== null && at >= sickFrom && at <= sickFrom + 30;
+            return incidentFrom === null
+              ? at === null
+              : at !== null && at >= incidentFrom && at <= incidentFrom + 30;
           }),
         )
         .map((seconds) => `${name}: ${limit} for ${seconds} s`),

@@ -1,4 +1,4 @@
-import type { Reading } from '#solution/operations/alert';
+import type { MetricsSample } from '#solution/operations/alert';
 import { parseMetricSample } from './metric-sample.ts';
 import recorded from './recorded.json' with { type: 'json' };
 
@@ -8,18 +8,18 @@ export type MetricRunName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-
 export interface MetricRun {
   readonly name: MetricRunName;
   /** The second from which the alert should fire, or null if it never should. */
-  readonly sickFrom: number | null;
+  readonly incidentFrom: number | null;
   /** The situation from each of these seconds on, phrased to follow “At 82 s …”. */
   readonly phases: readonly (readonly [from: number, what: string])[];
   /** One for each second. */
-  readonly readings: readonly Reading[];
+  readonly samples: readonly MetricsSample[];
 }
 
-const descriptions: readonly Omit<MetricRun, 'readings'>[] = [
-  { name: 'slow-disk', sickFrom: 40, phases: [[40, 'each fsync on the leader took 400 ms']] },
+const descriptions: readonly Omit<MetricRun, 'samples'>[] = [
+  { name: 'slow-disk', incidentFrom: 40, phases: [[40, 'each fsync on the leader took 400 ms']] },
   {
     name: 'upgrade',
-    sickFrom: null,
+    incidentFrom: null,
     phases: [
       [40, 'n3 was restarted for the upgrade'],
       [45, 'n3 was back after the upgrade'],
@@ -31,19 +31,19 @@ const descriptions: readonly Omit<MetricRun, 'readings'>[] = [
   },
   {
     name: 'burst',
-    sickFrom: null,
+    incidentFrom: null,
     phases: [
       [40, 'a reporting job kept all disks busy'],
       [47, 'the disks were fast again'],
     ],
   },
-  { name: 'cut-off', sickFrom: 40, phases: [[40, 'n3 was partitioned from the other two']] },
-  { name: 'no-room', sickFrom: 40, phases: [[40, 'the disks were filling up']] },
+  { name: 'cut-off', incidentFrom: 40, phases: [[40, 'n3 was partitioned from the other two']] },
+  { name: 'no-room', incidentFrom: 40, phases: [[40, 'the disks were filling up']] },
 ];
 
-export const metricRuns: readonly MetricRun[] = descriptions.map((night) => ({
-  ...night,
-  readings: recorded[night.name].map(parseMetricSample),
+export const metricRuns: readonly MetricRun[] = descriptions.map((run) => ({
+  ...run,
+  samples: recorded[run.name].map(parseMetricSample),
 }));
 
 /** Describes the situation at this second of the run. */

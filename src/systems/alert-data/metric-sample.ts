@@ -1,48 +1,48 @@
-import type { Member, Reading } from '#solution/operations/alert';
+import type { Member, MetricsSample } from '#solution/operations/alert';
 
 /** Serializes one second of metrics for `recorded.json`: `1 1017 -0/4/50 L5/0/50 5/0/50`. */
-export const serializeMetricSample = ({ leaderChanges, slowestAnswer, members }: Reading): string =>
+export const serializeMetricSample = ({ leaderChanges, maxLatencyMs, members }: MetricsSample): string =>
   [
     leaderChanges,
-    slowestAnswer,
+    maxLatencyMs,
     ...members.map(
-      ({ isUp, isLeader, syncTime, behind, used }) =>
-        `${isUp ? (isLeader ? 'L' : '') : '-'}${syncTime}/${behind}/${used}`,
+      ({ isUp, isLeader, fsyncMs, replicationLag, diskUsedPercent }) =>
+        `${isUp ? (isLeader ? 'L' : '') : '-'}${fsyncMs}/${replicationLag}/${diskUsedPercent}`,
     ),
   ].join(' ');
 
-export function parseMetricSample(text: string): Reading {
-  const [leaderChanges, slowestAnswer, ...members] = text.split(' ');
+export function parseMetricSample(text: string): MetricsSample {
+  const [leaderChanges, maxLatencyMs, ...members] = text.split(' ');
   return {
     members: members.map((member, index): Member => {
-      const [syncTime, behind, used] = member.replace(/^\D/, '').split('/').map(Number);
+      const [fsyncMs, lag, used] = member.replace(/^\D/, '').split('/').map(Number);
       return {
         name: `n${index + 1}`,
         isUp: !member.startsWith('-'),
         isLeader: member.startsWith('L'),
-        syncTime: syncTime!,
-        behind: behind!,
-        used: used!,
+        fsyncMs: fsyncMs!,
+        replicationLag: lag!,
+        diskUsedPercent: used!,
       };
     }),
     leaderChanges: Number(leaderChanges),
-    slowestAnswer: Number(slowestAnswer),
+    maxLatencyMs: Number(maxLatencyMs),
   };
 }
 
-/** Summarizes a reading: `slowest request 1204 ms, 51% of storage used; n1 is the leader, fsyncs in 400 ms`. */
-export const describeReading = ({ members, slowestAnswer }: Reading): string =>
+/** Summarizes a sample: `slowest request 1204 ms, 51% of storage used; n1 is the leader, fsyncs in 400 ms`. */
+export const describeSample = ({ members, maxLatencyMs }: MetricsSample): string =>
   [
-    `slowest request ${slowestAnswer} ms, ${Math.max(...members.map(({ used }) => used))}% of storage used`,
+    `slowest request ${maxLatencyMs} ms, ${Math.max(...members.map((member) => member.diskUsedPercent))}% of storage used`,
     ...members.map(describeMember).filter((facts) => facts !== undefined),
   ].join('; ');
 
-function describeMember({ name, isUp, isLeader, syncTime, behind }: Member): string | undefined {
+function describeMember({ name, isUp, isLeader, fsyncMs, replicationLag }: Member): string | undefined {
   const facts = [
     ...(isUp ? [] : ['is down']),
     ...(isLeader ? ['is the leader'] : []),
-    ...(isUp && syncTime > 0 ? [`fsyncs in ${syncTime} ms`] : []),
-    ...(behind > 1 ? [`is ${behind} entries behind`] : []),
+    ...(isUp && fsyncMs > 0 ? [`fsyncs in ${fsyncMs} ms`] : []),
+    ...(replicationLag > 1 ? [`is ${replicationLag} entries behind`] : []),
   ];
   return facts.length === 0 ? undefined : `${name} ${facts.join(', ')}`;
 }

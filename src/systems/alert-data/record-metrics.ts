@@ -8,7 +8,7 @@ import {
   type Server,
 } from '../raft/index.ts';
 import { parseScenario, startScenario, type System, type Time, type World } from '../../sim/index.ts';
-import type { Member, Reading } from '#solution/operations/alert';
+import type { Member, MetricsSample } from '#solution/operations/alert';
 import type { MetricRunName } from './metric-runs.ts';
 import { serializeMetricSample } from './metric-sample.ts';
 
@@ -67,13 +67,13 @@ export const recordClusterMetrics = (): string =>
   )}\n`;
 
 /** Runs a cluster, and samples its metrics once per second. */
-function record(plan: RunPlan, seconds = 100): readonly Reading[] {
+function record(plan: RunPlan, seconds = 100): readonly MetricsSample[] {
   const world = startCluster(plan, seconds);
   const times = trackLatencies(world);
   const leaders = ['n1'];
   return Array.from({ length: seconds }, (_, index) => {
     world.run({ until: (index + 1) * 1000, budget: 1_000_000 });
-    const { slowestAnswer, syncs } = times();
+    const { maxLatencyMs, syncs } = times();
     const committed = servers.map((name) => world.state(name).commitIndex);
     const members = servers.map((name, at): Member => {
       const { role, machine } = world.state(name);
@@ -82,14 +82,14 @@ function record(plan: RunPlan, seconds = 100): readonly Reading[] {
         name,
         isUp,
         isLeader: isUp && role.kind === 'leader',
-        syncTime: mean(syncs[name] ?? []),
-        behind: Math.max(...committed) - committed[at]!,
-        used: Math.round((machine / quota) * 100),
+        fsyncMs: mean(syncs[name] ?? []),
+        replicationLag: Math.max(...committed) - committed[at]!,
+        diskUsedPercent: Math.round((machine / quota) * 100),
       };
     });
     const leader = members.find(({ isLeader }) => isLeader);
     if (leader && leader.name !== leaders.at(-1)) leaders.push(leader.name);
-    return { members, leaderChanges: leaders.length - 1, slowestAnswer };
+    return { members, leaderChanges: leaders.length - 1, maxLatencyMs };
   });
 }
 
@@ -113,15 +113,15 @@ function trackLatencies(world: World<Server<number, number>>) {
   return () => {
     const { events } = world.trace();
     const syncs: Record<string, Time[]> = {};
-    let slowestAnswer = 0;
+    let maxLatencyMs = 0;
     for (const event of events.slice(seen)) {
       if (event.kind === 'invoke' || event.kind === 'syncing') startedAt.set(event.node, event.at);
       if (event.kind === 'synced') (syncs[event.node] ??= []).push(event.at - startedAt.get(event.node)!);
       if (event.kind === 'return')
-        slowestAnswer = Math.max(slowestAnswer, Math.round(event.at - startedAt.get(event.node)!));
+        maxLatencyMs = Math.max(maxLatencyMs, Math.round(event.at - startedAt.get(event.node)!));
     }
     seen = events.length;
-    return { slowestAnswer, syncs };
+    return { maxLatencyMs, syncs };
   };
 }
 

@@ -1,93 +1,100 @@
-import { requireEarlierTests } from '#suite';
-import { expect, it, type TestContext } from 'vitest';
-import { metricRuns, describeMoment, describeReading, type MetricRunName } from '#course/metrics';
-import { mustWake } from '#exercise/operations/alert';
+import { dependentTest } from '#suite';
+import { expect } from 'vitest';
+import { metricRuns, describeMoment, describeSample, type MetricRunName } from '#course/metrics';
+import { shouldPage } from '#exercise/operations/alert';
 
 /** The alert has this many seconds to fire, which lets it ignore brief problems. */
 const inTime = 30;
 
-const onceOthersPass = requireEarlierTests('This test runs once the earlier ones pass.');
-
 /** Evaluates the alert after every second of a recording, until it fires. */
-function watch(name: MetricRunName, context: TestContext): void {
-  onceOthersPass(context);
-  const night = metricRuns.find((each) => each.name === name)!;
-  const { readings, sickFrom } = night;
-  const latest = sickFrom === null ? readings.length : sickFrom + inTime;
-  const read = (second: number) => `Metrics at ${second} s: ${describeReading(readings[second - 1]!)}.`;
+function watch(name: MetricRunName): void {
+  const run = metricRuns.find((each) => each.name === name)!;
+  const { samples, incidentFrom } = run;
+  const latest = incidentFrom === null ? samples.length : incidentFrom + inTime;
+  const metricsAt = (seconds: readonly number[]) =>
+    seconds
+      .filter((second) => second >= 1)
+      .map((second) => `${second} s: ${describeSample(samples[second - 1]!)}`)
+      .join('\n');
   for (let second = 1; second <= latest; second += 1) {
-    if (!mustWake(readings.slice(0, second))) continue;
-    if (sickFrom !== null && second >= sickFrom) return;
+    if (!shouldPage(samples.slice(0, second))) continue;
+    if (incidentFrom !== null && second >= incidentFrom) return;
     expect.fail(
-      `At ${second} s ${describeMoment(night, second)}, and your alert fired. Expected it to stay silent.\n${read(second)}`,
+      `Your alert woke the on-call engineer for nothing at ${second} s, when ${describeMoment(run, second)}.\n${metricsAt([-4, -3, -2, -1, 0].map((offset) => second + offset))}`,
     );
   }
-  if (sickFrom !== null)
+  if (incidentFrom !== null)
     expect.fail(
-      `From ${sickFrom} s on, ${describeMoment(night, sickFrom)}. Expected your alert to fire by ${latest} s, but it didn’t.\n${read(latest)}`,
+      `Nobody had been paged by ${latest} s, although from ${incidentFrom} s on, ${describeMoment(run, incidentFrom)}.\n${metricsAt([-5, 5, 10, 20, 29, 30].map((offset) => incidentFrom + offset))}`,
     );
 }
 
-it(
-  'fires when the leader’s disk is slow',
+dependentTest(
+  'pages when the leader’s disk is slow',
   {
     meta: {
       requirement: 1,
       hint: [
         'All servers are up, and the leader doesn’t change. Which metrics still show the problem?',
-        '`slowestAnswer` stays above 1,000, and the leader’s `syncTime` is 400. Averaging over all members hides two thirds of that.',
+        '`maxLatencyMs` stays above 1,000, and the leader’s `fsyncMs` is 400. Averaging over all members hides two thirds of that.',
       ],
     },
   },
-  (context) => watch('slow-disk', context),
+  () => watch('slow-disk'),
 );
 
-it(
+dependentTest(
   'stays silent while an upgrade restarts each server',
   {
     meta: {
       requirement: 2,
       hint: [
         'Each server, including the leader, is down for four seconds. What distinguishes that from a real incident?',
-        'Look at more than the latest reading. `night.slice(-10).every(…)` checks that a condition has held for ten seconds, once there are ten readings.',
+        'Look at more than the latest sample. `samples.slice(-10).every(…)` checks that a condition has held for ten seconds, once there are ten samples.',
       ],
     },
   },
-  (context) => watch('upgrade', context),
+  () => watch('upgrade'),
 );
 
-it(
+dependentTest(
   'stays silent while all disks are busy for five seconds',
   {
     meta: {
       requirement: 2,
-      hint: 'A five-second burst is over before anyone could react. Fire only if the problem lasts.',
+      hint: [
+        'How long does this burst last, and how long does your alert wait?',
+        'Latency takes a few more seconds to recover. Require a problem to last for about ten.',
+      ],
     },
   },
-  (context) => watch('burst', context),
+  () => watch('burst'),
 );
 
-it(
-  'fires when a server is partitioned from the others',
+dependentTest(
+  'pages when a server is partitioned from the others',
   {
     meta: {
       requirement: 1,
       hint: [
         'Clients notice nothing, because two of three servers are a majority. But one more failure would stop the cluster. Which metric shows that?',
-        'One member’s `behind` grows by ten every second.',
+        'One member’s `replicationLag` grows by ten every second.',
       ],
     },
   },
-  (context) => watch('cut-off', context),
+  () => watch('cut-off'),
 );
 
-it(
-  'fires before the disks are full',
+dependentTest(
+  'pages before the disks are full',
   {
     meta: {
       requirement: 1,
-      hint: 'Latency is normal until a disk is full, and then every payment is rejected. Fire before `used` reaches 100.',
+      hint: [
+        'Latency is normal until a disk is full. Which metric changes before that, and how high is it after 30 seconds?',
+        'Page well before `diskUsedPercent` reaches 100. If you also wait for ten seconds, the threshold has to be lower, such as 70.',
+      ],
     },
   },
-  (context) => watch('no-room', context),
+  () => watch('no-room'),
 );
