@@ -6,7 +6,7 @@ import { unfinished } from './unfinished.ts';
 
 export type { StatefulTest } from '../differential/stateful-test.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
-export { recordCalls, recordStep } from './test-history.ts';
+export { clearHistory, recordCalls, recordStep } from './test-history.ts';
 
 /** Makes the current test “to do” if an earlier one is, and skips it if an earlier one failed. */
 function skipAfter(errors: readonly { message: string }[], skip: TestContext['skip'], note: string): void {
