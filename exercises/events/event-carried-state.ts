@@ -1,119 +1,50 @@
 /**
- * Implement the shipping service of a shop that uses event-carried state
- * transfer. Each customer event contains everything that shipping needs to know
- * about the customer. Shipping keeps a local copy and queries no other service,
- * so it can ship while `users` and `orders` are down.
+ * Ana moves from Berlin to Kiel and then pays for a lamp, but the event about
+ * her move is delayed. Shipping can't query the user service, and the lamp
+ * must not go to Berlin. Write `onEvent`, and add the fields that it needs.
  *
- * - Keep the highest version of each customer that you have received. Events
- *   are delivered at least once and in any order, and each event about a
- *   customer increments that customer's version. Don't wait for missing
- *   versions: each event contains the whole record.
- * - An older event must never bring back a deleted customer. On deletion, keep
- *   a tombstone: the version, with null as the address. A newer event does
- *   bring the customer back.
- * - Ship an order with its own address immediately. That address is in
- *   `deliverTo`, and the local copy doesn't matter.
- * - Hold any other order until the copy is recent enough. `customerVersion` is
- *   the customer's version when the order was placed. If the copy is older or
- *   missing, the order waits. Otherwise, ship it to the address in the copy, or
- *   refund it if the customer is deleted. When an event arrives, release all
- *   the orders that were waiting for it, in arrival order.
- * - Ship or refund each order only once. Detect duplicates by order number,
- *   however late they arrive.
- * - An event changes only the data that it's about. An event of an unknown type
- *   changes nothing.
- * - Don't mutate the state that you're given. The new state and the effects are
- *   stored atomically, so a crash can't separate them.
+ * ```text
+ * UserMoved to Berlin (version 1), OrderPaid (userVersion 2)  → nothing yet
+ * UserMoved to Kiel (version 2)           → warehouse.ship(orderId, 'Kiel')
+ * ```
+ *
+ * - Ship each order once, to the newest address that you've received. Events
+ *   about a user can arrive in any order, and more than once.
+ * - Hold an order only while the copy is stale. That's until you've received
+ *   its `userVersion` of that user, or a higher one.
+ * - Refund the order instead if its user is deleted. A deletion is always the
+ *   user's highest version.
  */
 // Lesson: docs/05-events/03-event-carried-state-transfer/index.mdx
 import { unfinished } from '#course/unfinished';
 
-export type Event =
-  | {
-      readonly type: 'CustomerRegistered' | 'CustomerMoved';
-      readonly data: {
-        readonly customer: string;
-        /** 1 for the first event about this customer. */
-        readonly version: number;
-        readonly address: string;
-      };
-    }
-  | {
-      readonly type: 'CustomerDeleted';
-      readonly data: { readonly customer: string; readonly version: number };
-    }
-  | { readonly type: 'OrderPaid'; readonly data: PaidOrder }
-  /** An example of the events that do not matter here. */
-  | { readonly type: 'OrderInvoiced'; readonly data: unknown };
+export type ShopEvent =
+  // A user's first address is a `UserMoved` too, with version 1.
+  | { type: 'UserMoved'; userId: string; version: number; address: string }
+  | { type: 'UserDeleted'; userId: string; version: number }
+  | OrderPaid;
 
-export interface PaidOrder {
-  readonly order: number;
-  readonly customer: string;
-  /** The version of its customer when the order was placed. */
-  readonly customerVersion: number;
-  /** An address of its own, even an empty one; null to send it to its customer. */
-  readonly deliverTo: string | null;
+/** This event arrives exactly once for each order. */
+export interface OrderPaid {
+  type: 'OrderPaid';
+  orderId: number;
+  userId: string;
+  userVersion: number; // 1 or higher
 }
 
-/** What shipping knows about a customer. */
-export interface Copy {
-  readonly version: number;
-  /** Null when the customer is deleted. An empty string is an address. */
-  readonly address: string | null;
+export interface Warehouse {
+  ship(orderId: number, address: string): void;
+  refund(orderId: number): void;
 }
 
-export interface State {
-  readonly customers: Readonly<Record<string, Copy>>;
-  /** Orders that wait, in arrival order. */
-  readonly waiting: readonly PaidOrder[];
-  /** Numbers of the orders that are shipped or refunded. */
-  readonly settled: readonly number[];
-}
+export class Shipping {
+  private warehouse: Warehouse;
 
-export type Effect =
-  | { readonly kind: 'ship'; readonly order: number; readonly address: string }
-  | { readonly kind: 'refund'; readonly order: number };
-
-export interface Step {
-  readonly state: State;
-  readonly effects: readonly Effect[];
-}
-
-export const nothingHeard: State = { customers: {}, waiting: [], settled: [] };
-
-/** Given: an event is delivered, for the first time or again. */
-export function onEvent(state: State, event: Event): Step {
-  switch (event.type) {
-    case 'CustomerRegistered':
-    case 'CustomerMoved': {
-      const { customer, version, address } = event.data;
-      return onCustomer(state, customer, { version, address });
-    }
-    case 'CustomerDeleted': {
-      const { customer, version } = event.data;
-      return onCustomer(state, customer, { version, address: null });
-    }
-    case 'OrderPaid':
-      return onOrder(state, event.data);
-    default:
-      return { state, effects: [] };
+  constructor(warehouse: Warehouse) {
+    this.warehouse = warehouse;
   }
-}
 
-/** The outcome for an order given these copies, or null if it must wait. */
-function fateOf(
-  { order, customer, customerVersion, deliverTo }: PaidOrder,
-  customers: State['customers'],
-): Effect | null {
-  unfinished('ship it, refund it, or let it wait');
-}
-
-/** An event about a customer arrives. It may be older than the copy. */
-function onCustomer(state: State, customer: string, heard: Copy): Step {
-  unfinished('keep it if it is newer, and release the orders that waited for it');
-}
-
-/** An order is paid. */
-function onOrder(state: State, paid: PaidOrder): Step {
-  unfinished('ship it, refund it or let it wait, unless you know it already');
+  onEvent(event: ShopEvent): void {
+    unfinished('update the copy, and ship or refund the orders that can go');
+  }
 }

@@ -13,9 +13,6 @@ const committed = '!(it.commitIndex > it.log?.length)';
  * These can't be in `variants.diff`, because the grader ignores generated calls on which a variant disagrees.
  */
 const invariants: Readonly<Record<string, string>> = {
-  'events/event-carried-state': 'unique(it.settled)',
-  'events/read-your-writes': 'unique(it.waiting, "id")',
-  'beyond-the-log/fencing': 'unique(it.jobs, "id")',
   'raft/append-entries': `${logOfTerm} && ${committed} && sorted(it.entries, "term") && !(it.prevLogTerm > it.term)`,
   'raft/request-vote': `${log} && ${committed}`,
   'raft/persist-before-reply': log,
