@@ -1,110 +1,51 @@
 /**
- * Implement the code that lets a new release read events written by older ones.
- * Stored events are immutable. An upcaster converts an event's data from one
- * schema to the next, and an old event passes through as many upcasters as it
- * needs to reach the newest schema.
+ * The shop's new sales report reads every `OrderPlaced` event, and Ana's lamp
+ * from two years ago shows up as "NaN undefined". The event has had three
+ * schemas, and the report knows only the newest. Write `upcast`, which converts
+ * an event each time it's read. The comments below tell the shop's history.
  *
- * - Return each event in the newest schema, with that schema's number in its
- *   metadata, so that it isn't converted a second time. Preserve everything
- *   else that is stored with the event.
- * - An event without a `schema` has schema 1.
- * - An upcaster adds only what is known. Use 'unknown' for a value that was
- *   never recorded. The price must stay the same, to the cent.
- * - Reject an event with an unknown type or schema. It was written by newer
- *   code or by a bug. Don't guess and don't skip it: throw an `Unreadable` that
- *   names the type, the schema and the ID.
- * - Don't mutate a stored event: return a new one.
+ * ```text
+ * { schemaVersion: 1, orderId: 7, euros: 40 }
+ *   → { schemaVersion: 3, orderId: 7, cents: 4000, currency: 'EUR', channel: … }
+ * ```
  *
- * These are the schemas, numbered as in the metadata's `schema` field:
- *
- * - OrderPlaced 1 has the price in euros: `{ order, user, item, euros }`. 2 has
- *   it in whole cents: `{ order, user, item, cents }`. 3 adds the currency:
- *   `{ order, user, item, cents, currency }`. Before schema 3, the shop sold
- *   only in euros.
- * - UserDeleted 1 says who was deleted: `{ user }`. 2 adds by whom:
- *   `{ user, by }`. Before schema 2, nobody recorded this. Some users deleted
- *   their own accounts, and administrators deleted others.
- * - OrderShipped has only one schema: `{ order }`.
+ * - Return every event in schema 3. It's still the same order, for the same
+ *   amount of money.
+ * - Fill in only what's certain. If a missing value follows from the shop's
+ *   history, use it. Otherwise it's `'unknown'`.
+ * - Throw an error for a higher schema version. Newer code wrote that event.
+ * - Leave the stored event as it is.
  */
 // Lesson: docs/05-events/04-event-sourcing/index.mdx
 import { unfinished } from '#course/unfinished';
 
-/** An event as an old or new release wrote it. */
-export interface StoredEvent {
-  readonly type: string;
-  readonly data: unknown;
-  readonly metadata: {
-    readonly id: string;
-    readonly causationId?: string;
-    readonly schema?: number;
-  };
-  readonly version: number;
+/** At first, the shop sold only in euros, on its website and by phone. */
+export interface OrderPlacedV1 {
+  schemaVersion: 1;
+  orderId: number;
+  euros: number; // a whole number
 }
 
-export interface OrderPlaced1 {
-  readonly order: number;
-  readonly user: string;
-  readonly item: string;
-  /** Such as 19.99. */
-  readonly euros: number;
+/** Then it added Swiss francs, which at the time only the website accepted. */
+export interface OrderPlacedV2 {
+  schemaVersion: 2;
+  orderId: number;
+  cents: number;
+  currency: 'EUR' | 'CHF';
 }
 
-export interface OrderPlaced2 {
-  readonly order: number;
-  readonly user: string;
-  readonly item: string;
-  readonly cents: number;
+/** Today it also records how an order came in. Most come from the website. */
+export interface OrderPlacedV3 {
+  schemaVersion: 3;
+  orderId: number;
+  cents: number;
+  currency: 'EUR' | 'CHF' | 'unknown';
+  channel: 'website' | 'phone' | 'unknown';
 }
 
-export interface OrderPlaced3 extends OrderPlaced2 {
-  readonly currency: 'EUR' | 'CHF' | 'unknown';
-}
+/** The schemas that this release knows. The log can contain later ones. */
+export type StoredEvent = OrderPlacedV1 | OrderPlacedV2 | OrderPlacedV3;
 
-export interface UserDeleted1 {
-  readonly user: string;
-}
-
-export interface UserDeleted2 extends UserDeleted1 {
-  readonly by: 'herself' | 'an administrator' | 'unknown';
-}
-
-/** Why an event cannot be read. The message is for operators. */
-export class Unreadable extends Error {
-  override readonly name = 'Unreadable';
-}
-
-export function inCents(data: OrderPlaced1): OrderPlaced2 {
-  unfinished('convert the euros into whole cents');
-}
-
-export function withCurrency(data: OrderPlaced2): OrderPlaced3 {
-  unfinished('add the currency');
-}
-
-export function withCause(data: UserDeleted1): UserDeleted2 {
-  unfinished('add who deleted the user');
-}
-
-/** By type, its upcasters. The first one converts schema 1 to schema 2. */
-export type Upcasters = ReadonlyMap<
-  string,
-  readonly ((data: never) => unknown)[]
->;
-
-export const upcasters: Upcasters = new Map([
-  ['OrderPlaced', [inCents, withCurrency]],
-  ['UserDeleted', [withCause]],
-  ['OrderShipped', []],
-]);
-
-/** The event in its newest schema. Throws `Unreadable` if it has none here. */
-export function upcast(stored: StoredEvent): StoredEvent {
-  unfinished('convert it to the newest schema, or throw `Unreadable`');
-}
-
-/** A history in the newest schemas. Throws `Unreadable`, as `upcast` does. */
-export function readHistory(
-  history: readonly StoredEvent[],
-): readonly StoredEvent[] {
-  unfinished('read all events');
+export function upcast(event: StoredEvent): OrderPlacedV3 {
+  unfinished('convert the event to schema 3, or throw an error');
 }

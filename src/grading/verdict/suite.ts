@@ -132,26 +132,6 @@ export function seeds(count: number): readonly number[] {
   return named === undefined ? Array.from({ length: count }, (_, index) => index + 1) : [named];
 }
 
-/**
- * Returns the values that an error message doesn't mention. The wording is up to the learner: `v7`,
- * `schema=7.` and `#7` all mention 7, and `1,280` mentions 1280. `17` doesn't mention 7, and neither does
- * `e7` if that ID is one of the values.
- */
-export function valuesMissingFrom<Value extends string | number>(
-  message: string,
-  values: readonly Value[],
-): readonly Value[] {
-  let left = message;
-  const longestFirst = values.toSorted((one, other) => String(other).length - String(one).length);
-  return longestFirst.filter((value) => {
-    const text = String(value).replace(/\W/g, '\\$&');
-    const digits = typeof value === 'number' ? text.replace(/\B(?=(\d{3})+$)/g, '\\D?') : text;
-    const before = left;
-    left = left.replaceAll(new RegExp(`(?<!\\d)${digits}(?!\\d)`, 'g'), '…');
-    return left === before;
-  });
-}
-
 /** The last line of a failure message, with the command that reruns one seed. */
 export const rerunSeedHint = (exercise: string, seed: number): string =>
   `To run only this seed: npm test -- ${exercise} --seed ${seed}`;

@@ -1,293 +1,170 @@
-import { defineRandomizedTest, valuesMissingFrom } from '#suite';
-import { describe, expect, it } from 'vitest';
-import { readHistory, upcast, type StoredEvent } from '#exercise/events/upcast-events';
+import { dependentTest, recordStep } from '#suite';
+import { expect } from 'vitest';
+import { upcast, type OrderPlacedV3, type StoredEvent } from '#exercise/events/upcast-events';
 
-const stored = (type: string, data: unknown, schema?: number, id = 'e7'): StoredEvent => ({
-  type,
-  data,
-  metadata: { ...(schema === undefined ? {} : { schema }), id, causationId: 'c7' },
-  version: 4,
-});
-const lamp = { order: 7, user: 'ana', item: 'lamp' };
-const inEuros = (euros: number, schema?: number) => stored('OrderPlaced', { euros, ...lamp }, schema);
-const inCents = (cents: number) => stored('OrderPlaced', { cents, ...lamp }, 2);
-/** Another test checks the currency. */
-const newest = (cents: number) => ({ ...lamp, cents, currency: expect.any(String) as string });
-const deleted = (schema?: number) => stored('UserDeleted', { user: 'ana' }, schema);
+const v1: StoredEvent = { schemaVersion: 1, orderId: 7, euros: 40 };
+const v2InEuros: StoredEvent = { schemaVersion: 2, orderId: 8, cents: 1999, currency: 'EUR' };
+const v2InFrancs: StoredEvent = { schemaVersion: 2, orderId: 9, cents: 5250, currency: 'CHF' };
 
-/** Returns the message of the expected error, or a placeholder if nothing was thrown. */
-function sentenceOf(read: () => unknown): string {
-  try {
-    read();
-  } catch (error) {
-    if (error instanceof Error && error.name === 'Unreadable') return error.message;
-    throw error;
-  }
-  return 'no error was thrown';
+function read(stored: StoredEvent): Partial<OrderPlacedV3> {
+  const event = upcast({ ...stored });
+  recordStep(`\`upcast(${JSON.stringify(stored)})\` returns \`${JSON.stringify(event)}\``);
+  return event ?? {};
 }
 
-/** The message must contain the type and id of the event, and its schema, which leads to the release that wrote it. */
-function lookFor({ type, metadata: { id, schema } }: StoredEvent, sentence: string): string {
-  const missing = valuesMissingFrom(sentence, [type, schema!, id]);
-  return missing.length === 0 ? 'all named' : `${sentence} – does not contain ${missing.join(', ')}`;
+function checkOrder(stored: StoredEvent, cents: number, currency: string): void {
+  const event = read(stored);
+  const order = `Order ${stored.orderId}`;
+  if (event.schemaVersion !== 3)
+    expect.fail(
+      `${order} reaches the report with schema version ${event.schemaVersion}, which it can’t read.`,
+    );
+  if (event.orderId !== stored.orderId)
+    expect.fail(`${order} appears in the report as order ${event.orderId}.`);
+  if (event.cents !== cents)
+    expect.fail(`${order} cost ${cents} cents, but the report says ${event.cents} cents.`);
+  if (event.currency !== currency)
+    expect.fail(`${order} was certainly paid in ${currency}, but the report says ${event.currency}.`);
 }
 
-describe('an event', () => {
-  it(
-    'with schema 1 passes through every upcaster',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Schema 1 needs the first upcaster and then the second. Each takes the result of the one before it.',
-      },
-    },
-    () => {
-      expect(upcast(inEuros(20, 1)).data).toEqual(newest(2_000));
-    },
-  );
+dependentTest(
+  'keeps an event that already has schema 3',
+  { meta: { requirement: 1, hint: 'Does an event in the newest schema need any conversion?' } },
+  () => {
+    for (const currency of ['EUR', 'CHF'] as const)
+      for (const channel of ['phone', 'website', 'unknown'] as const) {
+        const stored: StoredEvent = { schemaVersion: 3, orderId: 10, cents: 900, currency, channel };
+        checkOrder(stored, 900, currency);
+        const shown = upcast({ ...stored }).channel;
+        if (shown !== channel)
+          expect.fail(`Order 10 was recorded with the channel ${channel}, but the report says ${shown}.`);
+      }
+  },
+);
 
-  it(
-    'with a schema in between passes through the remaining upcasters',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'An event with schema 2 does not need the first upcaster. Which ones remain?',
-      },
+dependentTest(
+  'converts schema 2',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which fields does schema 2 already have, and which ones change?',
+        'Copy the order ID, the cents and the currency. Set `schemaVersion` to 3, and add a `channel`.',
+      ],
     },
-    () => {
-      expect(upcast(inCents(1_999)).data).toEqual(newest(1_999));
-    },
-  );
+  },
+  () => {
+    checkOrder(v2InEuros, 1999, 'EUR');
+    checkOrder(v2InFrancs, 5250, 'CHF');
+  },
+);
 
-  it(
-    'with the newest schema is returned as it is',
-    { meta: { requirement: 1, hint: 'No upcasters remain, but the event can be read. Don’t reject it.' } },
-    () => {
-      const inFrancs = stored('OrderPlaced', { ...lamp, cents: 1_999, currency: 'CHF' }, 3);
-      const byHerself = stored('UserDeleted', { user: 'ana', by: 'herself' }, 2);
-      expect({ OrderPlaced: upcast(inFrancs).data, UserDeleted: upcast(byHerself).data }).toEqual({
-        OrderPlaced: inFrancs.data,
-        UserDeleted: byHerself.data,
-      });
+dependentTest(
+  'converts schema 1',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Schema 1 has no currency. Does the shop’s history leave any doubt about it?',
+        'Convert the event to schema 2, with 100 cents for each euro, and then from there to schema 3.',
+      ],
     },
-  );
+  },
+  () => {
+    checkOrder(v1, 4000, 'EUR');
+    checkOrder({ schemaVersion: 1, orderId: 6, euros: 0 }, 0, 'EUR');
+  },
+);
 
-  it(
-    'without a schema number has schema 1',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The first release did not write a number, because there was only one schema.',
-      },
+dependentTest(
+  'doesn’t invent a channel',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'In how many ways could an order in euros have come in? If there’s more than one, the report must not pick one.',
     },
-    () => {
-      expect({
-        UserDeleted: upcast(deleted()).data,
-        OrderShipped: upcast(stored('OrderShipped', { order: 7 })).data,
-      }).toEqual({ UserDeleted: upcast(deleted(1)).data, OrderShipped: { order: 7 } });
-    },
-  );
+  },
+  () => {
+    for (const stored of [v1, v2InEuros]) {
+      const { channel } = read(stored);
+      if (channel !== 'unknown')
+        expect.fail(
+          `The report gives order ${stored.orderId} the channel ${channel}, but nobody knows how that order came in.`,
+        );
+    }
+  },
+);
 
-  it(
-    'can be read again without another change',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Write the number of the newest schema into the metadata that you return. Otherwise the next reader converts the event again.',
-      },
+dependentTest(
+  'fills in a channel that follows from the shop’s history',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Read the comment on `OrderPlacedV2`. In how many ways could this order have come in?',
+        'In schema 2, an order in francs can only be from the website.',
+      ],
     },
-    () => {
-      const shipped = stored('OrderShipped', { order: 7 });
-      const once = [inEuros(20, 1), inCents(1_999), deleted(1), shipped].map(upcast);
-      expect({ once: once.map(({ metadata }) => metadata.schema), twice: once.map(upcast) }).toEqual({
-        once: [3, 3, 2, 1],
-        twice: once,
-      });
-    },
-  );
-
-  it(
-    'keeps everything else that is stored with it, known here or not',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Copy the stored event into the new object, `{ ...stored }`, and its metadata, too. Only the data and the schema change.',
-      },
-    },
-    () => {
-      const { metadata, ...event } = inCents(1_999);
-      const [unknown, noted] = [{ stream: 'order 7', position: 12 }, { correlationId: 'r7' }];
-      const read = upcast({ ...event, ...unknown, metadata: { ...metadata, ...noted } });
-      expect({ ...read, data: event.data, metadata: { ...read.metadata, schema: 2 } }).toEqual({
-        ...event,
-        ...unknown,
-        metadata: { ...metadata, ...noted },
-      });
-    },
-  );
-});
-
-describe('an upcaster', () => {
-  it(
-    'converts euros into the exact number of cents',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Look at 19.99 * 100 in a console. If you cut off the decimals, you lose a cent.',
-      },
-    },
-    () => {
-      const euros = [19.99, 19.9, 0.29, 1.15, 4.35, 1_005.01, 0];
-      const cents = euros.map((each) => [each, (upcast(inEuros(each, 1)).data as { cents?: unknown }).cents]);
-      expect({ 'cents of each price in euros': Object.fromEntries(cents) }).toEqual({
-        'cents of each price in euros': {
-          19.99: 1_999,
-          19.9: 1_990,
-          0.29: 29,
-          1.15: 115,
-          4.35: 435,
-          1005.01: 100_501,
-          0: 0,
-        },
-      });
-    },
-  );
-
-  it(
-    'adds the currency, because it is known',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Read again in which currency the shop sold before schema 3. That is a fact, although no event says it.',
-      },
-    },
-    () => {
-      const { data } = upcast(inCents(500)) as { data: { currency?: unknown } };
-      expect(data.currency).toBe('EUR');
-    },
-  );
-
-  it(
-    'does not invent who deleted a user',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Users deleted their own accounts, and administrators deleted others. The old event does not say which it was, so the new one must not, either.',
-      },
-    },
-    () => {
-      expect(upcast(deleted(1)).data).toEqual({ user: 'ana', by: 'unknown' });
-    },
-  );
-
-  it(
-    'does not mutate the stored event',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'Build a new object for the data. Do not assign to the one that you are given, or delete from it.',
-      },
-    },
-    () => {
-      const history = [inEuros(20, 1), inCents(1_999), deleted(1), stored('OrderShipped', { order: 7 })];
-      const copy = structuredClone(history);
-      readHistory(history);
-      expect(history).toEqual(copy);
-    },
-  );
-});
-
-describe('an event is rejected', { meta: { requirement: 4 } }, () => {
-  it(
-    'if its schema is too new, with a message that names the type, schema and ID',
-    {
-      meta: {
-        hint: 'The newest schema of a type is one more than the number of its upcasters. The release may have been rolled back, so the message must say what was found, and where.',
-      },
-    },
-    () => {
-      const newer = [
-        stored('OrderPlaced', { total: 5 }, 4, 'e12'),
-        stored('UserDeleted', { person: 'ana' }, 3, 'e13'),
-        stored('OrderShipped', { parcels: [] }, 2, 'e14'),
-      ];
-      const sentences = newer.map((each) => [
-        each.type,
-        lookFor(
-          each,
-          sentenceOf(() => upcast(each)),
-        ),
-      ]);
-      expect(Object.fromEntries(sentences)).toEqual({
-        OrderPlaced: 'all named',
-        UserDeleted: 'all named',
-        OrderShipped: 'all named',
-      });
-    },
-  );
-
-  it(
-    'if no release ever used its schema',
-    { meta: { hint: 'A schema is a whole number, 1 or more. What would `slice` do with another value?' } },
-    () => {
-      const broken = [0, -1, 1.5, NaN];
-      const read = broken.filter(
-        (schema) => sentenceOf(() => upcast(inEuros(20, schema))) === 'no error was thrown',
+  },
+  () => {
+    const { channel } = read(v2InFrancs);
+    if (channel !== 'website')
+      expect.fail(
+        `Order 9 is missing from the website’s sales: its channel is ${channel}, although only the website accepted francs.`,
       );
-      expect({ 'schemas that were read': read }).toEqual({ 'schemas that were read': [] });
-    },
-  );
+  },
+);
 
-  it(
-    'if its type is unknown, with a message that names the type, schema and ID',
-    {
-      meta: {
-        hint: '`upcasters` contains every known type. OrderShipped is in it, with an empty list. A type that is missing is unknown.',
-      },
+dependentTest(
+  'throws for an event from a newer release',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'The type lists three schemas, but types aren’t checked at run time. Which branch does a version of 4 take?',
+        'Check for version 3 explicitly, and end the function with `throw new Error(…)`.',
+      ],
     },
-    () => {
-      const gift = stored('OrderGiftWrapped', { order: 7 }, 2, 'e15');
-      expect(
-        lookFor(
-          gift,
-          sentenceOf(() => upcast(gift)),
-        ),
-      ).toBe('all named');
-    },
-  );
-});
-
-describe('a history', () => {
-  it(
-    'is read event by event, even if versions are missing between them',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Return one event for each stored event. A missing version is no reason to reject a history.',
-      },
-    },
-    () => {
-      const events = [inEuros(20, 1), stored('OrderShipped', { order: 7 }), inCents(500), deleted(1)];
-      const history = events.map((event, at) => ({ ...event, version: [2, 3, 7, 40][at]! }));
-      expect(readHistory(history)).toEqual(history.map(upcast));
-    },
-  );
-
-  it(
-    'cannot be read if one of its events cannot be read',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Do not catch the `Unreadable`. Without this event, the history would lead to a state that never existed.',
-      },
-    },
-    () => {
-      const unknown = stored('OrderPlaced', { total: 5 }, 4, 'e12');
-      expect(sentenceOf(() => readHistory([inCents(500), unknown, inCents(700)]))).toBe(
-        sentenceOf(() => upcast(unknown)),
+  },
+  () => {
+    for (const schemaVersion of [4, 10]) {
+      const stored = {
+        schemaVersion,
+        orderId: 11,
+        cents: 900,
+        currency: 'EUR',
+        channel: 'phone',
+        refunded: true,
+      };
+      try {
+        read(stored as StoredEvent);
+      } catch {
+        continue;
+      }
+      expect.fail(
+        `The report goes on without an error after an event in schema ${schemaVersion}, whose meaning this release can’t know.`,
       );
-    },
-  );
-});
+    }
+  },
+);
 
-defineRandomizedTest();
+dependentTest(
+  'leaves the stored event as it is',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'Does your code assign to a field of its argument? Build a new object instead, such as `{ ...event, schemaVersion: 3 }`.',
+    },
+  },
+  () => {
+    for (const original of [v1, v2InEuros, v2InFrancs]) {
+      const stored = { ...original };
+      upcast(stored);
+      const [before, after] = [JSON.stringify(original), JSON.stringify(stored)];
+      if (after !== before)
+        expect.fail(
+          `Reading order ${original.orderId} has rewritten history: \`${before}\` is now \`${after}\`.`,
+        );
+    }
+  },
+);
