@@ -1,127 +1,67 @@
-import {
-  tryDecide,
-  rehydrate,
-  type Decider,
-  type DomainEvent,
-  type CommandEnvelope,
-  type ExpectedVersion,
-  type Metadata,
-  type NewEvent,
-  type RecordedEvent,
-} from '#course/events';
-
 /**
- * Execute commands against an event store with optimistic concurrency control.
- * Other writers use the same store, so events can be appended between your read
- * and your append.
+ * One lamp is left, and Ana and Bob click Buy in the same second, on different
+ * servers. `buy` passes an expected version and retries, yet the shop has sold
+ * that lamp twice. Fix it.
  *
- * - Append all of a decision's events atomically. Read the stream, rebuild the
- *   state (`rehydrate`), run the decider (`tryDecide`), and append with the
- *   version that `rehydrate` returns as the expected version. `causedBy` adds
- *   the events' metadata. Their IDs are the same on every attempt, so the store
- *   recognizes events that it already has. A stream that doesn't exist yet has
- *   version 0, and another writer can create it first.
- * - After a version conflict, decide again. Your decision was based on stale
- *   state, so read the stream again first.
- * - If an append gets no response, look for your events in the stream. They may
- *   or may not have been appended, so read again before you decide again.
- * - Never execute a command twice. Its events have its ID as their
- *   `metadata.causationId`. If the stream contains such events, return them.
- *   This happens when the response to your own append was lost, and when the
- *   client resends a command a week later. Any string can be an ID.
- * - A rejection is final. Don't retry after it.
- * - If the decision has no events, the command succeeds with nothing to append.
- * - Give up after `tries` attempts. One attempt is a read, a decision and an
- *   append. The client can resend the command with the same ID.
+ * ```text
+ * one lamp, Ana's buy('order-1') reads the stream, Bob's server appends a sale
+ *   → Ana's buy returns 'out-of-stock'
+ * ```
+ *
+ * - Never sell more lamps than there are. Other servers can append between any
+ *   two of your calls. If a lamp is still left after that, sell it.
+ * - Each command buys at most one lamp. An append can time out, and a client can
+ *   resend its command at any time, even to another server.
+ * - Tell the customer the truth. `'confirmed'` means that the command has its
+ *   lamp, and `'out-of-stock'` that it has none and none is left.
+ * - Give up after `maxAttempts` appends, with `'retries-exhausted'`.
  */
 
-export interface Store<Event extends DomainEvent> {
-  /** All events of the stream, in order; none if it does not exist. */
-  read(stream: string): readonly RecordedEvent<Event>[];
-  /** Appends all of the events, or none of them. */
+export interface LampSold {
+  version: number; // 1 for the stream's first event
+  causationId: string; // the ID of the command
+}
+
+/** One stream, with an event for each lamp sold. Empty, it has version 0. */
+export interface Stream {
+  read(): Promise<LampSold[]>;
+  /**
+   * Appends a `LampSold`. Without an expected version, it checks nothing.
+   * After a timeout, the event may or may not have been appended.
+   */
   append(
-    stream: string,
-    events: readonly NewEvent<Event>[],
-    expected: ExpectedVersion,
-  ): Answer<Event>;
+    causationId: string,
+    expectedVersion?: number,
+  ): Promise<'appended' | 'conflict' | 'timeout'>;
 }
 
-export type Answer<Event extends DomainEvent> =
-  | {
-      readonly kind: 'appended';
-      readonly recorded: readonly RecordedEvent<Event>[];
-    }
-  /** Nothing was appended: the stream is at another version. */
-  | { readonly kind: 'wrong-expected-version'; readonly actual: number }
-  /** The events may have been appended, or not. */
-  | { readonly kind: 'no-answer' };
+export type BuyResult = 'confirmed' | 'out-of-stock' | 'retries-exhausted';
 
-export type Outcome<Event extends DomainEvent> =
-  | {
-      readonly kind: 'carried-out';
-      /** The events of the command, as the store has recorded them. */
-      readonly recorded: readonly RecordedEvent<Event>[];
-    }
-  | { readonly kind: 'rejected'; readonly reason: string }
-  /** No attempt succeeded. */
-  | { readonly kind: 'given-up'; readonly tries: number };
+export const maxAttempts = 5;
 
-/** The id of an event of the command; `index` is 0 for the first one. */
-export const idOf = (command: string, index: number): string =>
-  `${command}.${index + 1}`;
+export class LampShop {
+  private stream: Stream;
+  private initialStock: number;
 
-/** Makes one attempt to execute the command. Returns null to retry. */
-export function tryOnce<State, Command, Event extends DomainEvent>(
-  decider: Decider<State, Command, Event>,
-  store: Store<Event>,
-  stream: string,
-  { id, command }: CommandEnvelope<Command>,
-): Outcome<Event> | null {
-  // BEGIN SOLUTION: read, decide and append, unless it was executed before
-  const history = store.read(stream);
-  const known = history.filter(({ metadata }) => metadata.causationId === id);
-  if (known.length > 0) return { kind: 'carried-out', recorded: known };
-
-  const { version, state } = rehydrate(decider, history);
-  const decision = tryDecide(decider, state, command);
-  if (decision.kind === 'rejected') return decision;
-  if (decision.events.length === 0)
-    return { kind: 'carried-out', recorded: [] };
-
-  const answer = store.append(stream, causedBy(id, decision.events), version);
-  return answer.kind === 'appended'
-    ? { kind: 'carried-out', recorded: answer.recorded }
-    : null;
-  // END SOLUTION
-}
-
-/** Executes the command, or gives up after `tries` attempts. */
-export function carryOut<State, Command, Event extends DomainEvent>(
-  decider: Decider<State, Command, Event>,
-  store: Store<Event>,
-  stream: string,
-  envelope: CommandEnvelope<Command>,
-  tries = 5,
-): Outcome<Event> {
-  // BEGIN SOLUTION: try until there is an outcome, or give up
-  for (let tried = 0; tried < tries; tried++) {
-    const outcome = tryOnce(decider, store, stream, envelope);
-    if (outcome !== null) return outcome;
+  constructor(stream: Stream, initialStock: number) {
+    this.stream = stream;
+    this.initialStock = initialStock;
   }
-  return { kind: 'given-up', tries };
-  // END SOLUTION
-}
 
-/** Given: adds ids to the events, and the command as their cause. */
-function causedBy<Event extends DomainEvent>(
-  command: string,
-  events: readonly Event[],
-): readonly NewEvent<Event>[] {
-  return events.map((event, index): NewEvent<Event> => {
-    const metadata: Metadata = {
-      id: idOf(command, index),
-      causationId: command,
-    };
-    return { event, metadata };
-  });
+  async buy(commandId: string): Promise<BuyResult> {
+    // BEGIN SOLUTION: sell one lamp, if one is left
+    for (let attempt = 1; attempt <= maxAttempts; attempt++) {
+      // The decision and the expected version come from the same read.
+      const sales = await this.stream.read();
+      // Before the stock check: this command may have taken the last lamp.
+      if (sales.some((sale) => sale.causationId === commandId))
+        return 'confirmed';
+      if (sales.length >= this.initialStock) return 'out-of-stock';
+      const version = sales.at(-1)?.version ?? 0;
+      const result = await this.stream.append(commandId, version);
+      if (result === 'appended') return 'confirmed';
+    }
+    return 'retries-exhausted';
+    // END SOLUTION
+  }
 }
