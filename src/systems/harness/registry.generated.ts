@@ -8,7 +8,6 @@ import { system as aeronClusterServiceSnapshotSystem } from '../../../test/exerc
 import { system as capstoneFaultInjectionSystem } from '../../../test/exercises/capstone/fault-injection/system.ts';
 import { system as eventsEventCarriedStateSystem } from '../../../test/exercises/events/event-carried-state/system.ts';
 import { system as eventsProjectionSystem } from '../../../test/exercises/events/projection/system.ts';
-import { system as eventsReadYourWritesSystem } from '../../../test/exercises/events/read-your-writes/system.ts';
 import { system as paymentsHoldsSystem } from '../../../test/exercises/payments/holds/system.ts';
 import { system as raftAppendEntriesSystem } from '../../../test/exercises/raft/append-entries/system.ts';
 import { system as raftLostBookingSystem } from '../../../test/exercises/raft/lost-booking/system.ts';
@@ -42,7 +41,6 @@ export const systems: readonly RegisteredSystem[] = [
   { exercise: 'capstone/fault-injection', ...capstoneFaultInjectionSystem },
   { exercise: 'events/event-carried-state', ...eventsEventCarriedStateSystem },
   { exercise: 'events/projection', ...eventsProjectionSystem },
-  { exercise: 'events/read-your-writes', ...eventsReadYourWritesSystem },
   { exercise: 'payments/holds', ...paymentsHoldsSystem },
   { exercise: 'raft/append-entries', ...raftAppendEntriesSystem },
   { exercise: 'raft/lost-booking', ...raftLostBookingSystem },

@@ -1,348 +1,272 @@
-import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
-import { describe, expect, it } from 'vitest';
-import {
-  advanced,
-  ask,
-  longest,
-  tick,
-  wakeAt,
-  type Gate,
-  type Query,
-  type Reply,
-  type Step,
-} from '#exercise/events/read-your-writes';
+import { clearHistory, createProcess, dependentTest, recordStep } from '#suite';
+import { assert } from 'vitest';
+import { UserDirectory, type QueryResult } from '#exercise/events/read-your-writes';
 
-type Happening = (gate: Gate) => Step;
+const maxWaitMs = 2000;
+/** A solution that waits in short slices can be a little late. */
+const toleranceMs = 100;
+/** Not 0, so that a duration can't pass for a time. */
+const clockAtStart = 50_000;
+const firstCheckpoint = 10;
 
-const asks =
-  (id: string, version: number, { stream = 'order-7', patience = 500 }: Partial<Query> = {}): Happening =>
-  (gate) =>
-    ask(gate, { id, stream, version, patience });
-const shows =
-  (version: number, stream = 'order-7'): Happening =>
-  (gate) =>
-    advanced(gate, stream, version);
-const at =
-  (time: number): Happening =>
-  (gate) =>
-    tick(gate, time);
-
-const answer = (id: string, version: number): Reply => ({ kind: 'answer', id, version });
-const notYet = (id: string, version: number): Reply => ({ kind: 'not-yet', id, version });
-
-/** The view shows version 3 of order 7, and no query waits. The time is 1,000 ms. */
-const gate = (): Gate => ({ now: 1000, versions: { 'order-7': 3 }, waiting: [] });
-
-/** Runs these steps one after another, and returns the replies to each. */
-function follow(from: Gate, ...happenings: readonly Happening[]) {
-  let now = from;
-  const replies = happenings.map((happening) => {
-    const step = happening(structuredClone(now));
-    now = step.gate;
-    return step.replies;
-  });
-  return { replies, gate: now };
+/** The user moved from Berlin to Bonn at `position`, and sends the query at the time `at`. */
+interface Query {
+  readonly user: string;
+  readonly position: number;
+  readonly at: number;
 }
-const replies = (...happenings: readonly Happening[]) => follow(gate(), ...happenings).replies;
-/** The kind and the id of each reply, without the versions. */
-const told = (from: Gate, ...happenings: readonly Happening[]) =>
-  follow(from, ...happenings)
-    .replies.flat()
-    .map(({ kind, id }) => `${kind} ${id}`);
 
-/** The view advances to this version, one version at a time. */
-const comes = (to: number) => Array.from({ length: to - 3 }, (_, index) => shows(4 + index));
+interface Scenario {
+  readonly queries: readonly Query[];
+  readonly progress?: readonly (readonly [at: number, checkpoint: number])[];
+  /** The read model reaches every position right after the solution's call with this 1-based number. */
+  readonly catchUpAfterCall?: number;
+}
 
-describe('a query', () => {
-  it(
-    'is answered immediately if the view shows its version or a newer one, or if it needs none',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Compare with the version that the view shows of this stream, or with 0 if there is none. The reply contains the version that the view shows, not the one in the query.',
-      },
-    },
-    () => {
-      expect(replies(asks('a', 3), asks('b', 1), asks('c', 0, { stream: 'order-9' }))).toEqual([
-        [answer('a', 3)],
-        [answer('b', 3)],
-        [answer('c', 0)],
-      ]);
-    },
+const ana = (position: number, at = 0): Query => ({ user: 'Ana', position, at });
+
+/** Runs the queries in virtual time, which passes only while all of them wait. */
+async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Promise<void> {
+  let [now, checkpoint, calls, callsAtThisTime] = [0, firstCheckpoint, 0, 0];
+  let waits: { seen: number; until: number; resume: () => void }[] = [];
+  const responses = new Map<Query, { result: QueryResult; at: number }>();
+  const errors: unknown[] = [];
+
+  function resumeWaits() {
+    const isOver = ({ seen, until }: (typeof waits)[number]) => seen !== checkpoint || until <= now;
+    for (const wait of waits.filter(isOver)) wait.resume();
+    waits = waits.filter((wait) => !isOver(wait));
+  }
+  function advanceTo(position: number) {
+    checkpoint = position;
+    recordStep(`At ${now} ms, the checkpoint reaches ${position}`);
+  }
+  function afterCall<Result>(result: Result): Result {
+    assert(
+      ++callsAtThisTime <= 40,
+      'One page load floods the read model with calls, without a pause. Wait with `waitForChange`, and pass it the checkpoint that you read last.',
+    );
+    if (++calls === catchUpAfterCall) advanceTo(Math.max(...queries.map(({ position }) => position)));
+    resumeWaits();
+    return result;
+  }
+  /** Lets the solution run until it makes no more calls. */
+  async function settle() {
+    for (let seen = -1; seen !== calls;) {
+      seen = calls;
+      for (let microtask = 0; microtask < 100; microtask++) await undefined;
+    }
+    if (errors.length > 0) throw errors[0];
+  }
+
+  const server = createProcess(
+    (connect) =>
+      new UserDirectory(
+        connect('readModel', {
+          readCheckpoint: () => afterCall(checkpoint),
+          readAddress(user: string) {
+            const move = queries.find((query) => query.user === user);
+            return afterCall(move && checkpoint >= move.position ? 'Bonn' : 'Berlin');
+          },
+          waitForChange: (seen: number, timeoutMs: number) =>
+            new Promise<void>((resume) => {
+              // Even a timeout of 0 takes a moment, as it would on a real clock.
+              waits.push({ seen, until: now + (timeoutMs >= 1 ? timeoutMs : 1), resume });
+              afterCall(undefined);
+            }),
+        }),
+        { now: () => clockAtStart + now },
+      ),
   );
 
-  it(
-    'waits if the view is too old, and is answered when its version arrives',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Version 4 is older than 5, and does not contain the change that the client wrote.',
-      },
-    },
-    () => {
-      expect(replies(asks('a', 5), shows(4), shows(5))).toEqual([[], [], [answer('a', 5)]]);
-    },
-  );
-
-  it(
-    'is answered by a newer version, too, because the view may skip versions',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'A view processes events in batches. A query that waits for version 5 may see 3, and then 9.',
-      },
-    },
-    () => {
-      expect(replies(asks('a', 5), shows(9))).toEqual([[], [answer('a', 9)]]);
-    },
-  );
-
-  it(
-    'is not answered by a version of another stream',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Version 8 of order 8 says nothing about order 7. Look up the stream of the query.',
-      },
-    },
-    () => {
-      const others = [shows(8, 'order-8'), asks('b', 2, { stream: 'order-9' })];
-      expect({
-        'before its own': told(gate(), asks('a', 5), ...others),
-        'with its own': told(gate(), asks('a', 5), ...others, ...comes(5)),
-      }).toEqual({ 'before its own': [], 'with its own': ['answer a'] });
-    },
-  );
-
-  it(
-    'gets only one reply',
-    {
-      meta: { requirement: 4, hint: 'A query that has its reply no longer waits. Remove it from `waiting`.' },
-    },
-    () => {
-      const late = [at(1600), ...comes(6), at(1_000_000)];
-      const all = told(gate(), asks('a', 3), asks('b', 4), shows(4), asks('c', 6), ...late);
-      expect(all).toEqual(['answer a', 'answer b', 'not-yet c']);
-    },
-  );
-
-  it(
-    'waits only once when it is resent, and keeps its deadline',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'Before you add a query, look for its id in `waiting`. Its timeout started when it first arrived.',
-      },
-    },
-    () => {
-      const before = [asks('a', 5), asks('b', 5), at(1300)];
-      expect(follow(gate(), ...before, asks('a', 5)).gate).toEqual(follow(gate(), ...before).gate);
-    },
-  );
-
-  it(
-    'is answered in arrival order',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'Add new queries at the end of `waiting`, and go through the list from the front.',
-      },
-    },
-    () => {
-      const three = [asks('c', 5), asks('a', 5, { patience: 700 }), asks('b', 5, { patience: 600 })];
-      expect(told(gate(), ...three, ...comes(5))).toEqual(['answer c', 'answer a', 'answer b']);
-    },
-  );
-
-  it(
-    'is a different query if it has a different id, even with the same content',
-    { meta: { requirement: 4, hint: 'Two clients may wait for the same version. Each needs a reply.' } },
-    () => {
-      const both = told(gate(), asks('a', 5), asks('b', 5), ...comes(5));
-      expect(both.sort()).toEqual(['answer a', 'answer b']);
-    },
-  );
-});
-
-describe('a timeout', { meta: { requirement: 3 } }, () => {
-  it(
-    'expires exactly on time, with a reply that includes the current version',
-    {
-      meta: {
-        hint: 'When the query arrives, store its deadline. Reply `not-yet` at exactly that time, not later. If the timeout is 0, do not wait for a `tick`.',
-      },
-    },
-    () => {
-      expect({
-        'of 500 ms': replies(asks('a', 7), shows(4), at(1499), at(1500)),
-        'of 0 ms': replies(asks('a', 7, { patience: 0 })),
-      }).toEqual({ 'of 500 ms': [[], [], [], [notYet('a', 4)]], 'of 0 ms': [[notYet('a', 3)]] });
-    },
-  );
-
-  it(
-    'belongs to one query: the others continue to wait',
-    { meta: { hint: 'Compare the time with each query’s deadline. The other queries continue to wait.' } },
-    () => {
-      const all = told(gate(), asks('a', 9), asks('b', 5, { patience: 900 }), at(1600), ...comes(5));
-      expect(all.filter((each) => each.endsWith('b'))).toEqual(['answer b']);
-    },
-  );
-
-  it(
-    'does not restart when the view advances or another query arrives',
-    {
-      meta: {
-        hint: 'Otherwise a view that never catches up would keep its readers waiting forever. Set the deadline only once, when the query arrives.',
-      },
-    },
-    () => {
-      const all = told(gate(), asks('a', 7), at(1400), shows(4), asks('b', 8), at(1600));
-      expect(all).toContain('not-yet a');
-    },
-  );
-
-  it(
-    'is never longer than `longest`',
-    { meta: { hint: 'Use the smaller of the two. A query that waits forever holds a connection forever.' } },
-    () => {
-      const waits = follow(gate(), asks('a', 7, { patience: Infinity })).gate;
-      expect({
-        'just before': told(waits, at(1000 + longest - 1)),
-        'just after': told(waits, at(1000 + longest + 1)),
-      }).toEqual({ 'just before': [], 'just after': ['not-yet a'] });
-    },
-  );
-});
-
-describe('the gate', () => {
-  it(
-    'requests a tick at the earliest deadline, and none if no query is waiting',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'Return the earliest deadline in `waiting`, or null if it is empty. `Math.min()` of nothing is Infinity.',
-      },
-    },
-    () => {
-      const one = follow(gate(), asks('a', 9, { patience: 700 })).gate;
-      const two = follow(one, asks('b', 6)).gate;
-      const answered = follow(gate(), asks('a', 5), ...comes(5)).gate;
-      expect({
-        'nobody has asked': wakeAt(gate()),
-        'one waits until 1700': wakeAt(one),
-        'another waits until 1500': wakeAt(two),
-        'the only one is answered': wakeAt(answered),
-      }).toEqual({
-        'nobody has asked': null,
-        'one waits until 1700': 1700,
-        'another waits until 1500': 1500,
-        'the only one is answered': null,
-      });
-    },
-  );
-
-  it(
-    'remembers which version the view shows of each stream',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'Copy `versions`, and change only the version of one stream. Time changes none.',
-      },
-    },
-    () => {
-      /** The view already has version 3 of order 7, so this query never waits. */
-      const afterwards = (happening: Happening) =>
-        told(gate(), asks('a', 1, { stream: 'order-8' }), happening, asks('b', 3)).filter((each) =>
-          each.endsWith('b'),
-        );
-      expect({
-        'after another stream has advanced': afterwards(shows(1, 'order-8')),
-        'after a timeout': afterwards(at(1600)),
-      }).toEqual({
-        'after another stream has advanced': ['answer b'],
-        'after a timeout': ['answer b'],
-      });
-    },
-  );
-
-  it(
-    'ignores a time that is earlier than the last one',
-    { meta: { requirement: 5, hint: 'Clocks can be set back. Keep the later of the two times.' } },
-    () => {
-      const { gate: back } = follow(gate(), at(1200), at(400), asks('a', 7));
-      expect({ 'at 900': told(back, at(900)), 'at 1800': told(back, at(1800)) }).toEqual({
-        'at 900': [],
-        'at 1800': ['not-yet a'],
-      });
-    },
-  );
-
-  it(
-    'ignores a version that is older than the one it knows',
-    {
-      meta: {
-        requirement: 6,
-        hint: 'An older `advanced` may come late. Keep the higher of the two versions.',
-      },
-    },
-    () => {
-      expect(told(gate(), ...comes(6), shows(4), asks('a', 6))).toEqual(['answer a']);
-    },
-  );
-
-  it(
-    'is not mutated: each function returns a new one',
-    {
-      meta: {
-        requirement: 7,
-        hint: 'Build a new gate with new lists. Do not add to the lists that you are given, or remove from them.',
-      },
-    },
-    () => {
-      const before = follow(gate(), asks('a', 5), asks('b', 6)).gate;
-      for (const happening of [asks('c', 7), asks('c', 1), shows(5), shows(1, 'order-8'), at(1500)]) {
-        const same = structuredClone(before);
-        happening(same);
-        expect(same).toEqual(before);
-      }
-    },
-  );
-});
-
-edgeCase(
-  'a version is remembered after thousands of other streams have advanced',
-  {
-    meta: {
-      requirement: 6,
-      hint: 'Keep the version of every stream. If you evict one, the gate waits for a version that the view already has.',
-    },
-  },
-  () => {
-    const others = Array.from({ length: longHistory }, (_, nth) => [`user-${nth}`, 1] as const);
-    const busy = { ...gate(), versions: { ...gate().versions, ...Object.fromEntries(others) } };
-    const later = tick(advanced(busy, 'order-8', 1).gate, 1e12).gate;
-    if (asks('a', 3)(later).replies[0]?.kind !== 'answer')
-      expect.fail(
-        `The view is at version 3 of order-7, but the gate forgot that after ${longHistory} other streams had advanced. Keep the version of every stream.`,
+  function checkResponse(query: Query) {
+    const { user, position, at } = query;
+    const reachedAt = position <= firstCheckpoint ? 0 : progress.find(([, each]) => each >= position)?.[0];
+    const readyAt = Math.max(at, reachedAt ?? Infinity);
+    const response = responses.get(query);
+    const [status, waited] = [response?.result?.status, (response?.at ?? now) - at];
+    if (response?.result?.status === 'ok') {
+      const { address } = response.result;
+      assert(
+        address === 'Bonn',
+        typeof address === 'string'
+          ? `${user} has moved to Bonn, but the page shows ${address}.`
+          : `${user}’s page shows no address, because \`address\` isn’t a string. Is an \`await\` missing?`,
       );
-  },
-);
+    }
+    if (catchUpAfterCall === undefined && readyAt < at + maxWaitMs)
+      assert(
+        at + waited <= readyAt + toleranceMs,
+        `${user}’s address was ready after ${readyAt - at} ms, but the page was still loading after ${waited} ms.`,
+      );
+    assert(
+      response && waited <= maxWaitMs + toleranceMs,
+      `${user}’s page was still loading after ${waited} ms, although a query can wait only ${maxWaitMs} ms.`,
+    );
+    if (status === 'ok') return;
+    assert(
+      status === 'not-yet',
+      `${user}’s page can’t show the result \`${JSON.stringify(response.result)}\`.`,
+    );
+    assert(
+      waited >= maxWaitMs - toleranceMs,
+      `${user} was told 'not-yet' after only ${waited} ms, although a query can wait ${maxWaitMs} ms.`,
+    );
+  }
 
-edgeCase(
-  'a resent query with an empty ID gets one reply',
+  clearHistory();
+  await server.run(`The read model is at checkpoint ${firstCheckpoint}`, async (directory) => {
+    const end = Math.max(...queries.map(({ at }) => at)) + 3 * maxWaitMs;
+    while (responses.size < queries.length && now < end) {
+      callsAtThisTime = 0;
+      for (const [at, position] of progress) if (at === now && position > checkpoint) advanceTo(position);
+      resumeWaits();
+      for (const query of queries.filter(({ at }) => at === now)) {
+        recordStep(`At ${now} ms, ${query.user}’s query arrives with position ${query.position}`);
+        Promise.resolve(directory.getAddress(query.user, query.position)).then(
+          (result) => {
+            recordStep(`At ${now} ms, ${query.user} gets \`${JSON.stringify(result)}\``);
+            responses.set(query, { result, at: now });
+          },
+          (error: unknown) => errors.push(error),
+        );
+      }
+      await settle();
+      const times = [
+        ...progress.map(([at]) => at),
+        ...queries.map(({ at }) => at),
+        ...waits.map(({ until }) => until),
+      ];
+      now = Math.min(end, ...times.filter((time) => time > now));
+    }
+  });
+  queries.forEach(checkResponse);
+}
+
+dependentTest(
+  'responds immediately if the read model has the write',
   {
     meta: {
-      requirement: 4,
-      hint: "An empty string is falsy, but it's an ID like any other. Compare IDs with `===`.",
+      requirement: 2,
+      hint: [
+        'Is there anything to wait for if the checkpoint is already at the position, or beyond it?',
+        'Read the checkpoint first. If it’s at least `minPosition`, read the address and return it.',
+      ],
     },
   },
-  () => {
-    expect(
-      told(gate(), asks('', 4), asks('', 4), shows(4)),
-      'Both have the same ID, so they are one query',
-    ).toHaveLength(1);
+  async () => {
+    for (const position of [10, 7, 0]) await check({ queries: [ana(position)] });
   },
 );
 
-defineRandomizedTest();
+dependentTest(
+  'waits until the read model has the write',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        '`waitForChange` returns at any change. Does that mean that Ana’s write has been applied?',
+        'Wait in a loop, and read the checkpoint again each time, until it’s at least `minPosition`.',
+      ],
+    },
+  },
+  async () => {
+    await check({ queries: [ana(11)], progress: [[300, 11]] });
+    await check({
+      queries: [ana(13)],
+      progress: [
+        [150, 11],
+        [300, 12],
+        [1700, 15],
+      ],
+    });
+  },
+);
+
+dependentTest(
+  'gives up when the read model has stopped',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'What ends the wait if the checkpoint never changes, and what should Ana see then?',
+        'Compute a deadline from `this.clock.now()`, and return `not-yet` when it has passed.',
+      ],
+    },
+  },
+  () => check({ queries: [ana(12)] }),
+);
+
+dependentTest(
+  'gives up on time when the read model advances too slowly',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Look at the timeouts in the list. How much of Ana’s time was left at each call?',
+        'Set the deadline once, and pass `waitForChange` only the time that remains until then.',
+      ],
+    },
+  },
+  () =>
+    check({
+      queries: [ana(20)],
+      progress: [
+        [700, 11],
+        [1500, 12],
+        [2900, 13],
+        [4000, 14],
+      ],
+    }),
+);
+
+dependentTest(
+  'keeps waiting while a busy read model works through a backlog',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'A wait can end long before its timeout. Does your code measure the time with `this.clock.now()`, or count its waits?',
+    },
+  },
+  () =>
+    check({
+      queries: [ana(35)],
+      progress: Array.from({ length: 25 }, (_, index) => [10 * (index + 1), 11 + index] as const),
+    }),
+);
+
+dependentTest(
+  'doesn’t return a stale address when the read model advances between two calls',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Find the step at which the checkpoint moves. Was the address read before it or after it?',
+        'Read the address only after you’ve seen a checkpoint that is high enough.',
+      ],
+    },
+  },
+  async () => {
+    for (const catchUpAfterCall of [1, 2, 3]) await check({ queries: [ana(11)], catchUpAfterCall });
+    for (const catchUpAfterCall of [3, 4, 5, 6])
+      await check({ queries: [ana(12)], progress: [[100, 11]], catchUpAfterCall });
+  },
+);
+
+dependentTest(
+  'gives each query its own position and deadline',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'One instance serves all queries. Is anything about a single query stored in a field? Use local variables.',
+    },
+  },
+  () =>
+    check({
+      queries: [ana(20), { user: 'Bob', position: 11, at: 500 }, { user: 'Cem', position: 12, at: 1500 }],
+      progress: [
+        [900, 11],
+        [3000, 12],
+      ],
+    }),
+);
