@@ -15,7 +15,7 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 
 /** How many states the model checker explores for each reference solution. */
 const expectedStates: Readonly<Record<string, number>> = {
-  'beyond-the-log/fencing': 9_747,
+  'beyond-the-log/fencing': 9_779,
   'raft/append-entries': 12_551,
   'raft/client-sessions': 19_943,
   'raft/request-vote': 10_201,

@@ -22,7 +22,10 @@ function resultsOf(...events: RunEvent[]): (ModelCheckReport | string)[] {
 }
 
 it('returns the shortest counterexample, and ignores malformed results', () => {
-  const result = modelCheck(exercise, { begin: (member: object) => ({ ...member, jobs: [] }) });
+  class PriceDatabase {
+    read = () => 'rejected';
+  }
+  const result = modelCheck(exercise, { PriceDatabase });
   const broken = result.broken!;
   expect(resultsOf({ kind: 'result', value: broken }, { kind: 'result', value: result }, finished)).toEqual([
     { ...result, broken: { ...broken, causes: narrateTrace(broken.trace) } },

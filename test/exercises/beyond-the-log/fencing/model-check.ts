@@ -1,222 +1,136 @@
-import {
-  begin,
-  handle,
-  nextRequest,
-  onReply,
-  type Member,
-  type Reply,
-  type Request,
-  type Stored,
-  type Term,
-} from '#solution/beyond-the-log/fencing';
-import { persist, send, WorldError, type NodeId, type Program, type StepResult } from '#course/sim';
+import { PriceDatabase } from '#solution/beyond-the-log/fencing';
+import { persist, send, type Program } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
 
-const reference = { handle, begin, nextRequest, onReply };
+/** A read, or with `euros` a write. */
+interface Request {
+  readonly kind: 'read' | 'write';
+  readonly token: number;
+  readonly euros?: number;
+}
 
-type Message =
-  /** From the other members of the cluster. */
-  | { readonly kind: 'elected'; readonly term: Term }
-  /** From a client: write a price. */
-  | { readonly kind: 'price'; readonly of: string }
-  | Request
-  | { readonly kind: 'reply'; readonly to: Request; readonly reply: Reply };
-
+type Result = number | 'written' | 'rejected';
+type Message = Request | { readonly kind: 'response'; readonly result: Result };
 type AnyProgram = Program<unknown, unknown>;
 
+const [oldPrice, typo] = [100, 10];
+
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'two leader changes',
-  within: 'two members, three prices',
+  of: 'a leader change',
+  within: 'two leaders, one crash, one duplicated message',
   worlds(own, onFallback) {
-    const solution = withReferenceFallback(own, reference, onFallback);
-    const member = memberWith(solution) as AnyProgram;
-    const world = (
-      messages: readonly (readonly [NodeId, Message])[],
-      rest: Partial<ModelInstance>,
-    ): ModelInstance => ({
+    const Own = own['PriceDatabase'] as typeof PriceDatabase | undefined;
+    const { PriceDatabase: handle } = withReferenceFallback(
+      { PriceDatabase: Own && replayWith(Own) },
+      { PriceDatabase: replayWith(PriceDatabase) },
+      onFallback,
+    );
+    const world = (correctedPrice: number, firstRequest: Request['kind']): ModelInstance => ({
       nodes: {
-        Ada: member,
-        database: databaseWith(solution) as AnyProgram,
-        Bo: member,
-        others: sendAtStart(messages),
+        n1: leader(1, typo, 'read') as AnyProgram,
+        database: database(handle) as AnyProgram,
+        n2: leader(2, correctedPrice, firstRequest) as AnyProgram,
       },
-      past,
-      broken: (at) => (at.past as WriteHistory).wrong,
-      ...rest,
+      canCrashMidStep: true,
+      faults: { crashes: { database: 1 }, copies: 1 },
+      broken: (at) => findViolation(at, correctedPrice),
     });
-    const lamp = { kind: 'price', of: 'lamp' } as const;
-    const desk = { kind: 'price', of: 'desk' } as const;
-    const bo = ['Bo', { kind: 'elected', term: 10 }] as const;
-    const again = ['Ada', { kind: 'elected', term: 11 }] as const;
-    const safetyAndCompletion = (at: GlobalState) =>
-      (at.past as WriteHistory).wrong ?? findUnwrittenPrice(at);
-    return [
-      world([['Ada', lamp], ['Ada', desk], bo, ['Bo', lamp], ['Bo', desk]], { broken: safetyAndCompletion }),
-      world(
-        [
-          ['Ada', lamp],
-          ['Ada', lamp],
-          ['Ada', lamp],
-        ],
-        { broken: safetyAndCompletion },
-      ),
-      world([['Ada', lamp], ['Ada', lamp], bo, ['Bo', desk], again], { broken: safetyAndCompletion }),
-      world([['Ada', lamp], bo, ['Bo', lamp]], {
-        canCrashMidStep: true,
-        faults: { crashes: { database: 1 }, copies: 1 },
-      }),
-    ];
+    return [world(oldPrice, 'write'), world(oldPrice, 'read'), world(110, 'write'), world(110, 'read')];
   },
 };
 
-const sendAtStart = (messages: readonly (readonly [NodeId, Message])[]): AnyProgram => ({
-  init: () => null,
-  step: (state, { kind }) => ({
-    state,
-    effects: kind === 'start' ? messages.map(([to, message]) => send(to, message)) : [],
-  }),
-});
+function findViolation({ nodes }: GlobalState, correctedPrice: number): string | null {
+  const { status } = nodes['n2']!.state as Leader;
+  if (status === 'rejected') return 'n2 is the latest leader, but the database rejected its request.';
+  const { replacedPrice } = nodes['database']!.state as Database;
+  if (replacedPrice === correctedPrice && correctedPrice !== oldPrice)
+    return `n1 replaced n2’s price of €${correctedPrice} with €${typo}.`;
+  const price = nodes['database']!.disk['price'] ?? oldPrice;
+  return status === 'finished' && price !== correctedPrice
+    ? `n2 has finished its job, but the lamp costs €${String(price)} instead of €${correctedPrice}.`
+    : null;
+}
+
+interface Leader {
+  readonly status: 'reading' | 'writing' | 'finished' | 'rejected';
+}
+
+/** The price job: it writes the supplier's price, unless it has read that the database already has it. */
+function leader(token: number, euros: number, firstRequest: Request['kind']): Program<Leader, Message> {
+  const request = (kind: Request['kind']) => ({
+    state: { status: kind === 'read' ? 'reading' : 'writing' } as const,
+    effects: [send('database', { kind, token, ...(kind === 'write' && { euros }) })],
+  });
+  return {
+    init: () => request(firstRequest).state,
+    step(state, input) {
+      if (input.kind === 'start') return request(firstRequest);
+      if (input.kind !== 'message' || input.message.kind !== 'response') return { state, effects: [] };
+      const { result } = input.message;
+      if (result === 'rejected') return { state: { status: 'rejected' }, effects: [] };
+      if (result !== 'written' && state.status !== 'reading') return { state, effects: [] };
+      if (result === 'written' || result === euros) return { state: { status: 'finished' }, effects: [] };
+      return request('write');
+    },
+  };
+}
+
+interface DiskContents {
+  readonly price: number;
+  readonly token: number;
+}
 
 interface Database {
-  readonly stored: Stored;
+  readonly diskAtStart: DiskContents;
+  /** Those since the start. */
+  readonly requests: readonly Request[];
+  /** The price that the typo replaced in the latest request, if it did. */
+  readonly replacedPrice: number | null;
 }
 
-const databaseWith = ({ handle }: typeof reference): Program<Database, Message> => ({
-  init: () => ({ stored: { token: 0, values: {} } }),
-  step(before, input) {
-    if (input.kind === 'start')
-      return { state: (input.disk['database'] as Database | undefined) ?? before, effects: [] };
-    if (input.kind !== 'message') return { state: before, effects: [] };
-    const request = input.message as Request;
-    let { stored } = before;
-    const effects = handle(stored, request).map((effect) => {
-      if (effect.kind === 'reply')
-        return send(input.from, { kind: 'reply', to: request, reply: effect.reply } as const);
-      stored = { ...stored, ...effect.fields };
-      return persist('database', { stored });
+/**
+ * A node's state has to be plain data, so each step replays the requests into a new instance. Returns what the
+ * last request found, saved and returned.
+ */
+const replayWith =
+  (Class: typeof PriceDatabase) => (diskAtStart: DiskContents, requests: readonly Request[]) => {
+    const disk = { ...diskAtStart };
+    const last = { priceBefore: disk.price, saves: [] as [string, number][], result: 'rejected' as Result };
+    const save = (key: keyof DiskContents) => (value: number) =>
+      void last.saves.push([key, (disk[key] = value)]);
+    const instance = new Class({
+      loadPrice: () => disk.price,
+      savePrice: save('price'),
+      loadToken: () => disk.token,
+      saveToken: save('token'),
     });
-    return { state: { stored }, effects };
-  },
+    for (const { token, euros } of requests) {
+      [last.priceBefore, last.saves] = [disk.price, []];
+      last.result = euros === undefined ? instance.read(token) : instance.write(token, euros);
+    }
+    return { ...last, priceAfter: disk.price };
+  };
+
+const started = (disk: Partial<DiskContents>): Database => ({
+  diskAtStart: { price: oldPrice, token: 0, ...disk },
+  requests: [],
+  replacedPrice: null,
 });
 
-interface MemberNodeState {
-  readonly name: NodeId;
-  readonly member: Member;
-  /** The request that's awaiting a reply. */
-  readonly asked: Request | null;
-  /** The expected term and leadership, against which the learner's `member` is checked. */
-  readonly term: Term;
-  readonly leads: boolean;
-  /** The latest price that it set for each item, in its latest term as leader. */
-  readonly prices: Readonly<Record<string, string>>;
-  readonly decided: number;
-  /** The latest term in which the database accepted one of its requests. */
-  readonly answered: Term;
-}
-
-/** A cluster member. Ada starts as leader of term 9. A new leader reads before it writes. */
-const memberWith = ({ begin, nextRequest, onReply }: typeof reference): Program<MemberNodeState, Message> => {
-  const sendNextRequest = (state: MemberNodeState): StepResult<MemberNodeState, Message> => {
-    const request = state.asked ? null : nextRequest(state.member);
-    return request === null
-      ? { state, effects: [] }
-      : { state: { ...state, asked: request }, effects: [send('database', request)] };
-  };
-  return {
-    init(self) {
-      const leads = self === 'Ada';
-      const term = leads ? 9 : 0;
-      const member = { currentTerm: term, isLeader: leads, jobs: [] };
-      return { name: self, member, asked: null, term, leads, prices: {}, decided: 0, answered: 0 };
-    },
-    step(before, input) {
-      if (input.kind !== 'message') return { state: before, effects: [] };
-      const { message } = input;
-      if (message.kind === 'elected') {
-        const { term } = message;
-        if (term <= before.term) return { state: before, effects: [] };
-        const member = { ...before.member, currentTerm: term, isLeader: true };
-        const state = { ...before, member, term, leads: true, prices: {} };
-        const read = { kind: 'read', token: term, key: 'lamp' } as const;
-        return { state, effects: [send('database', read)] };
-      }
-      if (message.kind === 'price') {
-        const decided = before.decided + 1;
-        const price = `€${decided}0 of term ${before.leads ? before.term : 0}`;
-        const prices = before.leads ? { ...before.prices, [message.of]: price } : before.prices;
-        return sendNextRequest({
-          ...before,
-          member: begin(before.member, message.of, price),
-          prices,
-          decided,
-        });
-      }
-      if (message.kind !== 'reply') return { state: before, effects: [] };
-      const { to, reply } = message;
-      const isExpected = to.kind === 'read' || JSON.stringify(to) === JSON.stringify(before.asked);
-      if (!isExpected) return { state: before, effects: [] };
-      const token = reply.kind === 'refused' ? reply.token : 0;
-      const known = {
-        ...before,
-        term: Math.max(before.term, token),
-        leads: before.leads && token <= before.term,
-        answered: reply.kind === 'refused' ? before.answered : Math.max(before.answered, to.token),
-      };
-      if (reply.kind === 'refused' && reply.token <= to.token)
-        throw new WorldError(
-          `The database rejects token ${to.token} because it has seen token ${reply.token}.`,
-        );
-      if (to.kind === 'read') return { state: { ...before, answered: known.answered }, effects: [] };
-      const member = onReply(before.member, reply);
-      if (member.isLeader !== known.leads || member.currentTerm !== known.term)
-        throw new WorldError(
-          `${known.leads ? before.name : 'Another member'} is the leader of term ${known.term}, but ${before.name} believes that ${member.isLeader ? 'it leads' : 'another member leads'} term ${member.currentTerm}.`,
-        );
-      if (reply.kind === 'written' && member.jobs.some(({ value }) => value === to.value))
-        throw new WorldError(`The database has written “${to.value}”, and ${before.name} writes it again.`);
-      return sendNextRequest({ ...known, member, asked: null });
-    },
-  };
-};
-
-interface WriteHistory {
-  readonly values: Stored['values'];
-  /** The latest term in which a leader has read from or written to the database. */
-  readonly latest: Term;
-  readonly wrong: string | null;
-}
-
-const termOf = (price: string): Term => Number(price.split(' ').at(-1));
-
-const past: NonNullable<ModelInstance['past']> = {
-  start: { values: {}, latest: 0, wrong: null } satisfies WriteHistory,
-  add(past, nodes) {
-    const before = past as WriteHistory;
-    const { values } = (nodes['database']!.state as Database).stored;
-    const written = Object.keys(values).filter((key) => values[key] !== before.values[key]);
-    const terms = written.map((key) => termOf(values[key]!));
-    const answered = ['Ada', 'Bo'].map((name) => (nodes[name]!.state as MemberNodeState).answered);
-    const latest = Math.max(before.latest, ...terms, ...answered);
-    const old = written.find((key) => termOf(values[key]!) < before.latest);
-    const wrong = terms.includes(0)
-      ? 'A member wrote a price, but wasn’t the leader when it started the job.'
-      : old === undefined
-        ? null
-        : `The ${old} has a price of term ${termOf(values[old]!)} again, after the leader of term ${before.latest} has used the database.`;
-    return written.length === 0 && latest === before.latest
-      ? before
-      : { values, latest, wrong: before.wrong ?? wrong };
+const database = (handle: ReturnType<typeof replayWith>): Program<Database, Message> => ({
+  init: () => started({}),
+  step(state, input) {
+    if (input.kind === 'start') return { state: started(input.disk), effects: [] };
+    if (input.kind !== 'message' || input.message.kind === 'response') return { state, effects: [] };
+    const requests = [...state.requests, input.message];
+    const { priceBefore, priceAfter, saves, result } = handle(state.diskAtStart, requests);
+    return {
+      state: { ...state, requests, replacedPrice: priceAfter === typo ? priceBefore : null },
+      effects: [
+        ...saves.map(([key, value]) => persist(key, value)),
+        send(input.from, { kind: 'response', result }),
+      ],
+    };
   },
-};
-
-/** Reports a price of the latest leader that isn't in the database after all messages were delivered. */
-function findUnwrittenPrice({ nodes, packets }: GlobalState): string | null {
-  if (packets.length > 0) return null;
-  const { values } = (nodes['database']!.state as Database).stored;
-  const members = ['Ada', 'Bo'].map((name) => nodes[name]!.state as MemberNodeState);
-  const latest = Math.max(...members.map(({ term }) => term));
-  const leader = members.find(({ term, leads }) => leads && term === latest);
-  const missing = Object.entries(leader?.prices ?? {}).find(([key, price]) => values[key] !== price);
-  return missing ? `All messages were delivered, but the ${missing[0]} doesn’t have the latest price.` : null;
-}
+});
