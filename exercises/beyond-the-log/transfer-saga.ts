@@ -1,88 +1,67 @@
 /**
- * Write a saga that transfers money between accounts in different groups. A
- * group is one shard: a cluster with its own log.
+ * Ana, whose account is in Berlin, sends €30 to Ben in Paris. Each shard commits
+ * only its own step, and between the two, the money is in neither account.
+ * Write the coordinator, which must never lose or create money.
  *
- * The coordinator sends each step to one group, which applies or rejects it and
- * responds with the outcome. Messages can be lost, delayed or duplicated, so
- * the coordinator retries a step until it knows the outcome.
+ * ```text
+ * both have €100, transfer of €30, Ana is debited, a crash, recover()
+ *   → Ana has €70, and Ben has €130
+ * ```
  *
- * - A transfer debits the sender, then credits the recipient. If the credit is
- *   rejected, it refunds the sender. A refund always succeeds, because an
- *   account can't be closed during a transfer.
- * - A group applies each step once, and detects duplicates by `id`. For a
- *   duplicate, it changes nothing and returns the original outcome, even if it
- *   would now decide differently. A duplicate can arrive after any number of
- *   other steps.
- * - A group rejects a step (`'refused'`) if the account is unknown or the
- *   balance would go below 0. It records that outcome too.
- * - Different steps have different IDs, within a transfer and across transfers.
- *   Each transfer has a unique `id`. A step keeps its ID when it's retried.
- * - The coordinator ignores responses to any step but the current one.
- * - Don't mutate the arguments. Both sides persist what you return before they
- *   send anything, and can crash at any time.
+ * - Move the money only if the sender has it. Otherwise, the debit is rejected.
+ * - Refund the sender if the recipient's account is closed. A refund is never
+ *   rejected.
+ * - Finish the transfer despite timeouts. Every shard responds eventually, and
+ *   you don't need a delay between calls.
+ * - Survive a crash after any call. After `recover`, each transfer is complete
+ *   or undone. One that had finished before the crash isn't resumed.
  */
 // Lesson: docs/06-beyond-the-log/04-sagas/index.mdx
 import { unfinished } from '#course/unfinished';
 
-export interface Step {
-  /** Any string. */
-  readonly id: string;
-  readonly account: string;
-  /** Negative for a debit. */
-  readonly cents: number;
-}
-
-export type Outcome = 'done' | 'refused';
-
-/** A group's persistent state. */
-export interface Group {
-  /** Account → cents. */
-  readonly balances: Readonly<Record<string, number>>;
-  /** Step ID → its outcome. */
-  readonly outcomes: Readonly<Record<string, Outcome>>;
-}
-
-/** Handles a step in a group. */
-export function carryOut(
-  group: Group,
-  step: Step,
-): { readonly group: Group; readonly outcome: Outcome } {
-  unfinished('return the recorded outcome, or decide and record it');
-}
-
-export type Phase =
-  /** The sender has to be debited. */
-  | 'take'
-  /** The debit succeeded, and the recipient has to be credited. */
-  | 'add'
-  /** The credit was rejected, and the sender has to be refunded. */
-  | 'give-back'
-  /** The final phases: completed, debit rejected, and refunded. */
-  | 'transferred'
-  | 'refused'
-  | 'given-back';
-
-/** The coordinator's persistent state for one transfer. */
 export interface Transfer {
-  readonly id: string;
-  readonly from: string;
-  readonly to: string;
-  /** More than 0. */
-  readonly cents: number;
-  /** Initially `take`. */
-  readonly phase: Phase;
+  id: string; // unique
+  from: string;
+  to: string;
+  euros: number;
+  phase?: string; // yours to use, if you need it
 }
 
-/** The step to send now, or null if the transfer has ended. */
-export function stepOf(transfer: Transfer): Step | null {
-  unfinished('build the step for this phase, with a unique ID');
+/** After a timeout, the step may or may not have been executed. */
+export type Outcome = 'done' | 'rejected' | 'timeout';
+
+/**
+ * Sends a step to the account's shard, which has many accounts. For a step ID
+ * that it has seen, a shard does nothing and returns the recorded outcome.
+ */
+export interface Shards {
+  debit(stepId: string, account: string, euros: number): Promise<Outcome>;
+  credit(stepId: string, account: string, euros: number): Promise<Outcome>;
 }
 
-/** Handles a response to the step `stepId` in the coordinator. */
-export function onOutcome(
-  transfer: Transfer,
-  stepId: string,
-  outcome: Outcome,
-): Transfer {
-  unfinished('ignore other steps\' responses, and choose the next phase');
+/** The coordinator's disk. Its fields don't survive a crash, but this does. */
+export interface Store {
+  save(transfer: Transfer): Promise<void>; // replaces one with the same ID
+  delete(transferId: string): Promise<void>;
+  readAll(): Promise<Transfer[]>;
+}
+
+export class Coordinator {
+  private shards: Shards;
+  private store: Store;
+
+  constructor(shards: Shards, store: Store) {
+    this.shards = shards;
+    this.store = store;
+  }
+
+  /** Returns when the transfer has finished. Several can run concurrently. */
+  async transfer(transfer: Transfer): Promise<void> {
+    unfinished('run the transfer to its end');
+  }
+
+  /** Runs after each restart, before any new transfer. */
+  async recover(): Promise<void> {
+    unfinished('finish the transfers that a crash interrupted');
+  }
 }

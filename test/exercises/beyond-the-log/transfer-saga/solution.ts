@@ -1,124 +1,92 @@
 /**
- * Write a saga that transfers money between accounts in different groups. A
- * group is one shard: a cluster with its own log.
+ * Ana, whose account is in Berlin, sends €30 to Ben in Paris. Each shard commits
+ * only its own step, and between the two, the money is in neither account.
+ * Write the coordinator, which must never lose or create money.
  *
- * The coordinator sends each step to one group, which applies or rejects it and
- * responds with the outcome. Messages can be lost, delayed or duplicated, so
- * the coordinator retries a step until it knows the outcome.
+ * ```text
+ * both have €100, transfer of €30, Ana is debited, a crash, recover()
+ *   → Ana has €70, and Ben has €130
+ * ```
  *
- * - A transfer debits the sender, then credits the recipient. If the credit is
- *   rejected, it refunds the sender. A refund always succeeds, because an
- *   account can't be closed during a transfer.
- * - A group applies each step once, and detects duplicates by `id`. For a
- *   duplicate, it changes nothing and returns the original outcome, even if it
- *   would now decide differently. A duplicate can arrive after any number of
- *   other steps.
- * - A group rejects a step (`'refused'`) if the account is unknown or the
- *   balance would go below 0. It records that outcome too.
- * - Different steps have different IDs, within a transfer and across transfers.
- *   Each transfer has a unique `id`. A step keeps its ID when it's retried.
- * - The coordinator ignores responses to any step but the current one.
- * - Don't mutate the arguments. Both sides persist what you return before they
- *   send anything, and can crash at any time.
+ * - Move the money only if the sender has it. Otherwise, the debit is rejected.
+ * - Refund the sender if the recipient's account is closed. A refund is never
+ *   rejected.
+ * - Finish the transfer despite timeouts. Every shard responds eventually, and
+ *   you don't need a delay between calls.
+ * - Survive a crash after any call. After `recover`, each transfer is complete
+ *   or undone. One that had finished before the crash isn't resumed.
  */
 
-export interface Step {
-  /** Any string. */
-  readonly id: string;
-  readonly account: string;
-  /** Negative for a debit. */
-  readonly cents: number;
-}
-
-export type Outcome = 'done' | 'refused';
-
-/** A group's persistent state. */
-export interface Group {
-  /** Account → cents. */
-  readonly balances: Readonly<Record<string, number>>;
-  /** Step ID → its outcome. */
-  readonly outcomes: Readonly<Record<string, Outcome>>;
-}
-
-/** Handles a step in a group. */
-export function carryOut(
-  group: Group,
-  step: Step,
-): { readonly group: Group; readonly outcome: Outcome } {
-  // BEGIN SOLUTION: return the recorded outcome, or decide and record it
-  const { id, account, cents } = step;
-  const known = group.outcomes[id];
-  if (known !== undefined) return { group, outcome: known };
-
-  const balance = group.balances[account];
-  const after = (balance ?? 0) + cents;
-  const isPossible = balance !== undefined && after >= 0;
-  const outcome: Outcome = isPossible ? 'done' : 'refused';
-  const balances = isPossible
-    ? { ...group.balances, [account]: after }
-    : group.balances;
-  const outcomes = { ...group.outcomes, [id]: outcome };
-  return { group: { balances, outcomes }, outcome };
-  // END SOLUTION
-}
-
-export type Phase =
-  /** The sender has to be debited. */
-  | 'take'
-  /** The debit succeeded, and the recipient has to be credited. */
-  | 'add'
-  /** The credit was rejected, and the sender has to be refunded. */
-  | 'give-back'
-  /** The final phases: completed, debit rejected, and refunded. */
-  | 'transferred'
-  | 'refused'
-  | 'given-back';
-
-/** The coordinator's persistent state for one transfer. */
 export interface Transfer {
-  readonly id: string;
-  readonly from: string;
-  readonly to: string;
-  /** More than 0. */
-  readonly cents: number;
-  /** Initially `take`. */
-  readonly phase: Phase;
+  id: string; // unique
+  from: string;
+  to: string;
+  euros: number;
+  phase?: string; // yours to use, if you need it
 }
 
-/** The step to send now, or null if the transfer has ended. */
-export function stepOf(transfer: Transfer): Step | null {
-  // BEGIN SOLUTION: build the step for this phase, with a unique ID
-  const { from, to, cents, phase } = transfer;
-  const id = `${transfer.id}: ${phase}`;
-  switch (phase) {
-    case 'take':
-      return { id, account: from, cents: -cents };
-    case 'add':
-      return { id, account: to, cents };
-    case 'give-back':
-      return { id, account: from, cents };
-    default:
-      return null;
+/** After a timeout, the step may or may not have been executed. */
+export type Outcome = 'done' | 'rejected' | 'timeout';
+
+/**
+ * Sends a step to the account's shard, which has many accounts. For a step ID
+ * that it has seen, a shard does nothing and returns the recorded outcome.
+ */
+export interface Shards {
+  debit(stepId: string, account: string, euros: number): Promise<Outcome>;
+  credit(stepId: string, account: string, euros: number): Promise<Outcome>;
+}
+
+/** The coordinator's disk. Its fields don't survive a crash, but this does. */
+export interface Store {
+  save(transfer: Transfer): Promise<void>; // replaces one with the same ID
+  delete(transferId: string): Promise<void>;
+  readAll(): Promise<Transfer[]>;
+}
+
+export class Coordinator {
+  private shards: Shards;
+  private store: Store;
+
+  constructor(shards: Shards, store: Store) {
+    this.shards = shards;
+    this.store = store;
   }
-  // END SOLUTION
-}
 
-/** Handles a response to the step `stepId` in the coordinator. */
-export function onOutcome(
-  transfer: Transfer,
-  stepId: string,
-  outcome: Outcome,
-): Transfer {
-  // BEGIN SOLUTION: ignore other steps' responses, and choose the next phase
-  if (stepOf(transfer)?.id !== stepId) return transfer;
-  const isDone = outcome === 'done';
-  switch (transfer.phase) {
-    case 'take':
-      return { ...transfer, phase: isDone ? 'add' : 'refused' };
-    case 'add':
-      return { ...transfer, phase: isDone ? 'transferred' : 'give-back' };
-    default:
-      return { ...transfer, phase: 'given-back' };
+  /** Returns when the transfer has finished. Several can run concurrently. */
+  async transfer(transfer: Transfer): Promise<void> {
+    // BEGIN SOLUTION: run the transfer to its end
+    // Every step follows from this record, so saving it persists them all.
+    await this.store.save(transfer);
+    await this.run(transfer);
+    // END SOLUTION
+  }
+
+  /** Runs after each restart, before any new transfer. */
+  async recover(): Promise<void> {
+    // BEGIN SOLUTION: finish the transfers that a crash interrupted
+    // Starting over is safe: a repeated step returns its recorded outcome.
+    for (const transfer of await this.store.readAll()) await this.run(transfer);
+    // END SOLUTION
+  }
+  // BEGIN SOLUTION: add the methods that you need
+  // GIVEN
+
+  private async run({ id, from, to, euros }: Transfer): Promise<void> {
+    const debit = () => this.shards.debit(`${id}/debit`, from, euros);
+    const credit = () => this.shards.credit(`${id}/credit`, to, euros);
+    const refund = () => this.shards.credit(`${id}/refund`, from, euros);
+    if ((await this.retry(debit)) === 'done') {
+      if ((await this.retry(credit)) === 'rejected') await this.retry(refund);
+    }
+    await this.store.delete(id);
+  }
+
+  /** A timeout says nothing about the step, so only a response ends this. */
+  private async retry(step: () => Promise<Outcome>): Promise<Outcome> {
+    let outcome = await step();
+    while (outcome === 'timeout') outcome = await step();
+    return outcome;
   }
   // END SOLUTION
 }

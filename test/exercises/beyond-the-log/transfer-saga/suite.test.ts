@@ -1,284 +1,288 @@
-import { defineRandomizedTest, edgeCase, longHistory } from '#suite';
-import { describe, expect, it } from 'vitest';
 import {
-  carryOut,
-  onOutcome,
-  stepOf,
-  type Group,
-  type Outcome,
-  type Phase,
-  type Step,
-  type Transfer,
-} from '#exercise/beyond-the-log/transfer-saga';
+  clearHistory,
+  createProcess,
+  dependentTest,
+  forEachFault,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
+import { assert } from 'vitest';
+import { Coordinator, type Outcome, type Transfer } from '#exercise/beyond-the-log/transfer-saga';
 
-const group = (balances: Group['balances'], outcomes: Group['outcomes'] = {}): Group => ({
-  balances,
-  outcomes,
-});
-const step = (id: string, account: string, cents: number): Step => ({ id, account, cents });
+/** Dora's account is closed. The others start with €100. */
+const shardOf: Record<string, string> = { Ana: 'Berlin', Cem: 'Berlin', Ben: 'Paris', Dora: 'Paris' };
+const toBen: Transfer = { id: 't1', from: 'Ana', to: 'Ben', euros: 30 };
+const toDora: Transfer = { ...toBen, to: 'Dora' };
+const tooMuch: Transfer = { ...toBen, euros: 130 };
 
-const transfer = (phase: Phase = 'take', more: Partial<Transfer> = {}): Transfer => ({
-  id: 't1',
-  from: 'ana',
-  to: 'ben',
-  cents: 30,
-  phase,
-  ...more,
-});
+/** The calls to the shards from the 1-based number `from` on time out, `count` times. */
+interface Outage {
+  readonly from: number;
+  readonly count: number;
+  readonly lost: 'request' | 'response';
+}
 
-/** Delivers a response to the transfer's current step. */
-const answered = (asked: Transfer, outcome: Outcome): Transfer =>
-  onOutcome(asked, stepOf(asked)?.id ?? 'none', outcome);
+function createBank(outage?: Outage) {
+  const balances = new Map(['Ana', 'Ben', 'Cem'].map((account) => [account, 100]));
+  const outcomes = new Map<string, Outcome>();
+  const saved = new Map<string, Transfer>();
+  let stepCount = 0;
+  /** The history of a long outage shows only the calls. */
+  const explain = (step: string) => (outage?.count ?? 0) < 10 && recordStep(step);
+  clearHistory();
+  recordStep('Ana, Ben and Cem have €100 each, and Dora’s account is closed');
 
-const idOf = (asked: Transfer): string => stepOf(asked)?.id ?? 'none';
+  function execute(stepId: string, account: string, change: number): Outcome {
+    const shard = shardOf[account];
+    const recorded = outcomes.get(`${shard} ${stepId}`);
+    if (recorded) {
+      explain(`${shard} has seen that step ID, and only repeats '${recorded}'`);
+      return recorded;
+    }
+    const balance = balances.get(account);
+    const outcome = balance === undefined || balance + change < 0 ? 'rejected' : 'done';
+    if (outcome === 'done') balances.set(account, balance! + change);
+    else explain(`${shard} rejects that`);
+    outcomes.set(`${shard} ${stepId}`, outcome);
+    return outcome;
+  }
 
-describe('a group', () => {
-  it(
-    'debits or credits an account',
-    {
-      meta: {
-        requirement: 3,
-        hint: 'Add `cents`, which is negative for a debit. Debiting the whole balance leaves 0, and an account with 0 can still be credited.',
-      },
+  function send(stepId: string, account: string, change: number): Outcome {
+    assert(
+      ++stepCount < 40 + (outage?.count ?? 0),
+      'The transfer never ends: the coordinator keeps sending steps, although the shards have responded.',
+    );
+    if (!outage || stepCount < outage.from || stepCount >= outage.from + outage.count)
+      return execute(stepId, account, change);
+    if (outage.lost === 'response') execute(stepId, account, change);
+    explain(`That times out, because the ${outage.lost} is lost`);
+    return 'timeout';
+  }
+
+  const coordinator = createProcess(
+    (connect) =>
+      new Coordinator(
+        connect('shards', {
+          debit: (stepId: string, account: string, euros: number) => send(stepId, account, -euros),
+          credit: (stepId: string, account: string, euros: number) => send(stepId, account, euros),
+        }),
+        connect('store', {
+          save: (transfer: Transfer) => void saved.set(transfer.id, transfer),
+          delete: (transferId: string) => void saved.delete(transferId),
+          readAll: () => [...saved.values()],
+        }),
+      ),
+  );
+
+  const describe = (amounts: Map<string, number>) =>
+    [...amounts].map(([account, euros]) => `${account} €${euros}`).join(', ');
+
+  return {
+    stepCount: () => stepCount,
+    transfer: (transfers: Transfer[], fault?: InjectedFault) =>
+      coordinator.run(
+        transfers.map(({ from, to, euros }) => `${from} sends ${to} €${euros}`).join(', while '),
+        (instance) => Promise.all(transfers.map((transfer) => instance.transfer({ ...transfer }))),
+        fault,
+      ),
+    recover(fault?: InjectedFault) {
+      coordinator.restart();
+      return coordinator.run(
+        'The coordinator restarts, and recovers',
+        (instance) => instance.recover(),
+        fault,
+      );
     },
-    () => {
-      const { group: after, outcome } = carryOut(group({ ana: 100, cem: 0 }), step('s1', 'ana', -100));
-      const { group: last } = carryOut(after, step('s2', 'cem', 30));
-      expect({ outcome, balances: last.balances }).toEqual({
-        outcome: 'done',
-        balances: { ana: 0, cem: 30 },
+    /** Each alternative is a list of the transfers that have taken effect. */
+    check(...alternatives: Transfer[][]) {
+      const difference = [...balances.values()].reduce((sum, euros) => sum + euros, -300);
+      const actual = describe(balances);
+      assert(difference >= 0, `€${-difference} has vanished. The balances are: ${actual}.`);
+      assert(
+        difference === 0,
+        `The bank has created €${difference} from nothing. The balances are: ${actual}.`,
+      );
+      const allowed = alternatives.map((transfers) => {
+        const expected = new Map([...balances.keys()].map((account) => [account, 100]));
+        for (const { from, to, euros } of transfers)
+          expected.set(from, expected.get(from)! - euros).set(to, expected.get(to)! + euros);
+        return describe(expected);
       });
+      assert(allowed.includes(actual), `The balances should be ${allowed[0]}, but they are ${actual}.`);
     },
-  );
+  };
+}
 
-  it(
-    'rejects an overdraft or an unknown account',
-    { meta: { requirement: 3, hint: 'An unknown account’s balance is `undefined`, not 0.' } },
-    () => {
-      const before = group({ ana: 100 });
-      const told = ({ group: after, outcome }: ReturnType<typeof carryOut>) => [outcome, after.balances];
-      expect({
-        '101 of 100': told(carryOut(before, step('s1', 'ana', -101))),
-        '30 for eva, who has no account': told(carryOut(before, step('s2', 'eva', 30))),
-      }).toEqual({
-        '101 of 100': ['refused', { ana: 100 }],
-        '30 for eva, who has no account': ['refused', { ana: 100 }],
-      });
-    },
-  );
+/** One transfer of each kind, with the transfers that take effect if it runs to its end. */
+const cases: [Transfer, Transfer[]][] = [
+  [toBen, [toBen]],
+  [toDora, []],
+  [tooMuch, []],
+];
 
-  it(
-    'applies a step once, and returns done for every retry',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The first response may have been lost, and a duplicate can arrive after hundreds of other steps. Check `outcomes` first, and never delete from it.',
-      },
+dependentTest(
+  'moves the money, unless the debit is rejected',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Which of the two steps can go first without creating money, and does the other always follow?',
+        'Debit the sender, and credit the recipient only if that returns `done`.',
+      ],
     },
-    () => {
-      const first = carryOut(group({ ana: 100 }), step('s1', 'ana', -60));
-      const between = carryOut(first.group, step('s2', 'ana', 1));
-      const { group: after, outcome } = carryOut(between.group, step('s1', 'ana', -60));
-      expect({ outcome, balances: after.balances }).toEqual({ outcome: 'done', balances: { ana: 41 } });
-    },
-  );
-
-  it(
-    'repeats a rejection, even if the step could succeed by now',
-    {
-      meta: {
-        requirement: 2,
-        hint: 'The coordinator may already have acted on the rejection. Record every rejection in `outcomes`, including those for unknown accounts.',
-      },
-    },
-    () => {
-      for (const asked of [step('s1', 'ana', -160), step('s2', 'eva', 30)]) {
-        const first = carryOut(group({ ana: 100 }), asked);
-        const balances = { ana: 200, eva: 0 };
-        const again = carryOut({ ...first.group, balances }, asked);
-        expect([again.outcome, again.group.balances]).toEqual([first.outcome, balances]);
-      }
-    },
-  );
-});
-
-describe('a transfer', () => {
-  it(
-    'debits the sender first, then credits the recipient',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'If the credit came first, the recipient could spend the money before the debit is rejected.',
-      },
-    },
-    () => {
-      const taken = answered(transfer(), 'done');
-      expect({
-        first: stepOf(transfer()),
-        then: stepOf(taken),
-        'in the end': answered(taken, 'done'),
-      }).toMatchObject({
-        first: { account: 'ana', cents: -30 },
-        then: { account: 'ben', cents: 30 },
-        'in the end': transfer('transferred'),
-      });
-    },
-  );
-
-  it(
-    'ends if the debit is rejected',
-    { meta: { requirement: 1, hint: 'Nothing was debited, so there’s nothing to refund.' } },
-    () => {
-      expect({ 'after the rejection': answered(transfer(), 'refused') }).toEqual({
-        'after the rejection': transfer('refused'),
-      });
-    },
-  );
-
-  it(
-    'refunds the sender if the credit is rejected',
-    {
-      meta: {
-        requirement: 1,
-        hint: 'The compensation is an ordinary step: it credits the same amount to the sender.',
-      },
-    },
-    () => {
-      const failed = answered(transfer('add'), 'refused');
-      expect({
-        'after the rejection': failed,
-        'the next step': stepOf(failed),
-        'in the end': answered(failed, 'done'),
-      }).toMatchObject({
-        'after the rejection': transfer('give-back'),
-        'the next step': { account: 'ana', cents: 30 },
-        'in the end': transfer('given-back'),
-      });
-    },
-  );
-
-  it(
-    'has no step after it has ended',
-    { meta: { requirement: 1, hint: 'The coordinator stops sending when `stepOf` returns null.' } },
-    () => {
-      const ends: Phase[] = ['transferred', 'refused', 'given-back'];
-      expect(ends.map((phase) => stepOf(transfer(phase)))).toEqual([null, null, null]);
-    },
-  );
-
-  it(
-    'gives each step an ID that is unique across all transfers',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'The debit and the refund go to the same group. With the same ID, the refund would be ignored as a duplicate. Build the ID from the transfer’s ID and its phase.',
-      },
-    },
-    () => {
-      const phases: Phase[] = ['take', 'add', 'give-back'];
-      const ids = phases.flatMap((phase) => [
-        idOf(transfer(phase)),
-        idOf(transfer(phase, { id: 't2' })),
-        idOf(transfer(phase, { id: 't11' })),
-      ]);
-      expect({ 'distinct IDs among 9 steps': new Set(ids).size }).toEqual({
-        'distinct IDs among 9 steps': 9,
-      });
-    },
-  );
-
-  it(
-    'reuses the ID when it retries a step',
-    {
-      meta: {
-        requirement: 4,
-        hint: 'The ID must depend only on the transfer, not on a counter, the time or a random number.',
-      },
-    },
-    () => {
-      const asked = transfer('add');
-      expect(idOf(structuredClone(asked))).toBe(idOf(asked));
-    },
-  );
-
-  it(
-    'ignores a response to any other step, such as a duplicate',
-    {
-      meta: {
-        requirement: 5,
-        hint: 'Compare the response’s step ID with the ID of the transfer’s current step.',
-      },
-    },
-    () => {
-      const after = (phase: Phase, answer: Transfer, outcome: Outcome) => {
-        const asked = transfer(phase);
-        // Another test covers steps that share an ID.
-        const id = idOf(answer) === idOf(asked) ? 'another step' : idOf(answer);
-        return onOutcome(asked, id, outcome).phase;
-      };
-      expect({
-        'duplicate debit response while crediting': after('add', transfer('take'), 'done'),
-        'duplicate credit rejection while refunding': after('give-back', transfer('add'), 'refused'),
-        'duplicate debit response while refunding': after('give-back', transfer('take'), 'done'),
-        'a response for another transfer': after('take', transfer('take', { id: 't2' }), 'done'),
-        'duplicate credit response after the end': after('transferred', transfer('add'), 'done'),
-      }).toEqual({
-        'duplicate debit response while crediting': 'add',
-        'duplicate credit rejection while refunding': 'give-back',
-        'duplicate debit response while refunding': 'give-back',
-        'a response for another transfer': 'take',
-        'duplicate credit response after the end': 'transferred',
-      });
-    },
-  );
-});
-
-it(
-  'does not mutate its arguments',
-  { meta: { requirement: 6, hint: 'Build new objects: { ...group.balances, [account]: after }.' } },
-  () => {
-    const before = group({ ana: 100 }, { s0: 'done' });
-    const asked = transfer();
-    carryOut(before, step('s1', 'ana', -60));
-    carryOut(before, step('s2', 'ana', -600));
-    answered(asked, 'done');
-    expect({ before, asked }).toEqual({ before: group({ ana: 100 }, { s0: 'done' }), asked: transfer() });
+  },
+  async () => {
+    const bank = createBank();
+    await bank.transfer([toBen]);
+    bank.check([toBen]);
+    await bank.transfer([{ ...tooMuch, id: 't2' }]);
+    bank.check([toBen]);
   },
 );
 
-edgeCase(
-  'a duplicate step is recognized after thousands of other steps',
+dependentTest(
+  'executes every step of several transfers',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Find the step that a shard took for a duplicate. Which earlier step had the same ID?',
+        'Build each step’s ID from the transfer’s ID and the name of the step.',
+      ],
+    },
+  },
+  async () => {
+    const bank = createBank();
+    const transfers = [toBen, { ...toBen, id: 't2' }, { ...toBen, id: 't3', to: 'Cem' }];
+    for (const transfer of transfers) await bank.transfer([transfer]);
+    bank.check(transfers);
+  },
+);
+
+dependentTest(
+  'refunds the sender when the credit is rejected',
   {
     meta: {
       requirement: 2,
-      hint: 'Keep the outcome of every step. If you evict one, a delayed duplicate moves the money again.',
+      hint: [
+        'The debit is committed and can’t be rolled back. Which new step reverses it, and does Berlin see it as new?',
+        'Credit the sender, with a step ID that differs from both the debit’s and the credit’s.',
+      ],
     },
   },
-  () => {
-    const first = carryOut(group({ ana: 100 }), step('s1', 'ana', -60)).group;
-    const others = Array.from({ length: longHistory }, (_, nth) => [`t${nth}`, 'done'] as const);
-    const busy = { ...first, outcomes: { ...first.outcomes, ...Object.fromEntries(others) } };
-    const later = carryOut(busy, step('s2', 'ana', 60)).group;
-    if (carryOut(later, step('s1', 'ana', -60)).group.balances['ana'] !== 100)
-      expect.fail(
-        `Step s1 arrived again after ${longHistory} other steps, and debited Ana twice. A group must remember every step ID.`,
+  async () => {
+    const bank = createBank();
+    await bank.transfer([toDora]);
+    bank.check([]);
+    await bank.transfer([{ ...toDora, id: 't2', from: 'Ben' }]);
+    bank.check([]);
+  },
+);
+
+dependentTest(
+  'finishes when any step times out',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'After the timeout, does the coordinator know whether the step was executed? How can it find out safely?',
+        'Resend the step with the same ID until the outcome isn’t `timeout`. That goes for the refund too.',
+      ],
+    },
+  },
+  async () => {
+    for (const [transfer, completed] of cases)
+      for (const from of [1, 2, 3])
+        for (const lost of ['response', 'request'] as const) {
+          const bank = createBank({ from, count: 1, lost });
+          await bank.transfer([transfer]);
+          bank.check(completed);
+        }
+  },
+);
+
+dependentTest(
+  'finishes after a long outage',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'The shard timed out 120 times in a row. Does the coordinator know more after the last timeout than after the first? Don’t limit the retries.',
+    },
+  },
+  async () => {
+    for (const [transfer, completed] of cases)
+      for (const from of [1, 2, 3]) {
+        const bank = createBank({ from, count: 120, lost: from === 3 ? 'request' : 'response' });
+        await bank.transfer([transfer]);
+        bank.check(completed);
+      }
+  },
+);
+
+dependentTest(
+  'after a crash at any point, loses and creates no money',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Find CRASH in the list. What does the store say about the transfer at that moment?',
+        'Save the transfer before its first step, and delete it only after its last.',
+        'In `recover`, run each saved transfer again, with the same step IDs. The shards ignore what they’ve already executed.',
+      ],
+    },
+  },
+  async () => {
+    for (const [transfer, completed] of cases)
+      await forEachFault('crash', async (crash) => {
+        const bank = createBank();
+        await bank.transfer([transfer], crash);
+        await bank.recover();
+        bank.check(completed, []);
+      });
+  },
+);
+
+dependentTest(
+  'recovers two transfers, despite a timeout and a second crash',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'Recovery can crash and time out too. Does it treat every saved transfer as carefully as a new one, with the same step IDs?',
+    },
+  },
+  async () => {
+    for (const from of [1, 3, 5])
+      await forEachFault('crash', (secondCrash) =>
+        forEachFault('crash', async (crash) => {
+          const bank = createBank({ from, count: 1, lost: 'request' });
+          await bank.transfer([toBen, { id: 't2', from: 'Cem', to: 'Dora', euros: 20 }], crash);
+          await bank.recover(secondCrash);
+          await bank.recover();
+          bank.check([toBen], []);
+        }),
       );
   },
 );
 
-edgeCase(
-  'a step with an empty ID is applied once',
+dependentTest(
+  'doesn’t resume a finished transfer',
   {
     meta: {
-      requirement: 2,
-      hint: "An empty string is falsy, but it's an ID like any other. Look it up in `outcomes`.",
+      requirement: 4,
+      hint: 'How does `recover` tell a finished transfer from an interrupted one? Delete a transfer at its end, however it ends.',
     },
   },
-  () => {
-    const debit = step('', 'ana', -30);
-    const once = carryOut(group({ ana: 100 }), debit).group;
-    expect(carryOut(once, debit).group.balances, 'The second step is a duplicate').toEqual({ ana: 70 });
+  async () => {
+    for (const [transfer, completed] of cases) {
+      const bank = createBank();
+      await bank.transfer([transfer]);
+      const before = bank.stepCount();
+      await bank.recover();
+      bank.check(completed);
+      assert(
+        bank.stepCount() === before,
+        'Ana’s transfer had finished, but the restart sent its steps again. With years of transfers, recovery would take hours.',
+      );
+    }
   },
 );
-
-defineRandomizedTest();
