@@ -95,7 +95,7 @@ describe('npm run watch', () => {
 
     save(vote, buggy);
     const failed = await watch.waitFor(/^.*✗ \d+ of \d+ tests pass[^]*q quit$/);
-    expect(failed.match(/^✗ Failed: /gm)).toHaveLength(1);
+    expect(failed.match(/^✗ In a group of 1, /gm)).toHaveLength(1);
     expect(failed).toMatch(/field +expected +received[^]*1 more test fails:/);
     watch.type('h');
     await watch.waitFor(/Hint for/);
