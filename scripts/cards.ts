@@ -18,7 +18,7 @@ import { printLine } from '../src/lib/node/terminal.ts';
 import { hasCounterexample } from '../test/course/has-counterexample.ts';
 import { parseCommandLine } from './command-line.ts';
 
-const cardCount = 330;
+const cardCount = 160;
 const usage = {
   usage: [
     ['npm run maintain -- cards', 'replaces cards that are obsolete or no longer valid, and keeps the rest'],

@@ -34,6 +34,11 @@ export function findStubBlanks(stub: string): readonly StubBlank[] {
   return blanks;
 }
 
+/** The names of all functions and methods, in order. */
+export const functionNames = (code: string): readonly string[] => [
+  ...new Set(code.split('\n').flatMap((line) => (line.endsWith(';') ? [] : (signatureOf(line)?.name ?? [])))),
+];
+
 /** The 1-based line on which a function begins, or undefined if the code has no such function. */
 export function findFunctionLine(code: string, name: string): number | undefined {
   const at = code.split('\n').findIndex((line) => signatureOf(line)?.name === name);

@@ -1,4 +1,4 @@
-import { readReferenceSolution, readBlankStub, readTests } from '../../grading/cli/catalogue.ts';
+import { readReferenceSolution, readTests } from '../../grading/cli/catalogue.ts';
 import {
   isTrivialSolutionVariant,
   readBuggySolutions,
@@ -9,11 +9,11 @@ import { hintLevelsOf } from '../../grading/verdict/hint.ts';
 import { withoutStubMarkers } from '../../grading/verdict/generate-stub.ts';
 import type { DeclaredTest } from '../../grading/verdict/test-meta.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { findStubBlanks, extractFunctionSource, findFunctionLine } from '../course/stub-blanks.ts';
+import { functionNames, extractFunctionSource, findFunctionLine } from '../course/stub-blanks.ts';
 import { unifiedDiff } from '../progress/unified-diff.ts';
 import { countSharedWords } from './guessing-baselines.ts';
 import { bugIdOf, type ReviewCard, type CardDiffLine } from './card.ts';
-import { excludedDistractors, excludedCards } from './excluded-cards.ts';
+import { excludedCards } from './excluded-cards.ts';
 
 /** A code change that doesn't make a usable card, and why. */
 export interface RejectedCandidate {
@@ -29,16 +29,8 @@ export interface CardCandidates {
 const limits = { changed: 8, lines: 42, wrongChoices: 3 };
 const minExplanationWords = 6;
 
-/** Name prefixes of catch-all tests. They name no specific guarantee, so they can't be offered as choices. */
-export const catchAllTestPrefixes = [
-  'matches the reference solution',
-  'in every case',
-  'every bid',
-  'a cluster',
-  'three members',
-  'under the storm',
-];
-const isCatchAll = (test: string) => catchAllTestPrefixes.some((prefix) => test.startsWith(prefix));
+/** A test of the whole task names no specific guarantee, so it can't be offered as a choice. */
+const isCatchAll = ({ meta }: DeclaredTest) => meta.requirement === undefined;
 /** Code that nobody would write at work, which gives the answer away. */
 const givesAway =
   / as (?!const)|-readonly|somebody|nobody|void |\(false\)|= true;|\{ \.\.\.\{|slice\(0, 0\)| \| 0|\p{Script=Cyrillic}/u;
@@ -52,7 +44,7 @@ const comparesTexts = /`\$\{[^`]*\}` *[<>=]|String\([^)]*\) *[<>]/;
 export function buildCandidateCards(exercise: ExerciseId, root: string): CardCandidates {
   const tests = readTests(exercise, root);
   const solution = withoutStubMarkers(readReferenceSolution(exercise, root));
-  const names = findStubBlanks(readBlankStub(exercise, root)).map(({ name }) => name);
+  const names = functionNames(solution);
   const cards: ReviewCard[] = [];
   const leftOut: RejectedCandidate[] = [];
 
@@ -76,7 +68,7 @@ export function buildCandidateCards(exercise: ExerciseId, root: string): CardCan
       throw new Error(
         `test/exercises/${exercise}/mistakes.diff: ${bug.name} is caught by “${bug.caughtBy}”, but the suite has no such test. Correct the name.`,
       );
-    consider(id, solution, text, (lines) => buggyCard(caughtBy, tests, lines, excludedDistractors[id]));
+    consider(id, solution, text, (lines) => buggyCard(caughtBy, tests, lines));
     // The same change in reverse fixes the bug.
     consider(`${id}/repaired`, text, solution, () => fixCard(caughtBy));
   }
@@ -103,12 +95,12 @@ function pullRequest(
     ),
   );
   const count = inFunctions.flat().filter(({ kind }) => kind !== 'same').length;
-  if (count === 0) return 'It doesn’t change any function that the learner writes.';
+  if (count === 0) return 'It doesn’t change any function.';
   if (
     count !==
     linesOf(withoutComments(before), withoutComments(after)).filter(({ kind }) => kind !== 'same').length
   )
-    return 'It also changes code that the exercise provides.';
+    return 'It also changes code outside the functions.';
   if (count > limits.changed) return `It changes ${count} lines, but the limit is ${limits.changed}.`;
   const lines = changed.flatMap((name, index) => [
     ...(index > 0 ? [same('')] : []),
@@ -143,8 +135,7 @@ function docOf(code: string, name: string): readonly string[] {
 
 /** Why the bugs that a test catches don't make cards, if they don't. */
 function whyUnsuitable(test: DeclaredTest): string | undefined {
-  if (isCatchAll(test.name))
-    return 'The test that catches it checks everything, and names no specific guarantee.';
+  if (isCatchAll(test)) return 'The test that catches it checks everything, and names no specific guarantee.';
   return hintsOf(test) === ''
     ? 'The test that catches it has no hint that could explain the bug.'
     : undefined;
@@ -156,7 +147,6 @@ function buggyCard(
   test: DeclaredTest,
   tests: readonly DeclaredTest[],
   lines: readonly CardDiffLine[],
-  others: readonly string[] = [],
 ): Omit<ReviewCard, 'id' | 'lines'> | string {
   const problem = whyUnsuitable(test);
   if (problem !== undefined) return problem;
@@ -168,12 +158,13 @@ function buggyCard(
   const distance = (guarantee: string) =>
     Math.abs(guarantee.length - guaranteeOf(caughtBy).length) / 40 - countSharedWords(lines, guarantee);
   const keeps = tests
+    // The bug keeps a later dependent test from running, so it might violate that guarantee too.
+    .filter(({ isDependent }, index) => !isDependent || index < tests.indexOf(test))
     // Another guarantee from the same requirement could be defended as the answer.
-    .filter(({ meta }) => meta.requirement === undefined || meta.requirement !== test.meta.requirement)
+    .filter((other) => !isCatchAll(other) && other.meta.requirement !== test.meta.requirement)
     .map(({ name }) => name)
-    .filter((name) => groupOf(name) !== groupOf(caughtBy) && !isCatchAll(name))
+    .filter((name) => groupOf(name) !== groupOf(caughtBy))
     .map(guaranteeOf)
-    .filter((guarantee) => !others.some((prefix) => guarantee.startsWith(prefix)))
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, limits.wrongChoices);
   if (keeps.length < 2) return 'The task has too few other guarantees.';

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { readCatalogue } from '../../grading/cli/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import {
   guessingRules,
@@ -7,10 +6,10 @@ import {
   wordOverlapAccuracy,
   guessingRuleAccuracy,
 } from './guessing-baselines.ts';
-import { catchAllTestPrefixes } from './candidate-cards.ts';
 import { guaranteeChoices } from './card.ts';
 import chosen from './chosen.json' with { type: 'json' };
-import { readDecks } from './read-cards.ts';
+import { excludedCards } from './excluded-cards.ts';
+import { readCandidateCards, readDecks } from './read-cards.ts';
 
 const decks = readDecks(repoRoot);
 const cards = decks.flatMap((deck) => deck.cards);
@@ -18,11 +17,11 @@ const cards = decks.flatMap((deck) => deck.cards);
 describe('the cards', () => {
   it('are those that npm run maintain -- cards has chosen, and all of them are still fair', () => {
     expect(cards.map(({ id }) => id).toSorted(), 'Run npm run maintain -- cards').toEqual(chosen.toSorted());
-    expect(cards).toHaveLength(330);
+    expect(cards).toHaveLength(160);
   });
 
   it('are correct half of the time, and come from every chapter with exercises', () => {
-    expect(cards.filter(({ breaks }) => breaks)).toHaveLength(165);
+    expect(cards.filter(({ breaks }) => breaks)).toHaveLength(80);
     expect(new Set(decks.map(({ exercise }) => exercise.split('/')[0]))).toEqual(
       new Set([
         'state-machines',
@@ -38,12 +37,9 @@ describe('the cards', () => {
     );
   });
 
-  // If such a test were renamed, it would silently produce unfair cards.
-  it.each(catchAllTestPrefixes)('exclude the prefix “%s”, which still matches a test', (prefix) => {
-    const tests = readCatalogue(repoRoot).flatMap(({ exercises }) =>
-      exercises.flatMap(({ hints }) => Object.keys(hints)),
-    );
-    expect(tests.filter((test) => test.startsWith(prefix))).not.toEqual([]);
+  it('exclude only changes that still exist', () => {
+    const rejected = new Set(readCandidateCards(repoRoot).leftOut.map(({ id }) => id));
+    expect([...excludedCards.keys()].filter((id) => !rejected.has(id))).toEqual([]);
   });
 
   it.each(guessingRules)('cannot be guessed by the rule “$name”', (rule) => {

@@ -38,7 +38,7 @@ it('counts a helper that is called like `it` as a test, and ignores other calls'
     describe('a group', () => edgeCase('second', run));`;
   expect(parse(source)).toEqual([
     { name: 'first', meta: { hint: 'Look.' } },
-    { name: 'a group › second', meta: {} },
+    { name: 'a group › second', meta: {}, isDependent: true },
   ]);
 }, 60_000);
 

@@ -17,7 +17,8 @@ const predefinedTests = new Map([
   ['defineScenarioTests', { optionsIndex: 1, tests: [buggyClusterTest, correctClusterTest] }],
 ]);
 
-const testFunctions = new Set(['describe', 'it', 'test', 'edgeCase', 'dependentTest']);
+const dependentTests = new Set(['edgeCase', 'dependentTest']);
+const testFunctions = new Set(['describe', 'it', 'test', ...dependentTests]);
 
 const example = "{ meta: { requirement: 1, hint: 'A sentence.' } }";
 
@@ -76,7 +77,8 @@ export function parseTests(source: string, path: string): readonly DeclaredTest[
     const meta = { ...group?.meta, ...readMeta(rest.length > 1 ? rest[0] : undefined, fullName(template)) };
     const body = rest.at(-1);
     for (const name of (table ? namesOfRows(template, table) : [template]).map(fullName)) {
-      if (callee !== 'describe') add({ name, meta });
+      if (callee !== 'describe')
+        add({ name, meta, ...(dependentTests.has(callee) && { isDependent: true }) });
       else if (isFunction(body))
         visitBlock(
           body.body.type === 'BlockStatement'

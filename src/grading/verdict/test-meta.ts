@@ -17,6 +17,8 @@ export interface DeclaredTest {
   /** The full name: `group › test` inside a `describe` block. */
   readonly name: string;
   readonly meta: Readonly<ExerciseTestMeta>;
+  /** Present if it's skipped once an earlier test has failed. */
+  readonly isDependent?: true;
 }
 
 export const randomizedTest: DeclaredTest = {
