@@ -5,7 +5,12 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { coreModuleMinutesByItem } from '../../src/plugins/reading-time.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons, coreModuleOutline } from '../../src/features/course/core-module.ts';
+import {
+  coreExercises,
+  coreLessons,
+  coreParts,
+  coreSubjects,
+} from '../../src/features/course/core-module.ts';
 
 it('the core module follows the order of the course', () => {
   const all = lessonFiles(repoRoot).map((file) => lessonPath(file).slice(1, -1));
@@ -14,9 +19,24 @@ it('the core module follows the order of the course', () => {
 
 it('lists each exercise under the lesson that contains it', () => {
   const lessons = lessonsOfExercises(repoRoot);
-  for (const section of Object.values(coreModuleOutline))
-    for (const [lesson, exercises] of Object.entries<readonly string[]>(section))
-      for (const id of exercises) expect(lessonPath(lessons.get(id) ?? ''), id).toBe(`/${lesson}/`);
+  for (const { id: lesson, exercises } of coreParts.flatMap((part) => part.lessons))
+    for (const id of exercises) expect(lessonPath(lessons.get(id) ?? ''), id).toBe(`/${lesson}/`);
+});
+
+it.each([
+  'Deterministic state machines',
+  'Majority voting',
+  'The sequencer',
+  'External queues',
+  'Leader election',
+  'Log replication',
+  'Aeron Cluster',
+  'Event notification',
+  'Event sourcing',
+  'Command sourcing',
+  'CQRS',
+])('has an exercise on the subject “%s”', (subject) => {
+  expect(coreSubjects.find(({ title }) => title === subject)?.exercises.length).toBeGreaterThan(0);
 });
 
 it('takes about eight hours', () => {
@@ -26,7 +46,7 @@ it('takes about eight hours', () => {
 it('has a page that links to every section', () => {
   const page = readText(`${repoRoot}/docs/core-module/index.mdx`);
   const linked = [...page.matchAll(/<CoreLessons section="([^"]+)"/g)].map(([, section]) => section);
-  expect(linked).toEqual(Object.keys(coreModuleOutline));
+  expect(linked).toEqual([...new Set(coreLessons.map((lesson) => lesson.split('/')[0]))]);
 });
 
 it("shows what the home page's example prints", () => {

@@ -4,7 +4,7 @@ import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import coreMinutes from '@generated/lockstep-exercises/default/core-minutes.json';
 import hours from '@generated/lockstep-exercises/default/hours.json';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons, coreModuleOutline } from '../../../features/course/core-module.ts';
+import { coreExercises, coreLessons } from '../../../features/course/core-module.ts';
 import { lessonsInSidebar } from '../../../features/course/sidebar-lessons.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
@@ -44,7 +44,7 @@ export function CoreProgress() {
 }
 
 /** The lessons and exercises that go with one section of the core module's page. */
-export function CoreLessons({ section }: { readonly section: keyof typeof coreModuleOutline }) {
+export function CoreLessons({ section }: { readonly section: string }) {
   const { exercises, lessonAt } = useCore();
   return (
     <div className={styles.core}>
@@ -52,25 +52,27 @@ export function CoreLessons({ section }: { readonly section: keyof typeof coreMo
         <b>Lessons and exercises</b>
       </p>
       <ul>
-        {Object.keys(coreModuleOutline[section]).map((name) => {
-          const path = `/${name}/`;
-          return (
-            <li key={name}>
-              <Link to={path}>{lessonAt(path).title}</Link> <small>{minutes[path]} min</small>
-              {exercises
-                .filter(({ lesson }) => lesson === path)
-                .map((exercise) => (
-                  <span key={exercise.id} className={styles.exercise}>
-                    <span>
-                      Exercise: <Link to={exercisePath(exercise.id)}>{exercise.title}</Link>{' '}
-                      <small>{minutes[exercise.id]} min</small>
+        {coreLessons
+          .filter((name) => name.startsWith(`${section}/`))
+          .map((name) => {
+            const path = `/${name}/`;
+            return (
+              <li key={name}>
+                <Link to={path}>{lessonAt(path).title}</Link> <small>{minutes[path]} min</small>
+                {exercises
+                  .filter(({ lesson }) => lesson === path)
+                  .map((exercise) => (
+                    <span key={exercise.id} className={styles.exercise}>
+                      <span>
+                        Exercise: <Link to={exercisePath(exercise.id)}>{exercise.title}</Link>{' '}
+                        <small>{minutes[exercise.id]} min</small>
+                      </span>
+                      <ExerciseStatusLabel exercise={exercise} />
                     </span>
-                    <ExerciseStatusLabel exercise={exercise} />
-                  </span>
-                ))}
-            </li>
-          );
-        })}
+                  ))}
+              </li>
+            );
+          })}
       </ul>
     </div>
   );
