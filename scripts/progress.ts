@@ -1,17 +1,29 @@
-/** `npm run progress`: shows the learner's progress, or exports or imports it in the progress page's file format. */
-import { existsSync } from 'node:fs';
+/**
+ * `npm run progress`: shows the learner's progress, exports or imports it in the progress page's file format, or
+ * shows a table of other people's exported files.
+ */
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { readCatalogue } from '../src/grading/cli/catalogue.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
-import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
+import { terminalWidth, printLine, printWarning } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import {
   exercisesChangedByImport,
   exportProgressFromDisk,
   importProgressToDisk,
+  recordLearnerName,
 } from '../src/features/cli/disk-progress.ts';
+import {
+  learnerSummary,
+  resultColumns,
+  selfReportedNote,
+  teamResults,
+  type OpenedProgressFile,
+} from '../src/features/course/core-results.ts';
+import { fileSizeProblem, progressFileName } from '../src/features/progress/progress-file.ts';
 import { progressSummary } from '../src/features/cli/progress-summary.ts';
 import { replaceFilesAtomically } from '../src/features/cli/replace-files-atomically.ts';
 import {
@@ -30,8 +42,15 @@ const usage = {
       'npm run progress -- import <file>',
       'merges an exported file into exercises/, and backs up any file it replaces',
     ],
+    [
+      'npm run progress -- <files>',
+      'shows the core module’s results in exported files as one table, without importing them',
+    ],
   ],
-  options: { yes: { type: 'boolean', about: 'imports code without asking' } },
+  options: {
+    name: { type: 'string', takes: '"Your Name"', about: 'puts your name in this and later exports' },
+    yes: { type: 'boolean', about: 'imports code without asking' },
+  },
 } as const;
 const { positionals, values } = parseCommandLine(usage, () => parseCliArguments(usage));
 const [command, name, ...more] = positionals;
@@ -40,13 +59,17 @@ const forms = usage.usage
   .map(([form]) => form)
   .join(', or ');
 
-if (more.length > 0) exitWithUsageError(`Name only one file: ${forms}`);
+if (more.length > 0 && (command === 'export' || command === 'import'))
+  exitWithUsageError(`Name only one file: npm run progress -- ${command} <file>`);
+if (values.name !== undefined && command !== 'export')
+  exitWithUsageError('--name belongs to an export: npm run progress -- export --name "Your Name"');
 if (command === undefined) await showProgress();
-else if (command === 'export')
-  exportTo(name ?? `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`);
+else if (command === 'export') await exportTo(name);
 else if (command === 'import')
   await importFrom(name ?? exitWithUsageError(`Name the file to import: ${forms}`));
-else exitWithUsageError(`There is no command “${command}”. Use npm run progress, ${forms}`);
+else if (/^[a-z]+$/.test(command) && !existsSync(resolveUserPath(command)))
+  exitWithUsageError(`There is no command or file “${command}”. Use npm run progress, ${forms}`);
+else showTeam(positionals);
 
 /** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
 async function showProgress(): Promise<void> {
@@ -55,13 +78,63 @@ async function showProgress(): Promise<void> {
   console.log(progressSummary(readCatalogue(repoRoot), verdicts, terminalWidth()));
 }
 
-function exportTo(file: string): void {
-  const text = `${JSON.stringify(exportProgressFromDisk(repoRoot), null, 2)}\n`;
+/** Grades first, like `showProgress`. An export can be the only backup, so a failure to grade doesn't prevent it. */
+async function exportTo(chosenFile: string | undefined): Promise<void> {
+  if (values.name !== undefined) recordLearnerName(repoRoot, values.name.trim());
+  await import('./grade.ts')
+    .then(({ grade }) => grade({}))
+    .catch((error: Error) =>
+      printWarning(`Grading failed, so the file has the results of the last npm test. ${error.message}`),
+    );
+  const progress = exportProgressFromDisk(repoRoot);
+  const file = chosenFile ?? progressFileName(progress);
+  const text = `${JSON.stringify(progress, null, 2)}\n`;
   if (file === '-') return void process.stdout.write(text);
   replaceFilesAtomically([{ path: prepareOutputFile(file, 'format'), text }]);
   printLine(
     `Your progress is saved in ${file}. To load it in the browser, use “Import progress” on the progress page.`,
   );
+  printLine(`\n${learnerSummary(progress)}`);
+  if (!progress.name)
+    printLine('\nIf you’re sending the file to someone, export it again with --name "Your Name".');
+}
+
+/** Prints a row for every file that can be read, and exits with code 2 if any can't. */
+function showTeam(files: readonly string[]): void {
+  const { rows, problems } = teamResults([...new Set(files)].map(openProgressFile));
+  if (rows.length > 0) {
+    const table = [['Person', ...resultColumns], ...rows];
+    const widthOf = (column: number) => Math.max(...table.map((row) => row[column]!.length));
+    for (const row of table)
+      console.log(
+        row
+          .map((cell, column) => cell.padEnd(widthOf(column)))
+          .join('  ')
+          .trimEnd(),
+      );
+    printLine(`\n${selfReportedNote}`);
+  }
+  if (problems.length > 0) exitWithUsageError(problems.join('\n'));
+}
+
+function openProgressFile(fileName: string): OpenedProgressFile {
+  const path = resolveUserPath(fileName);
+  try {
+    const stats = statSync(path);
+    // Reading a device or a pipe might never end.
+    const problem = stats.isFile()
+      ? fileSizeProblem(stats.size)
+      : 'This is not a file. For a folder, name the files in it, such as team/*.json.';
+    if (problem !== undefined) return { fileName, problem };
+    // Like the browser, TextDecoder drops the byte order mark that some editors add.
+    return { fileName, text: new TextDecoder().decode(readFileSync(path)) };
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    return {
+      fileName,
+      problem: code === 'ENOENT' ? 'There is no such file.' : `The file can’t be read (${code}).`,
+    };
+  }
 }
 
 async function importFrom(file: string): Promise<void> {

@@ -1,6 +1,12 @@
 /** `npm run review`: the spaced-repetition cards of the review page, in the terminal. */
 import { createInterface } from 'node:readline';
 import colors from 'picocolors';
+import {
+  coreReviewCards,
+  coreReviewKey,
+  coreReviewResult,
+  describeReviewScore,
+} from '../src/features/course/core-review.ts';
 import { exerciseIdOfCard, guaranteeChoices, type ReviewCard } from '../src/features/review/card.ts';
 import { generateQuestion } from '../src/features/review/generate-question.ts';
 import { questionGenerators } from '../src/features/review/question-generators.ts';
@@ -25,24 +31,38 @@ const usage = {
       'shows five code changes to approve or reject, based on exercises you’ve solved. The ones you miss come back tomorrow',
     ],
   ],
-  options: {},
+  options: { core: { type: 'boolean', about: 'takes the core module’s final review, or continues it' } },
 } as const;
-parseCommandLine(usage, () => {
-  const [arg] = parseCliArguments(usage).positionals;
+const { core } = parseCommandLine(usage, () => {
+  const {
+    positionals: [arg],
+    values,
+  } = parseCliArguments(usage);
   if (arg !== undefined)
     throw new Error(`Unexpected argument “${arg}”. Cards are selected automatically. Run: npm run review`);
+  return values;
 });
 
 const { exercises, reviews = {} } = exportProgressFromDisk(repoRoot);
-const decks = readDecks(repoRoot).filter(({ exercise }) => exercises[exercise]);
+const decks = core
+  ? readDecks(repoRoot, coreReviewCards)
+  : readDecks(repoRoot).filter(({ exercise }) => exercises[exercise]);
 // A card shows an exercise's solution, so it's locked until that exercise is solved. Questions reveal no
 // code.
 const unlocked = decks.flatMap(({ exercise, cards }) => [
   ...(isSolved(exercises[exercise]?.graded) ? cards.map(({ id }) => id) : []),
   ...questionGenerators.map(({ id }) => id).filter((id) => exerciseIdOfCard(id) === exercise),
 ]);
-const chosen = pickSessionCards(unlocked, reviews, Date.now());
-if (unlocked.length === 0)
+const { unanswered, missed } = coreReviewResult(reviews);
+const coreCards = unanswered.length > 0 ? unanswered : missed;
+const chosen = core ? coreCards : pickSessionCards(unlocked, reviews, Date.now());
+if (core)
+  printLine(
+    unanswered.length > 0
+      ? 'Your score counts your first answer to each card. The cards reveal solutions, so finish the exercises first. To stop and continue later, press Ctrl+C.\n'
+      : 'You’ve finished the final review. Any cards that you missed follow for practice, and don’t change your score.\n',
+  );
+else if (unlocked.length === 0)
   printLine('There’s nothing to review yet. Solve an exercise and run npm test to unlock its cards.');
 else if (chosen.length === 0) printLine('No cards are due today.');
 
@@ -68,17 +88,22 @@ async function ask(question: string, answers: readonly string[]): Promise<string
 }
 
 let right = 0;
-for (const [index, id] of chosen.entries()) {
+for (const id of chosen) {
   const deck = decks.find(({ exercise }) => exercise === exerciseIdOfCard(id))!;
   const card = deck.cards.find((card) => card.id === id);
-  printLine(`${colors.bold(`Card ${index + 1} of ${chosen.length}: ${deck.title}`)}\n`);
+  const round = core ? coreReviewCards : chosen;
+  printLine(`${colors.bold(`Card ${round.indexOf(id) + 1} of ${round.length}: ${deck.title}`)}\n`);
   const { isRight, why } = card ? await reviewCard(card) : await answer(id);
-  recordCardReview(repoRoot, id, { right: isRight, at: Date.now() });
+  recordCardReview(repoRoot, core ? coreReviewKey(id) : id, { right: isRight, at: Date.now() });
   if (isRight) right++;
   printLine(isRight ? colors.green('Correct.') : colors.red('Not quite.'));
   printLine(`${why}\n`);
+  if (!isRight) printLine(`Lesson to reread: ${deck.lesson.title} (${deck.lesson.to})\n`);
 }
-if (chosen.length > 0)
+if (core) {
+  const score = describeReviewScore(coreReviewResult(exportProgressFromDisk(repoRoot).reviews));
+  printLine(`Review score: ${score}. For your summary and a file to send, run: npm run progress -- export`);
+} else if (chosen.length > 0)
   printLine(
     `You got ${right} of ${chosen.length} right.${right < chosen.length ? ' The cards you missed will be due again tomorrow.' : ''}`,
   );

@@ -7,6 +7,7 @@ import { ProgressDots } from '../components/progress/ProgressDots.tsx';
 import { lazyComponent } from '../components/ui/lazyComponent.ts';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { ProgressImportExport } from '../components/progress/ProgressImportExport.tsx';
+import { TeamResultsPanel } from '../components/progress/TeamResultsPanel.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
@@ -35,6 +36,7 @@ export default function Progress() {
           <Overview />
         </ErrorBoundary>
         <ProgressImportExport />
+        <TeamResultsPanel />
       </main>
     </Layout>
   );

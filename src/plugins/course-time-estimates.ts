@@ -1,4 +1,4 @@
-import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';
@@ -7,7 +7,7 @@ import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './r
 /** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
 export function readCourseHours(): CourseHours {
   const byChapter = new Map<string, number>();
-  for (const file of lessonFiles(repoRoot).filter((file) => file.split('/').length === 4)) {
+  for (const file of lessonFiles(repoRoot).filter(isChapterLesson)) {
     const chapter = lessonPath(file).split('/')[1]!;
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
   }

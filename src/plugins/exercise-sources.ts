@@ -3,6 +3,7 @@ import GithubSlugger from 'github-slugger';
 import {
   exerciseFilePaths,
   allowedImportsOf,
+  isChapterLesson,
   lessonFiles,
   transitiveExerciseDependencies,
   readExerciseMetadata,
@@ -49,7 +50,7 @@ export function readExerciseCard(id: ExerciseId): ExerciseCardData {
 /** The content of every exercise's page, for all exercises that a lesson contains. */
 export function readExercisePageData(): readonly ExercisePageData[] {
   // A chapter's own page is not a lesson.
-  const lessons = lessonFiles(repoRoot).filter((path) => path.split('/').length === 4);
+  const lessons = lessonFiles(repoRoot).filter(isChapterLesson);
   const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
     title: readPageTitle(`${repoRoot}/${lesson}`),

@@ -1,5 +1,5 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { parseFrontMatter, lessonFiles } from '../grading/cli/catalogue.ts';
+import { parseFrontMatter, isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
@@ -47,7 +47,7 @@ export interface LessonFile {
 /** The lessons in their order, without the chapters' own pages. */
 export const readLessonFiles = (): readonly LessonFile[] =>
   lessonFiles(repoRoot)
-    .filter((file) => file.split('/').length === 4)
+    .filter(isChapterLesson)
     .map((file) => {
       const { title, term } = parseFrontMatter(readText(`${repoRoot}/${file}`));
       return { name: lessonPath(file).slice(1, -1), file, title, term };

@@ -1,14 +1,16 @@
 import type { Plugin } from '@docusaurus/types';
+import { coreReviewCards } from '../features/course/core-review.ts';
 import { readDecks, readSimulatableBuggySolutions } from '../features/review/read-cards.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 
 const data = {
   decks: readDecks,
+  'core-decks': (root: string) => readDecks(root, coreReviewCards),
   'wrong-answers': (root: string) => readSimulatableBuggySolutions(root),
 } as const;
 
-/** Generates the review cards, which only `/review/` loads. */
+/** Generates the review cards, which only `/review/` and the core module's final review load. */
 export default function reviewPlugin(): Plugin {
   return {
     name: 'lockstep-review',

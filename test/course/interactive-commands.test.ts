@@ -1,6 +1,15 @@
 /** Drives `npm run watch`, `reset` and `progress` as a learner does, in a copy of the course with no progress. */
 import { spawn, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { replaceFilesAtomically } from '../../src/features/cli/replace-files-atomically.ts';
@@ -13,6 +22,9 @@ import {
 } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { coreReviewCards } from '../../src/features/course/core-review.ts';
+import { guaranteeChoices } from '../../src/features/review/card.ts';
+import { readDecks } from '../../src/features/review/read-cards.ts';
 import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
 
 const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
@@ -31,8 +43,13 @@ const backups = () =>
     .map((name) => `${course}/exercises/state-machines/${name}`);
 
 const nodeArgs = (command: string) => ['--import', 'tsx', ...command.split(' ')];
-const runPiped = (command: string) =>
-  spawnSync(process.execPath, nodeArgs(command), { cwd: course, encoding: 'utf8' });
+const runPiped = (command: string, input?: string) =>
+  spawnSync(process.execPath, nodeArgs(command), {
+    cwd: course,
+    encoding: 'utf8',
+    input,
+    env: { ...process.env, INIT_CWD: course },
+  });
 
 function start(command: string, env?: NodeJS.ProcessEnv): PseudoTerminal {
   const terminal = runInTerminal(process.execPath, nodeArgs(command), { cwd: course, env });
@@ -243,4 +260,34 @@ it('npm run progress counts a solution that npm test hasn’t seen yet', () => {
   expect(stdout).toMatch(/^.* 1 of +\d+ solved\n.* 0 of +\d+ solved\n/);
   expect(stdout).toMatch(new RegExp(`Whole course .* 1 of ${ids.length} solved`));
   expect(stdout).toContain(`Next: exercises/${account}.ts`);
+});
+
+it('a learner who only used the terminal gets a correct row, beside files that can’t be read', () => {
+  rmSync(`${course}/.lockstep/progress.json`, { force: true });
+  save(account, readReferenceSolution(account, repoRoot));
+  const [firstAnswer, ...answers] = coreReviewCards.map((id, index) => {
+    const card = readDecks(repoRoot, [id])[0]!.cards[0]!;
+    if (index === 0) return card.breaks ? 'a\n' : 'r\n';
+    return card.breaks ? `r\n${guaranteeChoices(card).indexOf(card.breaks.promise) + 1}\n` : 'a\n';
+  });
+  const score = `${answers.length} of ${coreReviewCards.length}`;
+  expect(runPiped('scripts/review.ts --core', firstAnswer).stdout).toContain('Lesson to reread:');
+  expect(runPiped('scripts/review.ts --core', answers.join('')).stdout).toContain(`Review score: ${score}`);
+  expect(runPiped('scripts/progress.ts export first.json --name Ana').stdout).toContain(
+    'Core exercises: 1 of',
+  );
+  // The name is remembered.
+  runPiped('scripts/progress.ts export ana.json');
+
+  replaceFilesAtomically([{ path: `${course}/huge.json`, text: ' '.repeat(20_000_001) }]);
+  const record = () => readFileSync(`${course}/.lockstep/progress.json`, 'utf8');
+  const before = record();
+  const { status, stdout, stderr } = runPiped('scripts/progress.ts huge.json gone.json ana.json src');
+  expect(stdout).toMatch(
+    new RegExp(`^Ana +1 of ${coreExercises.length} solved +not started +${score} +\\w`, 'm'),
+  );
+  expect(stderr).toMatch(
+    /^huge.json: The file is 21 MB.*^gone.json: There is no such.*^src: This is not a file/ms,
+  );
+  expect([status, record()]).toEqual([2, before]);
 });

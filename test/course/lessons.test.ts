@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import {
   parseFrontMatter,
+  isChapterLesson,
   lessonFiles,
   readExerciseMetadata,
   readStub,
@@ -15,8 +16,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pages = lessonFiles(repoRoot);
 const isHunt = (file: string) => file.startsWith('docs/10-hunts/');
-/** `docs/NN-chapter/NN-lesson/index.mdx`; a chapter's own page is one level up. */
-const chapterPages = pages.filter((file) => file.split('/').length === 4);
+const chapterPages = pages.filter(isChapterLesson);
 const lessons = chapterPages.filter((file) => !isHunt(file));
 const withoutCode = (text: string) =>
   text

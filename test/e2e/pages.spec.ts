@@ -15,7 +15,7 @@ const pages = files
   .map((file) => file.replace(/index\.html$/, ''))
   .filter((path) => !redirected.has(`/${path}`));
 const chapterOf = (path: string) => path.split('/')[0]!;
-const lessons = pages.filter((path) => path.split('/').length === 3);
+const lessons = pages.filter((path) => path.split('/').length === 3 && chapterOf(path) !== 'core-module');
 const chapters = [...new Set(lessons.map(chapterOf))];
 
 /** Pages of one kind differ only in their text. Each chapter has its own kinds of examples and figures. */

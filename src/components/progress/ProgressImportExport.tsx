@@ -7,10 +7,9 @@ import { downloadProgress } from './History/downloadProgress.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';
 import { Panel } from '../ui/Panel.tsx';
+import { NameField } from './NameField.tsx';
+import { openProgressFile } from './openProgressFile.ts';
 import styles from './Progress.module.css';
-
-/** The largest progress file that the page reads, in bytes. A learner's history is limited to far less. */
-const maxFileSize = 20_000_000;
 
 type TransferStatus =
   | { readonly kind: 'info' | 'error'; readonly sentence: string }
@@ -36,9 +35,10 @@ export function ProgressImportExport() {
       <h2 id="keep">Back up or transfer your progress</h2>
       <p>
         Your work is stored only in this browser, and Safari deletes it after seven days without a visit. An
-        exported file contains all of it: your code, its history, your test results and your predictions.
-        Importing a file merges it with your work, so nothing is lost.
+        exported file contains all of it: your name, your code, its history, your test results and your
+        answers. Importing a file merges it with your work, so nothing is lost.
       </p>
+      <NameField />
       <ButtonRow className={styles.buttons}>
         <Button onClick={() => void exportAll()}>Export progress</Button>
         <FilePickerButton onFiles={importFrom}>Import progress</FilePickerButton>
@@ -105,13 +105,9 @@ const focus = (element: HTMLElement | null) => element?.focus();
 async function importInto(store: ProgressStore, [file, ...more]: readonly File[]): Promise<TransferStatus> {
   if (!file) return failure('No file was dropped.');
   if (more.length > 0) return failure('You can import only one file at a time. Nothing was changed.');
-  if (file.size > maxFileSize)
-    return failure(
-      `${file.name} is ${Math.round(file.size / 1e6)} MB, but the limit for a progress file is ${maxFileSize / 1e6} MB. Nothing was changed.`,
-    );
-  const text = await file.text().catch(() => undefined);
-  if (text === undefined)
-    return failure(`The browser couldn’t read ${file.name}. Try selecting it again. Nothing was changed.`);
+  const opened = await openProgressFile(file);
+  if ('problem' in opened) return failure(`${file.name}: ${opened.problem} Nothing was changed.`);
+  const { text } = opened;
   const changes = store.changesBy(text);
   return changes.length > 0 ? { kind: 'question', changes, text } : applyImport(store, text);
 }

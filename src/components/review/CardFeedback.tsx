@@ -20,6 +20,8 @@ export interface ReviewCardProps {
   readonly onNext: () => void;
   /** The label of the button that goes to the next card. */
   readonly nextLabel: string;
+  /** Whether to offer a link to the card. True by default. */
+  readonly isShareable?: boolean;
 }
 
 interface CardFeedbackProps extends Omit<ReviewCardProps, 'onAnswered'> {
@@ -34,7 +36,15 @@ interface CardFeedbackProps extends Omit<ReviewCardProps, 'onAnswered'> {
 /**
  * The feedback after an answer: whether it was correct, the explanation, and the button for the next card.
  */
-export const CardFeedback = ({ result, hash, deck, onNext, nextLabel, children }: CardFeedbackProps) => (
+export const CardFeedback = ({
+  result,
+  hash,
+  deck,
+  onNext,
+  nextLabel,
+  isShareable = true,
+  children,
+}: CardFeedbackProps) => (
   <>
     <div role="status">
       {result && (
@@ -51,8 +61,10 @@ export const CardFeedback = ({ result, hash, deck, onNext, nextLabel, children }
         <Button look="primary" data-next data-key="n" onClick={onNext}>
           {nextLabel} <kbd>N</kbd>
         </Button>
-        <ShareCard hash={hash} />
-        <Link to={deck.lesson.to}>{deck.lesson.title}</Link>
+        {isShareable && <ShareCard hash={hash} />}
+        <Link to={deck.lesson.to}>
+          {result.isCorrect ? deck.lesson.title : `Reread: ${deck.lesson.title}`}
+        </Link>
       </ButtonRow>
     )}
   </>

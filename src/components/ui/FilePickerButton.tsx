@@ -28,11 +28,12 @@ export function useFileDrop(onFiles: OnFiles) {
 
 interface FilePickerButtonProps {
   readonly onFiles: OnFiles;
+  readonly multiple?: boolean;
   readonly children: ReactNode;
 }
 
-/** A button that lets the reader choose a JSON file. */
-export function FilePickerButton({ onFiles, children }: FilePickerButtonProps) {
+/** A button that lets the reader choose JSON files. */
+export function FilePickerButton({ onFiles, multiple, children }: FilePickerButtonProps) {
   const picker = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -41,6 +42,7 @@ export function FilePickerButton({ onFiles, children }: FilePickerButtonProps) {
         ref={picker}
         type="file"
         accept="application/json,.json"
+        multiple={multiple}
         hidden
         onChange={({ target }) => {
           void onFiles([...(target.files ?? [])]);

@@ -181,6 +181,11 @@ export function recordCardReview(root: string, card: string, review: ReviewAttem
   ignoringFsErrors(() => replaceFilesAtomically([recordOf(root, after, review.at)]));
 }
 
+/** Records the name that this and later exports contain. */
+export function recordLearnerName(root: string, name: string, now = Date.now()): void {
+  replaceFilesAtomically([recordOf(root, { ...readRecord(root, now), name }, now)]);
+}
+
 const isSolved = ({ versions, graded }: SavedWork): boolean =>
   (graded?.verdict.outcome === 'solved' || graded?.solvedBefore === 'earlier-suite') &&
   versions.at(-1)?.label !== 'original';

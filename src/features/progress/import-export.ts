@@ -24,6 +24,7 @@ import {
   type SavedWork,
   type UnreadableRecord,
 } from './progress-file.ts';
+import { readLearnerName, saveLearnerName } from './learner-name.ts';
 import { verdictKey, type CodeHistoryKey } from './read-progress.ts';
 import { isReview, readReviews, reviewKey } from './review-attempts.ts';
 import { isSameVersion } from './code-versions.ts';
@@ -79,6 +80,7 @@ export function importIntoStore(
     return rejected('There isn’t enough browser storage to import this file.');
   }
   store.commit(batch);
+  if (after.name && !before.name) saveLearnerName(store, after.name);
   deleteRedundantVersions(store);
   return describeMerge(before, file, after);
 }
@@ -104,7 +106,9 @@ function readAllProgress(store: VersionedStore): ProgressData {
   };
   const reviews = readReviews(store);
   const unreadable = readUnreadable(store);
+  const name = readLearnerName(store).trim();
   return {
+    ...(name && { name }),
     exercises: all([...ids('exercise:'), ...ids('verdict:')], (id) =>
       work(`exercise:${id}`, store.newest(verdictKey(id), isStoredVerdict)?.value),
     ),

@@ -12,7 +12,9 @@ import { compactHistory, type CodeVersion } from './code-versions.ts';
 export function mergeProgress(mine: ProgressData, theirs: ProgressData): ProgressData {
   const reviews = union(mine.reviews ?? {}, theirs.reviews ?? {}, mergeReviews);
   const unreadable = distinctRecords([...(mine.unreadable ?? []), ...(theirs.unreadable ?? [])]);
+  const name = mine.name ?? theirs.name;
   return {
+    ...(name && { name }),
     exercises: union(mine.exercises, theirs.exercises, mergeWork),
     examples: union(mine.examples, theirs.examples, mergeWork),
     predictions: union(mine.predictions, theirs.predictions, (a, b) => (b.at > a.at ? b : a)),

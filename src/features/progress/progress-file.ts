@@ -33,6 +33,8 @@ export interface UnreadableRecord {
 
 /** All work of a learner: what the page stores, and what `.lockstep/progress.json` contains. */
 export interface ProgressData {
+  /** The learner's name, for the person who reads the file. Absent until they enter one. */
+  readonly name?: string;
   readonly exercises: Readonly<Record<ExerciseId, SavedWork>>;
   /** `chapter/lesson#entry file` → the work on that live example. */
   readonly examples: Readonly<Record<string, SavedWork>>;
@@ -51,6 +53,28 @@ export interface ProgressFile extends ProgressData {
   readonly exportedAt: number;
 }
 
+/** The most characters of a name that are entered or shown. A file with a longer one is still valid. */
+export const maxNameLength = 60;
+
+/** Such as `lockstep-progress-ana-ruiz-2026-03-01.json`, so that a team's files can share a folder. */
+export function progressFileName({ name = '', exportedAt }: ProgressFile): string {
+  const words =
+    name
+      .slice(0, maxNameLength)
+      .toLowerCase()
+      .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  return `${['lockstep-progress', ...words, new Date(exportedAt).toISOString().slice(0, 10)].join('-')}.json`;
+}
+
+/** A learner's history is limited to far less. */
+const maxFileBytes = 20_000_000;
+
+/** Why a file of this size in bytes shouldn't be read, if it shouldn't. */
+export const fileSizeProblem = (bytes: number): string | undefined =>
+  bytes > maxFileBytes
+    ? `The file is ${Math.ceil(bytes / 1e6)} MB, but the limit for a progress file is ${maxFileBytes / 1e6} MB.`
+    : undefined;
+
 export const emptyProgress: ProgressData = { exercises: {}, examples: {}, predictions: {} };
 
 export const toProgressFile = (data: ProgressData, exportedAt: number): ProgressFile => ({
@@ -68,7 +92,7 @@ export const maxTimestamp = 8.64e15;
  * imported with the largest one. This replaces such timestamps with the current time, preserving their order.
  */
 function clampTimes(data: ProgressData, now: number): ProgressData {
-  const { exercises, examples, predictions, reviews, unreadable } = data;
+  const { name, exercises, examples, predictions, reviews, unreadable } = data;
   const correct = <T extends { readonly at: number }>(all: readonly T[]): readonly T[] =>
     all.every(({ at }) => at <= maxTimestamp)
       ? all
@@ -78,8 +102,9 @@ function clampTimes(data: ProgressData, now: number): ProgressData {
     ...(graded && { graded: correct([graded])[0]! }),
   });
   const each = <T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U) =>
-    Object.fromEntries(Object.entries(record).map(([name, value]) => [name, change(value)]));
+    Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
   return {
+    ...(name && { name }),
     exercises: each(exercises, work),
     examples: each(examples, work),
     predictions: each(predictions, (prediction) => correct([prediction])[0]!),
@@ -114,9 +139,9 @@ export function parseProgressFile(text: string): ProgressFile {
     );
   if (typeof version === 'number' && version > 1)
     throw new InvalidProgressError(
-      `The file has format ${version}, but this version of the course only reads format 1. Import it into a newer version.`,
+      `The file has format ${version}, but this version of the course only reads format 1. Open it in a newer version.`,
     );
-  const read = v.safeParse(file, value);
+  const read = v.safeParse(file, value, { abortEarly: true });
   if (read.success) return read.output;
   const [{ path = [], message }] = read.issues;
   const where = path.map(({ key }) => (typeof key === 'number' ? key + 1 : key)).join(' › ');
@@ -227,8 +252,9 @@ const unreadableRecord = object({ key: text, text }) satisfies v.GenericSchema<u
 
 const file = object({
   format: v.literal('lockstep-progress'),
-  version: v.literal(1),
+  version: v.literal(1, '1'),
   exportedAt: time,
+  name: maybe(text),
   exercises: recordSchema(work),
   examples: recordSchema(work),
   predictions: recordSchema(prediction),

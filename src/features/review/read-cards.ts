@@ -25,11 +25,15 @@ export function readCandidateCards(root: string): CardCandidates {
   };
 }
 
-/** The cards that `npm run maintain -- cards` selected, by exercise, in lesson order. */
-export function readDecks(root: string): readonly ReviewDeck[] {
-  const ids = new Set<string>(chosen);
+/**
+ * Cards by exercise, in lesson order.
+ *
+ * @param cardIds by default, those that `npm run maintain -- cards` selected
+ */
+export function readDecks(root: string, cardIds: readonly string[] = chosen): readonly ReviewDeck[] {
+  const ids = new Set(cardIds);
   return exercisesOf(root)
-    .filter(({ id }) => chosen.some((card) => exerciseIdOfCard(card) === id))
+    .filter(({ id }) => cardIds.some((card) => exerciseIdOfCard(card) === id))
     .map(({ id, title, summary, lesson }) => ({
       exercise: id,
       title,

@@ -1,5 +1,6 @@
 /** Spaced repetition for the review cards, using the FSRS algorithm (ts-fsrs). */
 import { createEmptyCard, fsrs, Rating, type Card as Memory } from 'ts-fsrs';
+import { isCoreReviewKey } from '../course/core-review.ts';
 import type { ReviewAttempt } from '../progress/progress-file.ts';
 import { exerciseIdOfCard, isGeneratedQuestion, pseudorandomSortKey } from './card.ts';
 
@@ -44,11 +45,11 @@ export const cardDueTimeMs = (
   now: number,
 ): number | undefined => memoryOf(reviews, now)?.due.getTime();
 
-/** The IDs of previously attempted cards that are due. */
+/** The IDs of previously attempted cards that are due. The core module's final review has no schedule. */
 export const dueCards = (reviews: ReviewHistory, now: number): readonly string[] =>
   Object.keys(reviews).filter((card) => {
     const memory = memoryOf(reviews[card], now);
-    return memory !== undefined && isDue(memory, now);
+    return memory !== undefined && !isCoreReviewKey(card) && isDue(memory, now);
   });
 
 /**
@@ -103,7 +104,7 @@ export function recallByTopic(reviews: ReviewHistory, now: number): readonly Top
   const recalls = new Map<string, number[]>();
   for (const [card, attempts] of Object.entries(reviews)) {
     const memory = memoryOf(attempts, now);
-    if (!memory) continue;
+    if (!memory || isCoreReviewKey(card)) continue;
     const isRight = attempts.toSorted((one, other) => one.at - other.at).at(-1)!.right;
     const recall = isRight ? scheduler.get_retrievability(memory, now, false) : 0;
     recalls.set(exerciseIdOfCard(card), [...(recalls.get(exerciseIdOfCard(card)) ?? []), recall]);

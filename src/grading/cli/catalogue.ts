@@ -260,6 +260,9 @@ export function lessonFiles(root: string): string[] {
   return filesUnder(`${root}/docs`, 'index.mdx').map((path) => `docs/${path}`);
 }
 
+/** Whether a page is `docs/NN-chapter/NN-lesson/index.mdx`, as opposed to a chapter's own page or an unnumbered one. */
+export const isChapterLesson = (file: string): boolean => /^docs\/\d+-[^/]+\/[^/]+\/index\.mdx$/.test(file);
+
 /** Paths below `directory`, sorted, that end in `ending`. */
 export function filesUnder(directory: string, ending: string): string[] {
   if (!existsSync(directory)) return [];

@@ -2,6 +2,7 @@ import globalData from '@generated/globalData';
 import type { ChapterSummary } from '../../../features/course/catalogue-types-and-paths.ts';
 import { refreshSolutions } from '../../../features/progress/refresh-solutions.ts';
 import type { ProgressStore } from '../../../features/progress/progress-store.ts';
+import { progressFileName } from '../../../features/progress/progress-file.ts';
 import { recordExportTime } from '../../../features/progress/export-reminder.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 
@@ -13,9 +14,10 @@ export async function downloadProgress(store: ProgressStore): Promise<string> {
   // An export can be the last chance to save the browser's copy, so nothing prevents it.
   await refreshSolutions(chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id))).catch(() => {});
   recordExportTime();
+  const file = store.exportProgress();
   return saveAsFile({
-    name: `lockstep-progress-${new Date().toISOString().slice(0, 10)}.json`,
-    content: `${JSON.stringify(store.exportProgress(), null, 2)}\n`,
+    name: progressFileName(file),
+    content: `${JSON.stringify(file, null, 2)}\n`,
     type: 'application/json',
   });
 }

@@ -1,0 +1,151 @@
+/** The parts of the core module's completion page that depend on the learner's progress. */
+import { Fragment, useState, useSyncExternalStore } from 'react';
+import Link from '@docusaurus/Link';
+import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
+import { coreExercises, coreModuleOutline } from '../../../features/course/core-module.ts';
+import { learnerSummary } from '../../../features/course/core-results.ts';
+import { coreReviewCards, describeReviewScore } from '../../../features/course/core-review.ts';
+import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
+import { emptyProgress, toProgressFile } from '../../../features/progress/progress-file.ts';
+import { progressStore } from '../../../features/progress/progress-store.ts';
+import { subscribeToProgress } from '../../../features/progress/subscribe-to-progress.ts';
+import { exerciseIdOfCard } from '../../../features/review/card.ts';
+import { downloadProgress } from '../../progress/History/downloadProgress.ts';
+import { NameField } from '../../progress/NameField.tsx';
+import { useCourseOverview } from '../../progress/useCourseOverview.ts';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
+import { ButtonLink } from '../../ui/ButtonLink.tsx';
+import { saveAsFile } from '../../ui/saveAsFile.ts';
+import { Table } from '../Table.tsx';
+import { LessonsToReread } from './LessonsToReread.tsx';
+import { useCoreReviewResult } from './useCoreReviewResult.ts';
+import styles from './CoreResults.module.css';
+
+const useCoreExercises = () =>
+  useCourseOverview()
+    .flatMap(({ exercises }) => exercises)
+    .filter(({ id }) => coreExercises.includes(id));
+
+/** Says whether the module is complete, and links to what's left if it isn't. */
+export function CompletionStatus() {
+  const exercises = useCoreExercises();
+  const review = useCoreReviewResult();
+  const unsolved = exercises.find(({ status }) => status.kind !== 'solved');
+  const isComplete = !unsolved && review.unanswered.length === 0;
+  const [label, to] = unsolved
+    ? [`Solve: ${unsolved.title}`, exercisePath(unsolved.id)]
+    : isComplete
+      ? ['Share your results', '#share-your-results']
+      : ['Take the final review', '/core-module/review/'];
+  return (
+    <div className={styles.status}>
+      <p>
+        <b>{isComplete ? 'You’ve completed the core module.' : 'You haven’t finished the module yet.'}</b>
+        <br />
+        {describeSolvedCount(exercises)}.
+        <br />
+        Final review: {describeReviewScore(review)}.
+      </p>
+      <ButtonLink look="primary" to={to}>
+        {label}
+      </ButtonLink>
+      <noscript>
+        <p>Showing your results requires JavaScript, because they’re stored in this browser.</p>
+      </noscript>
+    </div>
+  );
+}
+
+export function ResultsBySubject() {
+  const exercises = useCoreExercises();
+  const { correct, missed, unanswered } = useCoreReviewResult();
+  const unsolved = exercises.filter(({ status }) => status.kind !== 'solved');
+  const subjects = Object.entries(coreModuleOutline).map(([title, lessons]) => ({
+    title,
+    exercises: Object.values<readonly string[]>(lessons).flat(),
+  }));
+  return (
+    <>
+      <Table>
+        <thead>
+          <tr>
+            <th scope="col">Subject</th>
+            <th scope="col">Exercises solved</th>
+            <th scope="col">Review cards correct</th>
+          </tr>
+        </thead>
+        <tbody className={styles.subjects}>
+          {subjects.map((subject) => {
+            const own = exercises.filter(({ id }) => subject.exercises.includes(id));
+            const count = (cards: readonly string[]) =>
+              cards.filter((card) => subject.exercises.includes(exerciseIdOfCard(card))).length;
+            return (
+              <tr key={subject.title}>
+                <th scope="row">{subject.title}</th>
+                <td>
+                  {countSolved(own)} of {own.length}
+                </td>
+                <td>
+                  {count(coreReviewCards) === 0
+                    ? 'no card'
+                    : count(unanswered) > 0
+                      ? 'unanswered'
+                      : `${count(correct)} of ${count(coreReviewCards)}`}
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </Table>
+      {unsolved.length > 0 && (
+        <p>
+          Still to solve:{' '}
+          {unsolved.map(({ id, title }, index) => (
+            <Fragment key={id}>
+              {index > 0 && ', '}
+              <Link to={exercisePath(id)}>{title}</Link>
+            </Fragment>
+          ))}
+          .
+        </p>
+      )}
+      <LessonsToReread missed={missed} />
+    </>
+  );
+}
+
+export function ShareResults() {
+  const summary = useSyncExternalStore(
+    subscribeToProgress,
+    () => learnerSummary(progressStore().exportProgress()),
+    () => learnerSummary(toProgressFile(emptyProgress, 0)),
+  );
+  const [status, setStatus] = useState('');
+  const reportSaved = (fileName: string) => setStatus(`Saved as ${fileName}.`);
+  async function copy() {
+    try {
+      await navigator.clipboard.writeText(summary);
+      setStatus('Summary copied.');
+    } catch {
+      setStatus('The browser blocked access to the clipboard. Select the summary and copy it by hand.');
+    }
+  }
+  const download = () =>
+    reportSaved(
+      saveAsFile({ name: 'lockstep-summary.txt', content: `${summary}\n`, type: 'text/plain;charset=utf-8' }),
+    );
+  return (
+    <div className={styles.share}>
+      <NameField />
+      <p className={styles.summary}>{summary}</p>
+      <ButtonRow>
+        <Button onClick={() => void copy()}>Copy summary</Button>
+        <Button onClick={download}>Download summary</Button>
+        <Button onClick={() => void downloadProgress(progressStore()).then(reportSaved)}>
+          Export progress
+        </Button>
+      </ButtonRow>
+      <p role="status">{status}</p>
+    </div>
+  );
+}

@@ -1,0 +1,105 @@
+import { useLayoutEffect, useRef, useState } from 'react';
+import { coreReviewCards, coreReviewKey } from '../../../features/course/core-review.ts';
+import { sharedVersionedStore } from '../../../features/progress/read-progress.ts';
+import { saveReview } from '../../../features/progress/review-attempts.ts';
+import type { CoreReviewCard } from '../../review/CoreReviewCard.tsx';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
+import { ButtonLink } from '../../ui/ButtonLink.tsx';
+import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
+import { LessonsToReread } from './LessonsToReread.tsx';
+import { useCoreReviewResult } from './useCoreReviewResult.ts';
+import styles from './CoreResults.module.css';
+
+const session = `review-${Math.random().toString(36).slice(2, 10)}`;
+const total = coreReviewCards.length;
+
+interface Round {
+  readonly Card: typeof CoreReviewCard;
+  /** The current card, and those after it. */
+  readonly cards: readonly string[];
+}
+
+/** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
+export function CoreReview() {
+  const { correct, missed, unanswered } = useCoreReviewResult();
+  const [round, setRound] = useState<Round>();
+  const id = round?.cards[0];
+  const container = useRef<HTMLDivElement>(null);
+  useFocusRecovery(container);
+  // After a long card, the top of the next one would be above the screen.
+  useLayoutEffect(() => {
+    if (round) container.current!.scrollIntoView({ block: 'nearest' });
+  }, [round]);
+
+  const start = (cards: readonly string[]) =>
+    import(/* webpackChunkName: "lockstep-core-review" */ '../../review/CoreReviewCard.tsx').then(
+      ({ CoreReviewCard }) => setRound({ Card: CoreReviewCard, cards }),
+      // chunk-load-recovery.ts offers a reload.
+      () => {},
+    );
+
+  return (
+    <div ref={container} className={styles.review}>
+      {round && id !== undefined ? (
+        <round.Card
+          key={id}
+          id={id}
+          position={`Card ${coreReviewCards.indexOf(id) + 1} of ${total}`}
+          nextLabel={round.cards.length > 1 ? 'Next card' : 'See your score'}
+          onAnswered={(right) =>
+            saveReview(sharedVersionedStore(), session, coreReviewKey(id), { right, at: Date.now() })
+          }
+          onNext={() => setRound({ ...round, cards: round.cards.slice(1) })}
+        />
+      ) : (
+        <>
+          <div className={styles.status}>
+            <p id="review-status">
+              {unanswered.length === 0 ? (
+                <>
+                  <b>
+                    Your score is {correct.length} of {total}.
+                  </b>{' '}
+                  It counts your first answer to each card, so trying again doesn’t change it.
+                </>
+              ) : (
+                <>
+                  <b>
+                    {unanswered.length === total
+                      ? `There are ${total} cards.`
+                      : `You’ve answered ${total - unanswered.length} of ${total} cards.`}
+                  </b>{' '}
+                  Your score counts your first answer to each. The cards reveal solutions, so finish the
+                  exercises first.
+                </>
+              )}
+            </p>
+            {unanswered.length > 0 ? (
+              <Button look="primary" data-next onClick={() => void start(unanswered)}>
+                {unanswered.length === total ? 'Start the review' : 'Continue the review'}
+              </Button>
+            ) : (
+              <ButtonRow>
+                <ButtonLink
+                  look="primary"
+                  data-next
+                  aria-describedby="review-status"
+                  to="/core-module/finish/"
+                >
+                  Next: Your results and next steps
+                </ButtonLink>
+                {missed.length > 0 && (
+                  <Button onClick={() => void start(missed)}>Try the missed cards again</Button>
+                )}
+              </ButtonRow>
+            )}
+            <noscript>
+              <p>The review needs JavaScript.</p>
+            </noscript>
+          </div>
+          <LessonsToReread missed={missed} />
+        </>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,88 @@
+import { useMemo, useState } from 'react';
+import useBrokenLinks from '@docusaurus/useBrokenLinks';
+import {
+  resultColumns,
+  selfReportedNote,
+  teamResults,
+  type OpenedProgressFile,
+} from '../../features/course/core-results.ts';
+import { Button, ButtonRow } from '../ui/Button.tsx';
+import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';
+import { Panel } from '../ui/Panel.tsx';
+import { openProgressFile } from './openProgressFile.ts';
+import styles from './Progress.module.css';
+
+/** Shows other people's exported files as one table. It has no access to the store, so it can't import them. */
+export function TeamResultsPanel() {
+  useBrokenLinks().collectAnchor('team');
+  const [files, setFiles] = useState<readonly OpenedProgressFile[]>([]);
+  const { rows, problems } = useMemo(() => teamResults(files), [files]);
+
+  async function add(chosen: readonly File[]) {
+    const opened = await Promise.all(chosen.map(openProgressFile));
+    setFiles((before) => [...before.filter((old) => !opened.some((file) => isSame(file, old))), ...opened]);
+  }
+
+  return (
+    <Panel className={styles.keeping} aria-labelledby="team" {...useFileDrop(add)}>
+      <h2 id="team">See your team’s results</h2>
+      <p>
+        If you’ve assigned the core module, ask each person for their exported file, and open the files here.
+        Nothing is imported or uploaded, and none of their code runs.
+      </p>
+      <ButtonRow className={styles.buttons}>
+        <FilePickerButton multiple onFiles={add}>
+          Open progress files
+        </FilePickerButton>
+        <Button disabled={files.length === 0} onClick={() => setFiles([])}>
+          Clear the table
+        </Button>
+        <span className={styles.aside}>or drop the files here</span>
+      </ButtonRow>
+      <div className={styles.status} role="status" data-kind={problems.length > 0 ? 'error' : 'info'}>
+        {files.length > 0 && (
+          <p>
+            Read {rows.length} of {files.length} {files.length === 1 ? 'file' : 'files'}.
+          </p>
+        )}
+        {problems.map((problem, index) => (
+          <p key={index}>{problem}</p>
+        ))}
+      </div>
+      {rows.length > 0 && (
+        <>
+          {/* The table scrolls on a phone, so the keyboard must be able to reach it. */}
+          {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
+          <table className={styles.team} tabIndex={0} aria-label="Results in the core module">
+            <thead>
+              <tr>
+                {['Person', ...resultColumns].map((column) => (
+                  <th key={column} scope="col">
+                    {column}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {rows.map(([person, ...results], index) => (
+                <tr key={index}>
+                  <th scope="row">{person}</th>
+                  {results.map((value, column) => (
+                    <td key={column}>{value}</td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+          <p className={styles.aside}>{selfReportedNote}</p>
+        </>
+      )}
+      <p className={styles.aside}>
+        On the command line, <code>npm run progress -- ana.json ben.json</code> prints the same table.
+      </p>
+    </Panel>
+  );
+}
+
+/** The name alone isn't enough, because two people's exports from one day can have the same name. */
+const isSame = (a: OpenedProgressFile, b: OpenedProgressFile) => JSON.stringify(a) === JSON.stringify(b);

@@ -1,0 +1,153 @@
+import { describe, expect, it } from 'vitest';
+import { saveLearnerName } from '../progress/learner-name.ts';
+import {
+  emptyProgress,
+  progressFileName,
+  toProgressFile,
+  type ProgressData,
+  type SavedWork,
+} from '../progress/progress-file.ts';
+import { createProgressStore } from '../progress/progress-store.ts';
+import { saveReview } from '../progress/review-attempts.ts';
+import { memoryStorage } from '../progress/storage.ts';
+import { createVersionedStore } from '../progress/versioned-store.ts';
+import { coreExercises } from './core-module.ts';
+import { learnerSummary, teamResults } from './core-results.ts';
+import { coreReviewCards, coreReviewKey } from './core-review.ts';
+
+const march = (day: number) => new Date(2026, 2, day, 12).getTime();
+const [first, final] = [coreExercises[0]!, coreExercises.at(-1)!];
+const [exercises, cards] = [coreExercises.length, coreReviewCards.length];
+
+const work = (outcome: 'solved' | 'failed', at = march(2)): SavedWork => ({
+  versions: [{ label: 'edited', at, files: { '/a.ts': 'throw new Error("This must not run.")' } }],
+  graded: { at: march(19), verdict: { exercise: '', outcome, passed: 0, total: 1, tests: [] } },
+});
+const progress = (data: Partial<ProgressData>) => toProgressFile({ ...emptyProgress, ...data }, march(20));
+const file = (data: Partial<ProgressData>, fileName = 'a.json') => ({
+  fileName,
+  text: JSON.stringify(progress(data)),
+});
+const rowOf = (data: Partial<ProgressData>) => teamResults([file(data)]).rows[0]!;
+const answers = (keys: readonly string[], right: boolean, at = march(3)) =>
+  Object.fromEntries(keys.map((key) => [key, [{ right, at }]]));
+const keys = coreReviewCards.map(coreReviewKey);
+
+describe('a row', () => {
+  it('counts only solved core exercises, and ignores verdicts for the last activity', () => {
+    expect(
+      rowOf({
+        name: 'Ana',
+        exercises: {
+          [first]: work('solved'),
+          [final]: work('failed', march(5)),
+          'hunts/ferry': work('solved'),
+        },
+      }),
+    ).toEqual(['Ana', `1 of ${exercises} solved`, 'not solved', 'not started', 'Mar 5, 2026']);
+  });
+
+  it('keeps an exercise solved after a later check fails', () => {
+    const { versions, graded } = work('failed');
+    const row = rowOf({
+      exercises: { [final]: { versions, graded: { ...graded!, solvedBefore: 'other-code' } } },
+    });
+    expect(row.slice(1, 3)).toEqual([`1 of ${exercises} solved`, 'solved']);
+  });
+
+  it('scores the first answer to each card, once all have one', () => {
+    const retried = [
+      { right: true, at: march(9) },
+      { right: false, at: march(3) },
+    ];
+    const row = rowOf({ reviews: { ...answers(keys, true), [keys[0]!]: retried } });
+    expect(row.slice(3)).toEqual([`${cards - 1} of ${cards}`, 'Mar 9, 2026']);
+    expect(rowOf({ reviews: answers(keys.slice(1), true) })[3]).toBe('unfinished');
+  });
+
+  it('doesn’t score answers to the same cards on the review page', () => {
+    expect(rowOf({ reviews: answers(coreReviewCards, true) })[3]).toBe('not started');
+  });
+
+  it('has no activity without work, and none after the export', () => {
+    expect(rowOf({}).slice(1)).toEqual([`0 of ${exercises} solved`, 'not started', 'not started', 'none']);
+    expect(rowOf({ exercises: { [first]: work('solved', 8e15) } })[4]).toBe('Mar 20, 2026');
+  });
+});
+
+describe('the table', () => {
+  it('is sorted, and names the file if a name is missing or used twice', () => {
+    const names = ['Zoe', 'ana', ' ', 'Ana ', undefined];
+    const { rows } = teamResults(names.map((name, index) => file({ name }, `${index}.json`)));
+    expect(rows.map(([person]) => person)).toEqual([
+      'ana (1.json)',
+      'Ana (3.json)',
+      'No name (2.json)',
+      'No name (4.json)',
+      'Zoe',
+    ]);
+  });
+
+  const changed = (fields: object) => JSON.stringify({ ...progress({}), ...fields });
+  it.each([
+    ['empty', '', /empty/],
+    ['truncated', changed({}).slice(0, 40), /not valid JSON/],
+    ['null', 'null', /not a Lockstep progress file/],
+    ['deeply nested', '['.repeat(100_000) + ']'.repeat(100_000), /not a Lockstep progress file/],
+    ['newer', changed({ version: 2 }), /format 2/],
+    ['older', changed({ version: 0 }), /version should be 1\./],
+    ['with a name that isn’t text', changed({ name: {} }), /name should be a text/],
+    ['with an impossible date', changed({ exportedAt: 9e15 }), /exportedAt should be a time/],
+  ])('names a file that is %s, and still shows the others', (_, text, problem) => {
+    const { rows, problems } = teamResults([{ fileName: 'bad.json', text }, file({ name: 'Ben' })]);
+    expect(rows.map(([person]) => person)).toEqual(['Ben']);
+    expect(problems).toEqual([expect.stringMatching(new RegExp(`^bad\\.json: .*${problem.source}`))]);
+  });
+
+  it('passes on no control character and no long text, from a name, a key or a file name', () => {
+    const hostile = `\u001b]52;c;AAAA\u0007\u009b2J\r\n\u2028\u202e${'x'.repeat(10_000)}`;
+    const { rows, problems } = teamResults([
+      file({ name: hostile }),
+      file({}, hostile),
+      { fileName: hostile, text: changed({ exercises: { [hostile]: 1 } }) },
+    ]);
+    expect([rows.length, problems.length]).toEqual([2, 1]);
+    for (const text of [...rows.flat(), ...problems]) expect(text).toMatch(/^[ -~�…›]{1,700}$/);
+  });
+});
+
+it('the summary has the name and the row’s values, and says that they’re self-reported', () => {
+  const data = { name: 'Ana', exercises: { [final]: work('solved') }, reviews: answers(keys, false) };
+  expect(learnerSummary(progress(data)).split('\n')).toEqual([
+    'Lockstep core module: Ana',
+    `Core exercises: 1 of ${exercises} solved`,
+    'Final exercise: solved',
+    `Review score: 0 of ${cards}`,
+    'Last activity: Mar 3, 2026',
+    expect.stringContaining('self-reported'),
+  ]);
+});
+
+it('an import carries over the name and the first answers, and replaces neither', () => {
+  const browser = (name: string, right: boolean, at: number) => {
+    const store = createVersionedStore(memoryStorage());
+    saveLearnerName(store, name);
+    for (const key of keys) saveReview(store, 'session', key, { right, at });
+    return createProgressStore(store);
+  };
+  const exported = JSON.stringify(browser('Ana', false, march(1)).exportProgress());
+  for (const [before, after] of [
+    ['', 'Ana'],
+    ['Ben', 'Ben'],
+  ] as const) {
+    const other = browser(before, true, march(2));
+    other.importProgress(exported);
+    expect(learnerSummary(other.exportProgress())).toMatch(new RegExp(`: ${after}\n.*score: 0 of`, 's'));
+  }
+});
+
+it('a name can’t put a path into the name of an exported file', () => {
+  expect(progressFileName(progress({ name: '../José O’Neil' }))).toMatch(
+    /^lockstep-progress-josé-o-neil-[\d-]{10}\.json$/,
+  );
+});

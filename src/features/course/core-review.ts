@@ -1,0 +1,40 @@
+import type { ProgressData } from '../progress/progress-file.ts';
+
+/** The cards of the core module's final review, in order. Any candidate card can be listed, in the deck or not. */
+export const coreReviewCards: readonly string[] = [
+  'state-machines/deduplicate-payments#stores-only-successful-payments',
+  'state-machines/remove-nondeterminism#derives-the-id-from-the-seat-and-the-time',
+  'total-ordering/in-order-delivery#returns-early-at-a-gap',
+  'total-ordering/idempotent-consumer#commits-to-kafka-after-the-transaction',
+  'raft/request-vote#longer-log-wins',
+  'raft/append-entries#cuts-its-log-at-a-heartbeat',
+  'aeron-cluster/first-service#allocates-a-buffer-for-each-response',
+  'events/ship-exactly-once#publishes-only-for-a-new-shipment',
+  'events/event-sourced-order#computes-the-total-again',
+  'events/charge-once#reads-the-checkpoint-once',
+];
+
+const prefix = 'core-module:';
+
+/**
+ * The name under which the answers to a card of the final review are stored. It differs from the card's ID, so that
+ * an earlier answer to the same card on the review page doesn't count toward the score.
+ */
+export const coreReviewKey = (card: string): string => prefix + card;
+export const isCoreReviewKey = (key: string): boolean => key.startsWith(prefix);
+
+/** The cards of the final review, by the learner's first answer to each. Later answers don't change the score. */
+export type CoreReviewResult = Readonly<Record<'correct' | 'missed' | 'unanswered', readonly string[]>>;
+
+export function coreReviewResult(reviews: ProgressData['reviews'] = {}): CoreReviewResult {
+  const firstAnswer = (card: string) => reviews[coreReviewKey(card)]?.toSorted((a, b) => a.at - b.at)[0];
+  const cardsWhere = (right?: boolean) =>
+    coreReviewCards.filter((card) => firstAnswer(card)?.right === right);
+  return { correct: cardsWhere(true), missed: cardsWhere(false), unanswered: cardsWhere(undefined) };
+}
+
+/** Such as “8 of 10”. There's no score until every card has an answer. */
+export function describeReviewScore({ correct, unanswered }: CoreReviewResult): string {
+  if (unanswered.length === 0) return `${correct.length} of ${coreReviewCards.length}`;
+  return unanswered.length === coreReviewCards.length ? 'not started' : 'unfinished';
+}

@@ -1,0 +1,74 @@
+import { readFileSync } from 'node:fs';
+import { coreExercises } from '../../src/features/course/core-module.ts';
+import { coreReviewCards } from '../../src/features/course/core-review.ts';
+import { readDecks } from '../../src/features/review/read-cards.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { expectAccessibleLayout } from './support/accessibility.ts';
+import { downloadFrom, open, storedText } from './support/actions.ts';
+import { answerCoreReviewCard } from './support/core-review.ts';
+import { expect, test } from './support/fixtures.ts';
+import { button } from './support/locators.ts';
+
+const total = coreReviewCards.length;
+
+test('the first answers in the final review reach the summary and a lead’s table', async ({
+  page,
+  newSession,
+}) => {
+  const [missed, ...others] = coreReviewCards;
+  const { lesson } = readDecks(repoRoot, [missed!])[0]!;
+  const main = page.getByRole('article');
+  await open(page, 'core-module/review/');
+  await button(page, 'Start the review').click();
+  await answerCoreReviewCard(page, missed!, 'wrongly');
+  await expect(main.getByRole('link', { name: `Reread: ${lesson.title}` })).toBeVisible();
+  await expectAccessibleLayout(page, 'article', 'a missed card');
+
+  // Reloading neither loses the answer nor offers the card again.
+  await open(page, 'core-module/review/');
+  await button(page, 'Continue the review').click();
+  for (const card of others) {
+    await answerCoreReviewCard(page, card);
+    await page.getByRole('button', { name: /^(Next card|See your score)/ }).click();
+  }
+  await button(page, 'Try the missed cards again').click();
+  await answerCoreReviewCard(page, missed!);
+  await page.getByRole('button', { name: 'See your score' }).click();
+  await expect(main).toContainText(`Your score is ${total - 1} of ${total}.`);
+
+  await main.getByRole('link', { name: /^Next/ }).click();
+  await expect(page).toHaveURL(/core-module\/finish\/$/);
+  await expect(main).toContainText('You haven’t finished the module yet.');
+  await expect(main.getByRole('listitem').getByRole('link', { name: lesson.title })).toBeVisible();
+  await page.getByLabel('Your name').pressSequentially('Ana Ruiz');
+  const summary = await downloadFrom(page, () => button(page, 'Download summary').click());
+  expect(readFileSync(await summary.path(), 'utf8')).toMatch(
+    new RegExp(`Ana Ruiz\n.*Review score: ${total - 1} of ${total}\n`, 's'),
+  );
+  await expectAccessibleLayout(page, 'article', 'the completion page');
+  const exported = await downloadFrom(page, () => button(page, 'Export progress').click());
+
+  const lead = await newSession();
+  await open(lead, 'progress/');
+  const before = await storedText(lead);
+  const [chooser] = await Promise.all([
+    lead.waitForEvent('filechooser'),
+    button(lead, 'Open progress files').click(),
+  ]);
+  const file = (name: string, buffer: Buffer) => ({ name, mimeType: 'application/json', buffer });
+  await chooser.setFiles([
+    file('damaged.json', Buffer.from('{"format":')),
+    file('ana.json', readFileSync(await exported.path())),
+  ]);
+  const team = lead.getByRole('region', { name: 'See your team’s results' });
+  await expect(team.getByRole('row', { name: /^Ana Ruiz/ }).getByRole('cell')).toHaveText([
+    `0 of ${coreExercises.length} solved`,
+    'not started',
+    `${total - 1} of ${total}`,
+    /\d{4}$/,
+  ]);
+  await expect(team.getByRole('status')).toContainText('damaged.json: The file is not valid JSON.');
+  await expect(team).toContainText('self-reported');
+  expect(await storedText(lead)).toBe(before);
+  await expectAccessibleLayout(lead, 'main', 'the team’s table');
+});

@@ -1,0 +1,26 @@
+import type { Page } from '@playwright/test';
+import { coreReviewCards } from '../../../src/features/course/core-review.ts';
+import { readDecks } from '../../../src/features/review/read-cards.ts';
+import { repoRoot } from '../../../src/lib/node/repo-root.ts';
+import { expect } from './fixtures.ts';
+
+/**
+ * Answers the card that the final review is showing. Neither answer is a primary button, because that would suggest
+ * it.
+ */
+export async function answerCoreReviewCard(
+  page: Page,
+  id: string,
+  how: 'correctly' | 'wrongly' = 'correctly',
+): Promise<void> {
+  const { breaks } = readDecks(repoRoot, [id])[0]!.cards[0]!;
+  const isCorrect = how === 'correctly';
+  await expect(
+    page.getByText(`Card ${coreReviewCards.indexOf(id) + 1} of ${coreReviewCards.length}`),
+  ).toBeVisible();
+  await page.getByRole('button', { name: isCorrect === !breaks ? 'Approve' : 'Request changes' }).click();
+  if (breaks && isCorrect) await page.getByRole('button', { name: `${breaks.promise}.` }).click();
+  await expect(
+    page.getByRole('status').filter({ hasText: isCorrect ? 'Correct.' : 'Not quite.' }),
+  ).toBeVisible();
+}
