@@ -105,6 +105,11 @@ export const coreParts: readonly CorePart[] = [
         exercises: ['events/charge-once', 'events/deterministic-replay'],
       },
       { id: 'events/cqrs', subject: 'CQRS', exercises: ['events/projection'] },
+      {
+        id: 'events/putting-it-together',
+        subject: 'Putting it together',
+        exercises: ['events/wallet-service'],
+      },
     ],
   },
 ];

@@ -5,6 +5,7 @@ import { buggyClusterTest, correctClusterTest, randomizedTest } from './test-met
 import { unfinished } from './unfinished.ts';
 
 export type { StatefulTest } from '../differential/stateful-test.ts';
+export { deepCopy } from './deep-values.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
 export { clearHistory, recordCalls, recordStep } from './test-history.ts';
 

@@ -1,0 +1,96 @@
+/**
+ * Ana has €100 and withdraws €80. The log's leader crashes, and her phone
+ * retries on another instance. Design a wallet that takes the €80 only once.
+ *
+ * ```text
+ * instance A: withdraw €80, id 'k7' → no response
+ * instance B: withdraw €80, id 'k7' → { outcome: 'accepted', balance: 20 }
+ * updateReadModel(), then balanceOf(store, 'Ana') → 20
+ * ```
+ *
+ * - Reject only a withdrawal that would overdraw. Accounts start at 0. Results
+ *   must be as if one server had executed all commands, one at a time.
+ * - Execute each command once. A retry gets the original result, even a
+ *   rejection, however late it is and whichever instance receives it.
+ * - Queries catch up. They can show an earlier balance. But once a call to
+ *   `updateReadModel` returns, they include all commands answered before it.
+ * - Keep these guarantees through failures. An instance can crash or pause
+ *   after any call. When all instances restart, the store can be empty.
+ */
+// Lesson: docs/05-events/10-putting-it-together/index.mdx
+import { unfinished } from '#course/unfinished';
+
+export interface Command {
+  id: string; // the idempotency key: unique, and the same in every retry
+  type: 'deposit' | 'withdraw';
+  account: string;
+  euros: number; // a whole number above 0
+}
+
+export interface Result {
+  outcome: 'accepted' | 'rejected';
+  balance: number; // the account's, right after the command
+}
+
+export interface Entry {
+  // Add the fields that you want in the log.
+}
+
+/**
+ * Replicated, so it never loses a committed entry. If its leader crashes, an
+ * append throws, and the entry is committed already, later or never. No other
+ * call to the log or the store throws.
+ */
+export interface Log {
+  /** Commits the entry, and returns its position: 1, 2, 3 and so on. */
+  append(entry: Entry): Promise<number>;
+  /** Commits the entry only if it gets this position. Says whether it did. */
+  appendAt(position: number, entry: Entry): Promise<boolean>;
+  /** Returns all committed entries after this position, in order. */
+  readAfter(position: number): Promise<{ position: number; entry: Entry }[]>;
+}
+
+/** Keeps a copy of `any` value, even a map. A missing key gives `undefined`. */
+export interface Store {
+  get(key: string): Promise<any>;
+  put(key: string, value: any): Promise<void>;
+  /** Runs `work` with nothing in between, and saves all of its puts or none. */
+  transaction<T>(work: (tx: Transaction) => T): Promise<T>;
+}
+
+export interface Transaction {
+  get(key: string): any;
+  put(key: string, value: any): void;
+}
+
+/** Instances run concurrently, and share only the log and the store. */
+export class WalletService {
+  private log: Log;
+  private store: Store;
+  // Add the fields and methods that you need.
+
+  constructor(log: Log, store: Store) {
+    this.log = log;
+    this.store = store;
+  }
+
+  /** Runs at every start. After that, an instance gets one call at a time. */
+  async recover(): Promise<void> {
+    // Restore your state here, if your design needs that.
+  }
+
+  /** If this throws, the client gets no response, and retries. */
+  async handle(command: Command): Promise<Result> {
+    unfinished('execute the command, and return its result');
+  }
+
+  /** Called from time to time, on any instance. */
+  async updateReadModel(): Promise<void> {
+    unfinished('bring the store up to date');
+  }
+
+  /** Runs on another server, which has no instance and no access to the log. */
+  static async balanceOf(store: Store, account: string): Promise<number> {
+    unfinished('return the balance of the account');
+  }
+}

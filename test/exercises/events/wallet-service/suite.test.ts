@@ -1,0 +1,756 @@
+import {
+  clearHistory,
+  createProcess,
+  deepCopy,
+  dependentTest,
+  forEachFault,
+  longReplay,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
+import { assert, expect } from 'vitest';
+import {
+  WalletService,
+  type Command,
+  type Entry,
+  type Result,
+  type Store,
+  type Transaction,
+} from '#exercise/events/wallet-service';
+
+const deposit = (id: string, euros: number, account = 'Ana'): Command => ({
+  id,
+  type: 'deposit',
+  account,
+  euros,
+});
+const withdraw = (id: string, euros: number, account = 'Ana'): Command => ({
+  id,
+  type: 'withdraw',
+  account,
+  euros,
+});
+
+const money = (euros: unknown) =>
+  typeof euros === 'number' ? `${euros < 0 ? '−' : ''}€${Math.abs(euros)}` : `\`${JSON.stringify(euros)}\``;
+const nameOf = ({ account, type, euros }: Command) =>
+  `${account}’s ${type === 'deposit' ? 'deposit' : 'withdrawal'} of €${euros}`;
+const textOf = ({ outcome, balance }: Result) => `${outcome} with a balance of ${money(balance)}`;
+const anyOf = (texts: string[]) => [...new Set(texts)].join(' or ');
+const effectOf = ({ type, euros }: Command) => (type === 'deposit' ? euros : -euros);
+
+/** What one server returns for each command, if it executes them in this order. */
+function execute(order: Command[]): Map<Command, Result> {
+  const balances = new Map<string, number>();
+  return new Map(
+    order.map((command) => {
+      const before = balances.get(command.account) ?? 0;
+      const isAccepted = before + effectOf(command) >= 0;
+      const balance = isAccepted ? before + effectOf(command) : before;
+      balances.set(command.account, balance);
+      return [command, { outcome: isAccepted ? 'accepted' : 'rejected', balance }];
+    }),
+  );
+}
+
+const balanceAfter = (order: Command[], account: string) =>
+  [...execute(order)].findLast(([command]) => command.account === account)?.[1].balance ?? 0;
+
+/** Names the latest command that accounts for a wrong balance, if there is one. */
+function explain(shown: unknown, account: string, orders: Command[][]): string {
+  for (const order of orders)
+    for (const [command, { outcome }] of [...execute(order)].toReversed()) {
+      if (command.account !== account) continue;
+      const [correct, effect] = [balanceAfter(order, account), effectOf(command)];
+      if (shown === correct + effect)
+        return ` That’s as if ${nameOf(command)} had counted ${outcome === 'accepted' ? 'twice' : 'despite its rejection'}.`;
+      if (shown === correct - effect && outcome === 'accepted') return ` That leaves out ${nameOf(command)}.`;
+    }
+  return '';
+}
+
+/**
+ * Judges only what clients see, so that any design can pass. It keeps every order of the commands that explains the
+ * responses so far, and fails when none is left. A command without a response can take effect at any later time.
+ */
+function createChecker() {
+  const sent = new Set<Command>();
+  const responses = new Map<Command, Result>();
+  let orders: Command[][] = [[]];
+
+  function possibleOrders(): Command[][] {
+    const extend = (order: Command[]): Command[][] => [
+      order,
+      ...[...sent].filter((each) => !order.includes(each)).flatMap((each) => extend([...order, each])),
+    ];
+    return [
+      ...new Map(orders.flatMap(extend).map((order) => [order.map(({ id }) => id).join(), order])).values(),
+    ];
+  }
+
+  return {
+    sent,
+    responses,
+    /** The commands that every query has to include. */
+    published: new Set<Command>(),
+
+    checkResponse(command: Command, result: Result) {
+      const [name, first] = [nameOf(command), responses.get(command)];
+      if (first !== undefined)
+        return assert(
+          textOf(result) === textOf(first),
+          `${name} got two different results. It was ${textOf(first)}, and then ${textOf(result)}.`,
+        );
+      responses.set(command, result);
+      const possible = possibleOrders().filter((order) => order.includes(command));
+      orders = possible.filter((order) => textOf(execute(order).get(command)!) === textOf(result));
+      if (orders.length > 0) return;
+
+      const upToIt = possible.map((order) => order.slice(0, order.indexOf(command) + 1));
+      const correct = upToIt.map((order) => execute(order).get(command)!);
+      const had = anyOf(upToIt.map((order) => money(balanceAfter(order.slice(0, -1), command.account))));
+      if (correct.some(({ outcome }) => outcome === result.outcome))
+        expect.fail(
+          `${command.account} was told the wrong balance. ${name} was ${textOf(result)}, but should have been ${anyOf(correct.map(textOf))}.${explain(result.balance, command.account, upToIt)}`,
+        );
+      assert(command.type === 'withdraw', `${name} was rejected, although a deposit can’t overdraw.`);
+      expect.fail(
+        result.outcome === 'accepted'
+          ? `${command.account}’s account is overdrawn. ${name} was accepted, although only ${had} was left.`
+          : `${name} was rejected, although ${command.account} had ${had} before it. The response shows a balance of ${money(result.balance)}.`,
+      );
+    },
+
+    checkQuery(account: string, shown: unknown) {
+      const visible = (order: Command[]) =>
+        Array.from({ length: order.length + 1 }, (_, length) => order.slice(0, length)).filter((start) =>
+          [...this.published].every((command) => start.includes(command)),
+        );
+      const possible = possibleOrders();
+      orders = possible.filter((order) =>
+        visible(order).some((start) => balanceAfter(start, account) === shown),
+      );
+      if (orders.length > 0) return;
+      const starts = possible.flatMap(visible);
+      const correct = anyOf(starts.map((start) => money(balanceAfter(start, account))));
+      expect.fail(
+        `${account}’s app shows a balance of ${money(shown)}, but it should show ${correct}.${explain(shown, account, starts)}`,
+      );
+    },
+  };
+}
+
+/** When the entry of an append that throws is committed. */
+type Commit = 'now' | 'later' | 'never';
+
+function createLog() {
+  const entries: Entry[] = [];
+  /** Entries that the next leader has, and commits along with its own first one. */
+  const uncommitted: Entry[] = [];
+  let failure: { appendsLeft: number; commit: Commit } | undefined;
+  let conflicts = 0;
+
+  function append(entry: Entry, position?: number): boolean {
+    entries.push(...uncommitted);
+    if (uncommitted.splice(0).length > 0)
+      recordStep('First, the new leader commits the entry whose append threw');
+    const fits = position === undefined || position === entries.length + 1;
+    if (failure !== undefined && --failure.appendsLeft === 0) {
+      const commit = fits ? failure.commit : 'never';
+      if (commit !== 'never') (commit === 'now' ? entries : uncommitted).push(entry);
+      const fate = { now: 'is committed', later: 'isn’t committed yet', never: 'is lost' }[commit];
+      recordStep(`The log’s leader crashes, and the entry ${fate}`);
+      throw new Error('The append timed out.');
+    }
+    if (fits) entries.push(entry);
+    else recordStep(`That returns false, because the next position is ${entries.length + 1}`);
+    conflicts = fits ? 0 : conflicts + 1;
+    assert(conflicts < 10, 'The client is still waiting: `appendAt` has returned false ten times in a row.');
+    return fits;
+  }
+
+  return {
+    append(entry: Entry) {
+      append(entry);
+      return entries.length;
+    },
+    appendAt: (position: number, entry: Entry) => append(entry, position),
+    readAfter: (after: number) =>
+      entries
+        .map((entry, index) => ({ position: index + 1, entry }))
+        .filter(({ position }) => position > after),
+    /** Makes the nth append from now throw. The result cancels that, and says whether it has happened. */
+    failAppend(nth: number, commit: Commit) {
+      const planned = (failure = { appendsLeft: nth, commit });
+      return () => {
+        failure = undefined;
+        return planned.appendsLeft <= 0;
+      };
+    },
+  };
+}
+
+/** One process's connection to the store. Its transactions can be `async`, so they take turns. */
+function connectToStore(rows: Map<string, unknown>) {
+  let previous: Promise<unknown> = Promise.resolve();
+  const connection = {
+    isInTransaction: false,
+    get: (key: string) => rows.get(key),
+    put: (key: string, value: unknown) => void rows.set(key, value),
+    transaction(work: (tx: Transaction) => unknown) {
+      const result = previous.then(() => run(work));
+      previous = result.catch(() => {});
+      return result;
+    },
+  };
+
+  async function run(work: (tx: Transaction) => unknown) {
+    const puts = new Map<string, unknown>();
+    connection.isInTransaction = true;
+    try {
+      const result = await work({
+        get: (key) => deepCopy((puts.has(key) ? puts : rows).get(key)),
+        put: (key, value) => void puts.set(key, deepCopy(value)),
+      });
+      for (const [key, value] of puts) rows.set(key, value);
+      const saved = [...puts]
+        .slice(0, 6)
+        .map(([key, value]) => `\`${key}: ${typeof value === 'object' ? '…' : String(value)}\``);
+      if (puts.size > 0)
+        recordStep(`That saves ${saved.join(', ')}${puts.size > saved.length ? ' and more' : ''}`);
+      return result;
+    } finally {
+      connection.isInTransaction = false;
+    }
+  }
+
+  return connection;
+}
+
+/** An error that a solution throws on purpose, or passes on from the log. Any other is reported where it happened. */
+const isRetryable = (error: unknown) =>
+  !(error instanceof Error) ||
+  !(
+    /^(Assertion|Type|Reference|Range|Syntax|EndlessLoop)Error$/.test(error.name) ||
+    error.message.includes('To do: ')
+  );
+
+/** A log, a store, two instances of the service and a query server. Each response is checked when it arrives. */
+function createWallet() {
+  const log = createLog();
+  const rows = new Map<string, unknown>();
+  const checker = createChecker();
+
+  function createInstance(name: string) {
+    let pause: { callsLeft: number; begin(): void; end: Promise<void> } | undefined;
+    let isResuming = false;
+
+    const process = createProcess((connect) => {
+      const store = connectToStore(rows);
+      /** A pause holds back the response to a call that has taken effect. */
+      const pausable =
+        <Args extends unknown[], Value>(method: (...args: Args) => Value, canWrite = false) =>
+        async (...args: Args): Promise<Awaited<Value>> => {
+          const value = await method(...args);
+          // A stale write counts even if the next one corrects it.
+          if (isResuming && canWrite && checker.published.size > 0) await wallet.query();
+          if (pause === undefined || store.isInTransaction) return value;
+          if (--pause.callsLeft === 0) pause.begin();
+          if (pause.callsLeft <= 0) await pause.end;
+          return value;
+        };
+      return new WalletService(
+        connect(`${name}.log`, {
+          append: pausable(log.append),
+          appendAt: pausable(log.appendAt),
+          readAfter: pausable(log.readAfter),
+        }),
+        connect(`${name}.store`, {
+          get: pausable(store.get),
+          put: pausable(store.put, true),
+          transaction: pausable(store.transaction, true),
+        }) as Store,
+      );
+    });
+
+    /** Returns nothing if the instance crashes or throws. */
+    async function attempt<Value>(
+      step: string,
+      call: (service: WalletService) => Promise<Value>,
+      crash?: InjectedFault,
+    ) {
+      let returned: { value: Value } | undefined;
+      try {
+        await process.run(step, async (service) => (returned = { value: await call(service) }), crash);
+      } catch (error) {
+        if (!isRetryable(error)) throw error;
+        recordStep(`${name} throws “${error instanceof Error ? error.message : String(error)}”`);
+      }
+      return returned;
+    }
+
+    /** A solution can throw when another instance got there first, so it gets several attempts. */
+    async function repeat(what: string, tryOnce: () => Promise<boolean>) {
+      for (let count = 0; count < 3; count++) if (await tryOnce()) return;
+      expect.fail(`${what} never completes: instance ${name} threw an error three times in a row.`);
+    }
+
+    const instance = {
+      async tryToStart(crash?: InjectedFault) {
+        process.restart();
+        return (
+          (await attempt(`Instance ${name} starts`, (service) => service.recover(), crash)) !== undefined
+        );
+      },
+      async tryToSend(command: Command, crash?: InjectedFault) {
+        const step = `${name} receives ${checker.sent.has(command) ? 'a retry of ' : ''}${nameOf(command)}`;
+        checker.sent.add(command);
+        const response = await attempt(step, (service) => service.handle({ ...command }), crash);
+        if (response === undefined) return false;
+        const { outcome, balance } = response.value ?? {};
+        assert(
+          outcome === 'accepted' || outcome === 'rejected',
+          `${command.account} can’t tell what happened. For ${nameOf(command)}, \`handle\` returned \`${JSON.stringify(response.value)}\`.`,
+        );
+        recordStep(`${name} responds: ${textOf({ outcome, balance })}`);
+        checker.checkResponse(command, { outcome, balance });
+        return true;
+      },
+      async tryToUpdate(crash?: InjectedFault) {
+        const answered = [...checker.responses.keys()];
+        if (!(await attempt(`${name} updates the read model`, (service) => service.updateReadModel(), crash)))
+          return false;
+        for (const command of answered) checker.published.add(command);
+        return true;
+      },
+      start: (): Promise<void> => repeat('The start', () => instance.tryToStart()),
+      update: (): Promise<void> => repeat('The update of the read model', () => instance.tryToUpdate()),
+      async send(...commands: Command[]): Promise<void> {
+        for (const command of commands) await repeat(nameOf(command), () => instance.tryToSend(command));
+      },
+      /** For commands that cancel each other out, and are too many for the checker. */
+      sendUnchecked: (command: Command) =>
+        repeat(nameOf(command), async () => {
+          clearHistory();
+          return !!(await attempt(`${name} receives ${nameOf(command)}`, (service) =>
+            service.handle(command),
+          ));
+        }),
+
+      /** Runs `work` until this instance has made that many calls, or to its end if it makes fewer. */
+      async pauseAfter(calls: number, work: () => Promise<void>) {
+        let resume!: () => void;
+        const end = new Promise<void>((resolve) => (resume = resolve));
+        const paused = new Promise<boolean>(
+          (resolve) => (pause = { callsLeft: calls, begin: () => resolve(true), end }),
+        );
+        const done = work();
+        const isPaused = await Promise.race([paused, done.then(() => false)]);
+        if (isPaused) recordStep(`${name} PAUSES`);
+        return {
+          isPaused,
+          async finish() {
+            if (isPaused) recordStep(`${name} RESUMES`);
+            pause = undefined;
+            isResuming = true;
+            resume();
+            await done;
+            isResuming = false;
+          },
+        };
+      },
+    };
+    return instance;
+  }
+
+  const [a, b] = [createInstance('A'), createInstance('B')];
+  const createQueryServer = () =>
+    createProcess((connect) => {
+      const { get, put, transaction } = connectToStore(rows);
+      return connect('store', { get, put, transaction }) as Store;
+    });
+
+  const wallet = {
+    a,
+    b,
+    failAppend: log.failAppend,
+    /** Queries each account that has had a command, or these. */
+    async query(accounts = [...new Set([...checker.sent].map(({ account }) => account))]): Promise<void> {
+      for (const account of accounts) {
+        let shown: unknown;
+        await createQueryServer().run(
+          `${account} queries the balance`,
+          async (store) => (shown = await WalletService.balanceOf(store, account)),
+        );
+        checker.checkQuery(account, shown);
+      }
+    },
+    loseStore() {
+      recordStep('All instances stop, and the store loses its data');
+      rows.clear();
+      checker.published.clear();
+    },
+    /** Exposes damage that no client has seen so far: in an instance's memory, in the store or in the log. */
+    async audit() {
+      const commands = [...checker.sent].slice(1);
+      await b.update();
+      await wallet.query();
+      await a.send(...commands, deposit('x1', 1));
+      await b.send(...commands, deposit('x2', 2));
+      await a.update();
+      await wallet.query();
+      wallet.loseStore();
+      await a.start();
+      await a.send(...commands);
+      await a.update();
+      await wallet.query();
+    },
+  };
+  return wallet;
+}
+
+type Wallet = ReturnType<typeof createWallet>;
+
+/** Both instances are running, and Ana has €100. */
+async function startWallet(): Promise<Wallet> {
+  const wallet = createWallet();
+  await wallet.a.start();
+  await wallet.b.start();
+  await wallet.a.send(deposit('k3', 100));
+  clearHistory();
+  recordStep('Instances A and B are running, and A has accepted Ana’s deposit of €100');
+  return wallet;
+}
+
+/** A pauses after each of its calls in turn, and so does B. Then A finishes, and then B. */
+async function forEachInterleaving(
+  onA: (wallet: Wallet) => Promise<void>,
+  onB: (wallet: Wallet) => Promise<void>,
+) {
+  for (let callsOfA = 1; ; callsOfA++)
+    // The first run has no pause in B, which makes the simplest history.
+    for (let callsOfB = 0; ; callsOfB++) {
+      const wallet = await startWallet();
+      const first = await wallet.a.pauseAfter(callsOfA, () => onA(wallet));
+      if (!first.isPaused) return;
+      const second = await wallet.b.pauseAfter(callsOfB || Infinity, () => onB(wallet));
+      await first.finish();
+      await wallet.query();
+      await second.finish();
+      await wallet.query();
+      await wallet.audit();
+      if (callsOfB > 0 && !second.isPaused) break;
+    }
+}
+
+const cash = withdraw('k7', 80);
+const groceries = withdraw('k5', 70);
+const rent = withdraw('k9', 150);
+const salary = deposit('k2', 900);
+const gift = deposit('k4', 25, 'Ben');
+
+/** What can reach B before an interrupted command is retried. It changes the result of a second execution. */
+const interruptions: [command: Command, meanwhile: Command[]][] = [
+  [cash, []],
+  [salary, []],
+  [cash, [groceries]],
+  [rent, [salary]],
+];
+
+dependentTest(
+  'executes deposits and withdrawals',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What is the state, and how does each command change it? See the lesson “Deterministic state machines”.',
+        'Keep a balance for each account. A withdrawal can take all of it, and a rejected one changes nothing.',
+      ],
+    },
+  },
+  async () => {
+    const { a } = createWallet();
+    await a.start();
+    await a.send(deposit('k3', 100), cash, withdraw('k1', 21), withdraw('k6', 20));
+    await a.send(gift, withdraw('k8', 5), salary, withdraw('k5', 30, 'Ben'));
+    clearHistory();
+    recordStep(
+      'A second wallet gets its own log and store. It must share no `static` field or top-level variable with the first',
+    );
+    const second = createWallet().a;
+    await second.start();
+    await second.send(deposit('k3', 40));
+  },
+);
+
+dependentTest(
+  'gives a retry the original result',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'What do you need to remember about a command to answer its retry? See the lesson “Idempotent commands”.',
+        'Keep the whole result of every command under its `id`, even a rejection.',
+      ],
+    },
+  },
+  async () => {
+    const { a } = await startWallet();
+    await a.send(cash, cash, rent, salary, rent, cash, salary, withdraw('k1', 80));
+  },
+);
+
+dependentTest(
+  'answers queries from the store',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'A query can see only the store, and no `static` field. What has to be in it? See the lesson “CQRS and read models”.',
+        'After `updateReadModel`, the store must include each accepted command once, however often it was sent, and however often the update runs. An unknown account has 0.',
+      ],
+    },
+  },
+  async () => {
+    for (const commands of [[cash, gift], [], [rent], [salary, salary], [withdraw('k1', 100)]]) {
+      const { a, query } = await startWallet();
+      await query(['Ana', 'Ben']);
+      await a.update();
+      await a.send(...commands);
+      await query(['Ana']);
+      await a.update();
+      await query();
+    }
+  },
+);
+
+dependentTest(
+  'survives a restart, even with an empty store',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Only the log is sure to survive. Is it enough to rebuild the balances, the results and the read model? See the lessons “Event sourcing” and “Command sourcing”.',
+        'Log every command or its outcome, with the `id`, even for a rejection. A replay must restore the results too, and must not add to what the store already includes.',
+      ],
+    },
+  },
+  async () => {
+    for (const isStoreLost of [false, true]) {
+      const { a, query, loseStore } = await startWallet();
+      await a.send(cash, cash, rent);
+      await a.update();
+      await a.send(salary);
+      if (isStoreLost) loseStore();
+      await a.start();
+      await query();
+      await a.send(groceries, rent, cash, gift);
+      await a.update();
+      await query();
+      if (isStoreLost) loseStore();
+      await a.start();
+      await a.update();
+      await query();
+    }
+  },
+);
+
+dependentTest(
+  'lets two instances take turns',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'How does one instance learn what the other has done since it started? See the lesson “State machine replication”.',
+        'Apply all entries in the log’s order, including the other instance’s, before you respond and before you update the read model.',
+      ],
+    },
+  },
+  async () => {
+    const { a, b, query } = await startWallet();
+    await b.send(cash);
+    await a.send(groceries, cash, rent);
+    await b.send(salary, rent);
+    await a.send(withdraw('k1', 600));
+    await b.update();
+    await query();
+    await b.send(gift);
+    await a.update();
+    await query();
+    await a.send(deposit('k6', 7));
+    await b.update();
+    await query();
+  },
+);
+
+dependentTest(
+  'survives a crash at any point of a command',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Find CRASH in the list. Which writes had happened, and which hadn’t? See the dual write in the lesson “Event notification”.',
+        'Make one append the only step that decides a command. Everything else must follow from the log, even if the instance that appended never continues.',
+      ],
+    },
+  },
+  async () => {
+    for (const [command, meanwhile] of interruptions)
+      for (const retryOn of ['a', 'b'] as const)
+        await forEachFault('crash', async (crash) => {
+          const wallet = await startWallet();
+          await wallet.a.tryToSend(command, crash);
+          await wallet.query();
+          await wallet.b.send(...meanwhile);
+          if (retryOn === 'a') await wallet.a.start();
+          await wallet[retryOn].send(command);
+          await wallet[retryOn].update();
+          await wallet.query();
+          if (retryOn === 'b') await wallet.a.start();
+          await wallet.audit();
+        });
+  },
+);
+
+dependentTest(
+  'handles commands on two instances concurrently',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Find PAUSES in the list. Is what that instance had read still true when it resumes? See the lesson “State machine replication”.',
+        'A check before `append` can be out of date when the entry is committed. That goes for the balance, and for the `id`.',
+        'Either append the command first, and decide when you apply it in log order. Or decide first, use `appendAt`, and start over if that returns false.',
+        'If only a query is wrong, look at your writes to the store: the instance that resumes must not repeat or overwrite the other’s.',
+      ],
+    },
+  },
+  async () => {
+    for (const [onA, onB] of [
+      [cash, [groceries]],
+      [cash, [cash]],
+      [salary, [salary]],
+      [salary, [cash]],
+      [rent, [salary, rent]],
+      [gift, [cash]],
+    ] as const)
+      await forEachInterleaving(
+        ({ a }) => a.send(onA),
+        ({ b }) => b.send(...onB),
+      );
+  },
+);
+
+dependentTest(
+  'survives an append whose outcome is unknown',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Find the leader’s crash in the list. What does the instance know about its entry, and what does it assume? See the lessons “Quorums and commit” and “Idempotent commands”.',
+        'Let the error propagate, and change your state only for entries that you know are committed.',
+        'Only the log can tell what became of the entry. The retry has to get its result from there, whether it finds that entry or appends another.',
+      ],
+    },
+  },
+  async () => {
+    for (const [command, meanwhile] of interruptions)
+      for (const commit of ['now', 'never', 'later'] as const)
+        for (const retryOn of ['a', 'b'] as const)
+          for (let nth = 1; ; nth++) {
+            const wallet = await startWallet();
+            const hasFailed = wallet.failAppend(nth, commit);
+            await wallet.a.tryToSend(command);
+            if (!hasFailed()) break;
+            await wallet.query();
+            await wallet.b.send(...meanwhile);
+            await wallet[retryOn].send(command);
+            await wallet.audit();
+          }
+  },
+);
+
+dependentTest(
+  'survives a crash at any point of a start or an update',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Find CRASH in the list. Does the store say correctly how much of the log it includes? See the lesson “CQRS and read models”.',
+        'Save the balances and their checkpoint in one transaction, and never take the read model back to an earlier state.',
+      ],
+    },
+  },
+  async () => {
+    for (const isStoreLost of [false, true])
+      await forEachFault('crash', async (crash) => {
+        const { a, b, query, loseStore, audit } = await startWallet();
+        await a.send(cash);
+        await a.update();
+        await a.send(salary, gift);
+        if (isStoreLost) loseStore();
+        if (await a.tryToStart(crash)) await a.tryToUpdate(crash);
+        if (isStoreLost) await b.start();
+        await query();
+        await a.start();
+        await a.update();
+        await query();
+        await audit();
+      });
+  },
+);
+
+dependentTest(
+  'updates the read model on two instances concurrently',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find PAUSES in the list. What does the store include by the time that instance writes to it? See the checkpoint in the lesson “CQRS and read models”.',
+        'Read the checkpoint in the same transaction that writes the balances, and write only what is newer.',
+      ],
+    },
+  },
+  async () => {
+    const sendAndUpdate = async (instance: Wallet['a'], command: Command) => {
+      await instance.send(command);
+      await instance.update();
+    };
+    for (const command of [salary, gift])
+      await forEachInterleaving(
+        ({ a }) => sendAndUpdate(a, command),
+        ({ b }) => sendAndUpdate(b, cash),
+      );
+    await forEachInterleaving(
+      ({ a }) => a.start(),
+      ({ b }) => sendAndUpdate(b, cash),
+    );
+  },
+);
+
+dependentTest(
+  'recognizes a retry after a long history',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'How late can a retry arrive? See the lesson “Idempotent commands”.',
+        'Keep every result, and process the whole log, however long it is.',
+      ],
+    },
+  },
+  async () => {
+    const { a, b, query, audit } = await startWallet();
+    await a.send(cash, rent, salary);
+    for (let count = 0; count < longReplay; count++)
+      await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(`n${count}`, 3));
+    clearHistory();
+    recordStep('Ana deposits €100, withdraws €80, fails to withdraw €150, and deposits €900');
+    recordStep(`A handles ${longReplay} more commands, which leave her balance at €920`);
+    await a.send(cash, rent, groceries);
+    await b.start();
+    await b.update();
+    await query();
+    await audit();
+  },
+);
