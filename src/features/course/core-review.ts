@@ -1,16 +1,20 @@
 import type { ProgressData } from '../progress/progress-file.ts';
 
-/** The cards of the core module's final review, in order. Any candidate card can be listed, in the deck or not. */
+/**
+ * The cards of the core module's final review, in order. Any candidate card can be listed, in the deck or not. Read a
+ * card before you add it: only one of its choices should be defensible, and its explanation, which is a test's hint,
+ * has to make sense without that test's output.
+ */
 export const coreReviewCards: readonly string[] = [
-  'state-machines/deduplicate-payments#stores-only-successful-payments',
   'state-machines/remove-nondeterminism#derives-the-id-from-the-seat-and-the-time',
-  'total-ordering/in-order-delivery#returns-early-at-a-gap',
-  'total-ordering/idempotent-consumer#commits-to-kafka-after-the-transaction',
   'raft/request-vote#longer-log-wins',
-  'raft/append-entries#cuts-its-log-at-a-heartbeat',
-  'aeron-cluster/first-service#allocates-a-buffer-for-each-response',
-  'events/ship-exactly-once#publishes-only-for-a-new-shipment',
   'events/event-sourced-order#computes-the-total-again',
+  'total-ordering/in-order-delivery#returns-early-at-a-gap',
+  'aeron-cluster/first-service#reads-the-clock/repaired',
+  'events/ship-exactly-once#acknowledges-in-a-finally-block',
+  'total-ordering/idempotent-consumer#commits-to-kafka-after-the-transaction',
+  'raft/append-entries#promises-its-whole-log',
+  'events/projection#refunds-from-the-current-city',
   'events/charge-once#reads-the-checkpoint-once',
 ];
 

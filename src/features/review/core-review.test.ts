@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-import { coreExercises } from '../course/core-module.ts';
+import { coreExercises, coreSubjects } from '../course/core-module.ts';
 import { coreReviewCards, coreReviewKey } from '../course/core-review.ts';
 import { exerciseIdOfCard } from './card.ts';
 import { readDecks } from './read-cards.ts';
@@ -11,6 +11,13 @@ const cards = readDecks(repoRoot, coreReviewCards).flatMap((deck) => deck.cards)
 it('the final review’s cards exist, and come from core exercises', () => {
   expect(cards.map(({ id }) => id).toSorted(), 'Update coreReviewCards').toEqual(coreReviewCards.toSorted());
   expect(coreExercises).toEqual(expect.arrayContaining(coreReviewCards.map(exerciseIdOfCard)));
+});
+
+it('each is on a different subject, so that they cover as many as they can', () => {
+  const covered = coreSubjects.filter(({ exercises }) =>
+    coreReviewCards.some((card) => exercises.includes(exerciseIdOfCard(card))),
+  );
+  expect(covered).toHaveLength(Math.min(coreReviewCards.length, coreSubjects.length));
 });
 
 it('about half of them have a bug', () => {

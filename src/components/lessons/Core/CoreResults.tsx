@@ -1,8 +1,8 @@
 /** The parts of the core module's completion page that depend on the learner's progress. */
-import { Fragment, useState, useSyncExternalStore } from 'react';
+import { useState, useSyncExternalStore } from 'react';
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreModuleOutline } from '../../../features/course/core-module.ts';
+import { coreExercises, coreSubjects } from '../../../features/course/core-module.ts';
 import { learnerSummary } from '../../../features/course/core-results.ts';
 import { coreReviewCards, describeReviewScore } from '../../../features/course/core-review.ts';
 import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
@@ -59,56 +59,39 @@ export function CompletionStatus() {
 export function ResultsBySubject() {
   const exercises = useCoreExercises();
   const { correct, missed, unanswered } = useCoreReviewResult();
-  const unsolved = exercises.filter(({ status }) => status.kind !== 'solved');
-  const subjects = Object.entries(coreModuleOutline).map(([title, lessons]) => ({
-    title,
-    exercises: Object.values<readonly string[]>(lessons).flat(),
-  }));
   return (
     <>
       <Table>
         <thead>
           <tr>
             <th scope="col">Subject</th>
-            <th scope="col">Exercises solved</th>
-            <th scope="col">Review cards correct</th>
+            <th scope="col">Exercises</th>
+            <th scope="col">Final review</th>
           </tr>
         </thead>
         <tbody className={styles.subjects}>
-          {subjects.map((subject) => {
+          {coreSubjects.map((subject) => {
             const own = exercises.filter(({ id }) => subject.exercises.includes(id));
+            const unsolved = own.find(({ status }) => status.kind !== 'solved');
+            const solved = `${countSolved(own)} of ${own.length} solved`;
             const count = (cards: readonly string[]) =>
               cards.filter((card) => subject.exercises.includes(exerciseIdOfCard(card))).length;
             return (
               <tr key={subject.title}>
                 <th scope="row">{subject.title}</th>
-                <td>
-                  {countSolved(own)} of {own.length}
-                </td>
+                <td>{unsolved ? <Link to={exercisePath(unsolved.id)}>{solved}</Link> : solved}</td>
                 <td>
                   {count(coreReviewCards) === 0
                     ? 'no card'
                     : count(unanswered) > 0
                       ? 'unanswered'
-                      : `${count(correct)} of ${count(coreReviewCards)}`}
+                      : `${count(correct)} of ${count(coreReviewCards)} correct`}
                 </td>
               </tr>
             );
           })}
         </tbody>
       </Table>
-      {unsolved.length > 0 && (
-        <p>
-          Still to solve:{' '}
-          {unsolved.map(({ id, title }, index) => (
-            <Fragment key={id}>
-              {index > 0 && ', '}
-              <Link to={exercisePath(id)}>{title}</Link>
-            </Fragment>
-          ))}
-          .
-        </p>
-      )}
       <LessonsToReread missed={missed} />
     </>
   );

@@ -28,7 +28,7 @@ export function CoreReview() {
   useFocusRecovery(container);
   // After a long card, the top of the next one would be above the screen.
   useLayoutEffect(() => {
-    if (round) container.current!.scrollIntoView({ block: 'nearest' });
+    if (round) container.current!.scrollIntoView();
   }, [round]);
 
   const start = (cards: readonly string[]) =>
