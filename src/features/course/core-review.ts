@@ -7,7 +7,7 @@ import type { ProgressData } from '../progress/progress-file.ts';
  */
 export const coreReviewCards: readonly string[] = [
   'state-machines/remove-nondeterminism#derives-the-id-from-the-seat-and-the-time',
-  'raft/request-vote#longer-log-wins',
+  'raft/request-vote#changes-its-mind-for-a-longer-log',
   'events/event-sourced-order#computes-the-total-again',
   'total-ordering/in-order-delivery#returns-early-at-a-gap',
   'aeron-cluster/first-service#reads-the-clock/repaired',
