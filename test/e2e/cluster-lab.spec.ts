@@ -231,11 +231,14 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await expectStep(lab, /votes for n[12]/);
   });
 
-  test('gets the course’s code for missing imports, and names the stub’s next step', async ({ page }) => {
+  test('gets the course’s code for missing imports, and names the stub’s unfinished part', async ({
+    page,
+  }) => {
     await storeBeforeLoad(page, savedCode('raft/raft-node', readStub('raft/raft-node', repoRoot)));
-    const lab = await openLab(page);
+    const scenario = 'system raft\nat 0ms client c1 sends set x 1 to n1\nuntil 1s';
+    const lab = await openLab(page, `lab/${await encodeLabHash({ scenario, time: 100 })}`);
     await switchCode(lab, 'Run with my code');
-    await expect(lab.getByText(/To do: step 1, restore the persistent state/).first()).toBeVisible();
+    await expect(lab.getByText(/To do: append and replicate the request/).first()).toBeVisible();
   });
 
   test('doesn’t start from a link after an unfinished run, and reports a load error', async ({ page }) => {
@@ -260,7 +263,7 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await submit(
       page,
       readBuggySolutions('raft/raft-node', repoRoot).find(
-        ({ name }) => name === 'commits-older-terms-by-counting',
+        ({ name }) => name === 'replaces-uncommitted-entries',
       )!.text,
     );
     await expect(verdict(page)).toHaveText(/of \d+ tests pass/);

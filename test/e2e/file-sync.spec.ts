@@ -224,7 +224,7 @@ test.describe('without a visit to its exercise, the file is the solution', () =>
   });
 
   test('in an exercise that imports it', async ({ page }) => {
-    const imported = 'raft/request-vote';
+    const imported = 'raft/server-replication';
     writeFileSync(
       fileOf(imported),
       `${readReferenceSolution(imported, repoRoot)}\nexport const origin = 'the file';\n`,

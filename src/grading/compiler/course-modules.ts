@@ -7,6 +7,7 @@ export const courseModules = [
   '#course/state-machines',
   '#course/ordering',
   '#course/raft',
+  '#course/raft-server',
   '#course/hunts',
   '#course/events',
   '#course/shop',

@@ -13,3 +13,10 @@ export {
 export * from './programs.ts';
 export { systems } from './registry.generated.ts';
 export * from './run-solution.ts';
+export {
+  createFakeIo,
+  createStageServer,
+  logWithTerms,
+  runClusterCase,
+  withLaterStages,
+} from './raft/staged-server.ts';

@@ -13,6 +13,10 @@ import { system as raftAppendEntriesSystem } from '../../../test/exercises/raft/
 import { system as raftLostBookingSystem } from '../../../test/exercises/raft/lost-booking/system.ts';
 import { system as raftReplicateLogSystem } from '../../../test/exercises/raft/replicate-log/system.ts';
 import { system as raftRequestVoteSystem } from '../../../test/exercises/raft/request-vote/system.ts';
+import { system as raftServerCommitSystem } from '../../../test/exercises/raft/server-commit/system.ts';
+import { system as raftServerElectionsSystem } from '../../../test/exercises/raft/server-elections/system.ts';
+import { system as raftServerReplicationSystem } from '../../../test/exercises/raft/server-replication/system.ts';
+import { system as raftServerRestartSystem } from '../../../test/exercises/raft/server-restart/system.ts';
 import { system as stateMachinesBankAccountSystem } from '../../../test/exercises/state-machines/bank-account/system.ts';
 import { system as stateMachinesMajorityVoteSystem } from '../../../test/exercises/state-machines/majority-vote/system.ts';
 import { system as stateMachinesSnapshotRestoreSystem } from '../../../test/exercises/state-machines/snapshot-restore/system.ts';
@@ -46,6 +50,10 @@ export const systems: readonly RegisteredSystem[] = [
   { exercise: 'raft/lost-booking', ...raftLostBookingSystem },
   { exercise: 'raft/replicate-log', ...raftReplicateLogSystem },
   { exercise: 'raft/request-vote', ...raftRequestVoteSystem },
+  { exercise: 'raft/server-commit', ...raftServerCommitSystem },
+  { exercise: 'raft/server-elections', ...raftServerElectionsSystem },
+  { exercise: 'raft/server-replication', ...raftServerReplicationSystem },
+  { exercise: 'raft/server-restart', ...raftServerRestartSystem },
   { exercise: 'state-machines/bank-account', ...stateMachinesBankAccountSystem },
   { exercise: 'state-machines/majority-vote', ...stateMachinesMajorityVoteSystem },
   { exercise: 'state-machines/snapshot-restore', ...stateMachinesSnapshotRestoreSystem },

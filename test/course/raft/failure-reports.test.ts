@@ -1,5 +1,3 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import {
@@ -9,33 +7,40 @@ import {
   type AnyServer,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
-import { readBuggySolutions, type BuggySolution } from '../../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../../src/grading/cli/solution-patches.ts';
 import { maxClusterTestEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
+import { withLaterStages } from '../../../src/systems/harness/raft/staged-server.ts';
+import type { Handlers } from '../../../src/systems/raft/staged-server/index.ts';
+import { evaluateSolution } from '../simulate-solution.ts';
 
-/** These bugs violate no invariant under the tested seeds. Other tests of the exercise catch them. */
+/** These bugs violate no invariant under the tested seeds. Other tests of their exercises catch them. */
 const harmless = [
-  'believes-a-heartbeat-beyond-what-it-shows',
-  'believes-the-leader-beyond-the-message',
-  'counts-acknowledgements-of-an-older-term',
-  'counts-votes-of-an-old-term',
-  'drops-an-empty-command',
-  'expires-sessions-by-log-index',
-  'keeps-10000-sessions',
-  'keeps-the-last-100-entries',
-  'keeps-the-votes-of-its-last-election',
-  'lets-late-answers-count',
+  'counts-what-was-sent',
+  'follows-a-deposed-leader',
+  'keeps-a-vote-from-an-earlier-term',
+  'keeps-the-last-10000-entries',
+  'keeps-the-progress-of-an-earlier-term',
+  'lets-late-replies-count',
   'looks-at-the-term-of-its-last-entry-only',
+  'lowers-the-commit-index',
+  'reads-the-last-10000-records',
+  'records-a-vote-that-it-refused',
+  'replicates-before-it-appends',
+  'responds-as-a-follower',
+  'retries-at-the-next-heartbeat',
   'runs-the-machine-that-it-knows',
+  'shares-one-progress',
+  'starts-over-at-every-heartbeat',
   'stops-its-timer-when-it-leads',
-  'takes-an-answer-of-0-for-no-answer',
-  'takes-every-refusal-for-a-deposition',
   'waits-for-its-own-election',
-  'waits-only-for-a-leader-whose-log-fits',
-  'writes-its-vote-before-its-term',
-  'writes-only-when-it-says-something',
-  'writes-the-last-100-entries',
+  'waits-for-the-first-heartbeat',
 ];
-const bugs = readBuggySolutions('raft/raft-node', repoRoot).filter(({ name }) => !harmless.includes(name));
+const stages = ['server-elections', 'server-replication', 'server-commit', 'server-restart', 'raft-node'];
+const bugs = stages
+  .flatMap((stage, at) =>
+    readBuggySolutions(`raft/${stage}`, repoRoot).map((bug) => ({ ...bug, handlers: `stage${at + 1}` })),
+  )
+  .filter(({ name }) => !harmless.includes(name));
 
 interface FailureReport {
   readonly story: string;
@@ -85,30 +90,22 @@ const maxStepsWithoutYield = maxClusterTestEvents;
 /** A correct solution takes about three times as many steps. */
 const maxTotalSteps = 40_000;
 
-/** Writes the solution inside the repository, so that its imports resolve, and imports it. */
-async function load({ name, text }: BuggySolution) {
-  const folder = `${repoRoot}/.lockstep/mistakes`;
-  mkdirSync(folder, { recursive: true });
-  writeFileSync(`${folder}/${name}.ts`, text);
-  return (await import(/* @vite-ignore */ pathToFileURL(`${folder}/${name}.ts`).href)) as {
-    raftNode: AnyServer;
-  };
-}
+/** A complete server with this bug in one of its stages. */
+const load = async ({ text, handlers }: (typeof bugs)[number]): Promise<AnyServer> =>
+  withLaterStages((await evaluateSolution(text))[handlers] as Handlers);
 
 describe('the failure report for the bug', () => {
   it.each(bugs)('$name is produced within the step limits', async (bug) => {
-    const { raftNode } = await load(bug);
-    const { told } = firstFailure(raftNode);
+    const { told } = firstFailure(await load(bug));
     expect(told.story).toMatch(
-      /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even if)[\s\S]+\n)?Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
+      /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
     expect(Math.max(...told.pieces)).toBeLessThan(maxStepsWithoutYield);
     expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
   });
 
   it.each(bugs.slice(0, 3))('$name is deterministic', async (bug) => {
-    const { raftNode } = await load(bug);
-    const { told, again } = firstFailure(raftNode);
+    const { told, again } = firstFailure(await load(bug));
     expect(again()).toEqual(told);
   });
 });

@@ -35,7 +35,7 @@ export type AnyServer = Program<any, any, any, any>;
  *
  * @returns `kept`, or `unknown` if the linearizability check gave up
  * @throws Error that describes the shortest failing run found, and ends with a link to the cluster lab. Its
- * cause, if any, is what the program threw.
+ * cause, if any, is what the program threw. After a violation, its `of` is `always` or `inTheEnd`.
  */
 export const checkCluster = (
   program: AnyServer,
@@ -69,7 +69,7 @@ export function* checkClusterInSteps(
     if (error instanceof ClusterTestError)
       throw new Error(describeLivenessFailure(world, error.message, again));
     if (error instanceof ViolationError)
-      throw new Error(yield* describeViolation(system, world, error, again));
+      throw Object.assign(new Error(yield* describeViolation(system, world, error, again)), { of: error.of });
     if (error instanceof WorldError)
       throw new Error(
         yield* describeViolation(system, world, { of: 'rule', sentence: error.message }, again),

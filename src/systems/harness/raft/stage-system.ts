@@ -1,0 +1,38 @@
+import type { Handlers } from '../../raft/staged-server/index.ts';
+import type { ExerciseSystem, FaultToggle } from '../exercise-system.ts';
+import { withReferenceFallback } from '../reference-fallback.ts';
+import { checkedRaftCluster, rollingCrashes } from './cluster.ts';
+import { withLaterStages } from './staged-server.ts';
+
+const servers = ['n1', 'n2', 'n3'];
+
+/**
+ * Three servers that run the learner's stages so far, and the reference solutions for the later ones.
+ *
+ * @param stage the name of the export with the handlers so far
+ * @param reference the functions that the learner writes in this stage
+ */
+export const stageSystem = (
+  stage: string,
+  reference: Partial<Handlers>,
+  does: string,
+  fault: FaultToggle,
+): ExerciseSystem => ({
+  about: 'Three servers run the stages that you’ve built so far, and the course’s code for the later ones.',
+  runsOn: servers,
+  does,
+  scenario: `seed 1
+latency 10ms
+at 0ms fire election of n1
+at 60ms client Ana sends add x 5 to n1
+at 900ms client Ben sends get x to n2
+until 4s`,
+  faults: [{ ...fault, on: true }, rollingCrashes],
+  build(own, onFallback) {
+    const server = withLaterStages({
+      ...(own[stage] as Partial<Handlers> | undefined),
+      ...withReferenceFallback(own, reference, onFallback, { canMutate: true }),
+    });
+    return checkedRaftCluster(servers, () => server);
+  },
+});

@@ -1,0 +1,7 @@
+import { advanceCommitIndex } from '#solution/raft/server-commit';
+import { stageSystem } from '#systems/harness/raft/stage-system';
+
+export const system = stageSystem('stage3', { advanceCommitIndex }, 'commits entries when it’s the leader', {
+  name: 'Crash n3 permanently',
+  lines: 'at 50ms crash n3',
+});

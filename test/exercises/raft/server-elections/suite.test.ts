@@ -1,0 +1,317 @@
+import {
+  createFakeIo,
+  createStageServer,
+  logWithTerms,
+  runClusterCase,
+  withLaterStages,
+} from '#course/harness';
+import type { Server } from '#course/raft-server';
+import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
+import { assert, describe, expect, it, type TestContext } from 'vitest';
+import {
+  observeTerm,
+  onElectionTimeout,
+  onHeartbeat,
+  onRequestVote,
+  stage1,
+} from '#exercise/raft/server-elections';
+
+const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier tests pass.');
+
+/** n1 in term 3, with two entries, of which the first is committed and applied. */
+function createServer(change: Partial<Server>) {
+  const server = createStageServer({ log: logWithTerms(1, 2), commitIndex: 1, lastApplied: 1, ...change });
+  recordStep(`n1 is a ${server.role} in term 3, and has voted for ${server.votedFor ?? 'nobody'}`);
+  function handle<Result>(event: string, handler: (io: ReturnType<typeof createFakeIo>['io']) => Result) {
+    recordStep(event);
+    const { io, calls } = createFakeIo(recordStep);
+    const result = handler(io);
+    assert(
+      server.log.length === 2,
+      `n1’s log went from 2 entries to ${server.log.length}. An election never changes a log: another server might have confirmed those entries.`,
+    );
+    assert(
+      server.commitIndex === 1 && server.lastApplied === 1,
+      `n1 had committed and applied entry 1, but now commitIndex is ${server.commitIndex} and lastApplied is ${server.lastApplied}.`,
+    );
+    return { result, sent: calls.requestVotes, hasReset: calls.timers.has('election') };
+  }
+  return {
+    server,
+    timeOut: () => handle('The election timer fires', (io) => onElectionTimeout(server, io)),
+    observe: (term: number) => handle(`A message from term ${term} arrives`, () => observeTerm(server, term)),
+    requestVote: (from: string, term: number, lastLogIndex: number) =>
+      handle(
+        `${from} asks for a vote in term ${term}, with ${lastLogIndex < 2 ? 'an outdated' : 'an up-to-date'} log`,
+        (io) => {
+          observeTerm(server, term);
+          return onRequestVote(server, io, from, { term, lastLogIndex, lastLogTerm: lastLogIndex });
+        },
+      ),
+    heartbeat: (from: string, term: number) =>
+      handle(`${from} sends a heartbeat in term ${term}`, (io) => {
+        observeTerm(server, term);
+        onHeartbeat(server, io, from, term);
+      }),
+  };
+}
+
+const follower: Partial<Server> = { role: 'follower', votedFor: 'n3', leader: 'n3' };
+const candidate: Partial<Server> = { role: 'candidate', votedFor: 'n1' };
+const leader: Partial<Server> = { role: 'leader', votedFor: 'n1' };
+
+dependentTest(
+  'starts an election at every timeout',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Who has to hear about the election, and what happens if nobody wins it?',
+        'Call `startElection` once, and pass its request to `io.sendRequestVote` for each of `server.peers`. Clear `server.leader`, and call `io.resetElectionTimer()`.',
+      ],
+    },
+  },
+  () => {
+    const { server, timeOut } = createServer(follower);
+    for (const term of [4, 5]) {
+      const { sent, hasReset } = timeOut();
+      assert(
+        server.role === 'candidate' && server.currentTerm === term && server.votedFor === 'n1',
+        `n1 should now be a candidate in term ${term} that has voted for itself. It’s a ${server.role} in term ${server.currentTerm} that has voted for ${server.votedFor ?? 'nobody'}.`,
+      );
+      for (const peer of ['n2', 'n3'])
+        assert(
+          sent.some((request) => request.to === peer && request.term === term),
+          `${peer} was never asked for its vote in term ${term}, so n1 can’t get it.`,
+        );
+      assert(sent.length === 2, `n1 has 2 peers, but sent ${sent.length} requests for votes.`);
+      assert(hasReset, 'The election timer has stopped. If this vote is split, n1 will never try again.');
+      assert(
+        server.leader === null,
+        `n1 still names ${server.leader} as its leader in term ${term}, so it would send Ana to a server that doesn’t lead that term.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'keeps a leader’s timer running, without an election',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'A leader can be deposed by a candidate that then crashes. Who starts the next election? Reset the timer on a leader too, and do nothing else.',
+    },
+  },
+  () => {
+    const { server, timeOut } = createServer(leader);
+    const { sent, hasReset } = timeOut();
+    assert(
+      server.role === 'leader' && server.currentTerm === 3 && sent.length === 0,
+      'n1 was a working leader, but its own timer made it give up or ask for votes. Ana has to wait for a needless election.',
+    );
+    assert(
+      hasReset,
+      'The election timer has stopped. If n1 is deposed, it might never start an election again.',
+    );
+  },
+);
+
+dependentTest(
+  'steps down for a newer term, and only for that',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Which fields belong to one term? For a higher term, set `currentTerm`, `role`, `votedFor` and `leader`. For any other, change nothing.',
+    },
+  },
+  () => {
+    for (const before of [leader, candidate, follower]) {
+      const { server, observe } = createServer(before);
+      for (const term of [2, 3]) {
+        observe(term);
+        assert(
+          server.currentTerm === 3 && server.votedFor === before.votedFor,
+          `n1 lost its term or its vote for ${before.votedFor}, so it can vote twice in term 3, and two leaders can win.`,
+        );
+        assert(
+          server.role === before.role && server.leader === (before.leader ?? null),
+          `Term ${term} isn’t news to n1, but it gave up its role or its leader. Ordinary messages would keep disrupting the cluster.`,
+        );
+      }
+      observe(7);
+      assert(
+        server.currentTerm === 7,
+        `n1 is in term ${server.currentTerm}, so servers in term 7 won’t work with it.`,
+      );
+      assert(
+        server.role === 'follower',
+        `n1 is a ${server.role} in term 7, although it never stood for election in that term.`,
+      );
+      assert(
+        server.votedFor === null,
+        `n1 carried its vote for ${server.votedFor} into term 7, so it will reject every other candidate.`,
+      );
+      assert(
+        server.leader === null,
+        `n1 would send Ana to ${server.leader}, but it doesn’t know who leads term 7.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'records a vote, and gives its candidate time',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'Where is the vote after `handleRequestVote` returns? Copy `voter.votedFor` to `server`, reset the timer if `reply.voteGranted`, and return `reply`.',
+    },
+  },
+  () => {
+    const { server, requestVote } = createServer({});
+    const { result, hasReset } = requestVote('n2', 4, 2);
+    assert(
+      result?.voteGranted && result.term === 4,
+      'n2 is the first to ask in term 4, and its log is up to date, but it didn’t get n1’s vote for that term.',
+    );
+    assert(
+      server.votedFor === 'n2',
+      'n1 granted its vote without recording it, so n3 can get it too, and both can win.',
+    );
+    assert(
+      hasReset,
+      'n1 voted for n2 but left its timer running, so it can start a rival election before n2 has won.',
+    );
+    assert(
+      !requestVote('n3', 4, 2).result?.voteGranted,
+      'n1 voted for both n2 and n3 in term 4, so both can win.',
+    );
+  },
+);
+
+dependentTest(
+  'doesn’t postpone its own election for a candidate that it rejects',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'n3 can’t win, but keeps asking. When would n1 get its turn? Reset the timer only if you grant the vote.',
+    },
+  },
+  () => {
+    const { server, requestVote } = createServer({ votedFor: 'n2' });
+    for (const [term, lastLogIndex, votedFor] of [
+      [3, 2, 'n2'],
+      [2, 2, 'n2'],
+      [4, 1, null],
+    ] as const) {
+      const { result, hasReset } = requestVote('n3', term, lastLogIndex);
+      assert(
+        result?.voteGranted === false,
+        'n3 must be rejected, or it can win with a second vote or an outdated log.',
+      );
+      assert(
+        server.votedFor === votedFor,
+        `n1 rejected n3, yet its recorded vote is now for ${server.votedFor ?? 'nobody'} instead of ${votedFor ?? 'nobody'}.`,
+      );
+      assert(
+        !hasReset,
+        'n1 reset its timer for a candidate that it rejected. If n3 keeps asking, Ana never gets a leader.',
+      );
+    }
+  },
+);
+
+dependentTest(
+  'follows the leader of its term',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'A term has one leader, so what does its heartbeat tell a candidate in that term? Set `role` and `leader`, reset the timer, and leave `votedFor` alone.',
+    },
+  },
+  () => {
+    for (const [before, term] of [
+      [{ votedFor: 'n3' }, 3],
+      [candidate, 3],
+      [leader, 4],
+    ] as const) {
+      const { server, heartbeat } = createServer(before);
+      const { hasReset } = heartbeat('n2', term);
+      assert(server.role === 'follower', `n2 has won term ${term}, but n1 is still a ${server.role}.`);
+      assert(
+        server.leader === 'n2',
+        `n1 would send Ana to ${server.leader ?? 'any server'}, although it has just heard from the leader, n2.`,
+      );
+      assert(hasReset, 'n1 left its timer running, so it will depose a leader that works.');
+      assert(
+        term > 3 || server.votedFor === before.votedFor,
+        `n1 took back its vote for ${before.votedFor}, so it can vote twice in term 3.`,
+      );
+    }
+  },
+);
+
+dependentTest(
+  'ignores a deposed leader',
+  {
+    meta: {
+      requirement: 3,
+      hint: '`observeTerm` handles a newer term. What about an older one? Return before you change anything.',
+    },
+  },
+  () => {
+    for (const before of [follower, leader]) {
+      const { server, heartbeat } = createServer(before);
+      const { hasReset } = heartbeat('n2', 2);
+      assert(
+        server.role === before.role && server.leader === (before.leader ?? null),
+        'n2’s term is over, but its heartbeat changed n1’s role or leader. Ana can be sent to a server that can’t commit her payment.',
+      );
+      assert(!hasReset, 'n2’s term is over, but its heartbeats keep n1 from starting an election.');
+    }
+  },
+);
+
+/** Runs the cluster test case whose title is the test's name. */
+async function checkCluster(context: TestContext): Promise<void> {
+  onceOthersPass(context);
+  const { failure, inconclusive } = await runClusterCase(withLaterStages(stage1), context.task.name, {
+    seeds: seeds(5),
+    rerunHint: (seed) => rerunSeedHint('raft/server-elections', seed),
+    nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
+  });
+  if (failure) expect.fail(failure);
+  context.skip(inconclusive !== undefined, inconclusive);
+}
+
+describe('a cluster', () => {
+  it(
+    'elects another leader when the first is cut off, and none without a majority',
+    {
+      meta: {
+        hint: 'A leader that was isolated continues to lead until it sees the newer term. A majority is more than half of all members, not of those that respond.',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'elects a leader whichever minority is cut off',
+    {
+      meta: {
+        hint: 'Four of seven can still reach each other. The others come back with high terms, and every server that sees a higher term becomes a follower in it.',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'survives partitioned leaders and reordered messages',
+    {
+      meta: {
+        hint: 'A message can come from a term that is long over. Does each of your functions expect that?',
+      },
+    },
+    checkCluster,
+  );
+});

@@ -1,0 +1,86 @@
+/**
+ * n1 has won the election, but n3 has missed Ana's last two payments, and n2's
+ * election timer is running. Your earlier code builds each AppendEntries. Now
+ * decide when the leader sends one. With three entries in n1's log:
+ *
+ * ```text
+ * n1 is elected               a heartbeat to n2, and one to n3
+ * n3 rejects it               entries 2 and 3 to n3
+ * n3 acknowledges them        nothing
+ * ```
+ *
+ * - A new leader contacts every follower immediately. It starts with fresh
+ *   `progress` for each, because their logs can have changed since it last led.
+ * - It does so again at every heartbeat, for as long as it leads. That also
+ *   resends lost entries. The heartbeat timer fires only once per reset.
+ * - A reply updates that follower's progress. After a rejection, retry
+ *   immediately, but send nothing to a follower that is up to date.
+ * - Only the current term's leader acts. A timer or a reply can be left over
+ *   from an earlier term.
+ */
+import type { AppendEntriesReply, Io, Server } from '#course/raft-server';
+import { handleAppendEntries } from '#solution/raft/append-entries';
+import {
+  handleAppendEntriesReply,
+  initialProgress,
+  nextAppendEntries,
+} from '#solution/raft/replicate-log';
+import { stage1 } from '#solution/raft/server-elections';
+
+/** Sends each follower its next request. Stage 5 calls this too. */
+export function replicate(server: Server, io: Io): void {
+  for (const [follower, progress] of server.progress) {
+    io.sendAppendEntries(follower, nextAppendEntries(server, progress));
+  }
+}
+
+/**
+ * This server has just become the leader. `initialProgress(server)` returns a
+ * new progress for one follower.
+ */
+export function onElected(server: Server, io: Io): void {
+  // BEGIN SOLUTION: start leading
+  for (const peer of server.peers) {
+    server.progress.set(peer, initialProgress(server));
+  }
+  replicate(server, io);
+  io.resetHeartbeatTimer();
+  // END SOLUTION
+}
+
+export function onHeartbeatTimeout(server: Server, io: Io): void {
+  // BEGIN SOLUTION: keep leading
+  if (server.role !== 'leader') return;
+  io.resetHeartbeatTimer();
+  replicate(server, io);
+  // END SOLUTION
+}
+
+/**
+ * Stage 1 has already stepped down if the reply's term is newer.
+ * `handleAppendEntriesReply(server, progress, reply)` updates a progress.
+ */
+export function onAppendEntriesReply(
+  server: Server,
+  io: Io,
+  from: string,
+  reply: AppendEntriesReply,
+): void {
+  // BEGIN SOLUTION: update the follower's progress, and retry if necessary
+  if (server.role !== 'leader' || reply.term < server.currentTerm) return;
+  const progress = server.progress.get(from);
+  if (!progress) return;
+  handleAppendEntriesReply(server, progress, reply);
+  // Answering a success too would start an exchange that never ends.
+  if (reply.success) return;
+  io.sendAppendEntries(from, nextAppendEntries(server, progress));
+  // END SOLUTION
+}
+
+export const stage2 = {
+  ...stage1,
+  onElected,
+  onHeartbeatTimeout,
+  handleAppendEntries,
+  onAppendEntriesReply,
+};

@@ -1,0 +1,299 @@
+import {
+  createFakeIo,
+  createStageServer,
+  logWithTerms,
+  runClusterCase,
+  withLaterStages,
+} from '#course/harness';
+import type { AppendEntriesReply, Io, Server } from '#course/raft-server';
+import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
+import { assert, describe, expect, it, type TestContext } from 'vitest';
+import {
+  onAppendEntriesReply,
+  onElected,
+  onHeartbeatTimeout,
+  stage2,
+} from '#exercise/raft/server-replication';
+
+const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier tests pass.');
+
+/** n1, which has just won term 3 with three entries, of which the first is committed. */
+function createLeader(change: Partial<Server> = {}) {
+  const log = logWithTerms(1, 2, 2);
+  const server = createStageServer({
+    role: 'leader',
+    log: [...log],
+    commitIndex: 1,
+    lastApplied: 1,
+    ...change,
+  });
+  function handle(event: string, handler: (io: Io) => void) {
+    recordStep(event);
+    const { io, calls } = createFakeIo(recordStep);
+    handler(io);
+    assert(
+      server.log.length === 3,
+      `n1’s log went from 3 entries to ${server.log.length}. Replication never changes the leader’s own log, which can have confirmed payments.`,
+    );
+    for (const { to, prevLogIndex, prevLogTerm, entries } of calls.appendEntries)
+      assert(
+        prevLogTerm === (log[prevLogIndex - 1]?.term ?? 0) && prevLogIndex + entries.length === 3,
+        `The request to ${to} doesn’t describe n1’s log from index ${prevLogIndex} to its end, so ${to} can’t catch up. Let nextAppendEntries build it.`,
+      );
+    return {
+      sent: calls.appendEntries,
+      hasReset: calls.timers.has('heartbeat'),
+      to: (follower: string) => calls.appendEntries.filter(({ to }) => to === follower),
+    };
+  }
+  const receive = (event: string, from: string, reply: AppendEntriesReply) =>
+    handle(event, (io) => onAppendEntriesReply(server, io, from, reply));
+  return {
+    server,
+    elect: () => handle('n1 is elected in term 3, with 3 entries', (io) => onElected(server, io)),
+    timeOut: () => handle('The heartbeat timer fires', (io) => onHeartbeatTimeout(server, io)),
+    depose() {
+      recordStep('n1 learns of term 4, and becomes a follower');
+      Object.assign(server, { role: 'follower', currentTerm: 4 });
+    },
+    acknowledge: (from: string, matchIndex: number, term = 3) =>
+      receive(`${from} acknowledges entry ${matchIndex} in term ${term}`, from, {
+        term,
+        success: true,
+        matchIndex,
+      }),
+    /** The follower has only entry 1. */
+    reject: (from: string, term = 3) =>
+      receive(`${from} rejects a request in term ${term}: its log ends at entry 1`, from, {
+        term,
+        success: false,
+        conflictTerm: null,
+        conflictIndex: 2,
+      }),
+  };
+}
+
+function checkRound({ to, sent, hasReset }: ReturnType<ReturnType<typeof createLeader>['elect']>): void {
+  for (const follower of ['n2', 'n3'])
+    assert(
+      to(follower).length > 0,
+      `${follower} received nothing from the leader, so its election timer keeps running.`,
+    );
+  assert(sent.length === 2, `n1 has 2 followers, but sent ${sent.length} requests.`);
+  assert(
+    hasReset,
+    'The heartbeat timer isn’t running, so n1 will fall silent and its followers will depose it.',
+  );
+}
+
+dependentTest(
+  'contacts every follower when it’s elected, and starts its heartbeats',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        '`replicate` sends to the followers in `server.progress`. Who puts them there, and what triggers the next heartbeat?',
+        'For each of `server.peers`, call `server.progress.set(peer, initialProgress(server))`. Then call `replicate` and `io.resetHeartbeatTimer()`.',
+      ],
+    },
+  },
+  () => checkRound(createLeader().elect()),
+);
+
+dependentTest(
+  'forgets what it knew in an earlier term',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Another leader can have overwritten n2’s entries since n1 last led. Replace every follower’s progress.',
+    },
+  },
+  () => {
+    recordStep('n1 led term 2, when n2 had acknowledged entry 3');
+    const { server, elect } = createLeader({ progress: new Map([['n2', { nextIndex: 4, matchIndex: 3 }]]) });
+    checkRound(elect());
+    const matchIndex = server.progress.get('n2')?.matchIndex;
+    assert(
+      matchIndex === 0,
+      `n2’s matchIndex is ${matchIndex}, but it has acknowledged nothing in this term. n1 could confirm a payment that only n1 has.`,
+    );
+  },
+);
+
+dependentTest(
+  'contacts every follower at each heartbeat',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'What makes the timer fire a second time? Call `replicate`, and reset the timer.',
+    },
+  },
+  () => {
+    const { elect, timeOut } = createLeader();
+    elect();
+    checkRound(timeOut());
+    checkRound(timeOut());
+  },
+);
+
+dependentTest(
+  'retries immediately after a rejection',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Which follower needs other entries, and which function finds out where they begin?',
+        'Pass `server.progress.get(from)` to `handleAppendEntriesReply`. If `reply.success` is false, send that follower `nextAppendEntries`.',
+      ],
+    },
+  },
+  () => {
+    const { elect, reject, timeOut } = createLeader();
+    elect();
+    const { to } = reject('n3');
+    assert(
+      to('n3').length > 0,
+      'n3 has to wait for the next heartbeat to get Ana’s payments, and again after each rejection.',
+    );
+    assert(
+      to('n3').some(({ prevLogIndex }) => prevLogIndex <= 1),
+      `n3’s log ends at entry 1, but n1 continued after entry ${to('n3')[0]?.prevLogIndex}, so n3 will reject that too.`,
+    );
+    assert(to('n2').length === 0, 'n3’s rejection caused a request to n2, which hadn’t rejected anything.');
+    const [next] = timeOut().to('n2');
+    assert(
+      next?.entries.length === 0,
+      'n3’s rejection changed what n1 sends to n2. Each follower needs a progress object of its own.',
+    );
+  },
+);
+
+dependentTest(
+  'records an acknowledgment, and sends nothing more',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Every request gets a reply. What happens if every reply causes a request? After a success, only update the progress.',
+    },
+  },
+  () => {
+    const { server, elect, acknowledge, timeOut } = createLeader();
+    elect();
+    const matchIndexOf = (follower: string) => server.progress.get(follower)?.matchIndex;
+    const { sent, hasReset } = acknowledge('n2', 3);
+    assert(
+      matchIndexOf('n2') === 3,
+      `n2 has acknowledged entry 3, but its matchIndex is ${matchIndexOf('n2')}, so Ana’s payment can’t be committed.`,
+    );
+    assert(
+      matchIndexOf('n3') === 0,
+      'n2’s acknowledgment also counts for n3, which might not have those entries.',
+    );
+    assert(
+      sent.length === 0,
+      'n2 is up to date, but its reply caused another request. That one gets a reply too, and so on forever.',
+    );
+    assert(
+      !hasReset,
+      'n2’s reply postponed the next heartbeat. While n2 keeps replying, n3 might not get one.',
+    );
+    acknowledge('n2', 1);
+    timeOut();
+    assert(
+      matchIndexOf('n2') === 3,
+      `n1 forgot that n2 has entry 3: its matchIndex went back to ${matchIndexOf('n2')}.`,
+    );
+  },
+);
+
+dependentTest(
+  'does nothing for a timer or a reply from an earlier term',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'A deposed leader still has its `progress`, and its timer fires once more. Check `server.role` in both handlers, and the reply’s term too.',
+    },
+  },
+  () => {
+    const { server, elect, depose, timeOut, reject, acknowledge } = createLeader();
+    elect();
+    acknowledge('n2', 3, 2);
+    assert(
+      server.progress.get('n2')?.matchIndex === 0,
+      'n1 counted an acknowledgment from term 2. n2 can have replaced those entries since.',
+    );
+    assert(
+      reject('n2', 2).sent.length === 0,
+      'n1 retried after a rejection from term 2, which says nothing about n2’s log now.',
+    );
+    depose();
+    const impostor =
+      'n1 sent AppendEntries in term 4, which it doesn’t lead. It can overwrite the real leader’s entries.';
+    assert(timeOut().sent.length === 0, impostor);
+    assert(reject('n3', 4).sent.length === 0, impostor);
+  },
+);
+
+/** Runs the cluster test case whose title is the test's name. */
+async function checkCluster(context: TestContext): Promise<void> {
+  onceOthersPass(context);
+  const { failure, inconclusive } = await runClusterCase(withLaterStages(stage2), context.task.name, {
+    seeds: seeds(5),
+    rerunHint: (seed) => rerunSeedHint('raft/server-replication', seed),
+    nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
+  });
+  if (failure) expect.fail(failure);
+  context.skip(inconclusive !== undefined, inconclusive);
+}
+
+describe('a cluster', () => {
+  it(
+    'elects a leader, and keeps it while nothing fails',
+    {
+      meta: {
+        hint: 'Does every heartbeat make the followers reset their election timers? Does the leader reset its heartbeat timer each time?',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'sends few messages while idle',
+    {
+      meta: {
+        hint: 'When does your leader send? It should send when its heartbeat timer fires, after a request, and after a rejection. It need not send after a success.',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'catches up a follower that was disconnected',
+    {
+      meta: {
+        hint: 'Each heartbeat carries the entries from nextIndex on. A rejection lowers nextIndex until the logs agree.',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'backs up over long conflicting logs one term at a time',
+    {
+      meta: {
+        hint: 'Use the conflict that the follower reports: one message for each term in which the logs differ, not for each entry.',
+      },
+    },
+    checkCluster,
+  );
+
+  it(
+    'reaches agreement when one message in ten is lost',
+    {
+      meta: {
+        hint: 'A lost message has to be sent again. The heartbeat does this if it carries all entries from nextIndex on.',
+      },
+    },
+    checkCluster,
+  );
+});
