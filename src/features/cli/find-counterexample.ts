@@ -1,6 +1,5 @@
 import { existsSync } from 'node:fs';
-import { exerciseSystemOf } from '../../systems/harness/index.ts';
-import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths } from '../../grading/cli/catalogue.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { collectSolutions, type SolutionSources } from '../exercise/run-in-sandbox.ts';
@@ -18,17 +17,13 @@ export const findCounterexampleOnDisk = async (
   describeCounterexample(exercise, solutionsFor(exercise, course), await createNodeProgramRunner());
 
 /**
- * The solutions that run in an exercise's system. The reference solution stands in for any that isn't
- * started.
+ * The solution and its imports. The reference stands in for the other exercises of its system, because a bug in
+ * one of them would be blamed on this one.
  */
 function solutionsFor(exercise: ExerciseId, course: string): SolutionSources {
   const read = (id: ExerciseId) => {
     const { answer } = exerciseFilePaths(id, course);
     return existsSync(answer) ? readText(answer) : undefined;
   };
-  const others = (exerciseSystemOf(exercise).also ?? []).filter((id) => read(id) !== readStub(id, course));
-  return Object.assign(
-    {},
-    ...[...others, exercise].map((id) => collectSolutions(id, read)),
-  ) as SolutionSources;
+  return collectSolutions(exercise, read) ?? {};
 }
