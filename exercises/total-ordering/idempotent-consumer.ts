@@ -10,7 +10,8 @@
  *
  * - Apply each payment exactly once, even if you crash after any call. Only
  *   the database and Kafka's committed offsets survive.
- * - A retry has no effect. It's a new record with the same `paymentId`.
+ * - A retry has no effect. It's a new record with the same `paymentId`, and it
+ *   can be in another partition.
  * - Reject a withdrawal that the balance doesn't cover. It stays rejected, even
  *   if a retry arrives after a deposit.
  * - Resume where the last consumer stopped. Unless it crashed, no record is

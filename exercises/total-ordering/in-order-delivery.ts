@@ -19,7 +19,7 @@ import { unfinished } from '#course/unfinished';
 
 export interface Message {
   sequence: number;
-  command: string;
+  command: string; // two messages can have the same command
 }
 
 export class HoldBackBuffer {

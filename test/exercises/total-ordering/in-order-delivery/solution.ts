@@ -17,7 +17,7 @@
 
 export interface Message {
   sequence: number;
-  command: string;
+  command: string; // two messages can have the same command
 }
 
 export class HoldBackBuffer {

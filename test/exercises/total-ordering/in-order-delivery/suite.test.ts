@@ -2,12 +2,15 @@ import { dependentTest, longHistory, longReplay, recordStep } from '#suite';
 import { expect } from 'vitest';
 import { HoldBackBuffer } from '#exercise/total-ordering/in-order-delivery';
 
-const commandOf = (sequence: number) => ['deposit 100', 'withdraw 80'][sequence - 1] ?? `deposit ${sequence}`;
-const nameOf = (sequence: number) => `#${sequence} (${commandOf(sequence)})`;
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, at) => from + at);
 
 /** Sends these messages to a new replica, and checks what it delivers after each one. */
-function checkArrivals(arrivals: readonly number[], ifStuck = ''): void {
+function checkArrivals(
+  arrivals: readonly number[],
+  { ifStuck = '', commands = ['deposit 100', 'withdraw 80'] } = {},
+): void {
+  const commandOf = (sequence: number) => commands[sequence - 1] ?? `deposit ${sequence}`;
+  const nameOf = (sequence: number) => `#${sequence} (${commandOf(sequence)})`;
   const buffer = new HoldBackBuffer();
   const arrived = new Set<number>();
   // Recorded only after a failure, because a test can check many replicas.
@@ -55,10 +58,9 @@ dependentTest(
   },
   () => {
     checkArrivals([1, 2, 3]);
-    checkArrivals(
-      [1, 2],
-      ' This is a second replica: does it share a static or top-level variable with the first?',
-    );
+    checkArrivals([1, 2], {
+      ifStuck: ' This is a second replica: does it share a static or top-level variable with the first?',
+    });
   },
 );
 
@@ -126,6 +128,24 @@ dependentTest(
     },
   },
   () => checkArrivals([2, 2, 3, 1, 5, 4]),
+);
+
+dependentTest(
+  'delivers different messages that have the same command',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Ana can deposit €5 more than once. What makes a message a duplicate? Compare only sequence numbers.',
+    },
+  },
+  () => {
+    const options = {
+      commands: ['deposit 5', 'deposit 5', 'deposit 5'],
+      ifStuck: ' All three messages have the same command, but each is a separate deposit.',
+    };
+    checkArrivals([1, 2, 3], options);
+    checkArrivals([2, 3, 1], options);
+  },
 );
 
 dependentTest(

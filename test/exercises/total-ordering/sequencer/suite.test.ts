@@ -205,7 +205,10 @@ dependentTest(
   {
     meta: {
       requirement: 1,
-      hint: 'Is the length of the log still its last sequence number? Use the `sequence` of its last entry.',
+      hint: [
+        'Is the length of the log still its last sequence number?',
+        'Continue after the `sequence` of its last entry.',
+      ],
     },
   },
   () => {
