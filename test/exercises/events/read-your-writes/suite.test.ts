@@ -9,11 +9,12 @@ const toleranceMs = 100;
 const clockAtStart = 50_000;
 const firstCheckpoint = 10;
 
-/** The user moved from Berlin to Bonn at `position`, and sends the query at the time `at`. */
+/** The user moved to `city` at `position`, and sends the query at the time `at`. Everyone starts in Berlin. */
 interface Query {
   readonly user: string;
   readonly position: number;
   readonly at: number;
+  readonly city: string;
 }
 
 interface Scenario {
@@ -23,7 +24,7 @@ interface Scenario {
   readonly catchUpAfterCall?: number;
 }
 
-const ana = (position: number, at = 0): Query => ({ user: 'Ana', position, at });
+const ana = (position: number, at = 0, city = 'Bonn'): Query => ({ user: 'Ana', position, at, city });
 
 /** Runs the queries in virtual time, which passes only while all of them wait. */
 async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Promise<void> {
@@ -65,8 +66,8 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
         connect('readModel', {
           readCheckpoint: () => afterCall(checkpoint),
           readAddress(user: string) {
-            const move = queries.find((query) => query.user === user);
-            return afterCall(move && checkpoint >= move.position ? 'Bonn' : 'Berlin');
+            const move = queries.findLast((query) => query.user === user && query.position <= checkpoint);
+            return afterCall(move?.city ?? 'Berlin');
           },
           waitForChange: (seen: number, timeoutMs: number) =>
             new Promise<void>((resume) => {
@@ -80,7 +81,7 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
   );
 
   function checkResponse(query: Query) {
-    const { user, position, at } = query;
+    const { user, position, at, city } = query;
     const reachedAt = position <= firstCheckpoint ? 0 : progress.find(([, each]) => each >= position)?.[0];
     const readyAt = Math.max(at, reachedAt ?? Infinity);
     const response = responses.get(query);
@@ -88,9 +89,9 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
     if (response?.result?.status === 'ok') {
       const { address } = response.result;
       assert(
-        address === 'Bonn',
+        address === city,
         typeof address === 'string'
-          ? `${user} has moved to Bonn, but the page shows ${address}.`
+          ? `${user} has moved to ${city}, but the page shows ${address}.`
           : `${user}’s page shows no address, because \`address\` isn’t a string. Is an \`await\` missing?`,
       );
     }
@@ -263,10 +264,32 @@ dependentTest(
   },
   () =>
     check({
-      queries: [ana(20), { user: 'Bob', position: 11, at: 500 }, { user: 'Cem', position: 12, at: 1500 }],
+      queries: [
+        ana(20),
+        { user: 'Bob', position: 11, at: 500, city: 'Ulm' },
+        { user: 'Cem', position: 12, at: 1500, city: 'Jena' },
+      ],
       progress: [
         [900, 11],
         [3000, 12],
       ],
     }),
+);
+
+dependentTest(
+  'doesn’t return a stale address to a later query from the same user',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What does your code remember from Ana’s first query, and does that prove anything about the second?',
+        'Only a checkpoint that you’ve read shows how far the read model is. Read the address again for each query.',
+      ],
+    },
+  },
+  async () => {
+    await check({ queries: [ana(12), ana(12, 2500)], progress: [[3000, 12]] });
+    await check({ queries: [ana(12), ana(12, 500)], progress: [[900, 12]] });
+    await check({ queries: [ana(10), ana(11, 500, 'Kiel')], progress: [[900, 11]] });
+  },
 );
