@@ -1,4 +1,4 @@
-import { createProcess, dependentTest, longReplay } from '#suite';
+import { clearHistory, createProcess, dependentTest, longReplay } from '#suite';
 import { assert } from 'vitest';
 import { OrderClient, type Order } from '#exercise/events/retry-with-backoff';
 
@@ -91,7 +91,7 @@ function createShop(failures: number) {
             : 'Ana’s lamp waits too long';
         assert(
           actual === expected,
-          `${consequence}: before retry ${retry}, you waited ${actual} ms instead of ${expected} ms.`,
+          `${consequence}: before retry ${retry}, you waited ${actual} ms instead of ${expected} ms.${actual < 0 ? ' Has a number overflowed? `<<` works on 32 bits.' : ''}`,
         );
       }
     },
@@ -189,9 +189,13 @@ dependentTest(
     },
   },
   async () => {
-    const shop = createShop(longReplay);
-    await shop.getOrders(7);
-    shop.checkWaits();
+    // The shorter outage overflows 32 bits too, and its whole history can be shown.
+    for (const failures of [30, longReplay]) {
+      clearHistory();
+      const shop = createShop(failures);
+      await shop.getOrders(7);
+      shop.checkWaits();
+    }
   },
 );
 
