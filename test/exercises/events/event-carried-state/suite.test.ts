@@ -88,10 +88,12 @@ function deliver(events: readonly ShopEvent[], isShown: (event: ShopEvent) => bo
     calls.splice(0).forEach(checkCall);
     if (!isShown(event)) continue;
     for (const { orderId, userId, userVersion } of open.values()) {
-      const version = newest.get(userId)?.version ?? 0;
-      if (version >= userVersion)
+      const user = newest.get(userId);
+      if (user && user.version >= userVersion)
         fail(
-          `${userId}’s order ${orderId} is neither shipped nor refunded, although it needs version ${userVersion} and shipping has received version ${version}.`,
+          user.type === 'UserDeleted'
+            ? `${userId}’s order ${orderId} isn’t refunded, although shipping has received the deletion of that account.`
+            : `${userId}’s order ${orderId} isn’t shipped, although it needs version ${userVersion} and shipping has received version ${user.version}.`,
         );
     }
   }
