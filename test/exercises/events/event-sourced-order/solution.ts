@@ -9,7 +9,8 @@
  *   → [{ type: 'OrderShipped' }]
  * ```
  *
- * To reject a command, `throw new CommandRejected('any reason')`.
+ * To reject a command, `throw new CommandRejected('any reason')`. You can
+ * change the fields of `Order`.
  *
  * - An order is placed once. Its total is `discountedTotal` of its price.
  * - A payment can't exceed what's still due. An order can be paid in parts.
