@@ -14,7 +14,8 @@
  *   resend its command at any time, even to another server.
  * - Tell the customer the truth. `'confirmed'` means that the command has its
  *   lamp, and `'out-of-stock'` that it has none and none is left.
- * - Give up after `maxAttempts` appends, with `'retries-exhausted'`.
+ * - Give up after `maxAttempts` appends, with `'retries-exhausted'`. That result
+ *   leaves open whether the last append worked.
  */
 // Lesson: docs/05-events/05-optimistic-concurrency-control/index.mdx
 

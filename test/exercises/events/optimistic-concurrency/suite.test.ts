@@ -137,7 +137,7 @@ dependentTest(
 );
 
 dependentTest(
-  'doesn’t oversell when another server appends first',
+  'sells only what’s left, and says so, when another server appends too',
   {
     meta: {
       requirement: 1,
@@ -182,6 +182,11 @@ dependentTest(
   async () => {
     for (const fault of ['response lost', 'request lost', 'delayed'] as const)
       await createShop(3, 3).buy('order-1', { appends: [fault] });
+    for (const afterCall of [2, 3])
+      await createShop(3, 3).buy('order-1', {
+        appends: ['response lost'],
+        rival: { afterCall, commandId: 'bob-1' },
+      });
   },
 );
 
