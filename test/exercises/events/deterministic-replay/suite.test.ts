@@ -71,7 +71,9 @@ async function startShop(firstMonth: keyof typeof months, firstRate: number) {
       for (const { customer, cents } of before)
         assert(
           spentBy(customer) === cents,
-          `The ledger said that ${customer} had spent ${euros(cents)}. After a restart, it says ${euros(spentBy(customer))}.`,
+          euros(cents) === euros(spentBy(customer))
+            ? `A restart changes what ${customer} has spent by a fraction of a cent, from ${cents} to ${spentBy(customer)}.`
+            : `The ledger said that ${customer} had spent ${euros(cents)}. After a restart, it says ${euros(spentBy(customer))}.`,
         );
     },
     async checkPrice(customer: string, cents: number) {
@@ -142,7 +144,7 @@ dependentTest(
     meta: {
       requirement: 2,
       hint: [
-        'The rate hasn’t changed. What else does a price depend on that isn’t in the log?',
+        'Besides the rate, what does a price depend on that isn’t in the log?',
         'The clock is external data too. Store the month in the entry.',
       ],
     },
@@ -222,4 +224,19 @@ dependentTest(
       shop.moveTo('November', 0.9);
       await shop.checkRestart();
     }),
+);
+
+dependentTest(
+  'rebuilds the same ledger from prices that were rounded',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Do a new order and its replay round in the same way? Let both use the same code.',
+    },
+  },
+  async () => {
+    const shop = await startShop('March', 0.95234);
+    for (const customer of ['Ana', 'Bob', 'Bob']) await shop.order(customer);
+    await shop.checkRestart();
+  },
 );
