@@ -229,3 +229,23 @@ dependentTest(
       assert(shipments.length === 1, `After an error, order 7 was shipped ${shipments.length} times.`);
     }),
 );
+
+dependentTest(
+  'doesn’t rely on what it looked up for an earlier event',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'When did your code last query the order, and what has happened since?',
+        'Query `orders` when `OrderPaid` arrives, even if you’ve seen that order before.',
+      ],
+    },
+  },
+  async () => {
+    const { cancel, deliver, shipments } = createShop();
+    await deliver('OrderPlaced', 7);
+    cancel(7);
+    await deliver('OrderPaid', 7);
+    assert(shipments.length === 0, 'Ana canceled order 7, but the lamp was shipped anyway.');
+  },
+);
