@@ -24,14 +24,18 @@ function checkOrder(stored: StoredEvent, cents: number, currency: string): void 
   if (event.cents !== cents)
     expect.fail(`${order} cost ${cents} cents, but the report says ${event.cents} cents.`);
   if (event.currency !== currency)
-    expect.fail(`${order} was certainly paid in ${currency}, but the report says ${event.currency}.`);
+    expect.fail(
+      currency === 'unknown'
+        ? `Nobody knows the currency of order ${stored.orderId}, but the report says ${event.currency}.`
+        : `${order} was certainly paid in ${currency}, but the report says ${event.currency}.`,
+    );
 }
 
 dependentTest(
   'keeps an event that already has schema 3',
   { meta: { requirement: 1, hint: 'Does an event in the newest schema need any conversion?' } },
   () => {
-    for (const currency of ['EUR', 'CHF'] as const)
+    for (const currency of ['EUR', 'CHF', 'unknown'] as const)
       for (const channel of ['phone', 'website', 'unknown'] as const) {
         const stored: StoredEvent = { schemaVersion: 3, orderId: 10, cents: 900, currency, channel };
         checkOrder(stored, 900, currency);
