@@ -5,7 +5,14 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { hydrate, openExercise, replaceCode, submit } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { button, failingLine, testResult, testResultHeading, verdict } from './support/locators.ts';
+import {
+  button,
+  checkButton,
+  failingLine,
+  testResult,
+  testResultHeading,
+  verdict,
+} from './support/locators.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
 
@@ -91,4 +98,20 @@ test('a hint follows the explanation, and disappears with its failure', async ({
   await replaceCode(editor, readReferenceSolution(mistake.id, repoRoot));
   await expect(testResultHeading(page)).toHaveText(/^All \d+ tests pass\.$/);
   await expect(hint).toHaveCount(0);
+});
+
+test('an exercise that asks for a fix shows its bug as a history of calls', async ({ page }) => {
+  const id = 'events/ship-exactly-once';
+  const editor = await openExercise(page, id);
+  await expect(testResultHeading(page)).toHaveText('This code has a bug.');
+  await expect(editor, 'the fakes’ documentation isn’t folded').toContainText('export interface');
+
+  await checkButton(page).click();
+  await expect(testResultHeading(page)).toContainText('Order 7');
+  await expect(testResult(page).getByRole('listitem').first()).toBeInViewport();
+  await expect(failingLine(page)).toHaveCount(0);
+  await expectAccessibleLayout(page, 'main', 'a history of calls');
+
+  await submit(page, readReferenceSolution(id, repoRoot));
+  await expect(verdict(page)).toHaveText(/^Solved/);
 });

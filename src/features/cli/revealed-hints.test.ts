@@ -25,12 +25,12 @@ it('reveals one more hint per request, and remembers the revealed ones', () => {
   expect(loadRevealedHints(root, wrong, hints)).toEqual(two);
 });
 
-it('stops after the last hint, and hides the hints of passing tests', () => {
-  for (let index = 0; index < 4; index++)
+it('stops after the failing test’s last hint, and hides the hints of passing tests', () => {
+  for (let index = 0; index < 3; index++)
     expect(loadRevealedHints(root, wrong, hints, true).unavailableReason).toBeUndefined();
   expect(loadRevealedHints(root, wrong, hints, true).unavailableReason).toMatch(/^There are no more hints/);
   const halfSolved = hunt({ name: 'breaks', state: 'passed' }, { name: 'keeps', state: 'failed', failure });
-  expect(loadRevealedHints(root, halfSolved, hints)).toEqual({
+  expect(loadRevealedHints(root, halfSolved, hints, true)).toEqual({
     hints: [{ test: 'keeps', says: ['Send less.'] }],
   });
 });

@@ -5,7 +5,7 @@ import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { revealedHintsForTest, testNameForNextHint } from '../course/hints.ts';
 
 /**
- * The hints revealed in the terminal so far, for the tests that don't pass yet. They're stored in
+ * The hints revealed in the terminal so far, for the tests that fail or are still to do. They're stored in
  * `.lockstep/hints.json`.
  *
  * @param revealNext whether to reveal one more hint first
@@ -22,17 +22,20 @@ export function loadRevealedHints(
   /** For each exercise, the test name of each revealed hint, as `testNameForNextHint` expects them. */
   const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
   const before = revealed[verdict.exercise] ?? [];
-  const next = revealNext ? testNameForNextHint(hints, verdict.tests, before) : undefined;
+  // A skipped test's hint would be about a problem that the learner hasn't seen yet.
+  const openTests = verdict.tests.filter(({ state }) => state !== 'passed' && state !== 'not-run');
+  const openHints = Object.fromEntries(openTests.map(({ name }) => [name, hints[name] ?? []]));
+  const next = revealNext ? testNameForNextHint(openHints, verdict.tests, before) : undefined;
   const shown = next === undefined ? before : [...before, next];
   if (next !== undefined) writeCached(path, JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
   return {
-    hints: verdict.tests
-      .filter(({ state }) => state !== 'passed')
+    hints: openTests
       .map(({ name }) => ({ test: name, says: revealedHintsForTest(hints, name, shown) }))
       .filter(({ says }) => says.length > 0),
     ...(revealNext &&
       next === undefined && {
-        unavailableReason: 'There are no more hints. You can view a solution on the exercise page.',
+        unavailableReason:
+          'There are no more hints for this test. You can view a solution on the exercise page.',
       }),
   };
 }

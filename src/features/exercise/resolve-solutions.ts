@@ -29,7 +29,7 @@ export async function resolveSavedDependencies(
  * The solutions that a simulation needs. An import that doesn't pass its own tests is replaced by the
  * reference solution.
  *
- * @param also other exercises whose saved solutions run in the same system
+ * @param also other exercises whose saved solutions run in the same system, if their latest check passed
  */
 export async function solutionsForSimulation(
   exercise: ExerciseId,
@@ -37,13 +37,11 @@ export async function solutionsForSimulation(
   text: string,
 ): Promise<SolutionSources> {
   const parts = text.includes('#exercise/') ? (await resolveSavedDependencies(exercise, text)).parts : {};
-  const saved = await Promise.all(also.map(savedSolutionWithImports));
-  // Starter code can have a bug, which would be blamed on this exercise's solution.
-  const started = saved.filter(
-    (_, index) => progressReader().newest(`exercise:${also[index]}`)?.label !== 'original',
-  );
+  // A bug in another exercise's code would be blamed on this exercise's solution.
+  const solved = also.filter((other) => progressReader().readVerdict(other)?.outcome === 'solved');
+  const saved = await Promise.all(solved.map(savedSolutionWithImports));
   return {
-    ...Object.assign({}, ...started),
+    ...Object.assign({}, ...saved),
     ...parts,
     [exercise]: text,
   };

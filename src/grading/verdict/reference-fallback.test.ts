@@ -20,6 +20,7 @@ async function resolve(solution: string, own: Readonly<Record<string, string>> =
 it.each([
   "import { a } from '#exercise/bank/book';",
   'import {\n  a,\n  type B,\n} from "#exercise/bank/book";',
+  "import {\n  a, // (log) => the entry's term;\n  /** b() */ b,\n} from '#exercise/bank/book';",
   "import * as book from '#exercise/bank/book'; export const a = 1;",
   "const a = 1; import b from '#exercise/bank/book'",
   "export { a } from '#exercise/bank/book';",

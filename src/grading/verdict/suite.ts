@@ -47,7 +47,7 @@ export function dependentTest(name: string, ...definition: TestDefinition): void
   const [options, test] = withOptions(definition);
   it(name, options, async ({ task, skip }) => {
     const errors = getTests(task.file).flatMap(({ result }) => result?.errors ?? []);
-    skipAfter(errors, skip, 'This test runs once the earlier ones pass.');
+    skipAfter(errors, skip, 'Each test runs once the earlier ones pass.');
     await test();
   });
 }
