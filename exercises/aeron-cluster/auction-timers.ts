@@ -12,8 +12,9 @@
  * - The deadline decides which bids count. A higher bid that's logged before it
  *   is accepted. A bid that's logged at the deadline or later is rejected.
  * - No sale is announced before its deadline.
- * - Every sale is announced exactly once, without waiting for another bid. That
- *   also holds under back-pressure, and on a follower that takes over.
+ * - Every sale is announced exactly once, and promptly. If the timers are on
+ *   time, that's within 100 ms of its deadline. This also holds under
+ *   back-pressure, and on a follower that takes over.
  */
 // Lesson: docs/04-aeron-cluster/04-time-and-timers/index.mdx
 import type {

@@ -12,8 +12,8 @@
  * - No committed entry is lost. To proceed from either phase, a member needs
  *   more than half of all members, including itself. In the canvass, it can
  *   count on those that have reported a log no more up to date than its own.
- * - Only a unanimous result ends a phase early. In every other case, the member
- *   stays in its state until the timeout.
+ * - Only the support of all members ends a phase early. In every other case,
+ *   even after a no, the member stays in its state until the timeout.
  * - Crashed members don't block the election. After the timeout, a majority is
  *   enough, even if a member reported a better log in the canvass.
  * - A single vote against a candidate defeats it. When a ballot times out

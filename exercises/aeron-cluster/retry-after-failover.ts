@@ -10,11 +10,12 @@
  * ```
  *
  * - Each bid gets its own result, once. A response can arrive late, or twice.
- * - Bids take effect once each, in order. Ana can place several at a time, but
- *   only one can be in flight.
+ * - Bids take effect once each, in order. Ana can place one at any time, even
+ *   from `onResult`, but only one can be in flight.
  * - A failover doesn't keep Ana waiting. Resend as soon as there's a new leader.
  * - A lost message only delays a bid. Resend after each `RETRY_TIMEOUT_MS`
- *   without a response. Don't flood the cluster, and never give up.
+ *   without a response, and never give up. Resend sooner only to a new leader
+ *   or in a new session, or if `send` returned false.
  */
 // Lesson: docs/04-aeron-cluster/02-client-failover-and-retries/index.mdx
 import { unfinished } from '#course/unfinished';

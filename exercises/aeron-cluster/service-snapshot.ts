@@ -16,8 +16,10 @@
  * - A snapshot with another version doesn't load. Throw an error then, too.
  *
  * Write with `publication.offer(buffer, 0, length)`. Read with
- * `image.poll((buffer, offset) => { … }, 10)`, which calls your function for up
- * to 10 fragments and reuses the buffer, until `image.isEndOfStream` is true.
+ * `image.poll((buffer, offset, length) => { … }, 10)` until
+ * `image.isEndOfStream` is true. It calls your function once per fragment, up
+ * to 10 times, and reuses the buffer. Idle with
+ * `this.cluster.idleStrategy.idle()`: the base class declares `cluster`.
  */
 // Lesson: docs/04-aeron-cluster/05-snapshots-and-recovery/index.mdx
 import { unfinished } from '#course/unfinished';

@@ -10,7 +10,8 @@
  * ```
  *
  * - Money can be reserved only once. Reject a new hold that exceeds the
- *   available balance: the posted balance minus all open holds.
+ *   available balance: the posted balance minus all open holds. You don't have
+ *   to remember a rejected hold.
  * - A capture or a release ends a hold. Only the captured amount leaves the
  *   account. Reject a capture that exceeds the hold, and leave the hold open.
  * - A hold opens once and ends once. A duplicate `hold`, or any command for a

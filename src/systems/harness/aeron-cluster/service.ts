@@ -76,7 +76,7 @@ function checkResponses(
     const received = String(event.reply);
     const expected = answers.get(command) ?? [];
     if (!expected.includes(received))
-      return `“${command}” received the response “${received}”. ${expected.length === 0 ? 'This request isn’t in the log, so the response belongs to a different one.' : `Expected “${expected.join('” or “')}”.`}`;
+      return `“${command}” received the response “${received}”. ${expected.length === 0 ? 'This request isn’t in the log, so the response belongs to a different one.' : `Expected “${[...new Set(expected)].join('” or “')}”.`}`;
     open.delete(`${event.node} ${event.request}`);
   }
   const [unanswered] = open.values();

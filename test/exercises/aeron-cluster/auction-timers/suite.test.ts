@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, longReplay, recordStep } from '#suite';
+import { clearHistory, dependentTest, longHistory, longReplay, recordStep } from '#suite';
 import { assert } from 'vitest';
 import {
   bufferOf,
@@ -273,7 +273,7 @@ dependentTest(
     const single = createMember({ refusals: longHistory });
     single.bid(1_000, 'Ana', 90);
     single.checkAllAreSold();
-    recordStep('A new service starts');
+    clearHistory();
     const house = createMember({ refusals: longHistory });
     house.bidJustBeforeTheTimer();
     house.checkAllAreSold();

@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, recordStep } from '#suite';
 import { assert } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -135,6 +135,7 @@ dependentTest(
   },
   () => {
     for (const error of [BACK_PRESSURED, ADMIN_ACTION]) {
+      clearHistory();
       const winner = createMember().connect('Ana', error, 2).bid(120);
       assert(
         winner === 'Ana at €120',
@@ -157,6 +158,7 @@ dependentTest(
   },
   () => {
     for (const error of [BACK_PRESSURED, ADMIN_ACTION]) {
+      clearHistory();
       const member = createMember();
       const idles = member.connect('Ben', error, Infinity).flood(1);
       assert(
@@ -202,6 +204,9 @@ dependentTest(
   },
   () => {
     const idles = createMember().connect('Ben', BACK_PRESSURED, Infinity).flood(1_000);
+    recordStep(
+      'Ben’s other bids are already in the log, so they still arrive, with `session.isClosing` true',
+    );
     assert(
       idles <= maxIdles,
       `Ana had to wait while the service idled ${idles} times for Ben’s 1000 bids. The limit is ${maxIdles}.`,
@@ -223,7 +228,8 @@ dependentTest(
   () => {
     for (const role of ['LEADER', 'FOLLOWER'] as const)
       for (const count of [1, 50]) {
-        recordStep(`A new auction starts on ${role === 'LEADER' ? 'the leader' : 'a follower'}`);
+        clearHistory();
+        recordStep(`The member is ${role === 'LEADER' ? 'the leader' : 'a follower'}`);
         const member = createMember(role);
         const ben = member.connect('Ben', BACK_PRESSURED, role === 'LEADER' ? Infinity : 0);
         ben.flood(count);
@@ -256,6 +262,7 @@ dependentTest(
   },
   () => {
     for (const error of [NOT_CONNECTED, CLOSED, MAX_POSITION_EXCEEDED]) {
+      clearHistory();
       const idles = createMember().connect('Ben', error, Infinity).flood(1_000);
       assert(
         idles <= maxIdles,

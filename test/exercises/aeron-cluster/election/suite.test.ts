@@ -203,7 +203,7 @@ dependentTest(
       ({ support, members }, state) =>
         state === 'LEADER_LOG_REPLICATION'
           ? `The candidate took over before the timeout with ${support} of ${members} votes, although another member could have a better log.`
-          : 'The candidate left the ballot before its timeout, while the other members can still be voting.',
+          : `The candidate left the ballot early with ${support} of ${members} votes. Only a yes from every member ends a ballot before its timeout, even if it’s already lost.`,
     );
   },
 );

@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, recordStep } from '#suite';
 import { assert } from 'vitest';
 import {
   bufferOf,
@@ -138,6 +138,33 @@ dependentTest(
 );
 
 dependentTest(
+  'treats another bid from the winner like any other bid',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does it matter who placed a bid, when you compare it with the highest so far?',
+        'Compare only the prices. A bid that isn’t higher changes nothing, even if it’s the winner’s.',
+      ],
+    },
+  },
+  () => {
+    const { bid } = createLeader();
+    bid('Ben', 50, 400);
+    bid('Ana', 90, 500);
+    const lower = bid('Ana', 60, 600);
+    assert(lower === 'Ana at €90', `Ana’s €90 is still the highest bid, but the winner is now ${lower}.`);
+    const higher = bid('Ana', 120, 700);
+    assert(higher === 'Ana at €120', `Ana raised her own bid to €120, but the winner is ${higher}.`);
+    const comeback = bid('Ben', 121, 800);
+    assert(
+      comeback === 'Ben at €121',
+      `Ben’s second bid, €121, is the highest, but the winner is ${comeback}.`,
+    );
+  },
+);
+
+dependentTest(
   'keeps the winner when the leader crashes',
   {
     meta: {
@@ -182,7 +209,7 @@ dependentTest(
         `Ben bid after the auction had closed, but the painting goes to ${late}.`,
       );
     }
-    recordStep('Another auction starts');
+    clearHistory();
     const unsold = createLeader();
     const winner = unsold.bid('Ben', 200, closingTime);
     assert(winner === 'nobody at €0', `Nobody bid in time, but the painting goes to ${winner}.`);
@@ -207,6 +234,7 @@ dependentTest(
      at 4500ms client ben sends "Ben 60" to client
      until 7s`,
       'Ana at €90',
-      (winner) => `Ana had won with €90, but after a restart the same log gives the painting to ${winner}.`,
+      (winner) =>
+        `Ana had won with €90, but after a restart the same log gives the painting to ${winner}. The members replayed her bid after closing time: does your code depend on anything that isn’t in the log, such as the clock?`,
     ),
 );

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
+import { clearHistory, dependentTest, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
 import { assert } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -161,7 +161,7 @@ function createAna({ isQuiet = false } = {}) {
     auction,
     network,
     run,
-    placeBid(price: number): void {
+    placeBid(price: number, afterResult = () => {}): void {
       record(`Ana bids €${price}`);
       const bid: PlacedBid = { price, previous: latest, sent: 0, changes: 0, isReported: false };
       bids.set(price, (latest = bid));
@@ -173,6 +173,7 @@ function createAna({ isQuiet = false } = {}) {
           assert(accepted === bid.response, `${told}, but it was ${verdictOf(bid.response)}.`);
           record(told);
           bid.isReported = true;
+          afterResult();
         }),
       );
     },
@@ -332,22 +333,38 @@ dependentTest(
     meta: {
       requirement: 4,
       hint: [
-        'What happens to a bid if `send` returns false, or if the session is replaced?',
+        'What happens to a bid if `send` returns false?',
         'Keep the bid and its ID, and try again in a later `doWork`. Don’t retry in a loop: the library finds the new leader only while you poll.',
       ],
     },
   },
   () => {
-    const ana = createAna();
-    let price = 100;
     for (const [name, result] of Object.entries({ BACK_PRESSURED, ADMIN_ACTION, NOT_CONNECTED })) {
+      clearHistory();
       recordStep(`For 200 ms, \`offer\` returns \`${name}\``);
+      const ana = createAna();
       ana.network.offerResult = result;
-      ana.placeBid((price += 10));
+      ana.placeBid(110);
       ana.run(4 * tick);
       ana.network.offerResult = 1;
       ana.checkResultsWithin(timeout + 4 * tick);
     }
+  },
+);
+
+dependentTest(
+  'resends the bid in a new session',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'The service remembers Ana’s highest ID across sessions. How does it recognize a retry in a new one?',
+        'A new session changes nothing about the bids: keep their IDs, and keep counting from the last one.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
     ana.network.loses = 'response';
     ana.placeBid(140);
     ana.run(4 * tick);
@@ -355,6 +372,27 @@ dependentTest(
     ana.closeSession();
     ana.placeBid(150);
     ana.checkResultsWithin(timeout + 8 * tick);
+  },
+);
+
+dependentTest(
+  'takes a bid that Ana places when she gets a result',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        '`onResult` can call `placeBid`. What state is your client in at that moment, and what does it do afterward?',
+        'Finish updating your state before you call `onResult`.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    ana.placeBid(110, () => {
+      recordStep('Ana’s `onResult` calls `placeBid`');
+      ana.placeBid(120);
+    });
+    ana.checkResultsWithin(8 * tick);
   },
 );
 

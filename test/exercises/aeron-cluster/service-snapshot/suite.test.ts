@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, longHistory, recordStep } from '#suite';
 import { assert, expect } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -33,6 +33,12 @@ const evening: State = {
   ]),
 };
 const allPaid: State = { seatsLeft: 62, nextReservationId: 6, reservations: new Map() };
+/** Too many reservations for one fragment, in case a solution writes several per message. */
+const premiere: State = {
+  seatsLeft: 20,
+  nextReservationId: 201,
+  reservations: new Map(Array.from({ length: 200 }, (_, at) => [1 + at, { customerId: 500 + at, seats: 2 }])),
+};
 
 /** The error that the solution throws, if any. A failed assertion and an unfinished method don't count. */
 function errorOf(run: () => void): string | undefined {
@@ -128,8 +134,12 @@ function write(state: State, refusal: Parameters<typeof tryToWrite>[1] = () => u
   const { messages, error } = tryToWrite(state, refusal);
   assert(error === undefined, `No snapshot was saved, because \`onTakeSnapshot\` threw an error: ${error}`);
   const fragments = messages.flatMap(fragmentsOf);
-  const split = fragments.length > messages.length ? `, which arrive as ${fragments.length} fragments` : '';
-  recordStep(`Messages written: ${messages.length}${split}`);
+  recordStep(`Messages written: ${messages.length}`);
+  const tooLong = messages.find((message) => message.length > 2 * maxFragmentLength);
+  if (tooLong)
+    recordStep(
+      `A message has ${tooLong.length / 2} bytes, so \`poll\` passes it to your function in ${fragmentsOf(tooLong).length} separate fragments of at most ${maxFragmentLength} bytes`,
+    );
   return fragments;
 }
 
@@ -203,7 +213,10 @@ dependentTest(
     },
   },
   () => {
-    for (const state of [evening, allPaid]) checkRestart(state, write(state));
+    for (const state of [evening, allPaid]) {
+      clearHistory();
+      checkRestart(state, write(state));
+    }
   },
 );
 
@@ -262,6 +275,7 @@ dependentTest(
       ['ADMIN_ACTION', ADMIN_ACTION, 2],
       ['BACK_PRESSURED', BACK_PRESSURED, longHistory],
     ] as const) {
+      clearHistory();
       recordStep(`\`offer\` returns \`${name}\` ${times} times for each message`);
       checkRestart(
         evening,
@@ -286,6 +300,7 @@ dependentTest(
     const { length } = tryToWrite(evening, () => undefined).messages;
     for (const [name, result] of Object.entries({ CLOSED, NOT_CONNECTED, MAX_POSITION_EXCEEDED }))
       for (let failsAt = 0; failsAt < length; failsAt++) {
+        clearHistory();
         recordStep(`A member takes a snapshot, and \`offer\` returns \`${name}\` for message ${failsAt + 1}`);
         const { error } = tryToWrite(evening, (written) => (written === failsAt ? result : undefined));
         assert(
@@ -308,14 +323,21 @@ dependentTest(
     },
   },
   () => {
-    const fragments = write(evening);
-    for (let length = fragments.length - 1; length >= 0; length--) {
-      const { service, error } = tryToRestart(fragments.slice(0, length));
-      const lost = difference(evening, service);
-      assert(
-        error !== undefined || !lost,
-        `A member started without an error from ${length} of the snapshot’s ${fragments.length} fragments. Now ${lost}.`,
+    for (const state of [evening, allPaid, premiere]) {
+      clearHistory();
+      const fragments = write(state);
+      // Every cut near either end. Trying all of them would take quadratic time.
+      const lengths = [...fragments.keys()].filter(
+        (length) => length < 10 || length >= fragments.length - 10,
       );
+      for (const length of lengths.toReversed()) {
+        const { service, error } = tryToRestart(fragments.slice(0, length));
+        const lost = difference(state, service);
+        assert(
+          error !== undefined || !lost,
+          `A member started without an error from ${length} of the snapshot’s ${fragments.length} fragments. Now ${lost}.`,
+        );
+      }
     }
   },
 );

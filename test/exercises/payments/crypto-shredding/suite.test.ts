@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, longHistory, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Bank, type Entry } from '#exercise/payments/crypto-shredding';
 
@@ -49,6 +49,11 @@ function createCluster() {
         append({ kind: 'paid', from, to, cents, note: encrypt(from, note) });
     },
     erase(id: string): void {
+      // A bank that caches its answers has to erase those too.
+      for (const [customer, name] of names) {
+        running.paymentsTo(customer);
+        if (!erased.has(customer)) running.search(name);
+      }
       recordStep(`The key of ${names.get(id)} (${id}) is deleted, and \`erased\` is logged`);
       erased.add(id);
       append({ kind: 'erased', id });
@@ -148,7 +153,7 @@ dependentTest(
     const cluster = createStory();
     cluster.erase(ana);
     cluster.replicas().forEach(expectBalances);
-    recordStep('Another bank starts');
+    clearHistory();
     const other = createCluster();
     other.open(ben, 'Ben', 2012, 0);
     other.open(ana, 'Ana', 1990, 50_00);
@@ -159,6 +164,35 @@ dependentTest(
         bank.balanceOf(ana) === 0,
         `${where}, Ana has ${euros(bank.balanceOf(ana))} instead of €0.00. Ben had no overdraft, so his payment was rejected.`,
       );
+  },
+);
+
+dependentTest(
+  'applies the same overdraft limit with and without the key',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'The bank can grant any limit. Does a replica that can read the year of birth use the same one as a replica that can’t?',
+        'Always use the limit that the log records, even while the key exists.',
+      ],
+    },
+  },
+  () => {
+    for (const limit of [10_00, 200_00]) {
+      clearHistory();
+      const cluster = createCluster();
+      cluster.open(ana, 'Ana', 1990, limit);
+      cluster.open(ben, 'Ben', 2012, 0);
+      cluster.pay(ana, ben, 30_00, 'for the concert');
+      cluster.pay(ana, ben, 100_00, 'for the hotel');
+      cluster.erase(ana);
+      const [running, replayed] = cluster.replicas().map(([bank]) => euros(bank.balanceOf(ben)));
+      assert(
+        running === replayed,
+        `Ben has ${running} on the replica that kept running, and ${replayed} on one that replays the log without Ana’s key.`,
+      );
+    }
   },
 );
 
