@@ -51,6 +51,7 @@ export default async function createConfig(): Promise<Config> {
     clientModules: [
       './src/theme/canonicalAddress.ts',
       './src/theme/decodableHash.ts',
+      './src/theme/activePath.ts',
       './src/theme/surviveTranslation.ts',
     ],
     themeConfig: {

@@ -22,6 +22,7 @@ import { isScenarioExercise } from '../src/grading/verdict/solution-paths.ts';
 import { didSolutionRun } from '../src/grading/verdict/hint.ts';
 import {
   formatScoreboard,
+  nextOnScoreboard,
   type RevealedHints,
   type TerminalStyle,
   type ScoreboardChapter,
@@ -38,7 +39,16 @@ import { loadRevealedHints } from '../src/features/cli/revealed-hints.ts';
 import { describeLeftoverFiles, rejectLeftoverNames } from '../src/features/cli/leftover-files.ts';
 import { recordVerdicts } from '../src/features/cli/disk-progress.ts';
 import { supportsFullScreen } from '../src/features/cli/watch/full-screen.ts';
-import { coreExercises } from '../src/features/course/core-module.ts';
+import { formatCoreStatus } from '../src/features/cli/core-path-status.ts';
+import { readSavedPath, savePath } from '../src/features/cli/saved-path.ts';
+import { coreExercises, coreParts } from '../src/features/course/core-module.ts';
+import {
+  describePart,
+  exercisesOnPath,
+  nextUnsolved,
+  type PathName,
+} from '../src/features/course/course-path.ts';
+import { wordWrap } from '../src/lib/text/word-wrap.ts';
 import { parseCommandLine, prepareOutputFile } from './command-line.ts';
 import { debugExercise } from './debug.ts';
 
@@ -56,7 +66,7 @@ const terminalStyle: TerminalStyle = {
 };
 
 export interface GradeCommandOptions {
-  /** The default is all exercises. */
+  /** The default is all exercises on the path. */
   readonly exercises?: readonly ExerciseId[];
   /** Runs randomized tests with only this seed. Passing with one seed doesn't solve an exercise. */
   readonly seed?: number;
@@ -66,8 +76,8 @@ export interface GradeCommandOptions {
   readonly fresh?: boolean;
   /** Whether to show the next hint for the one named exercise. */
   readonly hint?: boolean;
-  /** Whether `exercises` are those of the core module. They're reported like a whole course, not test by test. */
-  readonly core?: boolean;
+  /** The default is the full course. */
+  readonly path?: PathName;
   /** Whether to print the failing call's arguments and result in full. */
   readonly full?: boolean;
   /** Whether to grade on each save. This skips the slow search for a counterexample. */
@@ -89,12 +99,15 @@ export interface GradeCommandResult {
 
 /** @param course the root directory of the course */
 export async function grade(
-  { exercises, core, strict, seed, fresh, hint, full, watch }: GradeCommandOptions,
+  { exercises, path, strict, seed, fresh, hint, full, watch }: GradeCommandOptions,
   course = repoRoot,
 ): Promise<GradeCommandResult> {
   const chapters = readCatalogue(course);
   const all = chapters.flatMap((chapter) => chapter.exercises);
-  const chosen = all.filter(({ id }) => exercises?.includes(id) ?? true);
+  const onPath = exercisesOnPath(path, all);
+  // An optional exercise that the learner has started is graded and shown, but it doesn't count.
+  const counts = (id: ExerciseId) => exercises?.includes(id) ?? onPath.some((each) => each.id === id);
+  const chosen = all.filter(({ id }) => counts(id) || (!exercises && !isUntouchedStub(id, course)));
   const untouched = new Set(chosen.map(({ id }) => id).filter((id) => isUntouchedStub(id, course)));
   // An untouched stub runs only to show its bug, and only if the learner asks for that one exercise.
   const startedExercises = chosen.filter(
@@ -113,7 +126,7 @@ export async function grade(
     },
   );
   const failedExercise =
-    exercises && !core && !watch
+    exercises && !watch
       ? graded.find((each) => hasFailedInSystem(each, course))?.submission.exercise
       : undefined;
   const run = failedExercise && (await findCounterexample(failedExercise, course));
@@ -142,23 +155,25 @@ export async function grade(
       ...(run && id === failedExercise && { run }),
     };
   });
-  const verdicts = rows.map(({ verdict }) => verdict);
-  const last = all.indexOf(chosen.at(-1)!);
-  const others = [...(seed === undefined ? [] : chosen), ...all.slice(last + 1), ...all.slice(0, last)];
-  const next = (core ? chosen : others).find(({ id }) => !solved?.has(id));
+  const verdicts = rows.map(({ verdict }) => verdict).filter(({ exercise }) => counts(exercise));
+  const isSolved = ({ id }: CatalogueExercise) => solved?.has(id) ?? false;
+  const next =
+    (seed === undefined ? undefined : chosen.find((each) => counts(each.id) && !isSolved(each))) ??
+    nextUnsolved(onPath, chosen.at(-1), isSolved);
   const failed = verdicts.some(({ outcome }) => outcome === 'failed' || (strict && outcome !== 'solved'));
-  const leftovers = exercises === undefined || core ? describeLeftoverFiles(course) : undefined;
+  const groups = path === 'core' && !exercises ? inCoreParts(all) : chapters;
+  const board = toScoreboard(groups, rows, exercises !== undefined).map((group) => ({
+    ...group,
+    collapsesIfUntouched: !exercises && path !== 'core',
+  }));
+  const status = path === 'core' ? formatCoreStatus(nextOnScoreboard(board, next)?.id, course) : [];
+  const leftovers = exercises ? undefined : describeLeftoverFiles(course);
   return {
-    scoreboard:
-      formatScoreboard(
-        inChapters(chapters, rows, exercises !== undefined && !core).map((chapter) => ({
-          ...chapter,
-          collapsesIfUntouched: exercises === undefined,
-        })),
-        terminalStyle,
-        terminalWidth(),
-        next,
-      ) + (leftovers ? `\n\n${leftovers}` : ''),
+    scoreboard: [
+      formatScoreboard(board, terminalStyle, terminalWidth(), next),
+      ...status.map((line) => wordWrap(line, terminalWidth())),
+      ...(leftovers ? ['', leftovers] : []),
+    ].join('\n'),
     verdicts,
     report: `${JSON.stringify({ version: 1, exercises: verdicts }, null, 2)}\n`,
     code: failed ? 1 : 0,
@@ -194,12 +209,24 @@ interface Row {
   readonly isFull?: boolean;
 }
 
-const inChapters = (
-  chapters: ReturnType<typeof readCatalogue>,
+interface ExerciseGroup extends Pick<ScoreboardChapter, 'title' | 'isOptional'> {
+  readonly exercises: readonly CatalogueExercise[];
+}
+
+const inCoreParts = (all: readonly CatalogueExercise[]): ExerciseGroup[] => [
+  ...coreParts.map((part) => ({
+    title: `${describePart(part)}: ${part.title}`,
+    exercises: all.filter(({ id }) => part.lessons.some(({ exercises }) => exercises.includes(id))),
+  })),
+  { title: 'Optional', isOptional: true, exercises: all.filter(({ id }) => !coreExercises.includes(id)) },
+];
+
+const toScoreboard = (
+  groups: readonly ExerciseGroup[],
   rows: readonly Row[],
   areNamed: boolean,
 ): ScoreboardChapter[] =>
-  chapters.flatMap(({ title, exercises }) => {
+  groups.flatMap(({ title, isOptional, exercises }) => {
     const mine = rows.filter(({ exercise }) => exercises.includes(exercise));
     // List the scenario commands only for a scenario that isn't started yet, or that has a parse error.
     const needsScenarioHelp = mine.some(
@@ -216,7 +243,14 @@ const inChapters = (
     }));
     return mine.length === 0
       ? []
-      : [{ title, exercises: shown, ...(needsScenarioHelp && { scenarioCommands: scenarioCommandHelp }) }];
+      : [
+          {
+            title,
+            isOptional,
+            exercises: shown,
+            ...(needsScenarioHelp && { scenarioCommands: scenarioCommandHelp }),
+          },
+        ];
   });
 
 /**
@@ -258,15 +292,16 @@ async function watchInteractively(
 ): Promise<never> {
   const { runWatchMode } = await import('../src/features/cli/watch/watch-mode.ts');
   const all = readCatalogue(repoRoot).flatMap(({ exercises }) => exercises);
-  const selected = all.filter(({ id }) => options.exercises?.includes(id) ?? true);
-  // The progress bar counts the whole course, even if the command names only a few exercises.
-  const others = options.core
-    ? []
-    : all.filter((exercise) => !selected.includes(exercise)).map(({ id }) => id);
+  const selected = options.exercises
+    ? all.filter(({ id }) => options.exercises!.includes(id))
+    : exercisesOnPath(options.path, all);
+  // The progress bar counts the whole path, even if the command names only a few exercises.
+  const others = all.filter((exercise) => !selected.includes(exercise)).map(({ id }) => id);
   return runWatchMode({
     root: repoRoot,
     exercises: selected,
-    scope: options.core ? 'Core module' : 'Course',
+    optional: options.exercises ? [] : all.filter((exercise) => !selected.includes(exercise)),
+    path: options.path ?? 'full',
     verdicts: [
       ...(await grade(options)).verdicts,
       ...(others.length > 0 ? (await grade({ exercises: others, watch: true })).verdicts : []),
@@ -286,13 +321,14 @@ const command = {
       'grades one exercise, given its name, part of its name or its file path',
     ],
     ['npm test -- fencing capstone', 'grades several exercises'],
-    ['npm test -- --core', 'grades the exercises of the one-day core module'],
+    ['npm test -- --core', 'grades the core module, and follows it from now on'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never runs the course’s own tests'],
   ],
   options: {
     fresh: { type: 'boolean', about: 'ignores cached results' },
-    core: { type: 'boolean', about: 'grades only the exercises of the core module' },
+    core: { type: 'boolean', about: 'switches to the core module' },
+    all: { type: 'boolean', about: 'switches to the full course' },
     hint: { type: 'boolean', about: 'shows the next hint for the named exercise' },
     seed: { type: 'string', takes: '7', about: 'runs randomized tests with only this seed' },
     full: { type: 'boolean', about: 'prints the failing call and its result in full' },
@@ -316,20 +352,26 @@ export const readOptions = (): GradeCommandOptions =>
       command,
       normalizeJsonOption(process.argv.slice(2), ids),
     );
-    const { seed, json, ...others } = values;
+    const { seed, json, core, all, ...others } = values;
     if (seed !== undefined && !/^\d{1,15}$/.test(seed))
       throw new Error(`--seed must be a whole number, not “${seed}”. For example: --seed 7`);
-    if (others.core && positionals.length > 0)
-      throw new Error('--core already selects the exercises. Use either --core or the names of exercises.');
+    if (core && all) throw new Error('--core and --all choose different paths. Use only one of them.');
+    const flag = core ? '--core' : all ? '--all' : undefined;
+    if (flag && positionals.length > 0)
+      throw new Error(`${flag} already selects the exercises. Use either ${flag} or the names of exercises.`);
     rejectLeftoverNames(positionals, repoRoot);
-    const named = positionals.length === 0 ? undefined : findExercises(positionals, ids);
-    const exercises = others.core ? coreExercises : named;
+    const exercises = positionals.length === 0 ? undefined : findExercises(positionals, ids);
     if (others.hint && exercises?.length !== 1)
       throw new Error('--hint needs exactly one exercise. For example: npm test -- raft/request-vote --hint');
     if (others.debug) checkDebugOptions(exercises, Object.keys(values));
+    const chosen = core ? 'core' : all ? 'full' : undefined;
+    // A report for a script depends only on its command, and doesn't change the learner's path.
+    const isForScript = json !== undefined;
+    if (chosen && !isForScript) savePath(repoRoot, chosen);
     return {
       ...others,
       exercises,
+      path: chosen ?? (isForScript ? undefined : readSavedPath(repoRoot)),
       json: json === undefined || json === '-' ? json : prepareOutputFile(json, 'version'),
       seed: seed === undefined ? undefined : Number(seed),
     };

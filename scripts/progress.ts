@@ -75,7 +75,7 @@ else showTeam(positionals);
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
   const { verdicts } = await grade({});
-  console.log(progressSummary(readCatalogue(repoRoot), verdicts, terminalWidth()));
+  console.log(progressSummary(readCatalogue(repoRoot), verdicts, terminalWidth(), repoRoot));
 }
 
 /** Grades first, like `showProgress`. An export can be the only backup, so a failure to grade doesn't prevent it. */

@@ -12,6 +12,7 @@ import { ButtonLink } from '../components/ui/ButtonLink.tsx';
 import { ReviewReminder } from '../components/progress/ReviewReminder.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
+import { useActivePath, useSuggestedCoreStep } from '../components/progress/usePath.ts';
 import type { CourseHours } from '../features/course/catalogue-types-and-paths.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import type { SuggestedCourseStep } from '../features/course/progress-overview.ts';
@@ -22,7 +23,11 @@ const hours = data as CourseHours;
 export default function Home() {
   const { siteConfig } = useDocusaurusContext();
   const chapters = useCourseOverview();
-  const step = useSuggestedCourseStep(chapters);
+  const [path, courseStep, coreStep] = [
+    useActivePath(),
+    useSuggestedCourseStep(chapters),
+    useSuggestedCoreStep(),
+  ];
   return (
     <Layout
       title={siteConfig.tagline}
@@ -30,25 +35,25 @@ export default function Home() {
     >
       <main className={styles.page}>
         <div className={styles.top}>
-          <Resume step={step} />
+          {path === 'core' ? <ContinueLink step={coreStep} /> : <Resume step={courseStep} />}
           <ReviewReminder map={chapters} />
         </div>
         <InteractiveIntro />
         <section className={styles.core}>
           <div>
-            <h2>Replicated state machines and distributed consensus in one day</h2>
+            <h2>Replicated state machines and distributed consensus in {hours.core}</h2>
             <p>
               The core module covers deterministic state machines, total ordering, Raft, Aeron Cluster, event
               notification, event sourcing, command sourcing and CQRS. Read the overview in 20 minutes, or
-              work through its lessons and exercises in about {hours.core} hours.
+              work through its lessons and exercises in about {hours.core}.
             </p>
           </div>
-          <ButtonLink look="primary" to={coreModulePath}>
-            Open the module
-          </ButtonLink>
+          <ButtonLink to={coreModulePath}>Open the module</ButtonLink>
         </section>
         <section className={styles.section}>
-          <h2>The full course</h2>
+          <h2>
+            The full course<span data-core-only> (optional)</span>
+          </h2>
           <p>
             Ten chapters for backend engineers who can read TypeScript. With all exercises, the course takes
             about {hours.course} hours.

@@ -2,6 +2,7 @@ import { Suspense, useEffect, useState } from 'react';
 import ErrorBoundary from '@docusaurus/ErrorBoundary';
 import Link from '@docusaurus/Link';
 import Layout from '@theme/Layout';
+import { CoreProgress } from '../components/lessons/Core/CoreModuleProgress.tsx';
 import { ChapterExerciseList } from '../components/progress/ChapterExerciseList.tsx';
 import { ProgressDots } from '../components/progress/ProgressDots.tsx';
 import { lazyComponent } from '../components/ui/lazyComponent.ts';
@@ -55,12 +56,16 @@ function Overview() {
   const now = useNow();
   return (
     <>
-      <p className={styles.whole}>
+      <div data-core-only>
+        <CoreProgress />
+        <p>The grid shows the full course. Exercises with a dashed outline are optional.</p>
+      </div>
+      <p className={styles.whole} data-not-core>
         {step.kind === 'begin'
           ? `You haven’t solved an exercise yet. The course has ${exercises.length} exercises, all listed here.`
           : `${describeSolvedCount(exercises)}.`}
       </p>
-      <div className={styles.goOn}>
+      <div className={styles.goOn} data-not-core>
         {step.kind === 'done' ? (
           <p>
             You’ve solved every exercise in the course. <Link to="/">Back to the home page</Link>

@@ -1,9 +1,16 @@
 import { expect, it } from 'vitest';
-import { readCourseHours } from './course-time-estimates.ts';
+import { describeDays, readCourseHours } from './course-time-estimates.ts';
 
 it('gives each of the ten chapters a duration, which add up to that of the course', () => {
-  const { chapters, course, core } = readCourseHours();
+  const { chapters, course } = readCourseHours();
   expect(Object.values(chapters).filter((hours) => hours > 1)).toHaveLength(10);
   expect(Object.values(chapters).reduce((sum, hours) => sum + hours)).toBe(course);
-  expect(core).toBeLessThan(course);
 });
+
+it.each([
+  [3, 'half a day'],
+  [8, 'one day'],
+  [8.5, 'one and a half days'],
+  [15, 'two days'],
+  [17, 'two and a half days'],
+])('describes %d hours as %s', (hours, words) => expect(describeDays(hours * 60)).toBe(words));

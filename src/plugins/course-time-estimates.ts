@@ -2,6 +2,9 @@ import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';
+import { coreParts } from '../features/course/core-module.ts';
+import { coreModulePath } from '../features/course/core-module-constants.ts';
+import { coreReviewCards } from '../features/course/core-review.ts';
 import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
 
 /** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
@@ -12,11 +15,42 @@ export function readCourseHours(): CourseHours {
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
   }
   const chapters = Object.fromEntries([...byChapter].map(([id, each]) => [id, Math.round(each / 60)]));
-  return { chapters, course: sum(chapters), core: Math.round(sum(coreModuleMinutesByItem()) / 60) };
+  const parts = corePartMinutes();
+  return {
+    chapters,
+    course: sum(Object.values(chapters)),
+    core: describeDays(sum(parts)),
+    coreParts: parts.map((minutes) => Math.round(minutes / 30) / 2),
+  };
 }
 
-const sum = (values: Readonly<Record<string, number>>) =>
-  Object.values(values).reduce((all, each) => all + each, 0);
+export const minutesPerHalfDay = 4 * 60;
+
+/** The time to read a review card's diff, answer it and read the explanation. */
+const minutesPerReviewCard = 3;
+
+/** The overview counts toward the first part, and the final review toward the last. */
+export function corePartMinutes(): number[] {
+  const minutes = coreModuleMinutesByItem();
+  return coreParts.map(({ lessons }, index) =>
+    sum([
+      index === 0 ? minutes[coreModulePath]! : 0,
+      ...lessons.flatMap(({ id, exercises }) => [`/${id}/`, ...exercises].map((item) => minutes[item]!)),
+      index === coreParts.length - 1 ? coreReviewCards.length * minutesPerReviewCard : 0,
+    ]),
+  );
+}
+
+/** Rounds up to half days, because people set aside the time that they're told: `two and a half days`. */
+export function describeDays(minutes: number): string {
+  const halves = Math.ceil(minutes / minutesPerHalfDay);
+  if (halves <= 2) return halves === 2 ? 'one day' : 'half a day';
+  const days = Math.floor(halves / 2);
+  const whole = ['one', 'two', 'three', 'four', 'five'][days - 1] ?? days;
+  return `${whole}${halves % 2 === 1 ? ' and a half' : ''} days`;
+}
+
+const sum = (values: readonly number[]) => values.reduce((all, each) => all + each, 0);
 
 const minutesWithExercises = (file: string): number =>
   [...readText(`${repoRoot}/${file}`).matchAll(/^<Exercise\s+id="([^"]+)"/gm)].reduce(

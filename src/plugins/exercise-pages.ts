@@ -11,7 +11,7 @@ import { modificationStamp } from './modification-stamp.ts';
 import { readCourseHours } from './course-time-estimates.ts';
 import { coreModuleMinutesByItem } from './reading-time.ts';
 import { lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
-import { readExerciseGradingData, readExercisePageData } from './exercise-sources.ts';
+import { readCoreSteps, readExerciseGradingData, readExercisePageData } from './exercise-sources.ts';
 
 /**
  * Creates a page for each exercise. Suites, hints and solutions are in a separate chunk for each exercise, which
@@ -45,7 +45,7 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
       );
       await actions.createData('hours.json', JSON.stringify(content.hours));
       await actions.createData('core-minutes.json', JSON.stringify(content.coreMinutes));
-      actions.setGlobalData({ chapters: content.chapters });
+      actions.setGlobalData({ chapters: content.chapters, coreSteps: content.coreSteps });
     },
     getPathsToWatch: () => [`${repoRoot}/test/exercises/**/*`],
   };
@@ -57,6 +57,7 @@ function readContent() {
   return {
     exercises: readExercisePageData(),
     chapters: summaries(),
+    coreSteps: readCoreSteps(),
     hours: readCourseHours(),
     coreMinutes: coreModuleMinutesByItem(),
   };

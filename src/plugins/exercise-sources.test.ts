@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
-import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readExercisePageData } from './exercise-sources.ts';
 
 describe('the Next link of an exercise', () => {
   const pages = readExercisePageData();
   /** Without the chapters' overviews. */
-  const lessons = lessonFiles(repoRoot)
-    .map(lessonPath)
-    .filter((path) => /^\/[^/]+\/[^/]+\/$/.test(path));
+  const lessons = lessonFiles(repoRoot).filter(isChapterLesson).map(lessonPath);
 
   it('leads to the next exercise in the same lesson', () => {
     const [first, second] = pages.filter(({ lesson }) => lesson.to === '/raft/leader-election/');

@@ -31,6 +31,9 @@ import { exercisePath, lessonPath } from '../features/course/catalogue-types-and
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
+import { coreModulePath } from '../features/course/core-module-constants.ts';
+import { corePages, nextStep, type PathStep } from '../features/course/course-path.ts';
+import { sectionNumberOf } from './sidebar.ts';
 import { minutesOfExercise } from './reading-time.ts';
 import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
 import { extractMarkedLines } from './extract-marked-lines.ts';
@@ -47,10 +50,40 @@ export function readExerciseCard(id: ExerciseId): ExerciseCardData {
   };
 }
 
+/** The full course: every lesson, followed by its exercises. */
+function readCourseSteps(): readonly PathStep[] {
+  const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+  return lessonFiles(repoRoot)
+    .filter(isChapterLesson)
+    .flatMap((file) => [
+      pageStep(file),
+      ...exercises
+        .filter(({ lesson }) => lesson === file)
+        .map(({ id, title }) => ({ title, path: exercisePath(id), exercise: id })),
+    ]);
+}
+
+/** The core module's pages with their titles. */
+export function readCoreSteps(): readonly PathStep[] {
+  const ownPages = lessonFiles(repoRoot).filter((file) => lessonPath(file).startsWith(coreModulePath));
+  const steps = [...ownPages.map(pageStep), ...readCourseSteps()];
+  return corePages.map((path) => {
+    const step = steps.find((step) => step.path === path);
+    if (step) return step;
+    throw new Error(
+      `The core module lists ${path}, which doesn’t exist. Correct src/features/course/core-module.ts.`,
+    );
+  });
+}
+
+const pageStep = (file: string): PathStep => ({
+  title: `${sectionNumberOf(file)} ${readPageTitle(`${repoRoot}/${file}`)}`.trim(),
+  path: lessonPath(file),
+});
+
 /** The content of every exercise's page, for all exercises that a lesson contains. */
 export function readExercisePageData(): readonly ExercisePageData[] {
-  // A chapter's own page is not a lesson.
-  const lessons = lessonFiles(repoRoot).filter(isChapterLesson);
+  const steps = readCourseSteps();
   const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
     title: readPageTitle(`${repoRoot}/${lesson}`),
@@ -60,13 +93,9 @@ export function readExercisePageData(): readonly ExercisePageData[] {
     if (lesson === undefined) return [];
     const siblings = exercises.filter((each) => each.lesson === lesson);
     const at = siblings.findIndex((each) => each.id === id);
-    const sibling = siblings[at + 1];
-    const nextLesson = lessons[lessons.indexOf(lesson) + 1];
     const stub = readStub(id, repoRoot);
     const { parts = [], try: example, runsOnRequest } = readExerciseMetadata(id, repoRoot);
-    const next = sibling
-      ? { title: sibling.title, to: exercisePath(sibling.id) }
-      : nextLesson !== undefined && linkTo(nextLesson);
+    const next = nextStep(steps, exercisePath(id));
     return {
       ...readExerciseCard(id),
       id,
@@ -82,7 +111,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
       ...headingAfter(lesson, id),
-      ...(next && { next }),
+      ...(next && { next: { title: next.title, to: next.path } }),
     };
   });
 }

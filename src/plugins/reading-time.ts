@@ -24,11 +24,11 @@ const minutes = ({ words = 0, linesToRead = 0, questions = 0 }: Work) =>
 const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
 
 /**
- * The estimated reading time of a lesson, without its exercises.
+ * The estimated time to read a lesson, without trying its figures, examples or exercises.
  *
  * @param file relative to the repository root
  */
-export function minutesOfLesson(file: string): number {
+export function readingMinutesOfLesson(file: string): number {
   // A reader reads only one of two tabs.
   const source = readText(`${repoRoot}/${file}`).replace(
     /^<Exercise\s.*$|^<Listing\s.*\s+<\/JavaTabs>/gm,
@@ -46,6 +46,13 @@ export function minutesOfLesson(file: string): number {
     questions: text.match(/<(Predict|Demo|Scene|LiveExample|details)\b/g)?.length ?? 0,
   });
 }
+
+/** A lesson takes this many times its reading time if the learner tries its figures and examples, as a trial estimated. */
+const handsOnFactor = 1.7;
+
+/** The estimated time for a lesson with its figures and examples, but without its exercises. */
+export const minutesOfLesson = (file: string): number =>
+  Math.round(handsOnFactor * readingMinutesOfLesson(file));
 
 /** The estimate in the exercise's `about.json`, or 0 if it has none. */
 export const minutesOfExercise = (id: ExerciseId): number => readExerciseMetadata(id, repoRoot).minutes ?? 0;

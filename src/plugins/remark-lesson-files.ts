@@ -9,6 +9,7 @@ import { runRegisteredScenario, errorMessages } from '../systems/registry.ts';
 import { hunts } from '../systems/raft/hunts/index.ts';
 import { compileProgram } from '../grading/compiler/compile-program.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { exercisesOnPath, isOptionalPage } from '../features/course/course-path.ts';
 import { huntExerciseId, faultFreeHuntScenarioText } from '../features/cluster-lab/bug-hunt-scenarios.ts';
 import type { ExerciseCardData, LiveExampleSource } from '../features/exercise/page-data-types.ts';
 import { readExerciseCard } from './exercise-sources.ts';
@@ -38,7 +39,7 @@ export default function remarkLessonFiles() {
     const titles = new Set<string>();
     const entries = new Set<string>();
     const page = relative(repoRoot, file.path).replaceAll('\\', '/');
-    let exerciseMinutes = 0;
+    const exercises: { id: string; minutes: number }[] = [];
     const { term } = file.data.frontMatter ?? {};
     let { task } = file.data.frontMatter ?? {};
     visit(tree, ['mdxJsxFlowElement', 'mdxJsxTextElement'], (node) => {
@@ -92,15 +93,12 @@ export default function remarkLessonFiles() {
       }
       if (element.name === 'Exercise') {
         const card = readCheckedCard(read('id'), fail);
-        exerciseMinutes += card.minutes;
+        exercises.push({ id: read('id'), minutes: card.minutes });
         setSource(card);
       }
       if (element.name === 'Lessons') setSource(chapterMinutesByItem(lessonPath(page).slice(1)));
     });
-    if (term)
-      (tree as Parent).children.unshift(
-        lessonByline(sectionNumberOf(page), minutesOfLesson(page), exerciseMinutes),
-      );
+    if (term) (tree as Parent).children.unshift(lessonByline(page, exercises));
     if (task) file.fail(`task: no live example shows ${task.file}.`, tree);
   };
 }
@@ -142,19 +140,29 @@ function readScenarioText(name: string, fail: (message: string) => never): strin
   return text;
 }
 
-/** The line at the top of a lesson, with its number and estimated times. */
-const lessonByline = (number: string, readingMinutes: number, exerciseMinutes: number): Node =>
-  ({
-    type: 'mdxJsxFlowElement',
-    name: 'p',
-    attributes: [{ type: 'mdxJsxAttribute', name: 'data-about', value: '' }],
-    children: [
-      {
-        type: 'text',
-        value: `Lesson ${number} · ${readingMinutes} minutes to read${exerciseMinutes > 0 ? `, about ${exerciseMinutes} for the exercises` : ''}`,
-      },
-    ],
-  }) as Node;
+/** The line at the top of a lesson, with its number and estimated times. CSS shows the active path's version. */
+function lessonByline(page: string, exercises: readonly { id: string; minutes: number }[]): Node {
+  const element = (name: string, attribute: string, children: readonly object[]) => ({
+    type: name === 'p' ? 'mdxJsxFlowElement' : 'mdxJsxTextElement',
+    name,
+    attributes: [{ type: 'mdxJsxAttribute', name: attribute, value: '' }],
+    children,
+  });
+  const text = (value: string) => ({ type: 'text', value });
+  const timeFor = (counted: typeof exercises, noun: string) =>
+    counted.length === 0
+      ? ''
+      : `, plus ${counted.reduce((sum, { minutes }) => sum + minutes, 0)} for the ${noun}${counted.length > 1 ? 's' : ''}`;
+  const required = exercisesOnPath('core', exercises);
+  const inCore = isOptionalPage(lessonPath(page))
+    ? `${timeFor(exercises, 'exercise')} · Optional`
+    : timeFor(required, required.length < exercises.length ? 'required exercise' : 'exercise');
+  return element('p', 'data-about', [
+    text(`Lesson ${sectionNumberOf(page)} · About ${minutesOfLesson(page)} minutes`),
+    element('span', 'data-not-core', [text(timeFor(exercises, 'exercise'))]),
+    element('span', 'data-core-only', [text(inCore)]),
+  ]);
+}
 
 /** The description of a run in the cluster lab, shown until the lab has loaded, and without JavaScript. */
 function describePreset(id: string, fail: (message: string) => never) {

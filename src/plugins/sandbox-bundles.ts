@@ -72,6 +72,7 @@ export async function buildInlineBootstrapScripts() {
     );
   return {
     blockedNotice: await early('blocked-notice.entry.ts'),
+    activePath: await early('active-path.entry.ts'),
     all: await early('early.entry.ts'),
     exceptLessons: await early('early-frame.entry.ts', {
       FRAME_SOURCE: JSON.stringify(await buildSandboxScript('frame')),
@@ -115,7 +116,11 @@ export default function sandboxBundlesPlugin({
     ),
     loadContent: buildInlineBootstrapScripts,
     injectHtmlTags: ({ content }) => ({
-      preBodyTags: [blockedNotice(baseUrl), { tagName: 'script', innerHTML: content.blockedNotice }],
+      preBodyTags: [
+        blockedNotice(baseUrl),
+        { tagName: 'script', innerHTML: content.blockedNotice },
+        { tagName: 'script', innerHTML: content.activePath },
+      ],
       postBodyTags: [
         { tagName: 'script', innerHTML: content.all },
         {

@@ -3,7 +3,11 @@ import { expect, it } from 'vitest';
 import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { coreModuleMinutesByItem } from '../../src/plugins/reading-time.ts';
+import {
+  corePartMinutes,
+  minutesPerHalfDay,
+  readCourseHours,
+} from '../../src/plugins/course-time-estimates.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import {
   coreExercises,
@@ -39,9 +43,22 @@ it.each([
   expect(coreSubjects.find(({ title }) => title === subject)?.exercises.length).toBeGreaterThan(0);
 });
 
-it('takes about eight hours', () => {
-  expect(Math.round(Object.values(coreModuleMinutesByItem()).reduce((sum, each) => sum + each) / 60)).toBe(8);
+it('has parts of about half a day', () => {
+  for (const minutes of corePartMinutes()) {
+    expect(minutes).toBeGreaterThan(0.6 * minutesPerHalfDay);
+    expect(minutes).toBeLessThan(1.25 * minutesPerHalfDay);
+  }
 });
+
+it.each(['README.md', 'docs/core-module/index.mdx'])(
+  '%s states the computed duration, and no other',
+  (file) => {
+    const durations = readText(`${repoRoot}/${file}`).match(
+      /\b(half a|(one|two|three|four|five|\d+)( and a half)?)[ -]days?\b/gi,
+    );
+    expect([...new Set(durations)]).toEqual([readCourseHours().core]);
+  },
+);
 
 it('has a page that links to every section', () => {
   const page = readText(`${repoRoot}/docs/core-module/index.mdx`);

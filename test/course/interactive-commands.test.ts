@@ -77,8 +77,56 @@ beforeAll(() => {
 beforeEach(() => {
   for (const id of [account, vote]) save(id, readStub(id, repoRoot));
   for (const path of backups()) rmSync(path);
+  rmSync(`${course}/.lockstep/path`, { force: true });
 });
 afterAll(() => rmSync(course, { recursive: true, maxRetries: 10 }));
+
+describe('the core path in the terminal', () => {
+  const optional = 'state-machines/snapshot-restore';
+  const output = (command: string) => runPiped(command).stdout.replace(/\s+/g, ' ');
+  const coreCount = `of ${coreExercises.length} exercises solved`;
+  const startOptional = () => {
+    onTestFinished(() => save(optional, readStub(optional, repoRoot)));
+    save(optional, 'export const unfinished = ;');
+  };
+
+  it('is remembered from --core until --all, but not from or by a report for a script', () => {
+    runPiped('scripts/grade.ts --core --json');
+    expect(output('scripts/grade.ts')).not.toContain('Core module');
+    expect(output('scripts/grade.ts --core')).toContain(coreCount);
+    expect(output('scripts/grade.ts')).toMatch(/Core module: Part 1 of \d+, exercise 1 of/);
+    expect(JSON.parse(runPiped('scripts/grade.ts --json').stdout).exercises).toHaveLength(ids.length);
+    runPiped('scripts/grade.ts --all');
+    expect(output('scripts/grade.ts')).toContain(`of ${ids.length} exercises solved`);
+  });
+
+  it('decides what follows a named exercise', () => {
+    save(vote, solution);
+    expect(output(`scripts/grade.ts ${vote}`)).toContain(`Next: exercises/${optional}.ts`);
+    runPiped('scripts/grade.ts --core');
+    const next = coreExercises[coreExercises.indexOf(vote) + 1];
+    expect(output(`scripts/grade.ts ${vote}`)).toContain(`Next: exercises/${next}.ts`);
+  });
+
+  it('shows a started optional exercise, but neither counts nor suggests it', () => {
+    startOptional();
+    expect(runPiped('scripts/grade.ts --core').status).toBe(0);
+    const text = output('scripts/grade.ts');
+    expect(text).toMatch(/Optional \S+ snapshot-restore/);
+    expect(text).toContain(`${coreCount}. Next: exercises/${account}.ts`);
+    expect(output('scripts/progress.ts')).toContain(`Next: exercises/${account}.ts`);
+  });
+
+  it('is followed by watch mode, which leads back from an optional exercise', async () => {
+    runPiped('scripts/grade.ts --core');
+    const watch = start('scripts/grade.ts --watch', { NO_COLOR: '1' });
+    await watch.waitFor(/Core module: Part 1 of \d+, exercise 1 of/);
+    startOptional();
+    expect(await watch.waitFor(/Optional: /)).toContain(`0 of ${coreExercises.length} solved`);
+    watch.type('n');
+    await watch.waitFor(new RegExp(`exercises/${account}.ts`));
+  });
+});
 
 const withTypeError = `export const spare: string = 1;\n${solution}`;
 

@@ -4,6 +4,7 @@ import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } fro
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { diagrams } from '../../src/diagrams/index.ts';
+import { readSavedPath, savePath } from '../../src/features/cli/saved-path.ts';
 import { raftNodeExerciseId } from '../../src/features/exercise/saved-solutions.ts';
 import { exerciseIds, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import type { LabReport } from '../../src/labs/report.ts';
@@ -181,6 +182,17 @@ test('the last keystrokes are saved when the page navigates away or closes', asy
     await leave();
     await expectOnDisk(`// typed before ${how}`);
   }
+});
+
+test('the page and the command line share the learner’s path', async ({ page }) => {
+  const root = `${folder}/exercises`;
+  await open(page, `${devSite}core-module/`);
+  await expect.poll(() => readSavedPath(root)).toBe('core');
+  savePath(root, 'full');
+  await page.evaluate(() => dispatchEvent(new Event('focus')));
+  await button(page, 'Switch to the core module').click();
+  await expect.poll(() => readSavedPath(root)).toBe('core');
+  rmSync(`${root}/.lockstep`, { recursive: true });
 });
 
 test('127.0.0.1 redirects to localhost, with the query and the hash', async ({ page }) => {

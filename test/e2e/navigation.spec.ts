@@ -1,8 +1,7 @@
-import { coreLessons } from '../../src/features/course/core-module.ts';
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
-import { boxOf, holdRequests, hydrate, open } from './support/actions.ts';
+import { boxOf, open } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
 import { button, exerciseCard } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
@@ -50,24 +49,4 @@ test('an exercise page shows its lesson in a pane, and links back to the exercis
   await page.getByRole('link', { name: 'Leader election' }).click();
   await expect(exerciseCard(page, title)).toBeInViewport();
   await expect.poll(async () => (await boxOf(exerciseCard(page, title))).y).toBeLessThan(400);
-});
-
-test('Next follows the core module, even if Begin was clicked before hydration', async ({ page }) => {
-  const next = page.locator('.pagination-nav__link--next');
-  const release = await holdRequests(page, '**/assets/js/**');
-  await page.goto('core-module/', { waitUntil: 'domcontentloaded' });
-  await page.getByRole('link', { name: /^Begin/ }).click();
-  await page.waitForURL(`${coreLessons[0]}/`, { waitUntil: 'domcontentloaded' });
-  release();
-  await hydrate(page);
-  await expect(page.getByText(`lesson 1 of ${coreLessons.length}`)).toBeVisible();
-  // The core module first leaves the full course's order at the end of chapter 1.
-  const firstSkip = coreLessons.findIndex((lesson) => lesson.startsWith('total-ordering/'));
-  for (const lesson of coreLessons.slice(1, firstSkip + 1)) {
-    await next.click();
-    await expect(page).toHaveURL(`${lesson}/`);
-  }
-  await page.getByRole('button', { name: 'Follow the full course instead' }).click();
-  await expect(next).toBeFocused();
-  await expect(page.locator('.pagination-nav__link--prev')).toContainText('2.1 ');
 });

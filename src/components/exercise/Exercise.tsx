@@ -4,9 +4,11 @@ import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import { learnerSolutionPath, isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
+import { coreExercises } from '../../features/course/core-module.ts';
 import type { ExerciseCardData } from '../../features/exercise/page-data-types.ts';
 import { ExerciseStatusLabel } from '../progress/ChapterProgressBar.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import { useNextCoreStep } from '../progress/usePath.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './Exercise.module.css';
 
@@ -20,13 +22,26 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
     .flatMap((chapter) => chapter.exercises)
     .find((each) => each.id === id);
   const isHunt = isScenarioExercise(id);
+  const isOptional = !coreExercises.includes(id);
+  // On the core path, only the exercise that's next has a filled button.
+  const isNext = useNextCoreStep()?.exercise === id;
   const anchor = exerciseAnchor(id);
   useBrokenLinks().collectAnchor(anchor);
   return (
     <section id={anchor} className={styles.exercise} aria-label={`Exercise: ${title}`} data-exercise>
       <header className={styles.header}>
         <h3 className={styles.title}>
-          <span className={styles.kicker}>Exercise</span> {title}
+          <span className={styles.kicker}>
+            {isOptional ? (
+              <>
+                <span data-core-only>Optional exercise</span>
+                <span data-not-core>Exercise</span>
+              </>
+            ) : (
+              'Exercise'
+            )}
+          </span>{' '}
+          {title}
           <Link className="hash-link" to={`#${anchor}`} aria-label={`Direct link to the exercise ${title}`} />
         </h3>
         {exercise && <ExerciseStatusLabel exercise={exercise} />}
@@ -35,10 +50,17 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
         <TextWithCode text={summary} />
       </p>
       <p className={styles.way}>
-        <Link className={styles.write} to={exercisePath(id)}>
+        <Link className={styles.write} data-secondary={!isNext || undefined} to={exercisePath(id)}>
           {isHunt ? 'Start the bug hunt' : 'Start the exercise'}
         </Link>
-        <span>About {minutes} minutes</span>
+        <span>
+          About {minutes} minutes
+          <span data-core-only>
+            {isOptional
+              ? ' · Not part of the core module'
+              : ` · Core exercise ${coreExercises.indexOf(id) + 1} of ${coreExercises.length}`}
+          </span>
+        </span>
       </p>
       {/* A bug hunt's page has little besides this briefing. */}
       <details className={styles.specification} open={isHunt}>

@@ -26,11 +26,14 @@ import {
   workspaceReducer,
   type WorkspaceColumn,
 } from '../../features/exercise/workspace-state.ts';
-import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { stubPlaceholderLine, findFunctionLine, countTaskLines } from '../../features/course/stub-blanks.ts';
 import { CodeArea } from '../editor/code/CodeArea.tsx';
 import { useShouldLoadEditor } from '../editor/code/useShouldLoadEditor.ts';
 import { LazyDraftNotices, LazyHistoryPanel } from '../progress/History/CodeHistory.tsx';
+import { PartEnd } from '../lessons/Core/PartEnd.tsx';
+import { PathBar } from '../progress/PathBar.tsx';
+import { useActivePath, useNextCoreStep } from '../progress/usePath.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { AutoRunPausedNotice, resumeAutoRun, useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
@@ -95,7 +98,10 @@ const FileSyncStatus =
  * its result is below the editor. A narrow window shows one column at a time.
  */
 export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) {
-  const { id, title, blanks, lesson, place, next, parts } = exercise;
+  const { id, title, blanks, lesson, place, parts } = exercise;
+  const path = useActivePath();
+  const coreStep = useNextCoreStep();
+  const next = path === 'core' && coreStep ? { title: coreStep.title, to: coreStep.path } : exercise.next;
   const lessonLink = `${lesson.to}#${exerciseAnchor(id)}`;
   const isHunt = isScenarioExercise(id);
   const [isHydrated, setIsHydrated] = useState(false);
@@ -248,7 +254,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
           ))}
         </nav>
         {place[1] > 1 && (
-          <span className={styles.place}>
+          <span className={styles.place} data-not-core>
             Exercise {place[0]} of {place[1]} in this lesson
           </span>
         )}
@@ -271,6 +277,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
         )}
         <section className={styles.results} aria-label="Results" hidden={leftColumn === 'lesson'}>
           <div className={styles.side} ref={layout.left} data-scrolls-apart>
+            <PathBar isInPane />
             {isPaused && <AutoRunPausedNotice />}
             {panel === 'history' && <LazyHistoryPanel of="exercise" saved={saved} onClose={close} />}
             {panel === 'solution' &&
@@ -293,6 +300,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
                 onFaultScenario={(scenario) => dispatch({ type: 'faultsChanged', scenario })}
                 onGoTo={goToLine}
               >
+                {isSolved && <PartEnd path={exercisePath(id)} />}
                 <div ref={setSharedCodeSlot} />
               </TaskPanel>
             </div>

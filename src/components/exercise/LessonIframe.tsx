@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { useColorMode } from '@docusaurus/theme-common';
+import { readActivePath } from '../../features/course/active-path.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
@@ -34,6 +35,7 @@ export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonI
     if (!lesson) return setIsBlocked(true);
     lesson.documentElement.dataset['theme'] = colorMode;
     lesson.documentElement.dataset['beside'] = '';
+    lesson.documentElement.dataset['path'] = readActivePath() ?? 'full';
     for (const fallback of lesson.querySelectorAll('[data-will] noscript')) {
       const link = lesson.createElement('a');
       link.href = url;

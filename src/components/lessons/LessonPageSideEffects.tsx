@@ -2,12 +2,15 @@ import { useEffect } from 'react';
 import { useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import { readActivePath } from '../../features/course/active-path.ts';
+import { isOptionalPage } from '../../features/course/course-path.ts';
 import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { useLessonNavigation } from './Core/useLessonNavigation.ts';
 import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
 import { ReviewReminder } from '../progress/ReviewReminder.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import { useActivePath, useNextCoreStep } from '../progress/usePath.ts';
 import { registerLessonsForShortcuts } from '../ui/Shortcuts/shortcut-target-registry.ts';
 
 /**
@@ -21,10 +24,15 @@ export function LessonPageSideEffects() {
   useEffect(() => {
     if (!lesson) return;
     const path = lesson.href.slice(siteConfig.baseUrl.length - 1);
+    // A detour to an optional lesson doesn't change where the learner resumes.
+    if (readActivePath() === 'core' && isOptionalPage(path)) return;
     lastLessonStore().save({ title: lesson.title, path, openedAt: Date.now() });
   }, [lesson, siteConfig.baseUrl]);
 
-  useEffect(() => registerLessonsForShortcuts(lessons), [lessons]);
+  const isCore = useActivePath() === 'core';
+  const next = useNextCoreStep();
+  const nextHref = isCore && next ? siteConfig.baseUrl + next.path.slice(1) : undefined;
+  useEffect(() => registerLessonsForShortcuts(lessons, nextHref), [lessons, nextHref]);
   const map = useCourseOverview();
   useMarkedContents(map);
   return (

@@ -7,6 +7,7 @@ import {
   type ExerciseCompletionStatus,
 } from '../../features/course/progress-overview.ts';
 import { RelativeTime } from '../ui/RelativeTime.tsx';
+import { OptionalLabel } from './OptionalLabel.tsx';
 import styles from './Progress.module.css';
 
 /** Lists a chapter's exercises, with each one's status and when it was last edited. */
@@ -36,6 +37,7 @@ function Exercise({ exercise, now }: { exercise: ExerciseOverview; now: number }
       </span>
       <Link className={styles.title} to={exercisePath(id)}>
         {title}
+        <OptionalLabel path={exercisePath(id)} />
       </Link>
       <span className={styles.standing}>{describeExerciseStatus(status)}</span>
       <span className={styles.touched}>

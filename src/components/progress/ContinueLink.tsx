@@ -8,9 +8,15 @@ const verbs = { begin: 'Begin', resume: 'Resume', next: 'Next' } as const;
  * A link to the learner's next step. Its size doesn't depend on its text, so the layout doesn't shift when
  * progress loads.
  */
-export function ContinueLink({ step }: { step: Exclude<SuggestedCourseStep, { kind: 'done' }> }) {
+export function ContinueLink({
+  step,
+  onClick,
+}: {
+  step: Exclude<SuggestedCourseStep, { kind: 'done' }>;
+  onClick?: () => void;
+}) {
   return (
-    <Link className={styles.goOn} to={step.path}>
+    <Link className={styles.goOn} to={step.path} onClick={onClick}>
       <span className={styles.verb}>
         {verbs[step.kind]}
         <span className={styles.screenReaderOnly}>:</span>

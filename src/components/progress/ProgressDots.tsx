@@ -1,36 +1,53 @@
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
+import { isOptionalPage } from '../../features/course/course-path.ts';
 import {
   countSolved,
   describeExerciseStatus,
   type ChapterOverview,
 } from '../../features/course/progress-overview.ts';
 import { progressBarAttributes } from './ChapterProgressBar.tsx';
+import { OptionalLabel } from './OptionalLabel.tsx';
+import { useActivePath, useChapterOnPath } from './usePath.ts';
 import styles from './ProgressDots.module.css';
 
 /** A progress grid in the style of the logo: a row for each chapter, and a dot for each exercise. */
 export const ProgressDots = ({ map }: { map: readonly ChapterOverview[] }) => (
   <ol className={styles.rows} aria-label="Chapters">
     {map.map((chapter) => (
-      <li key={chapter.id}>
-        <h2>
-          <Link to={`/${chapter.id}/`}>{chapter.title}</Link>
-        </h2>
-        <ul className={styles.dots}>
-          {chapter.exercises.map(({ id, title, status }) => (
-            <li key={id}>
-              <Link to={exercisePath(id)} data-standing={status.kind}>
-                <span>
-                  {title}, {describeExerciseStatus(status)}
-                </span>
-              </Link>
-            </li>
-          ))}
-        </ul>
-        <span className={styles.count} {...progressBarAttributes(chapter)}>
-          {countSolved(chapter.exercises)} of {chapter.exercises.length}
-        </span>
-      </li>
+      <Row key={chapter.id} chapter={chapter} />
     ))}
   </ol>
 );
+
+function Row({ chapter }: { chapter: ChapterOverview }) {
+  const path = `/${chapter.id}/`;
+  const counted = useChapterOnPath(path)!;
+  const isCore = useActivePath() === 'core';
+  return (
+    <li>
+      <h2>
+        <Link to={path}>{chapter.title}</Link>
+        <OptionalLabel path={path} />
+      </h2>
+      <ul className={styles.dots}>
+        {chapter.exercises.map(({ id, title, status }) => {
+          const isOptional = isOptionalPage(exercisePath(id));
+          return (
+            <li key={id}>
+              <Link to={exercisePath(id)} data-standing={status.kind} data-optional={isOptional || undefined}>
+                <span>
+                  {title}
+                  {isCore && isOptional && ' (optional)'}, {describeExerciseStatus(status)}
+                </span>
+              </Link>
+            </li>
+          );
+        })}
+      </ul>
+      <span className={styles.count} {...progressBarAttributes(counted)}>
+        {countSolved(counted.exercises)} of {counted.exercises.length}
+      </span>
+    </li>
+  );
+}

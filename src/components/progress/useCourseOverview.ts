@@ -9,6 +9,7 @@ import {
   buildProgressOverview,
   suggestNextStep,
   type ChapterOverview,
+  type OpenedLesson,
   type SuggestedCourseStep,
 } from '../../features/course/progress-overview.ts';
 import { resolveRenamedLesson } from '../../features/course/renamed-lessons.ts';
@@ -31,7 +32,7 @@ export const useExerciseTitle = (id: ExerciseId): string =>
     .find((exercise) => exercise.id === id)?.title ?? id;
 
 /**
- * The learner's next step. On the server and during hydration, it's the first exercise.
+ * The learner's next step in the full course. On the server and during hydration, it's the first exercise.
  *
  * @param within a path prefix. The most recently opened lesson counts only if its path starts with it.
  */
@@ -39,15 +40,19 @@ export function useSuggestedCourseStep(
   chapters: readonly ChapterOverview[],
   within = '/',
 ): SuggestedCourseStep {
+  const opened = useLastOpenedLesson();
+  return suggestNextStep(chapters, opened?.path.startsWith(within) ? opened : undefined);
+}
+
+/** Undefined on the server and during hydration, and if the lesson no longer exists. */
+export function useLastOpenedLesson(): OpenedLesson | undefined {
   const { siteConfig } = useDocusaurusContext();
   const { versions } = useDocsData(undefined);
   const isLoaded = useSyncExternalStore(subscribe, read, readOnServer) !== noProgress;
-  return useMemo(() => {
-    const stored = isLoaded ? lastLessonStore().read() : undefined;
-    const opened = stored && { ...stored, path: `/${resolveRenamedLesson(stored.path.slice(1, -1))}/` };
-    const exists = versions[0]!.docs.some(({ path }) => path === siteConfig.baseUrl + opened?.path.slice(1));
-    return suggestNextStep(chapters, exists && opened?.path.startsWith(within) ? opened : undefined);
-  }, [isLoaded, chapters, versions, siteConfig.baseUrl, within]);
+  const stored = isLoaded ? lastLessonStore().read() : undefined;
+  const opened = stored && { ...stored, path: `/${resolveRenamedLesson(stored.path.slice(1, -1))}/` };
+  const exists = versions[0]!.docs.some(({ path }) => path === siteConfig.baseUrl + opened?.path.slice(1));
+  return exists ? opened : undefined;
 }
 
 /**

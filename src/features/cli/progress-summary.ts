@@ -3,13 +3,17 @@ import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';
 import { coreExercises } from '../course/core-module.ts';
+import { nextUnsolved } from '../course/course-path.ts';
+import { formatCoreStatus } from './core-path-status.ts';
 import { progressBar } from './progress-bar.ts';
+import { readSavedPath } from './saved-path.ts';
 
 /** The output of `npm run progress`: a bar for each chapter, the core module and the course, and what to do next. */
 export function progressSummary(
   chapters: readonly CatalogueChapter[],
   verdicts: readonly Verdict[],
   columns: number,
+  root: string,
 ): string {
   const outcomes = new Map(verdicts.map(({ exercise, outcome }) => [exercise, outcome]));
   const isSolved = (id: ExerciseId) => outcomes.get(id) === 'solved';
@@ -30,14 +34,19 @@ export function progressSummary(
 
   const idsOf = ({ exercises }: CatalogueChapter) => exercises.map(({ id }) => id);
   const all = chapters.flatMap(idsOf);
-  const next = all.find(isStarted) ?? all.find((id) => !isSolved(id));
+  const isCore = readSavedPath(root) === 'core';
+  const onPath = isCore ? coreExercises : all;
+  const next = onPath.find(isStarted) ?? nextUnsolved(onPath, undefined, isSolved);
   const lines = [
     ...chapters.map((chapter) => row(chapter.title, idsOf(chapter))),
     '',
     row('Core module', coreExercises),
     row('Whole course', all),
     '',
-    next === undefined ? 'You’ve solved every exercise.' : `Next: exercises/${learnerSolutionPath(next)}`,
+    next === undefined
+      ? `You’ve solved every ${isCore ? 'core ' : ''}exercise.`
+      : `Next: exercises/${learnerSolutionPath(next)}`,
+    ...(isCore ? formatCoreStatus(next, root) : []),
     'To export or import your progress: npm run progress -- --help',
   ];
   return wordWrap(lines.join('\n'), columns);

@@ -19,7 +19,10 @@ export interface CourseHours {
   /** By chapter ID. */
   readonly chapters: Readonly<Record<string, number>>;
   readonly course: number;
-  readonly core: number;
+  /** The core module's duration in words, such as `two days`. */
+  readonly core: string;
+  /** The duration of each part of the core module, rounded to half hours. */
+  readonly coreParts: readonly number[];
 }
 
 /** `docs/01-state-machines/02-slug/index.mdx` → `/state-machines/slug/`. */

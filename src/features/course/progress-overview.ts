@@ -1,5 +1,8 @@
 import { formatPassCount } from '../../grading/verdict/format-pass-count.ts';
 import { exercisePath, type ChapterSummary, type ExerciseSummary } from './catalogue-types-and-paths.ts';
+import { coreLessons } from './core-module.ts';
+import { coreFinishPath, coreReviewPath } from './core-module-constants.ts';
+import { exercisesOnPath, lessonsLeadingTo, nextUnsolved, type PathStep } from './course-path.ts';
 import type { ExerciseProgress } from '../progress/read-progress.ts';
 
 /** The learner's progress on an exercise. A failing solution counts as in progress. */
@@ -35,6 +38,9 @@ export type SuggestedCourseStep =
       readonly path: string;
     }
   | { readonly kind: 'done' };
+
+/** The core module always has a step to suggest, because it ends at its completion page. */
+export type CoreModuleStep = Exclude<SuggestedCourseStep, { kind: 'done' }>;
 
 /** Every exercise of the course in order, with its status. */
 export function buildProgressOverview(
@@ -117,11 +123,45 @@ export function suggestNextStep(map: readonly ChapterOverview[], opened?: Opened
     const before = exercises.indexOf(exercise) - 1;
     return isSolved(exercise) && (before < 0 || isSolved(exercises[before]));
   };
-  const at = exercises.indexOf(touched.find(isSolvedInOrder) ?? latest);
-  const next = [...exercises.slice(at + 1), ...exercises.slice(0, at)].find(
-    ({ status }) => status.kind !== 'solved',
-  );
+  const next = nextUnsolved(exercises, touched.find(isSolvedInOrder) ?? latest, isSolved);
   return next ? { kind: 'next', title: next.title, path: next.lesson } : { kind: 'done' };
+}
+
+/**
+ * Where the learner should continue in the core module. Work on optional pages doesn't affect it.
+ *
+ * @param steps the module's pages
+ * @param isReviewed whether the learner has answered every card of the final review
+ */
+export function suggestCoreStep(
+  steps: readonly PathStep[],
+  map: readonly ChapterOverview[],
+  opened: OpenedLesson | undefined,
+  isReviewed: boolean,
+): CoreModuleStep {
+  const at = (kind: CoreModuleStep['kind'], path: string): CoreModuleStep => ({
+    kind,
+    path,
+    title: steps.find((step) => step.path === path)!.title,
+  });
+  const exercises = exercisesOnPath(
+    'core',
+    map.flatMap((chapter) => chapter.exercises),
+  );
+  const unsolved = exercises.filter(({ status }) => status.kind !== 'solved');
+  if (unsolved.length === 0) return at('next', isReviewed ? coreFinishPath : coreReviewPath);
+  // Rereading a finished lesson doesn't move the learner back.
+  const isUnfinished = ({ path }: OpenedLesson) =>
+    coreLessons.includes(path.slice(1, -1)) &&
+    unsolved.some(({ id, lesson }) => lesson === path || lessonsLeadingTo(id).includes(path));
+  const step = suggestNextStep(
+    [{ id: '', title: '', exercises }],
+    opened && isUnfinished(opened) ? opened : undefined,
+  );
+  if (step.kind === 'resume') return at('resume', step.path);
+  if (step.kind !== 'next') return at('begin', `/${coreLessons[0]}/`);
+  const { id } = unsolved.find(({ lesson }) => lesson === step.path)!;
+  return at('next', lessonsLeadingTo(id)[0] ?? exercisePath(id));
 }
 
 function begin([first]: readonly ChapterOverview[]): SuggestedCourseStep {

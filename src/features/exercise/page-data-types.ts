@@ -53,7 +53,7 @@ export interface ExercisePageData extends ExerciseCardData {
   readonly place: readonly [nth: number, of: number];
   /** The lesson's section after the exercise, if there is one. */
   readonly readOn?: { readonly title: string; readonly anchor: string };
-  /** The lesson's next exercise, or the next lesson; absent at the end of the course. */
+  /** In the full course, the lesson's next exercise or the next lesson. Absent at the end of the course. */
   readonly next?: PageLink;
 }
 

@@ -25,6 +25,7 @@ async function start(token = 'token') {
   const handle = createFileSyncHandler({
     folder,
     labs: `${folder}/../labs`,
+    root: folder,
     base: '/',
     token,
     isKnown: (each) => each === id,

@@ -1,6 +1,7 @@
 import type { LabReport } from '../../labs/report.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
+import type { PathName } from '../course/course-path.ts';
 import { refetchDevServerInfo, type DevServerInfo } from './dev-server-info.ts';
 
 /**
@@ -44,10 +45,17 @@ export interface LabReportClient {
   run(engine: string): Promise<LabReport>;
 }
 
+/** The path that `npm test` follows. */
+export interface SavedPathClient {
+  readPath(): Promise<PathName | undefined>;
+  savePath(path: PathName): Promise<void>;
+}
+
 export type LabReportSummary = Omit<LabReport, 'trace'>;
 
 export const devServerTokenHeader = 'x-lockstep-token';
 export const fileChangesEndpoint = '__lockstep/changes';
+export const savedPathEndpoint = '__lockstep/path';
 export const labReportsEndpoint = '__lockstep/labs';
 export const exerciseFileEndpoint = (id: ExerciseId) => `__lockstep/exercises/${id}`;
 export const stubEndpoint = (id: ExerciseId) => `__lockstep/stubs/${id}`;
@@ -82,7 +90,7 @@ export interface FileClientOptions {
 export function createFileClient(
   server: DevServerInfo,
   { sendRequest = (...args) => fetch(...args), renew = refetchDevServerInfo }: FileClientOptions = {},
-): ExerciseFileClient & StubClient & LabReportClient {
+): ExerciseFileClient & StubClient & LabReportClient & SavedPathClient {
   async function send(path: string, init: RequestInit & { headers?: Record<string, string> } = {}) {
     const { token, base } = server;
     const once = () =>
@@ -150,6 +158,9 @@ export function createFileClient(
     run: async (engine) => (await request<LabReport>(`${labReportsEndpoint}/${engine}`)).body,
     read: async (id) => (await request<{ code?: string }>(exerciseFileEndpoint(id))).body.code,
     stub: async (id) => (await request<{ code: string }>(stubEndpoint(id))).body.code,
+
+    readPath: async () => (await request<{ path?: PathName }>(savedPathEndpoint)).body.path,
+    savePath: async (path) => void (await request(`${savedPathEndpoint}/${path}`, { method: 'PUT' })),
 
     write: (id, code, before) => put(id, { code, before }),
     writeLast: (id, code, seen) => put(id, { code, seen: seen.map(contentFingerprint) }, true),

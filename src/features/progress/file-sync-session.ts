@@ -8,14 +8,20 @@ const memoryName = ({ place }: DevServerInfo, id: ExerciseId) => `disk:${place}:
 
 let client: ReturnType<typeof createFileClient> | undefined;
 
+/** Undefined on a production build. */
+export function sharedFileClient() {
+  const server = findDevServer();
+  return server && (client ??= createFileClient(server));
+}
+
 /**
  * Stores the changes that other programs have made to these exercises' files. If a file can't be read, for example
  * behind a proxy, the browser's copy stays, as it does on the exercise's page.
  */
 export async function pullFiles(ids: readonly ExerciseId[]): Promise<void> {
   const server = findDevServer();
-  if (!server) return;
-  const disk = (client ??= createFileClient(server));
+  const disk = sharedFileClient();
+  if (!server || !disk) return;
   const journal = sharedVersionedStore();
   await Promise.allSettled(
     ids.map(async (id) =>

@@ -18,6 +18,8 @@ export interface ScoreboardChapter {
   readonly collapsesIfUntouched?: boolean;
   /** The scenario commands and their meanings. Present if the learner needs them. */
   readonly scenarioCommands?: readonly (readonly [line: string, meaning: string])[];
+  /** Whether its exercises are left out of the total, and never suggested as the next one. */
+  readonly isOptional?: boolean;
   readonly exercises: readonly {
     readonly verdict: Verdict;
     /** The number of tests in the suite, which the verdict of an aborted run might not include. */
@@ -77,7 +79,7 @@ export function formatScoreboard(
 ): string {
   const chapters = escapeControlCharacters(given);
   const out: string[] = [''];
-  const all = chapters.flatMap(({ exercises }) => exercises.map(({ verdict }) => verdict));
+  const all = countedRows(chapters).map(({ verdict }) => verdict);
   const titleWidth = Math.max(...chapters.map(({ title }) => title.length)) + 1;
   for (const chapter of chapters) {
     if (chapter.collapsesIfUntouched && chapter.exercises.every(isUntouched)) {
@@ -108,9 +110,8 @@ export function formatScoreboard(
   }
   if (out.at(-1) !== '') out.push('');
   const solved = all.filter(({ outcome }) => outcome === 'solved').length;
-  const rows = chapters.flatMap(({ exercises }) => exercises);
   out.push(
-    `${solved} of ${all.length} ${all.length === 1 ? 'exercise' : 'exercises'} solved. ${formatNextStep(rows, following)}`,
+    `${solved} of ${all.length} ${all.length === 1 ? 'exercise' : 'exercises'} solved. ${formatNextStep(nextOnScoreboard(chapters, following))}`,
   );
   return wordWrap(out.join('\n'), columns);
 }
@@ -129,19 +130,28 @@ export interface NextExercise {
   readonly lesson?: string;
 }
 
-function formatNextStep(rows: readonly Row[], following: NextExercise | undefined): string {
+const countedRows = (chapters: readonly ScoreboardChapter[]) =>
+  chapters.flatMap(({ exercises, isOptional }) => (isOptional ? [] : exercises));
+
+/** The exercise that the scoreboard's last line names: a started one, or else an untouched one, or else `following`. */
+export function nextOnScoreboard(
+  chapters: readonly ScoreboardChapter[],
+  following: NextExercise | undefined,
+): (NextExercise & { readonly verdict?: Verdict }) | undefined {
   const find = (...outcomes: readonly ExerciseOutcome[]) =>
-    rows.find(({ verdict }) => outcomes.includes(verdict.outcome));
-  const open = find('failed', 'in-progress');
-  if (open) {
-    const { exercise, outcome } = open.verdict;
-    const offersHint = outcome === 'failed' && didSolutionRun(open.verdict);
-    return `Next: exercises/${learnerSolutionPath(exercise)}${offersHint ? `\nFor a hint: npm test -- ${exercise} --hint` : ''}`;
-  }
-  const fresh = find('not-started');
-  const { id, lesson } = fresh ? { id: fresh.verdict.exercise, lesson: fresh.lesson } : (following ?? {});
-  if (id === undefined) return 'You have solved all of them. Well done!';
-  return `Next: exercises/${learnerSolutionPath(id)}${lesson ? ` (lesson: ${lesson})` : ''}`;
+    countedRows(chapters).find(({ verdict }) => outcomes.includes(verdict.outcome));
+  const row = find('failed', 'in-progress') ?? find('not-started');
+  return row ? { id: row.verdict.exercise, lesson: row.lesson, verdict: row.verdict } : following;
+}
+
+function formatNextStep(next: ReturnType<typeof nextOnScoreboard>): string {
+  if (!next) return 'You have solved all of them. Well done!';
+  const { id, lesson, verdict } = next;
+  const step = `Next: exercises/${learnerSolutionPath(id)}`;
+  if (!verdict || verdict.outcome === 'not-started') return lesson ? `${step} (lesson: ${lesson})` : step;
+  return verdict.outcome === 'failed' && didSolutionRun(verdict)
+    ? `${step}\nFor a hint: npm test -- ${id} --hint`
+    : step;
 }
 
 /** What a stricter suite finds in a solution that keeps its solved mark. Empty if every test passes. */

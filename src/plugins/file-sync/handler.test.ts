@@ -16,6 +16,7 @@ import { createServer, request, type IncomingHttpHeaders, type Server } from 'no
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { readSavedPath } from '../../features/cli/saved-path.ts';
 import { maxFileBytes } from './exercise-file-store.ts';
 import { createFileSyncHandler } from './handler.ts';
 
@@ -43,6 +44,7 @@ beforeEach(async () => {
   const handle = createFileSyncHandler({
     folder,
     labs: `${home}/labs`,
+    root: home,
     base: '/base/',
     token,
     isKnown: (each) => known.includes(each),
@@ -117,6 +119,16 @@ function send({
 
 const put = (code: string, before: string | undefined, more: TestRequest = {}) =>
   send({ method: 'PUT', body: JSON.stringify({ code, before }), ...more });
+
+it('stores the path that the command line follows, and only a known one', async () => {
+  const path = '/base/__lockstep/path';
+  expect((await send({ path })).body).toEqual({});
+  await send({ method: 'PUT', path: `${path}/core` });
+  await expectRejection(send({ method: 'PUT', path: `${path}/other` }), 404, /no such path/);
+  await expectRejection(send({ path: `${path}/full` }), 405, /Use PUT/);
+  expect(readSavedPath(home)).toBe('core');
+  expect((await send({ path })).body).toEqual({ path: 'core' });
+});
 
 const onDisk = () => readFileSync(file, 'utf8');
 const otherFiles = () => readdirSync(`${folder}/state-machines`).filter((name) => name !== 'bank-account.ts');

@@ -7,10 +7,13 @@ import {
   exerciseFileEndpoint,
   contentFingerprint,
   labReportsEndpoint,
+  savedPathEndpoint,
   stubEndpoint,
   type LabReportSummary,
   type FileWriteRequest,
 } from '../../features/progress/file-sync-client.ts';
+import { readSavedPath, savePath } from '../../features/cli/saved-path.ts';
+import { isPathName } from '../../features/course/course-path.ts';
 import { watchFiles } from './watch-files.ts';
 import { createExerciseFileStore, maxFileBytes, fileTooLargeError } from './exercise-file-store.ts';
 import { authorizeFileSyncRequest, rejectDnsRebinding } from './authorize.ts';
@@ -21,6 +24,8 @@ export interface FileSyncHandlerOptions {
   readonly folder: string;
   /** The folder with the reports of the labs. */
   readonly labs: string;
+  /** The folder whose `.lockstep` stores the path that the learner follows. */
+  readonly root: string;
   /** The site's base path, with a slash at both ends. */
   readonly base: string;
   /** A secret that only the page knows. */
@@ -39,6 +44,8 @@ export interface FileSyncHandlerOptions {
  * - `GET …/__lockstep/changes`: streams a line `{ exercise }` for each change to a file that was read
  * - `GET …/__lockstep/labs`: the latest run of each lab, without its trace
  * - `GET …/__lockstep/labs/<engine>`: the full report
+ * - `GET …/__lockstep/path`: `{ path }`, which `npm test` follows, without `path` if none was chosen
+ * - `PUT …/__lockstep/path/<core or full>`: chooses it
  *
  * Any other request under `__lockstep/`, and any request for an untrusted host name, gets an error status and
  * a message in `{ problem }`.
@@ -46,6 +53,7 @@ export interface FileSyncHandlerOptions {
 export function createFileSyncHandler({
   folder,
   labs,
+  root,
   base,
   token,
   isKnown,
@@ -77,6 +85,17 @@ export function createFileSyncHandler({
         requireMethod(request, 'GET');
         const engine = path.slice(labReportsEndpoint.length + 1);
         return void respond(200, await (engine === '' ? reports.list() : reports.read(engine)));
+      }
+      if (path === savedPathEndpoint) {
+        requireMethod(request, 'GET');
+        return void respond(200, { path: readSavedPath(root) });
+      }
+      if (path.startsWith(`${savedPathEndpoint}/`)) {
+        requireMethod(request, 'PUT');
+        const chosen = path.slice(savedPathEndpoint.length + 1);
+        if (!isPathName(chosen)) throw new HttpError(404, 'There is no such path. Use core or full.');
+        savePath(root, chosen);
+        return void respond(200, {});
       }
       if (path.startsWith(stubEndpoint(''))) {
         requireMethod(request, 'GET');

@@ -28,6 +28,7 @@ export default function fileSyncPlugin({ baseUrl: base }: LoadContext): Plugin {
   const handle = createFileSyncHandler({
     folder,
     labs,
+    root: process.env['LOCKSTEP_EXERCISES'] ?? repoRoot,
     base,
     token,
     isKnown: (id) => exerciseIds(repoRoot).includes(id),

@@ -2,9 +2,13 @@ import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
 import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
+import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
+import { isOptionalPage } from '../../../features/course/course-path.ts';
 import type { ExerciseOverview } from '../../../features/course/progress-overview.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { useCourseOverview } from '../../progress/useCourseOverview.ts';
+import { OptionalLabel } from '../../progress/OptionalLabel.tsx';
+import { useChapterOnPath } from '../../progress/usePath.ts';
 import styles from './Lessons.module.css';
 
 /**
@@ -17,7 +21,7 @@ export function Lessons({ source }: { source: string }) {
   const { items, href: chapterHref } = useCurrentSidebarCategory();
   const map = useCourseOverview();
   const exercises = map.flatMap((chapter) => chapter.exercises);
-  const chapter = map.find(({ id }) => chapterHref?.endsWith(`/${id}/`));
+  const chapter = useChapterOnPath(chapterHref);
   const lessons = items.flatMap((item) => (item.type === 'link' && item.docId ? [item] : []));
   return (
     <>
@@ -51,6 +55,7 @@ function Lesson({
     <li className={styles.lesson}>
       <h2 className={styles.title}>
         <Link to={item.href}>{item.label}</Link>
+        {lessonPath && <OptionalLabel path={lessonPath} />}
         {lessonPath && <span className={styles.about}>{minutes[lessonPath]} min</span>}
       </h2>
       <p className={styles.description}>{description}</p>
@@ -58,6 +63,7 @@ function Lesson({
         <p key={exercise.id} className={styles.exercise}>
           {!item.label.endsWith(exercise.title) && `Exercise: ${exercise.title}, `}
           {minutes[exercise.id]} min
+          {!isOptionalPage(exercise.lesson) && <OptionalLabel path={exercisePath(exercise.id)} />}
           <ExerciseStatusLabel exercise={exercise} />
         </p>
       ))}

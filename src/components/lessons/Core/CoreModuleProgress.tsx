@@ -1,78 +1,73 @@
-import { useEffect } from 'react';
 import Link from '@docusaurus/Link';
-import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import coreMinutes from '@generated/lockstep-exercises/default/core-minutes.json';
-import hours from '@generated/lockstep-exercises/default/hours.json';
+import data from '@generated/lockstep-exercises/default/hours.json';
+import { choosePath } from '../../../features/course/active-path.ts';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons } from '../../../features/course/core-module.ts';
-import { lessonsInSidebar } from '../../../features/course/sidebar-lessons.ts';
+import { coreExercises, coreLessons, coreParts } from '../../../features/course/core-module.ts';
+import { countSolved } from '../../../features/course/progress-overview.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
-import { useCourseOverview } from '../../progress/useCourseOverview.ts';
-import { setFollowsCoreModule } from './useLessonNavigation.ts';
+import { useCoreExercises, useCoreSteps, useSuggestedCoreStep } from '../../progress/usePath.ts';
 import styles from './CoreModuleProgress.module.css';
 
 const minutes = coreMinutes as Readonly<Record<string, number>>;
+const hours = data as CourseHours;
 
-function useCore() {
-  const all = lessonsInSidebar(useDocsSidebar()!.items);
-  return {
-    exercises: useCourseOverview()
-      .flatMap((chapter) => chapter.exercises)
-      .filter(({ id }) => coreExercises.includes(id)),
-    lessonAt: (path: string) => all.find(({ href }) => href.endsWith(path))!,
-  };
-}
-
-/** The core module's progress, and a link to where the reader continues. From here on, Next links follow its path. */
+/** The core module's parts with the learner's progress, and a link to where they continue. */
 export function CoreProgress() {
-  const { exercises, lessonAt } = useCore();
-  useEffect(() => setFollowsCoreModule(true), []);
-  const open = exercises.find(({ status }) => status.kind !== 'solved');
-  const isNew = exercises.every(({ status }) => status.kind === 'not-started');
-  const next = open && lessonAt(open.lesson);
+  const exercises = useCoreExercises();
+  const step = useSuggestedCoreStep();
   return (
     <section className={styles.core} aria-label="Your progress in the core module">
       <p>
-        <b>The full path:</b> {coreLessons.length} lessons with exercises, about {(hours as CourseHours).core}{' '}
-        hours.
+        <b>The core module takes about {hours.core}.</b> It has {coreLessons.length} lessons,{' '}
+        {coreExercises.length} exercises and a final review, in {coreParts.length} parts:
       </p>
+      <ol className={styles.parts}>
+        {coreParts.map(({ title, lessons }, index) => {
+          const own = exercises.filter(({ id }) => lessons.some((lesson) => lesson.exercises.includes(id)));
+          return (
+            <li key={title}>
+              <Link to={`/${lessons[0]!.id}/`}>{title}</Link>{' '}
+              <small>
+                {hours.coreParts[index]} hours · {countSolved(own)} of {own.length} solved
+              </small>
+            </li>
+          );
+        })}
+      </ol>
       <ChapterProgressBar chapter={{ id: 'core-module', title: 'Core module', exercises }} />
-      {next && <ContinueLink step={{ kind: isNew ? 'begin' : 'next', title: next.title, path: next.href }} />}
+      <ContinueLink step={step} onClick={() => choosePath('core')} />
     </section>
   );
 }
 
-/** The lessons and exercises that go with one section of the core module's page. */
+/** The core lessons and exercises of one chapter, for its section of the module's overview. */
 export function CoreLessons({ section }: { readonly section: string }) {
-  const { exercises, lessonAt } = useCore();
+  const exercises = useCoreExercises();
+  const lessons = useCoreSteps().filter(({ path }) => path.startsWith(`/${section}/`));
   return (
     <div className={styles.core}>
       <p>
         <b>Lessons and exercises</b>
       </p>
       <ul>
-        {coreLessons
-          .filter((name) => name.startsWith(`${section}/`))
-          .map((name) => {
-            const path = `/${name}/`;
-            return (
-              <li key={name}>
-                <Link to={path}>{lessonAt(path).title}</Link> <small>{minutes[path]} min</small>
-                {exercises
-                  .filter(({ lesson }) => lesson === path)
-                  .map((exercise) => (
-                    <span key={exercise.id} className={styles.exercise}>
-                      <span>
-                        Exercise: <Link to={exercisePath(exercise.id)}>{exercise.title}</Link>{' '}
-                        <small>{minutes[exercise.id]} min</small>
-                      </span>
-                      <ExerciseStatusLabel exercise={exercise} />
-                    </span>
-                  ))}
-              </li>
-            );
-          })}
+        {lessons.map(({ path, title }) => (
+          <li key={path}>
+            <Link to={path}>{title}</Link> <small>{minutes[path]} min</small>
+            {exercises
+              .filter(({ lesson }) => lesson === path)
+              .map((exercise) => (
+                <span key={exercise.id} className={styles.exercise}>
+                  <span>
+                    Exercise: <Link to={exercisePath(exercise.id)}>{exercise.title}</Link>{' '}
+                    <small>{minutes[exercise.id]} min</small>
+                  </span>
+                  <ExerciseStatusLabel exercise={exercise} />
+                </span>
+              ))}
+          </li>
+        ))}
       </ul>
     </div>
   );

@@ -2,7 +2,7 @@
 import { useState, useSyncExternalStore } from 'react';
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreExercises, coreSubjects } from '../../../features/course/core-module.ts';
+import { coreSubjects } from '../../../features/course/core-module.ts';
 import { learnerSummary } from '../../../features/course/core-results.ts';
 import { coreReviewCards, describeReviewScore } from '../../../features/course/core-review.ts';
 import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
@@ -12,19 +12,14 @@ import { subscribeToProgress } from '../../../features/progress/subscribe-to-pro
 import { exerciseIdOfCard } from '../../../features/review/card.ts';
 import { downloadProgress } from '../../progress/History/downloadProgress.ts';
 import { NameField } from '../../progress/NameField.tsx';
-import { useCourseOverview } from '../../progress/useCourseOverview.ts';
+import { useCoreExercises } from '../../progress/usePath.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Table } from '../Table.tsx';
 import { LessonsToReread } from './LessonsToReread.tsx';
-import { useCoreReviewResult } from './useCoreReviewResult.ts';
+import { useCoreReviewResult } from '../../progress/useCoreReviewResult.ts';
 import styles from './CoreResults.module.css';
-
-const useCoreExercises = () =>
-  useCourseOverview()
-    .flatMap(({ exercises }) => exercises)
-    .filter(({ id }) => coreExercises.includes(id));
 
 /** Says whether the module is complete, and links to what's left if it isn't. */
 export function CompletionStatus() {

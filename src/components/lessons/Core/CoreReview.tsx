@@ -7,7 +7,7 @@ import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { LessonsToReread } from './LessonsToReread.tsx';
-import { useCoreReviewResult } from './useCoreReviewResult.ts';
+import { useCoreReviewResult } from '../../progress/useCoreReviewResult.ts';
 import styles from './CoreResults.module.css';
 
 const session = `review-${Math.random().toString(36).slice(2, 10)}`;

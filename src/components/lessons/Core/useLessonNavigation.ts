@@ -1,36 +1,21 @@
-import { useMemo, useSyncExternalStore } from 'react';
+import { useMemo } from 'react';
 import { useDocsSidebar } from '@docusaurus/plugin-content-docs/client';
 import { useLocation } from '@docusaurus/router';
 import { coreLessons } from '../../../features/course/core-module.ts';
-import { coreModuleSettingName } from '../../../features/course/core-module-constants.ts';
 import { lessonsInSidebar, findLessonWithNeighbors } from '../../../features/course/sidebar-lessons.ts';
-import { sharedVersionedStore, progressReader } from '../../../features/progress/read-progress.ts';
+import { useActivePath, useNextCoreStep } from '../../progress/usePath.ts';
 
-const subscribe = (listener: () => void) => progressReader().subscribe(listener);
-
-/** Remembers in this browser whether Previous and Next follow the core module instead of the whole course. */
-export function setFollowsCoreModule(isOn: boolean): void {
-  progressReader().saveSetting(coreModuleSettingName, isOn);
-  sharedVersionedStore().notify();
-}
-
-/**
- * The current lesson, with the previous and next ones. `lessons` is the core module's list if the reader is
- * following that module and it includes this lesson. Otherwise, it's the whole course.
- */
+/** The current lesson, and the lessons that the keyboard shortcuts move through on the active path. */
 export function useLessonNavigation() {
   const sidebar = useDocsSidebar();
   const { pathname } = useLocation();
-  const followsCore = useSyncExternalStore(
-    subscribe,
-    () => progressReader().readSetting(coreModuleSettingName) === true,
-    () => false,
-  );
+  // After the module is complete, the other lessons are in the order of the full course again.
+  const [path, next] = [useActivePath(), useNextCoreStep()];
+  const followsCore = path === 'core' && next !== undefined;
   return useMemo(() => {
     const all = lessonsInSidebar(sidebar?.items ?? []);
-    const core = all.filter(({ href }) => coreLessons.some((name) => href.endsWith(`/${name}/`)));
-    const isCore = followsCore && findLessonWithNeighbors(core, pathname).lesson !== undefined;
-    const lessons = isCore ? core : all;
-    return { isCore, lessons, ...findLessonWithNeighbors(lessons, pathname) };
+    const { lesson } = findLessonWithNeighbors(all, pathname);
+    const isCore = ({ href }: { href: string }) => coreLessons.some((name) => href.endsWith(`/${name}/`));
+    return { lesson, lessons: followsCore ? all.filter(isCore) : all };
   }, [sidebar, pathname, followsCore]);
 }

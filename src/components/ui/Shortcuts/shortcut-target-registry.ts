@@ -2,20 +2,23 @@ import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts'
 import type { ShortcutId } from '../../../features/course/shortcuts.ts';
 
 let lessons: readonly SidebarLesson[] = [];
+let nextOnPath: string | undefined;
 
 /**
  * Registers the lessons that the next and previous shortcuts move through.
  *
+ * @param next where the next shortcut leads if `lessons` has nothing after the page
  * @returns a function that unregisters them
  */
-export function registerLessonsForShortcuts(registered: readonly SidebarLesson[]): () => void {
-  lessons = registered;
+export function registerLessonsForShortcuts(registered: readonly SidebarLesson[], next?: string): () => void {
+  [lessons, nextOnPath] = [registered, next];
   return () => {
-    if (lessons === registered) lessons = [];
+    if (lessons === registered) [lessons, nextOnPath] = [[], undefined];
   };
 }
 
 export const lessonsForShortcuts = () => lessons;
+export const nextOnPathForShortcuts = () => nextOnPath;
 
 export type ShortcutActions = Readonly<Partial<Record<ShortcutId, () => void>>>;
 

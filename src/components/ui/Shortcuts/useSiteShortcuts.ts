@@ -13,6 +13,7 @@ import { createTypingGuard } from '../../../features/course/shortcut-typing-guar
 import {
   registeredShortcutActions,
   lessonsForShortcuts,
+  nextOnPathForShortcuts,
   type ShortcutActions,
 } from './shortcut-target-registry.ts';
 import { canonicalPath } from '../../../lib/text/canonical-path.ts';
@@ -32,7 +33,7 @@ export function useSiteShortcuts(onHelp: () => void): void {
       findLessonWithNeighbors(lessonsForShortcuts(), canonicalPath(history.location.pathname));
     const actions: ShortcutActions = {
       help: onHelp,
-      next: () => go(place().next?.href),
+      next: () => go(place().next?.href ?? nextOnPathForShortcuts()),
       previous: () => go(place().previous?.href),
       exercise: goToExercise,
       progress: () => go(`${home}progress/`),

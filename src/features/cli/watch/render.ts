@@ -10,6 +10,8 @@ import {
 import { learnerSolutionPath, isScenarioExercise } from '../../../grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../../lib/text/word-wrap.ts';
+import { exercisesOnPath } from '../../course/course-path.ts';
+import { describeExerciseInCore, finalReviewStep, formatLessonsToReadFirst } from '../core-path-status.ts';
 import { progressBar } from '../progress-bar.ts';
 import type { ScreenFrame, TerminalSize } from './full-screen.ts';
 import {
@@ -21,6 +23,7 @@ import {
 } from './watch-state.ts';
 
 export interface WatchRenderOptions {
+  readonly root: string;
   readonly paint: TerminalStyle;
   /** The commands that a scenario file can contain, listed for exercises that are scenarios. */
   readonly scenarioCommands: readonly (readonly [example: string, meaning: string])[];
@@ -77,12 +80,13 @@ function outcomeLabel({ outcome }: Verdict, paint: TerminalStyle, width: number)
   return paint[tone](`${mark} ${words}`.padEnd(width));
 }
 
-function exerciseHeader({ current, verdicts }: WatchState, paint: TerminalStyle): string[] {
+function exerciseHeader({ current, verdicts, path }: WatchState, paint: TerminalStyle): string[] {
   const verdict = verdicts.get(current.id)!;
   const { mark, paint: tone } = outcomeStyles[verdict.outcome];
   return [
     `${colors.bold(current.title)}  ${paint[tone](`${mark} ${formatStatus(verdict, verdict.total)}`)}`,
     `exercises/${learnerSolutionPath(current.id)}`,
+    ...(path === 'core' ? [colors.dim(describeExerciseInCore(current.id))] : []),
     '',
   ];
 }
@@ -103,7 +107,12 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
       : [],
     formatFirstProblem(verdict, paint, columns),
-    current.lesson && !isSolved ? [colors.dim(`Lesson: ${current.lesson}`)] : [],
+    current.lesson && !isSolved
+      ? [
+          ...(state.path === 'core' ? formatLessonsToReadFirst(current.id, options.root) : []),
+          `Lesson: ${current.lesson}`,
+        ].map(colors.dim)
+      : [],
     isScenarioExercise(current.id) && !isSolved
       ? [
           'You can use these commands in a scenario:',
@@ -128,11 +137,25 @@ function solvedMessage(state: WatchState): string[] {
       `${colors.green('Solved!')} Keep experimenting, or press n for the next exercise:`,
       `  ${next.title}`,
     ];
-  const isEverythingSolved = [...state.verdicts.keys()].every((id) => hasSolvedVerdict(state, id));
-  const rest = isEverythingSolved
-    ? `${state.scope} complete. Well done!`
-    : 'That’s all the exercises you selected.';
+  const { solved, total } = countOnPath(state);
+  const rest =
+    solved < total
+      ? 'That’s all the exercises you selected.'
+      : state.path === 'core'
+        ? `That’s every core exercise. ${finalReviewStep}`
+        : 'Course complete. Well done!';
   return [`${colors.green('Solved!')} ${rest}`];
+}
+
+function countOnPath(state: WatchState): { solved: number; total: number } {
+  const exercises = exercisesOnPath(
+    state.path,
+    [...state.verdicts.keys()].map((id) => ({ id })),
+  );
+  return {
+    solved: exercises.filter(({ id }) => hasSolvedVerdict(state, id)).length,
+    total: exercises.length,
+  };
 }
 
 function listHeader(state: WatchState, list: ExerciseListState): string[] {
@@ -178,11 +201,11 @@ function noticeOf({ pendingReset, notice, backups }: WatchState): string[] {
 export const backupNotice = (path: string): string => `Your previous code is saved as ${path}`;
 
 function progressLine(state: WatchState, columns: number): string {
-  const total = state.verdicts.size;
-  const solved = [...state.verdicts.keys()].filter((id) => hasSolvedVerdict(state, id)).length;
+  const { solved, total } = countOnPath(state);
+  const scope = state.path === 'core' ? 'Core module' : 'Course';
   const count = `${solved} of ${total} solved`;
-  const width = Math.min(60, columns - state.scope.length - count.length - 2);
-  return width < 5 ? count : `${state.scope} ${progressBar(solved, total, width)} ${count}`;
+  const width = Math.min(60, columns - scope.length - count.length - 2);
+  return width < 5 ? count : `${scope} ${progressBar(solved, total, width)} ${count}`;
 }
 
 /** The keys that work now, each as the key, a space, and what it does. */

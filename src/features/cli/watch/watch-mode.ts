@@ -14,9 +14,10 @@ import { handleKey, handlePaste, type WatchActions } from './handle-key.ts';
 import { backupNotice, renderWatchScreen, type WatchRenderOptions } from './render.ts';
 import { hasSolvedVerdict, nextUnsolvedExercise, type WatchState } from './watch-state.ts';
 
-export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'scope'> {
-  readonly root: string;
-  /** The initial verdict of every exercise that the progress bar counts. */
+export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'path'> {
+  /** Exercises outside the path, which are shown only when the learner saves one. */
+  readonly optional: readonly CatalogueExercise[];
+  /** The initial verdict of every exercise in the course. */
   readonly verdicts: readonly Verdict[];
   grade(exercises: readonly ExerciseId[]): Promise<readonly Verdict[]>;
   /** Waits until files are saved, and returns their exercises. Saves between two calls aren't lost. */
@@ -25,12 +26,12 @@ export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, '
 
 /** Shows one exercise at a time, and regrades it on every save. Exits the process when the learner quits. */
 export async function runWatchMode(options: WatchModeOptions): Promise<never> {
-  const { root, exercises, scope } = options;
+  const { root, exercises, optional, path } = options;
   const verdicts = new Map(options.verdicts.map((verdict) => [verdict.exercise, verdict]));
   const state: WatchState = {
     exercises,
     verdicts,
-    scope,
+    path,
     current: startingExercise({ exercises, verdicts }, root),
     help: {},
     backups: [],
@@ -63,7 +64,9 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
     state.isGrading = false;
     // Follow the learner's editor to the saved exercise, unless they opened another one in the meantime.
     const stays = state.current !== before || saved.includes(before.id);
-    const followed = exercises.find(({ id }) => saved.includes(id) && isExerciseFileEdited(id, root));
+    const followed = [...exercises, ...optional].find(
+      ({ id }) => saved.includes(id) && isExerciseFileEdited(id, root),
+    );
     actions.open(stays ? state.current : (followed ?? before));
     draw();
   }

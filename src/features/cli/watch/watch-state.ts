@@ -1,15 +1,16 @@
 import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
 import type { RevealedHints } from '../../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
+import { nextUnsolved, type PathName } from '../../course/course-path.ts';
 
 /** Everything that watch mode shows. It's updated in place, and the screen is redrawn after each change. */
 export interface WatchState {
   /** The exercises that the learner can open, in course order. */
   readonly exercises: readonly CatalogueExercise[];
-  /** The latest verdict of every exercise that the progress bar counts, which includes all of `exercises`. */
+  /** The latest verdict of every exercise in the course. */
   readonly verdicts: Map<ExerciseId, Verdict>;
-  /** What the progress bar counts, such as `Core module`. */
-  readonly scope: string;
+  /** The progress bar counts the exercises on this path. */
+  readonly path: PathName;
   current: CatalogueExercise;
   /** The hints revealed for the current exercise. */
   help: RevealedHints;
@@ -51,9 +52,7 @@ export function nextUnsolvedExercise(
   state: Pick<WatchState, 'exercises' | 'verdicts'>,
   from: CatalogueExercise,
 ): CatalogueExercise | undefined {
-  const index = state.exercises.indexOf(from);
-  const others = [...state.exercises.slice(index + 1), ...state.exercises.slice(0, index)];
-  return others.find(({ id }) => !hasSolvedVerdict(state, id));
+  return nextUnsolved(state.exercises, from, ({ id }) => hasSolvedVerdict(state, id));
 }
 
 /** The exercises that match the list's filter and search. */

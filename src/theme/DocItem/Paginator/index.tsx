@@ -1,42 +1,60 @@
-import { flushSync } from 'react-dom';
 import Link from '@docusaurus/Link';
-import useBaseUrl from '@docusaurus/useBaseUrl';
-import DocPaginator from '@theme/DocPaginator';
 import Paginator from '@theme-original/DocItem/Paginator';
+import { PartEnd } from '../../../components/lessons/Core/PartEnd.tsx';
+import { ContinueLink } from '../../../components/progress/ContinueLink.tsx';
+import { useCoreSteps, useNextCoreStep, usePagePath } from '../../../components/progress/usePath.ts';
 import {
-  setFollowsCoreModule,
-  useLessonNavigation,
-} from '../../../components/lessons/Core/useLessonNavigation.ts';
-import { Button } from '../../../components/ui/Button.tsx';
-import { coreModulePath } from '../../../features/course/core-module-constants.ts';
-import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
+  coreFinishPath,
+  coreModulePath,
+  coreReviewPath,
+} from '../../../features/course/core-module-constants.ts';
+import { nextStep, type PathStep } from '../../../features/course/course-path.ts';
 import styles from './styles.module.css';
 
-/** Switches to the full course order. That removes the clicked button, so the focus moves to a pagination link. */
-function leaveCoreModule(): void {
-  flushSync(() => setFollowsCoreModule(false));
-  document.querySelector<HTMLElement>('.pagination-nav__link--next')?.focus();
-}
-
-/** Previous and Next. They stay on the core module's path while the reader follows it. */
+/** Previous and Next, for both paths. CSS shows those of the active one. */
 export default function DocItemPaginator() {
-  const { isCore, lessons, lesson, previous, next } = useLessonNavigation();
-  const overview = useBaseUrl(coreModulePath);
-  if (!isCore) return <Paginator />;
-  const linkTo = (neighbor?: SidebarLesson) => ({
-    title: neighbor?.title ?? 'Core module overview',
-    permalink: neighbor?.href ?? overview,
-  });
+  const page = usePagePath();
+  const next = useNextCoreStep();
+  // The review and the completion page have their own buttons.
+  if (!next || page === coreReviewPath || page === coreFinishPath) return <Paginator />;
   return (
     <>
-      <DocPaginator className="docusaurus-mt-lg" previous={linkTo(previous)} next={linkTo(next)} />
-      <p className={styles.path}>
-        <Link to={coreModulePath}>Core module</Link>, lesson {lessons.indexOf(lesson!) + 1} of{' '}
-        {lessons.length}.{' '}
-        <Button look="link" onClick={leaveCoreModule}>
-          Follow the full course instead
-        </Button>
-      </p>
+      <div data-not-core>
+        <Paginator />
+      </div>
+      <CorePaginator page={page} next={next} />
     </>
+  );
+}
+
+function CorePaginator({ page, next }: { readonly page: string; readonly next: PathStep }) {
+  const steps = useCoreSteps();
+  const at = steps.findIndex(({ path }) => path === page);
+  const previous = steps.slice(0, Math.max(0, at)).findLast(({ exercise }) => exercise === undefined);
+  // The learner might solve the exercises later, or in the terminal.
+  const afterExercises = nextStep(steps, page, () => true);
+  const lastStep = steps[steps.findIndex((step) => step === afterExercises) - 1];
+  return (
+    <nav className={styles.path} aria-label="Next in the core module" data-core-only>
+      {at < 0 && <p>This page isn’t part of the core module. Next takes you back to it.</p>}
+      {lastStep && next === afterExercises && <PartEnd path={lastStep.path} />}
+      <ContinueLink
+        step={{
+          kind: 'next',
+          path: next.path,
+          title: next.exercise ? `Exercise: ${next.title}` : next.title,
+        }}
+      />
+      {previous && (
+        <p className={styles.others}>
+          <Link to={previous.path}>
+            Previous: {previous.path === coreModulePath ? 'Overview' : previous.title}
+          </Link>
+          {afterExercises && next !== afterExercises && (
+            <Link to={afterExercises.path}>Skip to {afterExercises.title}</Link>
+          )}
+        </p>
+      )}
+    </nav>
   );
 }

@@ -1,6 +1,8 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
 import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
+import { useActivePath, useToSitePath } from '../../../components/progress/usePath.ts';
+import { exercisesOnPath, isOptionalPage } from '../../../features/course/course-path.ts';
 import {
   describeExerciseStatus,
   combinedExerciseStatus,
@@ -11,14 +13,17 @@ import {
  * paint.
  */
 export default function DocSidebarItemLink(props: Props) {
-  const exercises = useCourseOverview()
-    .flatMap((chapter) => chapter.exercises)
-    .filter(({ lesson }) => props.item.href.endsWith(lesson));
+  const path = useActivePath();
+  const page = useToSitePath()(props.item.href);
+  const chapters = useCourseOverview();
+  const isOptional = chapters.some(({ id }) => page.startsWith(`/${id}/`)) && isOptionalPage(page);
+  const all = chapters.flatMap((chapter) => chapter.exercises).filter(({ lesson }) => lesson === page);
+  const exercises = isOptional ? all : exercisesOnPath(path, all);
   const status = combinedExerciseStatus(exercises);
   const mark = exercises.length > 0 && {
     'data-standing': status.kind,
     // This is the link's description, so that its name remains the lesson's title.
     title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${describeExerciseStatus(status)}`,
   };
-  return <Link {...props} {...mark} />;
+  return <Link {...props} {...mark} {...(isOptional && { 'data-optional': '' })} />;
 }

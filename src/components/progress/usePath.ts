@@ -1,0 +1,72 @@
+import { useSyncExternalStore } from 'react';
+import { useLocation } from '@docusaurus/router';
+import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
+import { usePluginData } from '@docusaurus/useGlobalData';
+import { readActivePath } from '../../features/course/active-path.ts';
+import { coreFinishPath } from '../../features/course/core-module-constants.ts';
+import {
+  exercisesOnPath,
+  isOptionalPage,
+  nextStep,
+  type PathName,
+  type PathStep,
+} from '../../features/course/course-path.ts';
+import {
+  suggestCoreStep,
+  type ChapterOverview,
+  type CoreModuleStep,
+  type ExerciseOverview,
+} from '../../features/course/progress-overview.ts';
+import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
+import { useCoreReviewResult } from './useCoreReviewResult.ts';
+import { useCourseOverview, useLastOpenedLesson } from './useCourseOverview.ts';
+
+/**
+ * The path that the learner follows. It's undefined on the server and during hydration, so markup whose size depends
+ * on the path uses the attributes in src/css/path.css instead.
+ */
+export const useActivePath = (): PathName | undefined =>
+  useSyncExternalStore(subscribeToProgress, readActivePath, () => undefined);
+
+/** Converts a link's `href` to a path relative to the base URL, with a slash at both ends. */
+export function useToSitePath(): (href: string) => string {
+  const { baseUrl } = useDocusaurusContext().siteConfig;
+  return (href) => href.slice(baseUrl.length - 1).replace(/\/?$/, '/');
+}
+
+/** The current page's path, relative to the base URL. */
+export const usePagePath = (): string => useToSitePath()(useLocation().pathname);
+
+export const useCoreSteps = (): readonly PathStep[] =>
+  (usePluginData('lockstep-exercises') as { coreSteps: readonly PathStep[] }).coreSteps;
+
+export const useCoreExercises = (): readonly ExerciseOverview[] =>
+  exercisesOnPath(
+    'core',
+    useCourseOverview().flatMap(({ exercises }) => exercises),
+  );
+
+/** The chapter that a link leads to. On the core path, it has only its core exercises, unless it's optional as a whole. */
+export function useChapterOnPath(href: string | undefined): ChapterOverview | undefined {
+  const path = useActivePath();
+  const chapter = useCourseOverview().find(({ id }) => href?.endsWith(`/${id}/`));
+  if (!chapter || isOptionalPage(`/${chapter.id}/`)) return chapter;
+  return { ...chapter, exercises: exercisesOnPath(path, chapter.exercises) };
+}
+
+/** Where the learner should continue in the core module. */
+export function useSuggestedCoreStep(): CoreModuleStep {
+  const isReviewed = useCoreReviewResult().unanswered.length === 0;
+  return suggestCoreStep(useCoreSteps(), useCourseOverview(), useLastOpenedLesson(), isReviewed);
+}
+
+/**
+ * Where Next leads from the current page on the core path. From any other page, it leads back to where the learner
+ * left the path. Undefined if there's nothing to go back to, because they've completed the module.
+ */
+export function useNextCoreStep(): PathStep | undefined {
+  const [steps, page, exercises] = [useCoreSteps(), usePagePath(), useCoreExercises()];
+  const suggested = useSuggestedCoreStep();
+  const isSolved = (id: string) => exercises.find((each) => each.id === id)?.status.kind === 'solved';
+  return nextStep(steps, page, isSolved) ?? (suggested.path === coreFinishPath ? undefined : suggested);
+}

@@ -1,0 +1,27 @@
+/** What `npm test`, watch mode and `npm run progress` say about the core path. */
+import { lessonFiles } from '../../grading/cli/catalogue.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { exercisePath, lessonPath } from '../course/catalogue-types-and-paths.ts';
+import { coreExercises } from '../course/core-module.ts';
+import { describeCorePosition, lessonsLeadingTo } from '../course/course-path.ts';
+
+export const switchToFullCourse = 'To follow the full course instead: npm test -- --all';
+export const finalReviewStep = 'Finish the module with its final review: npm run review -- --core';
+
+/** Such as `Core module: Part 2 of 4, exercise 5 of 18`. */
+export const describeExerciseInCore = (id: ExerciseId): string =>
+  coreExercises.includes(id)
+    ? `Core module: ${describeCorePosition(exercisePath(id))}`
+    : 'Optional: this exercise isn’t part of the core module';
+
+/** A line for each lesson without an exercise that comes just before this exercise's lesson. */
+export const formatLessonsToReadFirst = (id: ExerciseId, root: string): string[] =>
+  lessonsLeadingTo(id)
+    .slice(0, -1)
+    .map((path) => `Read first: ${lessonFiles(root).find((file) => lessonPath(file) === path)}`);
+
+/** @param next the core exercise to work on, or undefined if all are solved */
+export const formatCoreStatus = (next: ExerciseId | undefined, root: string): string[] =>
+  next === undefined
+    ? [finalReviewStep, switchToFullCourse]
+    : [...formatLessonsToReadFirst(next, root), describeExerciseInCore(next), switchToFullCourse];
