@@ -10,10 +10,10 @@
  *
  * - Page within 30 seconds of a problem that won't resolve itself. The tests
  *   have three: the leader's disk is slow, a server is partitioned from the
- *   others, and the disks are filling up.
+ *   others, and the disks are filling up. Any server can be the leader.
  * - Stay silent otherwise, even during brief, harmless events. The tests have
- *   two: a rolling upgrade restarts each server, and a report keeps all disks
- *   busy for five seconds.
+ *   two: a rolling upgrade takes each server down for four seconds, and a
+ *   report keeps all disks busy for five.
  */
 // Lesson: docs/07-operations/05-gray-failures/index.mdx
 import { unfinished } from '#course/unfinished';

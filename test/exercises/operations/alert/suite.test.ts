@@ -1,14 +1,39 @@
 import { dependentTest } from '#suite';
 import { expect } from 'vitest';
-import { metricRuns, describeMoment, describeSample, type MetricRunName } from '#course/metrics';
+import {
+  metricRuns,
+  describeMoment,
+  describeSample,
+  type MetricRun,
+  type MetricRunName,
+} from '#course/metrics';
 import { shouldPage } from '#exercise/operations/alert';
 
 /** The alert has this many seconds to fire, which lets it ignore brief problems. */
 const inTime = 30;
 
-/** Evaluates the alert after every second of a recording, until it fires. */
+/** The same recording, in which each server has the role of the one `places` before it. */
+function rotate(run: MetricRun, places: number): MetricRun {
+  const rename = (text: string) =>
+    text.replace(/\bn(\d)\b/g, (_, number) => `n${((Number(number) - 1 + places) % 3) + 1}`);
+  return {
+    ...run,
+    phases: run.phases.map(([from, what]) => [from, rename(what)]),
+    samples: run.samples.map((sample) => ({
+      ...sample,
+      members: sample.members.map(({ name }, index) => ({ ...sample.members.at(index - places)!, name })),
+    })),
+  };
+}
+
+/** Watches a recording with each server in each role. */
 function watch(name: MetricRunName): void {
   const run = metricRuns.find((each) => each.name === name)!;
+  for (const places of [0, 1, 2]) watchRun(rotate(run, places));
+}
+
+/** Evaluates the alert after every second of a recording, until it fires. */
+function watchRun(run: MetricRun): void {
   const { samples, incidentFrom } = run;
   const latest = incidentFrom === null ? samples.length : incidentFrom + inTime;
   const metricsAt = (seconds: readonly number[]) =>
@@ -86,7 +111,7 @@ dependentTest(
 );
 
 dependentTest(
-  'pages before the disks are full',
+  'pages within 30 seconds when the disks are filling up',
   {
     meta: {
       requirement: 1,

@@ -14,7 +14,7 @@ async function run(events: readonly Event[]): Promise<void> {
   const history: string[] = [];
   // The fakes don't throw an assertion, because the solution would take it for a failed sync.
   let problem: string | undefined;
-  const report = (sentence: string) => (problem ??= [sentence, ...history.slice(-20)].join('\n'));
+  const report = (sentence: string) => (problem ??= [sentence, ...history.slice(-30)].join('\n'));
 
   const arrived: string[] = [];
   const written = new Map<string, number>();
@@ -27,6 +27,7 @@ async function run(events: readonly Event[]): Promise<void> {
     {
       write(order) {
         calls++;
+        if (!events.includes('rush')) history.push(`${order}’s order is written`);
         if (written.has(order)) report(`${order}’s order is in the log twice.`);
         else written.set(order, written.size);
       },
@@ -122,7 +123,7 @@ dependentTest(
       requirement: 1,
       hint: [
         'Does each order get a write, then a sync, and then an acknowledgment?',
-        'Put `await` in front of `this.file.sync()`, and reset `isSyncing` when nothing is left to sync.',
+        'Call `write` before the sync starts, `await` the sync, and reset `isSyncing` when nothing is left to sync.',
       ],
     },
   },

@@ -46,7 +46,13 @@ function replay(log: readonly Entry[], release: number, members = cluster): void
     try {
       ledger.apply({ ...entry });
     } catch (error) {
-      if (version > release) return;
+      if (version > release) {
+        if (ledger.totalFees !== before)
+          fail(
+            `A replica with release ${release} stops too late: it has already booked ${ledger.totalFees - before}¢, although it doesn’t have version ${version}.`,
+          );
+        return;
+      }
       if (error instanceof TypeError || error instanceof ReferenceError) throw error;
       fail(`A replica with release ${release} stops, although it supports the active version, ${version}.`);
     }

@@ -59,9 +59,12 @@ until 1500ms`,
           referenceMachine,
           applied.map(({ command }) => command),
         );
-        const at = expected.findIndex(({ output }, index) => output !== applied[index]!.output);
+        // The task allows any reason that applies, so two different rejections aren't a violation.
+        const at = expected.findIndex(
+          ({ output }, index) => (output === 'done') !== (applied[index]!.output === 'done'),
+        );
         if (at >= 0)
-          return `For “${applied[at]!.command}”, r1 returned “${applied[at]!.output}”, but the other replicas returned “${expected[at]!.output}”.`;
+          return `For “${applied[at]!.command}”, r1 (your code) returned “${applied[at]!.output}”, but the other replicas returned “${expected[at]!.output}”.`;
         const account = expected.at(-1)?.state ?? referenceMachine.initial;
         if (formatAccount(machine) === formatAccount(account)) return undefined;
         return `After “${applied.at(-1)!.command}”, r1’s account is “${formatAccount(machine)}”, but the other replicas have “${formatAccount(account)}”.`;

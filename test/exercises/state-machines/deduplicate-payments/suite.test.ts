@@ -12,12 +12,14 @@ function createBank(euros: number) {
   recordStep(`Ana has €${euros}`);
   const originals = new Map<string, string>();
 
-  function send(sequenceNumber: number, device: string) {
+  function send(sequenceNumber: number, device: string, from = 'Ana') {
     const name = `${sequenceNumber} from Ana’s ${device}`;
-    const [ana, ben] = [bank.balanceOf('Ana'), bank.balanceOf('Ben')];
-    const payment = { clientId: `Ana’s ${device}`, sequenceNumber, from: 'Ana', to: 'Ben', euros: 50 };
+    const [ana, ben] = [bank.balanceOf(from), bank.balanceOf('Ben')];
+    const payment = { clientId: `Ana’s ${device}`, sequenceNumber, from, to: 'Ben', euros: 50 };
     const result = bank.receive(payment);
-    recordStep(`Payment ${name} arrives: ${format(result)}`);
+    recordStep(
+      `Payment ${name} arrives${from === 'Ana' ? '' : `, to be paid from ${from}`}: ${format(result)}`,
+    );
     return { name, result, balanceBefore: ana, moved: bank.balanceOf('Ben') - ben };
   }
 
@@ -52,8 +54,8 @@ function createBank(euros: number) {
         `Ana has two results for payment ${sequenceNumber}: first ${original}, and then ${format(result)} for its retry.`,
       );
     },
-    sendDelayed(sequenceNumber: number) {
-      const { name, result, moved } = send(sequenceNumber, 'phone');
+    sendDelayed(sequenceNumber: number, from = 'Ana') {
+      const { name, result, moved } = send(sequenceNumber, 'phone', from);
       assert(
         moved === 0,
         `Payment ${name} arrived after a later one, and sent Ben €${moved} that she no longer expects to pay.`,
@@ -155,16 +157,16 @@ dependentTest(
     meta: {
       requirement: 1,
       hint: [
-        'Payments 2 to 9 were held up in the network. Is payment 10 new? And is payment 9, when it finally arrives?',
+        'Payments 1 and 3 to 9 were held up in the network. Are 2 and 10 new? And are the others, when they finally arrive?',
         'Compare the sequence number with the highest one so far. Don’t expect it to be exactly one higher.',
       ],
     },
   },
   () => {
     const { sendNew, retry, sendDelayed } = createBank(500);
-    sendNew(1);
+    sendNew(2);
     sendNew(10);
-    sendDelayed(9);
+    for (const late of [9, 5, 2, 1]) sendDelayed(late);
     retry(10);
   },
 );
@@ -191,6 +193,25 @@ dependentTest(
     sendDelayed(1);
     retry(2, 'laptop');
     retry(3);
+  },
+);
+
+dependentTest(
+  'ignores a delayed request, whichever account it pays from',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Ana’s phone can pay from either of her accounts. Does it count their payments separately?',
+        'A client has one sequence of numbers, so look up the latest one by `clientId` alone.',
+      ],
+    },
+  },
+  () => {
+    const { bank, sendNew, sendDelayed } = createBank(500);
+    bank.deposit('Ana’s savings', 500);
+    sendNew(2);
+    sendDelayed(1, 'Ana’s savings');
   },
 );
 

@@ -8,12 +8,10 @@ type Report = readonly [position: number, state: number | Record<string, number>
 const toBalances = (state: Report[1]): Balances =>
   new Map(Object.entries(typeof state === 'number' ? { Ana: state } : state));
 
+const listAccounts = (state: Balances) => [...state].map(([account, euros]) => `${account} €${euros}`);
+
 /** Equal states have the same text. */
-const formatState = (state: Balances) =>
-  [...state]
-    .map(([account, euros]) => `${account} €${euros}`)
-    .sort()
-    .join(', ') || 'no accounts';
+const formatState = (state: Balances) => listAccounts(state).sort().join(', ') || 'no accounts';
 
 const formatReport = ({ position, state }: { position: number; state: Balances }) =>
   `“${formatState(state)}” at position ${position}`;
@@ -27,7 +25,11 @@ function checkVote(group: readonly Report[], numbers = group.map((_, index) => i
       state: toBalances(state),
     }));
   const reports = createReports();
-  const history = reports.map((report) => `Replica ${report.replica} reports ${formatReport(report)}`);
+  // The history keeps each map's own order, because that can be what a solution gets wrong.
+  const history = reports.map(
+    ({ replica, position, state }) =>
+      `Replica ${replica} reports “${listAccounts(state).join(', ') || 'no accounts'}” at position ${position}`,
+  );
   function check(isOk: unknown, sentence: string): asserts isOk {
     assert(isOk, [sentence, ...history].join('\n'));
   }

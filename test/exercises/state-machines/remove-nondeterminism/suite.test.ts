@@ -198,7 +198,7 @@ dependentTest(
     meta: {
       requirement: 3,
       hint: [
-        'Does the list still have a name for every seat, and is it still sorted?',
+        'Does the list still have one name for every seat, and is it still sorted?',
         '`names.sort()` sorts strings. Leave expired holds in the list.',
       ],
     },
@@ -207,6 +207,7 @@ dependentTest(
     const { request, live } = createTheater();
     request(minutes(0), 'Zoe', 'A1');
     request(minutes(1), 'Ana', 'A2');
+    request(minutes(2), 'Cleo', 'A3');
     request(minutes(20), 'Ben', 'A3');
     const list = guestListOf(live);
     assert(list === 'Ana, Ben, Zoe', `The guest list should be “Ana, Ben, Zoe”, but it’s “${list}”.`);

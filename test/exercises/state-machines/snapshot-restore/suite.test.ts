@@ -24,8 +24,8 @@ const week = [
   pay(5, 'Ana', 5),
 ];
 
-const formatPayment = ({ id, account, cents }: Payment) =>
-  `Payment ${id}, ${cents < 0 ? '−' : '+'}€${Math.abs(cents) / 100} for ${account}`;
+const formatPayment = ({ id, account, cents }: Payment, isRetry: boolean) =>
+  `Payment ${id}, ${cents < 0 ? '−' : '+'}€${Math.abs(cents) / 100} for ${account}${isRetry ? ' (a retry)' : ''}`;
 
 const formatBalances = ({ balances }: Ledger) =>
   [...balances]
@@ -46,7 +46,12 @@ function ledgerAfter(log: readonly Payment[]): Ledger {
  */
 function compare(ledger: Ledger, before: readonly Payment[], event: string, after: readonly Payment[]): void {
   const expected = ledgerAfter(before);
-  const history = before.length > 20 ? [`${before.length} payments are applied`] : before.map(formatPayment);
+  const history =
+    before.length > 20
+      ? [`${before.length} payments are applied`]
+      : before.map((payment, index) =>
+          formatPayment(payment, before.findIndex(({ id }) => id === payment.id) < index),
+        );
   history.push(event);
   const check = (isOk: boolean, sentence: string) => assert(isOk, [sentence, ...history].join('\n'));
   check(
@@ -67,7 +72,7 @@ function compare(ledger: Ledger, before: readonly Payment[], event: string, afte
   for (const payment of after) {
     const isRetry = applied.has(payment.id);
     applied.add(payment.id);
-    history.push(`${formatPayment(payment)}${isRetry ? ' (a retry)' : ''}`);
+    history.push(formatPayment(payment, isRetry));
     const [receipt, expectedReceipt] = [ledger, expected].map((each) => applyPayment(each, { ...payment }));
     checkBalances(isRetry ? `${payment.account}’s payment ${payment.id} was applied twice. ` : '');
     check(
@@ -98,6 +103,7 @@ dependentTest(
   },
   () => {
     for (let position = 0; position <= week.length; position++) checkRestart(week.slice(0, position), []);
+    checkRestart([pay(1, 'Silva, Ana', 100)], []);
   },
 );
 
