@@ -17,7 +17,7 @@
  *   the same `client` and `id`. Publish the entry again, but don't persist it.
  * - Don't change the state that you're given. Return a changed copy.
  */
-// Lesson: docs/02-total-ordering/03-sequencer-failover/index.mdx
+// Lesson: docs/02-total-ordering/02-atomic-broadcast-with-a-sequencer/index.mdx
 import { unfinished } from '#course/unfinished';
 
 export interface ClientRequest {

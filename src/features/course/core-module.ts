@@ -58,7 +58,7 @@ export const coreParts: readonly CorePart[] = [
       {
         id: 'total-ordering/atomic-broadcast-with-a-sequencer',
         subject: 'The sequencer',
-        exercises: ['total-ordering/in-order-delivery'],
+        exercises: ['total-ordering/in-order-delivery', 'total-ordering/sequencer'],
       },
       {
         id: 'total-ordering/external-ordered-queues',
