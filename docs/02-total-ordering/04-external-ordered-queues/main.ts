@@ -1,4 +1,4 @@
-import { appliedCommands, kafkaSystem } from '#course/ordering';
+import { kafkaSystem } from '#course/ordering';
 import { parseScenario, runScenario } from '#course/sim';
 
 const replicas = ['replica-1', 'replica-2'];
@@ -20,9 +20,9 @@ const scenario = parseScenario(
 );
 const { trace } = runScenario(system, scenario);
 
-for (const replica of replicas)
-  console.log(
-    `${replica}:`,
-    [...appliedCommands(trace, replica).values()].join(', '),
-  );
-console.log(trace);
+for (const event of trace.events) {
+  if (event.kind === 'crash')
+    console.log(`${event.at}ms ${event.node} crashes`);
+  if (event.kind !== 'apply' || !replicas.includes(event.node)) continue;
+  console.log(`${event.at}ms ${event.node} applies ${event.command}`);
+}

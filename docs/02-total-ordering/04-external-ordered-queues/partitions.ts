@@ -28,4 +28,3 @@ for (const replica of replicas)
     `${replica}:`,
     [...appliedCommands(trace, replica).values()].join(', '),
   );
-console.log(trace);

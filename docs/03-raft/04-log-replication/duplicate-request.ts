@@ -13,6 +13,7 @@ const rules: Partial<Rules> = {
     return { ...result, log: { ...log, entries } };
   },
 };
+// Basic Raft: pre-vote is an extension that this example doesn't need.
 const system = raftSystem({ rules, preVote: false });
 const script = `
   seed 1
