@@ -94,7 +94,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
     const siblings = exercises.filter((each) => each.lesson === lesson);
     const at = siblings.findIndex((each) => each.id === id);
     const stub = readStub(id, repoRoot);
-    const { parts = [], try: example, runsOnRequest } = readExerciseMetadata(id, repoRoot);
+    const { dependencies = [], try: example, runsOnRequest } = readExerciseMetadata(id, repoRoot);
     const next = nextStep(steps, exercisePath(id));
     return {
       ...readExerciseCard(id),
@@ -107,7 +107,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
-      parts,
+      parts: dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
       ...headingAfter(lesson, id),
@@ -139,7 +139,7 @@ function suiteFingerprint(id: ExerciseId): string {
  * @param course the root folder of the course
  */
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
-  const { lends, try: example } = readExerciseMetadata(id, course);
+  const { fallsBackToReference, try: example } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readStubSource(id, course));
   const textsOfParts = (read: typeof readStub) =>
     Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, read(part, course)]));
@@ -150,7 +150,7 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
     ...(example !== undefined && { reference: solution }),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
     parts: textsOfParts(readStub),
-    ...(lends && { references: textsOfParts(readReferenceSolution) }),
+    ...(fallsBackToReference && { references: textsOfParts(readReferenceSolution) }),
     hints: readHints(id, course),
   };
 }

@@ -216,15 +216,15 @@ describe.each(ids)('%s', (id) => {
 
 it('a solution may import only solutions to exercises that exist', () => {
   for (const id of ids)
-    for (const part of readExerciseMetadata(id, repoRoot).parts ?? [])
-      expect(ids, `"parts" in test/exercises/${id}/about.json`).toContain(part);
+    for (const part of readExerciseMetadata(id, repoRoot).dependencies ?? [])
+      expect(ids, `"dependencies" in test/exercises/${id}/about.json`).toContain(part);
 });
 
 it('no solution runs the bug in another exercise’s starter code', () => {
-  for (const id of ids.filter((each) => !readExerciseMetadata(each, repoRoot).lends))
+  for (const id of ids.filter((each) => !readExerciseMetadata(each, repoRoot).fallsBackToReference))
     expect(
       transitiveExerciseDependencies(id, repoRoot).filter((part) => readStarterBug(part, repoRoot)),
-      `These start with a bug, so write "lends": true in test/exercises/${id}/about.json`,
+      `These start with a bug, so write "fallsBackToReference": true in test/exercises/${id}/about.json`,
     ).toEqual([]);
 });
 

@@ -32,10 +32,12 @@ it('reports no fallback for a dependency that the solution does not import', asy
 });
 
 it('an exercise with reference fallback does not depend on itself', () => {
-  for (const id of exerciseIds(repoRoot).filter((id) => readExerciseMetadata(id, repoRoot).lends))
+  for (const id of exerciseIds(repoRoot).filter(
+    (id) => readExerciseMetadata(id, repoRoot).fallsBackToReference,
+  ))
     for (const part of transitiveExerciseDependencies(id, repoRoot))
       expect(
         transitiveExerciseDependencies(part, repoRoot),
-        `"parts" in test/exercises/${part}/about.json`,
+        `"dependencies" in test/exercises/${part}/about.json`,
       ).not.toContain(id);
 });

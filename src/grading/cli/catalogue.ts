@@ -97,15 +97,16 @@ export function readCatalogue(root: string): CatalogueChapter[] {
 export const allowedImportsOf = (exercise: ExerciseId, root: string): AllowedImports =>
   Object.fromEntries(
     [exercise, ...transitiveExerciseDependencies(exercise, root)].map((each) => {
-      const { imports = [], parts = [] } = readExerciseMetadata(each, root);
-      return [each, [...imports, ...parts.map(dependencySpecifier)]];
+      const { imports = [], dependencies = [] } = readExerciseMetadata(each, root);
+      return [each, [...imports, ...dependencies.map(dependencySpecifier)]];
     }),
   );
 
 /** The exercises that this one depends on, directly or indirectly. */
 export function transitiveExerciseDependencies(exercise: ExerciseId, root: string): readonly ExerciseId[] {
   const found = new Set([exercise]);
-  for (const each of found) for (const part of readExerciseMetadata(each, root).parts ?? []) found.add(part);
+  for (const each of found)
+    for (const part of readExerciseMetadata(each, root).dependencies ?? []) found.add(part);
   return [...found].slice(1);
 }
 
@@ -118,11 +119,11 @@ export interface ExerciseMetadata extends Pick<CatalogueExercise, 'title' | 'sum
   /** The course modules that a solution can import. */
   readonly imports?: readonly string[];
   /** The exercises whose solutions it can import. */
-  readonly parts?: readonly ExerciseId[];
+  readonly dependencies?: readonly ExerciseId[];
   /** The variant or mistake from which the stub is generated. The default is the reference solution. */
   readonly start?: string;
   /** Whether an unsolved dependency falls back to its reference solution. */
-  readonly lends?: boolean;
+  readonly fallsBackToReference?: boolean;
   /** Whether the page shows the simulation only after the learner asks for it. By default it runs immediately. */
   readonly runsOnRequest?: boolean;
 }

@@ -148,7 +148,7 @@ async function requestFor(
   const { exercise, seed, checkTypes = true } = submission;
   const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
   const own = ('parts' in submission && submission.parts) || readDependencies(submission, course);
-  const { parts, fallbacks } = readExerciseMetadata(exercise, course).lends
+  const { parts, fallbacks } = readExerciseMetadata(exercise, course).fallsBackToReference
     ? await chooseDependencySources(text, candidatesFor(exercise, own, course, grade))
     : { parts: own, fallbacks: [] };
   const request: GradingInputs = {

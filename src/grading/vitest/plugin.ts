@@ -126,7 +126,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (exercise === undefined || !ids.includes(exercise)) return undefined;
       if (importer === exerciseFilePaths(exercise, course).suite) return `${entryPrefix}${exercise}`;
       const importing = exerciseOf(importer);
-      if (importing !== undefined && !readExerciseMetadata(importing, course).lends)
+      if (importing !== undefined && !readExerciseMetadata(importing, course).fallsBackToReference)
         return learnerPath(exercise);
       const why = await problemWith(exercise);
       if (why === undefined) return learnerPath(exercise);
@@ -149,7 +149,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (isScenarioExercise(exercise))
         return { code: `export default ${JSON.stringify(source)};`, map: null };
       // Which file an import resolves to depends on whether that exercise is solved.
-      for (const part of readExerciseMetadata(exercise, course).parts ?? [])
+      for (const part of readExerciseMetadata(exercise, course).dependencies ?? [])
         this.addWatchFile(learnerPath(part));
       try {
         return { code: compileSolution(exercise, source), map: lineMap(path, source), moduleType: 'js' };
