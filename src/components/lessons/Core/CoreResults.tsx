@@ -3,6 +3,7 @@ import { useState, useSyncExternalStore } from 'react';
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { coreSubjects } from '../../../features/course/core-module.ts';
+import { coreFinishPath } from '../../../features/course/core-module-constants.ts';
 import { learnerSummary } from '../../../features/course/core-results.ts';
 import { coreReviewCards, describeReviewScore } from '../../../features/course/core-review.ts';
 import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
@@ -12,7 +13,7 @@ import { subscribeToProgress } from '../../../features/progress/subscribe-to-pro
 import { exerciseIdOfCard } from '../../../features/review/card.ts';
 import { downloadProgress } from '../../progress/History/downloadProgress.ts';
 import { NameField } from '../../progress/NameField.tsx';
-import { useCoreExercises } from '../../progress/usePath.ts';
+import { useCoreExercises, useSuggestedCoreStep } from '../../progress/usePath.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
@@ -25,13 +26,8 @@ import styles from './CoreResults.module.css';
 export function CompletionStatus() {
   const exercises = useCoreExercises();
   const review = useCoreReviewResult();
-  const unsolved = exercises.find(({ status }) => status.kind !== 'solved');
-  const isComplete = !unsolved && review.unanswered.length === 0;
-  const [label, to] = unsolved
-    ? [`Solve: ${unsolved.title}`, exercisePath(unsolved.id)]
-    : isComplete
-      ? ['Share your results', '#share-your-results']
-      : ['Take the final review', '/core-module/review/'];
+  const step = useSuggestedCoreStep();
+  const isComplete = step.path === coreFinishPath;
   return (
     <div className={styles.status}>
       <p>
@@ -41,8 +37,8 @@ export function CompletionStatus() {
         <br />
         Final review: {describeReviewScore(review)}.
       </p>
-      <ButtonLink look="primary" to={to}>
-        {label}
+      <ButtonLink look="primary" to={isComplete ? '#share-your-results' : step.path}>
+        {isComplete ? 'Share your results' : `Continue: ${step.title}`}
       </ButtonLink>
       <noscript>
         <p>Showing your results requires JavaScript, because they’re stored in this browser.</p>

@@ -1,7 +1,10 @@
 import { useLayoutEffect, useRef, useState } from 'react';
+import { coreReviewPath } from '../../../features/course/core-module-constants.ts';
+import { nextStep } from '../../../features/course/course-path.ts';
 import { coreReviewCards, coreReviewKey } from '../../../features/course/core-review.ts';
 import { sharedVersionedStore } from '../../../features/progress/read-progress.ts';
 import { saveReview } from '../../../features/progress/review-attempts.ts';
+import { useCoreSteps } from '../../progress/usePath.ts';
 import type { CoreReviewCard } from '../../review/CoreReviewCard.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
@@ -22,6 +25,7 @@ interface Round {
 /** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
 export function CoreReview() {
   const { correct, missed, unanswered } = useCoreReviewResult();
+  const next = nextStep(useCoreSteps(), coreReviewPath)!;
   const [round, setRound] = useState<Round>();
   const id = round?.cards[0];
   const container = useRef<HTMLDivElement>(null);
@@ -80,13 +84,8 @@ export function CoreReview() {
               </Button>
             ) : (
               <ButtonRow>
-                <ButtonLink
-                  look="primary"
-                  data-next
-                  aria-describedby="review-status"
-                  to="/core-module/finish/"
-                >
-                  Next: Your results and next steps
+                <ButtonLink look="primary" data-next aria-describedby="review-status" to={next.path}>
+                  Next: {next.title}
                 </ButtonLink>
                 {missed.length > 0 && (
                   <Button onClick={() => void start(missed)}>Try the missed cards again</Button>
