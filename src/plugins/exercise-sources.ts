@@ -128,8 +128,8 @@ function headingAfter(lesson: string, id: ExerciseId): Pick<ExercisePageData, 'r
 }
 
 function suiteFingerprint(id: ExerciseId): string {
-  const { suite, play, solution } = exerciseFilePaths(id, '.');
-  const files = [suite, play, solution].filter((file) => existsSync(`${repoRoot}/${file}`));
+  const { suite, solution } = exerciseFilePaths(id, '.');
+  const files = [suite, solution].filter((file) => existsSync(`${repoRoot}/${file}`));
   return hashSources(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 

@@ -1,5 +1,4 @@
 /** The rules of AUTHORING.md for writing an exercise, as far as a program can check them. */
-import { existsSync } from 'node:fs';
 import { getLineInfo, type AnyNode } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { splitTaskAtRequirements } from '../../src/features/course/task-requirements.ts';
@@ -37,7 +36,7 @@ function linesOfAssertionsWithoutMessage(source: string, path: string): number[]
 describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))('%s', (id) => {
   const stub = readStub(id, repoRoot);
   const task = renderTaskHtml(stub);
-  const { suite, play } = exerciseFilePaths(id, repoRoot);
+  const { suite } = exerciseFilePaths(id, repoRoot);
 
   it('has a stub of at most 100 lines', () => {
     expect(
@@ -72,9 +71,8 @@ describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))('%s
   });
 
   it('doesn’t test keys that every JavaScript object inherits', () => {
-    for (const file of [suite, play].filter(existsSync))
-      expect(readText(file), `${file} tests the language, not the subject`).not.toMatch(
-        /['"`](constructor|__proto__|toString)['"`]/,
-      );
+    expect(readText(suite), `${suite} tests the language, not the subject`).not.toMatch(
+      /['"`](constructor|__proto__|toString)['"`]/,
+    );
   });
 });

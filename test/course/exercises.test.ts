@@ -241,7 +241,6 @@ it('every file belongs to an exercise', () => {
     'about.json',
     'mistakes.diff',
     'variants.diff',
-    'play.ts',
     'system.ts',
     'system.json',
     'model-check.ts',

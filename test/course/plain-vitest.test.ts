@@ -8,6 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { JsonTestResults } from 'vitest/reporters';
 import WebSocket from 'ws';
 import { exerciseIds, readReferenceSolution, readStub, readTests } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { cachedTest, sampleOf } from './cached.ts';
@@ -117,14 +118,35 @@ describe('npx vitest run', () => {
   });
 });
 
+const fixture = `${repoRoot}/test/course/fixture`;
+
+function runFixture(id: string, text: string) {
+  const folder = createExercises(stub);
+  mkdirSync(`${folder}/fixture`);
+  writeFileSync(`${folder}/${id}.ts`, text);
+  return runVitestIn(folder, `--config=${fixture}/vitest.config.ts`, id);
+}
+
+describe('npx vitest run, for a suite with a randomized test', () => {
+  const id = 'fixture/total';
+
+  it('reports a bug that the other tests miss', async () => {
+    const { code, statuses, output } = await runFixture(id, readBuggySolutions(id, fixture)[0]!.text);
+    expect(code).toBe(1);
+    expect(statuses(id)).toEqual(['failed', 'passed']);
+    expect(output).toMatch(/FAIL .* random calls\n[^]*totalOf\([^]*Your solution: \S+total\.ts\n/);
+    expect(output).toContain('1 failed | 2 passed');
+  });
+
+  it('passes a correct solution', async () => {
+    const { output, statuses } = await runFixture(id, readReferenceSolution(id, fixture));
+    expect(statuses(id), output).toEqual(['passed']);
+  });
+});
+
 describe('npx vitest run, for starter code with a bug and a suite with fakes', () => {
-  const [fixture, id] = [`${repoRoot}/test/course/fixture`, 'fixture/ship'];
-  const run = (text: string) => {
-    const folder = createExercises(stub);
-    mkdirSync(`${folder}/fixture`);
-    writeFileSync(`${folder}/${id}.ts`, text);
-    return runVitestIn(folder, `--config=${fixture}/vitest.config.ts`, id);
-  };
+  const id = 'fixture/ship';
+  const run = (text: string) => runFixture(id, text);
 
   it('skips the untouched stub', async () => {
     const { code, output, statuses } = await run(readStub(id, fixture));

@@ -1,31 +1,65 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { formatTestFailure } from '../../src/grading/cli/format-failure.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { randomizedTest } from '../../src/grading/verdict/test-meta.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
-/** Grades the reference solution with one part replaced. */
-async function gradeWith(exercise: string, part: string, replacement: string, addition = '') {
-  const solution = readReferenceSolution(exercise, repoRoot);
-  expect(solution).toContain(part);
-  const text = solution.replace(part, replacement) + addition;
-  const [graded] = await gradeSubmissions([{ exercise, text, parts: {}, checkTypes: false }], repoRoot, {
+async function grade(exercise: string, text: string, course = repoRoot) {
+  const [graded] = await gradeSubmissions([{ exercise, text, parts: {}, checkTypes: false }], course, {
     reuse: true,
   });
   const { outcome, tests } = graded!.verdict;
   const failed = tests.find(({ failure }) => failure);
   const lines =
     failed && formatTestFailure(failed.name, failed.failure!, { path: 'solution.ts', columns: 200 });
-  return { outcome, failure: lines?.join('\n') };
+  return { outcome, tests, failed, report: lines?.join('\n') };
 }
 
-it('shows the voter’s log', async () => {
-  const { failure } = await gradeWith('raft/request-vote', '>=', '>');
-  expect(failure).toMatch(/log: \[/);
+/** Grades the reference solution with one part replaced. */
+function gradeWith(exercise: string, part: string, replacement: string, addition = '') {
+  const solution = readReferenceSolution(exercise, repoRoot);
+  expect(solution).toContain(part);
+  return grade(exercise, solution.replace(part, replacement) + addition);
+}
+
+describe('the randomized test', () => {
+  const [fixture, exercise] = [`${repoRoot}/test/course/fixture`, 'fixture/total'];
+
+  it('finds a bug that the other tests miss, and shrinks the call', async () => {
+    const { text } = readBuggySolutions(exercise, fixture)[0]!;
+    const { tests, failed, report } = await grade(exercise, text, fixture);
+    expect(tests.map(({ state }) => state)).toEqual(['passed', 'passed', 'failed']);
+    expect(failed!.name).toBe(randomizedTest.name);
+    // Every call of the suite has at least two payments, and the bug needs only one.
+    expect(failed!.failure!.calls, report).toMatchObject([
+      { name: 'totalOf', given: [{ name: 'payments', value: [expect.anything()] }, { name: 'account' }] },
+    ]);
+  });
+
+  it('accepts a correct solution in another style', async () => {
+    const text = `export function totalOf(payments, account) {
+      const totals = new Map();
+      for (const each of payments) totals.set(each.account, (totals.get(each.account) ?? 0) + each.cents);
+      return totals.get(account) ?? 0;
+    }`;
+    const { tests, report } = await grade(exercise, text, fixture);
+    expect(
+      tests.map(({ state }) => state),
+      report,
+    ).toEqual(['passed', 'passed', 'passed']);
+  });
+});
+
+it('explains a failed expect with the call that differs from the reference solution', async () => {
+  const { failed, report } = await gradeWith('raft/request-vote', '>=', '>');
+  expect(failed!.failure!.calls).toHaveLength(1);
+  expect(report).toMatch(/log: \[/);
 });
 
 it('accepts a state that is a class instance with private fields and getters', async () => {
-  const { outcome, failure } = await gradeWith(
+  const { outcome, report } = await gradeWith(
     'total-ordering/sequencer',
     'state: { nextSequence: entry.sequence + 1, entries }',
     'state: new Journal(entries)',
@@ -37,5 +71,5 @@ it('accepts a state that is a class instance with private fields and getters', a
       get newestEntry() { return this.#entries.at(-1)!; }
     }`,
   );
-  expect(outcome, failure).toBe('solved');
+  expect(outcome, report).toBe('solved');
 });

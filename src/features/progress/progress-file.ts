@@ -184,7 +184,6 @@ const failure = object({
   message: text,
   testMessage: maybe(text),
   label: maybe(text),
-  conditions: maybe(shortListOf(text)),
   steps: maybe(shortListOf(text)),
   differences: maybe(shortListOf(object({ at: text, expected: maybe(text), received: maybe(text) }))),
   moreDifferences: maybe(count),

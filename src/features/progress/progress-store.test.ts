@@ -408,7 +408,6 @@ it('keeps a test’s own words through an export and an import', () => {
   const words = {
     testMessage: 'Bob paid twice.',
     label: 'after a crash',
-    conditions: ['Safe.'],
     steps: ['pay'],
   };
   const failure = { kind: 'wrong', name: 'AssertionError', message: '', ...words } as const;

@@ -28,7 +28,6 @@ export function exerciseFilePaths(exercise: ExerciseId, root: string) {
   return {
     answer: `${root}/exercises/${learnerSolutionPath(exercise)}`,
     suite: `${folder}/suite.test.ts`,
-    play: `${folder}/play.ts`,
     about: `${folder}/about.json`,
     solution: `${folder}/${referenceSolutionFile(exercise)}`,
     system: `${folder}/system.ts`,

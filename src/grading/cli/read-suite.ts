@@ -6,13 +6,12 @@ import { exerciseFilePaths, transitiveExerciseDependencies, readReferenceSolutio
 import { readVariants } from './solution-patches.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
-/** Reads an exercise's suite, stateful test and correct solutions. */
+/** Reads an exercise's suite and correct solutions. */
 export function readSuite(exercise: ExerciseId, root: string): SuiteFiles {
-  const { suite, play, solution } = exerciseFilePaths(exercise, root);
+  const { suite, solution } = exerciseFilePaths(exercise, root);
   const isCompared = !isScenarioExercise(exercise) && existsSync(solution);
   return {
     suite: readText(suite),
-    ...(existsSync(play) && { play: readText(play) }),
     references: isCompared
       ? [readReferenceSolution(exercise, root), ...readVariants(exercise, root).map(({ text }) => text)]
       : [],

@@ -44,8 +44,7 @@ export function createVerdictStore(): VerdictStore {
   };
   return {
     keyOf(request) {
-      const { suite, play = '' } = request.suite;
-      const texts = [suite, play, request.solution, ...Object.values(request.parts)];
+      const texts = [request.suite.suite, request.solution, ...Object.values(request.parts)];
       return createHash('sha256')
         .update(codeOf(courseModulesIn(texts.join('\n'))))
         .update(JSON.stringify(request))

@@ -55,7 +55,7 @@ describe('a recorder', () => {
     more: Partial<CorrectSolutionSet> = {},
   ) {
     const recorder = createCallRecorder(guard);
-    recorder.compareWith({ reference, variants: [], observables: {}, hasPureCallbacks: false, ...more });
+    recorder.compareWith({ reference, variants: [], ...more });
     recorder.beginComparison();
     try {
       exercise(recorder.watch(solution) as Solution);
@@ -77,17 +77,6 @@ describe('a recorder', () => {
           (find as Callable)(),
         ),
       ).toBeDefined();
-  });
-
-  it('reports a call whose result can’t be projected to its observable part', () => {
-    const observables = { list: (items: readonly number[]) => items.toSorted() };
-    const wrongCall = firstWrongCall<ExportedValues>(
-      { list: () => undefined },
-      { list: () => [2] },
-      ({ list }) => (list as Callable)(),
-      { observables },
-    );
-    expect(wrongCall?.call.name).toBe('list');
   });
 
   it('reports only the first call that differs from the reference', () => {
@@ -134,15 +123,12 @@ describe('a recorder', () => {
 
   it('calls a fresh module instance after a restart', () => {
     const load = () => {
-      const memory = new Map<number, string>();
-      return {
-        save: (text: string) => memory.set(memory.size, text).size - 1,
-        restore: (key: number) => memory.get(key) ?? '',
-      };
+      let memory = '';
+      return { save: (text: string) => (memory = text), restore: (_snapshot: string) => memory };
     };
     const recorder = createCallRecorder(guard);
     const reference = { save: (text: string) => text, restore: (text: string) => text };
-    recorder.compareWith({ reference, variants: [], observables: { save: 'own' }, hasPureCallbacks: false });
+    recorder.compareWith({ reference, variants: [] });
     recorder.restartWith(load());
     recorder.beginComparison();
     const solution = recorder.watch(load()) as ReturnType<typeof load>;
@@ -206,14 +192,11 @@ describe('a recorder', () => {
     );
   });
 
-  it('ignores unobservable differences, and accepts a variant’s result', () => {
+  it('accepts a variant’s result', () => {
     const correct = { vote: () => ({ votes: ['a', 'b'], sent: 2 }) };
     const solution = { vote: () => ({ votes: ['b', 'a'], sent: 2 }) };
     const vote = ({ vote }: typeof solution) => void vote();
     expect(firstWrongCall(solution, correct, vote)).toBeDefined();
-    expect(
-      firstWrongCall(solution, correct, vote, { observables: { vote: ({ votes }) => [...votes].sort() } }),
-    ).toBeUndefined();
     expect(firstWrongCall(solution, correct, vote, { variants: [solution] })).toBeUndefined();
   });
 
@@ -224,14 +207,6 @@ describe('a recorder', () => {
       ({ find }) => void find(),
     );
     expect(wrongCall?.differences).toMatchObject([{ expected: 'null', received: 'undefined' }]);
-  });
-
-  it('reports a result that lacks an observable field', () => {
-    const [correct, solution] = [{ vote: () => ({ votes: ['a'] }) }, { vote: () => undefined }];
-    const observables = { vote: ({ votes }: { votes: string[] }) => votes.length };
-    expect(firstWrongCall(solution, correct, ({ vote }) => void vote(), { observables })?.call.name).toBe(
-      'vote',
-    );
   });
 
   it('ignores a variant that the solution has already contradicted', () => {
@@ -250,10 +225,10 @@ describe('a recorder', () => {
         new Map(Object.entries(accounts)).get(name) ?? 0,
     };
     const recorder = createCallRecorder(guard);
-    recorder.compareWith({ reference: correct, variants: [], observables: {}, hasPureCallbacks: false });
+    recorder.compareWith({ reference: correct, variants: [] });
     recorder.beginComparison(true);
     (recorder.watch(solution) as typeof solution).balance({}, '__proto__');
-    expect(recorder.hasWrongCall).toBe(false);
+    expect(recorder.endComparison()).toBeUndefined();
   });
 
   it('calls a clock argument only once', () => {

@@ -2,7 +2,6 @@
  * Differential testing (McKeeman 1998, "Differential Testing for Software"): intercepts the calls that a test
  * suite makes to a solution, and finds the first one whose outcome differs from the reference solution's.
  */
-import { deepEqual, isPlainObject } from '../../lib/data/deep-equal.ts';
 import type { Steps } from '../../lib/data/generator-task.ts';
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
@@ -26,8 +25,6 @@ import type { SerializedCall } from '../verdict/verdict.ts';
 /** The call that caused a test to fail, and how its result differs from the expected one. */
 export interface FirstWrongCall extends Differences {
   readonly call: SerializedCall;
-  /** The conditions that `play.ts` names, and that the result violates. */
-  readonly conditions?: readonly string[];
   /** Describes a failure that isn't a difference between results, such as an error or a mutated argument. */
   readonly sentence?: string;
   /** The stack trace, if the call threw. */
@@ -81,9 +78,6 @@ export function createCallRecorder(
     { readonly wrong: MismatchedCall; readonly solution: Callable }
   >();
 
-  const report = (wrong: MismatchedCall): FirstWrongCall =>
-    describeWrongCall(wrong, callOf, createOracle(references!).realResults);
-
   function call(name: string, invoke: Callable, given: readonly unknown[]): unknown {
     if (isInSolution) return invoke(...given);
     if (firstWrong) throw comparisonAborted;
@@ -99,7 +93,7 @@ export function createCallRecorder(
         : invoke;
       const { outcome, wrong } = oracle.compare(name, given, solution);
       if (wrong) {
-        firstWrong = report(wrong);
+        firstWrong = describeWrongCall(wrong, callOf);
         sources.set(firstWrong, { wrong, solution });
         throw comparisonAborted;
       }
@@ -204,11 +198,6 @@ export function createCallRecorder(
       restarted = exports;
     },
 
-    /** Whether functions passed as arguments are pure. */
-    get hasPureCallbacks() {
-      return references?.hasPureCallbacks === true;
-    },
-
     get canCompare() {
       return references !== undefined;
     },
@@ -222,10 +211,6 @@ export function createCallRecorder(
       firstWrong = undefined;
       oracle = createOracle(references!, isGenerated);
       isRestarted = false;
-    },
-
-    get hasWrongCall() {
-      return firstWrong !== undefined;
     },
 
     /** Stops comparing, and returns the first wrong call if there was one. */
@@ -246,7 +231,7 @@ export function createCallRecorder(
       let simplest = found;
       isInSolution = true;
       try {
-        const onSimpler = (simpler: MismatchedCall) => void (simplest = report(simpler));
+        const onSimpler = (simpler: MismatchedCall) => void (simplest = describeWrongCall(simpler, callOf));
         yield* shrinkWrongCall(wrong, {
           solution,
           references: references!,
@@ -333,7 +318,6 @@ function reportMethodCalls(prototype: Record<string, unknown>, guard: Pick<LoopG
 function describeWrongCall(
   wrong: MismatchedCall,
   callOf: (recorded: RecordedCall) => SerializedCall,
-  realResults: (wrong: MismatchedCall) => { readonly expected: unknown; readonly received: unknown },
 ): FirstWrongCall {
   const { name, changed, earlier, outcome, received, expected } = wrong;
   const call: SerializedCall = {
@@ -361,13 +345,7 @@ function describeWrongCall(
         sentence: `\`${name}\` mutated its argument \`${argument}\`.`,
       };
     }
-    const real = realResults(wrong);
-    const conditions = violatedConditions(expected.returned, received.returned, real.expected);
-    return {
-      call,
-      ...differencesBetween(real.expected, real.received),
-      ...(conditions.length > 0 && { conditions }),
-    };
+    return { call, ...differencesBetween(deepCopy(expected.returned), deepCopy(received.returned)) };
   }
   if ('returned' in outcome)
     return {
@@ -381,20 +359,6 @@ function describeWrongCall(
     sentence: `\`${name}\` threw ${call.threw!.replace(/\.$/, '')}.${instead}`,
     ...(typeof stack === 'string' && { stack }),
   };
-}
-
-/**
- * `observables` can name a condition, as in `{ 'everything is saved when it replies': true }`. That explains a
- * difference better than its values do.
- */
-function violatedConditions(expected: unknown, received: unknown, real: unknown): readonly string[] {
-  if (!isPlainObject(expected) || !isPlainObject(received) || deepEqual(expected, real)) return [];
-  return Object.entries(expected)
-    .filter(([name, holds]) => name.includes(' ') && typeof holds === 'boolean' && received[name] === !holds)
-    .map(
-      ([name, holds]) =>
-        `${holds ? 'Required, but not true' : 'Not allowed, but true'} of this result: “${name}”.`,
-    );
 }
 
 /** Reads the names of a function's parameters from its source text: `['log', '...entries']`. */

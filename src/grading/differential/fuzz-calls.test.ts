@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { StatefulTestFailure } from './stateful-test.ts';
-import { fuzzCalls } from './fuzz-calls.ts';
+import { fuzzCalls, FuzzFailure } from './fuzz-calls.ts';
 import { createCallRecorder } from './call-recorder.ts';
 
 type Book = Readonly<Record<string, number>>;
@@ -18,7 +17,7 @@ const guard = {
 /** Fuzzes the solution from two seed calls, and returns the first wrong call if there is one. */
 async function findWrongCall(solution: typeof put, name = 'ana') {
   const recorder = createCallRecorder(guard);
-  recorder.compareWith({ reference: { put }, variants: [], observables: {}, hasPureCallbacks: false });
+  recorder.compareWith({ reference: { put }, variants: [] });
   const watched = recorder.watch({ put: solution }) as { put: typeof put };
   watched.put({ [name]: 1 }, name, 9);
   watched.put({}, 'bo', 10);
@@ -33,8 +32,8 @@ async function findWrongCall(solution: typeof put, name = 'ana') {
       pause: async () => {},
     });
   } catch (error) {
-    if (!(error instanceof StatefulTestFailure)) throw error;
-    return 'call' in error.found ? error.found.call : undefined;
+    if (!(error instanceof FuzzFailure)) throw error;
+    return error.wrongCall.call;
   }
   return undefined;
 }
@@ -59,7 +58,7 @@ it('never gives two items of a list the same name, and never edits a state in on
   const find = (log: Log, id: string) => log.findIndex((entry) => entry.id === id);
   const logs: Log[] = [];
   const recorder = createCallRecorder(guard);
-  recorder.compareWith({ reference: { find }, variants: [], observables: {}, hasPureCallbacks: false });
+  recorder.compareWith({ reference: { find }, variants: [] });
   const solution = recorder.watch({ find: (log: Log, id: string) => (logs.push(log), find(log, id)) });
   const log = ['ana', 'bo', 'cy'].map((id, index) => ({ id, term: index === 0 ? 1 : 2 }));
   for (const id of ['ana', 'cy', 'dee']) (solution['find'] as typeof find)(log, id);
@@ -85,7 +84,7 @@ it('grows a log to a thousand entries, although the commands in the known logs a
   const count = (log: readonly object[]) => log.length;
   let maxLength = 0;
   const recorder = createCallRecorder(guard);
-  recorder.compareWith({ reference: { count }, variants: [], observables: {}, hasPureCallbacks: false });
+  recorder.compareWith({ reference: { count }, variants: [] });
   const solution = recorder.watch({
     count: (log: readonly object[]) => ((maxLength = Math.max(maxLength, log.length)), count(log)),
   });

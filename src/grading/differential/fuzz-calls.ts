@@ -3,13 +3,19 @@
  * the solution's results with the reference solution's.
  */
 import { isPlainObject } from '../../lib/data/deep-equal.ts';
+import { seededRandom, type Random } from '../../sim/random.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { getExportedFunction, type ExportedValues } from './oracle.ts';
 import { mutabilityOf } from '../verdict/deep-values.ts';
-import { createRandomSource, StatefulTestFailure, type RandomSource } from './stateful-test.ts';
 import { inferInvariants, isDisjointIdsRelation } from '../verdict/infer-invariants.ts';
-import { parseParameterNames, type RecordedCall, type CallRecorder } from './call-recorder.ts';
+import {
+  parseParameterNames,
+  type FirstWrongCall,
+  type RecordedCall,
+  type CallRecorder,
+} from './call-recorder.ts';
 import { inputMutators } from './input-mutators.ts';
+import type { OriginalNameByMutatedName } from './shrink-call.ts';
 
 /**
  * How many calls per function are used as seeds. The last ones are kept, because suites start with small
@@ -17,27 +23,33 @@ import { inputMutators } from './input-mutators.ts';
  */
 const maxSeedsPerFunction = 200;
 
-/** How many of a stateful test's last calls are used as seeds. */
-const maxStatefulSeeds = 100;
-
 /**
  * Calls per mutator, and calls per function for the last mutator, whose tables of a thousand rows are
  * expensive.
  */
 const [calls, largeCallsPerFunction] = [40, 4];
 
+/** A generated call in which the solution differs from the reference solution. */
+export class FuzzFailure extends Error {
+  override readonly name = 'AssertionError';
+  readonly wrongCall: FirstWrongCall;
+  readonly plainNames: OriginalNameByMutatedName;
+  constructor(wrongCall: FirstWrongCall, plainNames: OriginalNameByMutatedName) {
+    // It reads like a matcher's message, so that the grader doesn't take it for a hand-written one.
+    super('expected the same results as the reference solution');
+    this.wrongCall = wrongCall;
+    this.plainNames = plainNames;
+  }
+}
+
 interface FuzzOptions {
   /** Calls that the suite has made. */
   readonly examples: readonly RecordedCall[];
-  /** Calls that the reference solution received in a stateful test. */
-  readonly statefulCalls?: readonly RecordedCall[];
-  /** See `StatefulTest`. */
-  readonly searchesAllOrderings?: boolean | undefined;
   readonly solution: ExportedValues;
   readonly reference: ExportedValues;
   /** The source code of the solution and of the correct solutions. */
   readonly code: string;
-  readonly recorder: Pick<CallRecorder, 'beginComparison' | 'endComparison' | 'hasPureCallbacks'>;
+  readonly recorder: Pick<CallRecorder, 'beginComparison' | 'endComparison'>;
   readonly guard: Pick<LoopGuard, 'progress' | 'begin' | 'endlessLine'>;
   /** Yields to the event loop, so that the watchdog doesn't consider the thread blocked. */
   readonly pause: () => Promise<unknown>;
@@ -48,16 +60,14 @@ interface FuzzOptions {
  * that are off by one, and the results of earlier calls.
  *
  * A solution can rely on its state being reachable, so a single field of a state is never edited. Each state
- * comes from the suite, a stateful test or an earlier call, and is only transformed as a whole
+ * comes from the suite or an earlier call, and is only transformed as a whole
  * (`input-mutators.ts`). A call that violates an invariant of the known calls is skipped
  * (`verdict/infer-invariants.ts`).
  *
- * @throws StatefulTestFailure at the first wrong call
+ * @throws FuzzFailure at the first wrong call
  */
 export async function fuzzCalls({
   examples,
-  statefulCalls = [],
-  searchesAllOrderings = false,
   solution,
   reference,
   code,
@@ -65,17 +75,13 @@ export async function fuzzCalls({
   guard,
   pause,
 }: FuzzOptions): Promise<void> {
-  const byName = (calls: readonly RecordedCall[]) => {
-    const seeds = new Map<string, readonly RecordedCall[]>();
-    // A call with a function or a class instance as an argument can't be repeated, unless those are pure.
-    for (const call of calls)
-      if (recorder.hasPureCallbacks || call.given.every((value) => mutabilityOf(value) === 'fixed'))
-        seeds.set(call.name, [...(seeds.get(call.name) ?? []).slice(1 - maxSeedsPerFunction), call]);
-    return seeds;
-  };
-  const [seeds, statefulSeeds] = [byName(examples), byName(statefulCalls.slice(-maxStatefulSeeds))];
+  const seeds = new Map<string, readonly RecordedCall[]>();
+  // A call with a function or a class instance as an argument can't be repeated.
+  for (const call of examples)
+    if (call.given.every((value) => mutabilityOf(value) === 'fixed'))
+      seeds.set(call.name, [...(seeds.get(call.name) ?? []).slice(1 - maxSeedsPerFunction), call]);
   if (seeds.size === 0) return;
-  const all = [...seeds.values(), ...statefulSeeds.values()].flat();
+  const all = [...seeds.values()].flat();
   const minimums = minimumsIn(all);
   const functions = [...seeds.keys()];
   const solutionFunctions = new Map(functions.map((name) => [name, getExportedFunction(solution, name)]));
@@ -102,9 +108,8 @@ export async function fuzzCalls({
       ),
     ]),
   );
-  for (const [round, { change, names, exchange, isLarger = false }] of mutators.entries()) {
-    if (isLarger && searchesAllOrderings) continue;
-    const random = createRandomSource(round);
+  for (const [round, { change, names, exchange }] of mutators.entries()) {
+    const random = seededRandom(round);
     const known = { names, minimums };
     const ownNames = new Set(names);
     const results = new Map<string, unknown[]>();
@@ -121,7 +126,7 @@ export async function fuzzCalls({
     const callCount = round === mutators.length - 1 ? largeCallsPerFunction * functions.length : calls;
     for (let call = 0; call < callCount; call++) {
       const name = functions[call % functions.length]!;
-      const examples = (random.chance(0.4) && statefulSeeds.get(name)) || seeds.get(name)!;
+      const examples = seeds.get(name)!;
       const valueAt = (given: readonly unknown[], at: number) =>
         change(given[at], parameters.get(name)![at] ?? '');
       const violationsIn = (args: readonly unknown[]) =>
@@ -156,7 +161,7 @@ export async function fuzzCalls({
       const nearlySame = exchange?.(args[at], random);
       if (nearlySame !== undefined) tryCall(args.with(at, nearlySame));
       const [other, before] = [random.pick(examples).given, results.get(`${name} ${at}`)];
-      const kind = random.kind(['changed', 'of another call', 'of a result']);
+      const kind = random.pick(['changed', 'of another call', 'of a result']);
       const isState = before !== undefined || hasCollection(args[at]);
       if (kind === 'changed' && !isState)
         tryCall(args.with(at, mutateOneValue(args[at], `${name} ${at}`, known, random)), true);
@@ -168,7 +173,7 @@ export async function fuzzCalls({
     if (guard.endlessLine !== undefined) return guard.begin();
     if (!firstWrong) continue;
     const plainNames = new Map(names.map((name, index) => [name, mutators[0]!.names[index] ?? name]));
-    throw new StatefulTestFailure(firstWrong, plainNames);
+    throw new FuzzFailure(firstWrong, plainNames);
   }
 }
 
@@ -212,7 +217,7 @@ interface KnownValues {
  *
  * @param field the field's name, or `function index` for an argument
  */
-function mutateOneValue(value: unknown, field: string, known: KnownValues, random: RandomSource): unknown {
+function mutateOneValue(value: unknown, field: string, known: KnownValues, random: Random): unknown {
   const { names, minimums } = known;
   const index = typeof value === 'string' ? names.indexOf(value) : -1;
   if (index >= 0) {
@@ -222,8 +227,9 @@ function mutateOneValue(value: unknown, field: string, known: KnownValues, rando
       `n${random.integer(300)}`,
     ]);
   }
+  // Bugs cluster at boundaries, so try the neighboring numbers.
   if (typeof value === 'number')
-    return Math.max(Math.min(value, minimums.get(field) ?? 0), random.near(value));
+    return Math.max(Math.min(value, minimums.get(field) ?? 0), value + random.pick([-1, 1]));
   if (!isPlainObject(value) || Object.keys(value).length === 0) return value;
   const name = random.pick(Object.keys(value));
   return { ...value, [name]: mutateOneValue(value[name], name, known, random) };

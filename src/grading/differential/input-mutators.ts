@@ -3,7 +3,7 @@
  * inputs stay valid.
  */
 import { isPlainObject } from '../../lib/data/deep-equal.ts';
-import type { RandomSource } from './stateful-test.ts';
+import type { Random } from '../../sim/random.ts';
 import type { RecordedCall } from './call-recorder.ts';
 
 /**
@@ -16,15 +16,13 @@ type Transform = (value: unknown, field: string) => unknown;
 
 export interface InputMutator {
   readonly change: Transform;
-  /** Whether it produces larger lists and tables than the suite's. */
-  readonly isLarger?: true;
   /** All names that occur in its output. If it renames, adjacent names are nearly identical. */
   readonly names: readonly string[];
   /**
    * Swaps a name with a nearly identical one, in this argument only. Returns undefined if the value contains
    * no name.
    */
-  readonly exchange?: (value: unknown, random: RandomSource) => unknown;
+  readonly exchange?: (value: unknown, random: Random) => unknown;
 }
 
 /** Transformations that expose common bugs: IDs that are prefixes of each other, real timestamps, and large tables. */
@@ -41,7 +39,7 @@ export function inputMutators(
   const renamed = (nameOf: (index: number) => string): InputMutator => {
     const places = new Map([...names].map((name, index) => [name, nameOf(index)]));
     const own = [...places.values()];
-    const exchange = (value: unknown, random: RandomSource) => {
+    const exchange = (value: unknown, random: Random) => {
       const inside = stringsIn(value).filter((text) => own.includes(text));
       if (inside.length === 0) return undefined;
       const name = random.pick(inside);
@@ -62,21 +60,15 @@ export function inputMutators(
     toMutator(createTransform(names, { number: toEpochTime })),
     // Exposes `startsWith` or `includes` in place of `===`, and keys that are joined without a separator.
     renamed((index) => `${constants[index % constants.length] ?? 'id'}${prefixSharingSuffix(index ^ 7)}`),
-    {
-      ...toMutator(
-        createTransform(names, { more: { count: 7, of: new Set([...names, ...inherited]), in: repeating } }),
-      ),
-      isLarger: true,
-    },
+    toMutator(
+      createTransform(names, { more: { count: 7, of: new Set([...names, ...inherited]), in: repeating } }),
+    ),
     // Member lists are excluded, because no cluster has a thousand members.
-    {
-      ...toMutator(
-        createTransform(names, {
-          more: { count: 1_100, of: new Set([...unlisted, ...inherited]), in: repeating },
-        }),
-      ),
-      isLarger: true,
-    },
+    toMutator(
+      createTransform(names, {
+        more: { count: 1_100, of: new Set([...unlisted, ...inherited]), in: repeating },
+      }),
+    ),
   ];
 }
 

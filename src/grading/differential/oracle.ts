@@ -5,31 +5,16 @@
 import { deepFreeze } from '../../lib/data/deep-freeze.ts';
 import { deepEqual } from '../../lib/data/deep-equal.ts';
 import { isFrozenMutationMessage } from '../../lib/text/normalize-js-errors.ts';
-import { closestCorrectResult } from './closest-correct-result.ts';
 import { deepCopy, mutabilityOf } from '../verdict/deep-values.ts';
 
 /** What a module exports: functions, values, and objects with functions. */
 export type ExportedValues = Readonly<Record<string, unknown>>;
 
-/**
- * For each function, a projection of its result to the observable part. Only that part is compared. Without
- * an entry, the whole result is.
- *
- * `own` means that only the solution itself reads the result, such as a snapshot in a format of its choice,
- * so it isn't compared.
- */
-export type ObservableResultProjections = Readonly<
-  Record<string, 'own' | ((result: never, ...given: never[]) => unknown)>
->;
-
-/** The correct solutions to an exercise, and the rules for comparing a solution with them. */
+/** The correct solutions to an exercise. */
 export interface CorrectSolutionSet {
   readonly reference: ExportedValues;
   /** Alternative correct solutions. Where they differ from the reference, either result is accepted. */
   readonly variants: readonly ExportedValues[];
-  readonly observables: ObservableResultProjections;
-  /** Whether functions passed as arguments are pure, so that the correct solutions can call them too. */
-  readonly hasPureCallbacks: boolean;
 }
 
 export type InvocationOutcome = { readonly returned: unknown } | { readonly threw: unknown };
@@ -39,10 +24,8 @@ export interface MismatchedCall {
   readonly name: string;
   readonly given: readonly unknown[];
   readonly outcome: InvocationOutcome;
-  /** What the call returned, or else the argument that it was expected to mutate. */
-  readonly result?: unknown;
   /**
-   * The observable parts of the two outcomes. If the call mutated an argument, these are its values after and
+   * The two outcomes as they're compared. If the call mutated an argument, these are its values after and
    * before.
    */
   readonly received: InvocationOutcome;
@@ -66,17 +49,14 @@ interface PastCall {
 }
 
 /**
- * Creates an oracle for one sequence of calls. The first observable difference from the reference solution is
+ * Creates an oracle for one sequence of calls. The first difference from the reference solution is
  * the bug. The reference receives the states that the solution produced, so a permitted difference doesn't
  * cause a mismatch later.
  *
  * @param isGenerated whether the calls come from the fuzzer and might be invalid. A mismatch then counts only
  * if all correct solutions agree, and the solution didn't crash on the input.
  */
-export function createOracle(
-  { reference, variants, observables, hasPureCallbacks }: CorrectSolutionSet,
-  isGenerated = false,
-) {
+export function createOracle({ reference, variants }: CorrectSolutionSet, isGenerated = false) {
   const past: PastCall[] = [];
   /** Maps each returned array and object to the call that returned it. */
   const callByResult = new Map<unknown, PastCall>();
@@ -120,19 +100,7 @@ export function createOracle(
     given: readonly unknown[],
   ): InvocationOutcome {
     const own = copyIfChanging(given);
-    return observe(name, outcomeOf(getExportedFunction(implementation, name), own), own);
-  }
-
-  function observe(name: string, outcome: InvocationOutcome, given: readonly unknown[]): InvocationOutcome {
-    if ('threw' in outcome) return { threw: errorNameOf(outcome.threw) };
-    const returned = resultOf(outcome.returned, given);
-    const project = Object.hasOwn(observables, name) ? observables[name] : undefined;
-    if (typeof project !== 'function') return { returned };
-    try {
-      return { returned: (project as Callable)(returned, ...given) };
-    } catch {
-      return { returned }; // A solution can return anything, such as undefined instead of a list.
-    }
+    return observe(outcomeOf(getExportedFunction(implementation, name), own), own);
   }
 
   /**
@@ -149,9 +117,7 @@ export function createOracle(
     const mutabilities = given.map((value) => mutabilityOf(value));
     // Don't repeat a call with stateful arguments: a clock might count its calls, and an instance can't be
     // compared by value.
-    const isOwn = Object.hasOwn(observables, name) && observables[name] === 'own';
-    if (isOwn || (mutabilities.includes('live') && !hasPureCallbacks))
-      return { outcome: outcomeOf(invoke, given) };
+    if (mutabilities.includes('live')) return { outcome: outcomeOf(invoke, given) };
     const isFixed = mutabilities.every((nature) => nature === 'fixed');
     if (isFixed) given.forEach(deepFreeze);
     const before = mutabilities.includes('changing') ? given.map((value) => deepCopy(value)) : given;
@@ -168,10 +134,9 @@ export function createOracle(
         : undefined;
       if (earlier) return { outcome, wrong: { name, given, outcome, received: outcome, expected, earlier } };
     }
-    const received = observe(name, outcome, given);
+    const received = observe(outcome, given);
     const isSame = deepEqual(received, expected);
-    const result = 'returned' in outcome ? resultOf(outcome.returned, given) : undefined;
-    const call = { name, given: before, outcome, result, received, expected, isSame };
+    const call = { name, given: before, outcome, received, expected, isSame };
     const isCorrect = isSame || (isGenerated ? isInvalidInput(call) : isVariant(call));
     past.push(call);
     const wrong = isCorrect ? findMutatedResult(call) : call;
@@ -189,31 +154,23 @@ export function createOracle(
       callByResult.set(part, call);
       if (!earlier?.isSame || compared.has(earlier)) continue;
       compared.add(earlier);
-      const received = observe(earlier.name, earlier.outcome, earlier.given);
+      const received = observe(earlier.outcome, earlier.given);
       if (!deepEqual(received, earlier.expected)) return { ...call, earlier };
     }
     return undefined;
   }
 
-  /**
-   * The values to show for a wrong result: what the solution really returned, and the closest correct result.
-   * `observables` only decide what's correct, because their values exist nowhere in the learner's code.
-   */
-  function realResults({ name, given, expected, result }: MismatchedCall) {
-    const own = copyIfChanging(given);
-    const correct = outcomeOf(getExportedFunction(reference, name), own);
-    const expectedResult = 'returned' in correct ? deepCopy(resultOf(correct.returned, own)) : undefined;
-    const received = deepCopy(result);
-    if (!Object.hasOwn(observables, name)) return { expected: expectedResult, received };
-    const isCorrect = (returned: unknown) => deepEqual(observe(name, { returned }, own), expected);
-    return { expected: closestCorrectResult(expectedResult, received, isCorrect), received };
-  }
-
-  return { compare, realResults };
+  return { compare };
 }
 
 const copyIfChanging = (given: readonly unknown[]): readonly unknown[] =>
   given.some((value) => mutabilityOf(value) === 'changing') ? given.map((value) => deepCopy(value)) : given;
+
+/** Reduces an outcome to what's compared: the result, or the name of the error. */
+const observe = (outcome: InvocationOutcome, given: readonly unknown[]): InvocationOutcome =>
+  'threw' in outcome
+    ? { threw: errorNameOf(outcome.threw) }
+    : { returned: resultOf(outcome.returned, given) };
 
 /** A function that returns nothing is expected to mutate its argument. */
 const resultOf = (returned: unknown, given: readonly unknown[]): unknown =>

@@ -39,11 +39,7 @@ export function* shrinkWrongCall(
   { solution, references, examples, guard, plainNames, onSimpler }: WrongCallContext,
 ): Steps<void> {
   const { name, given } = original;
-  const isRepeatable = (call: Example) =>
-    call.given.every(
-      (value) =>
-        mutabilityOf(value) === 'fixed' || (references.hasPureCallbacks && mutabilityOf(value) === 'live'),
-    );
+  const isRepeatable = (call: Example) => call.given.every((value) => mutabilityOf(value) === 'fixed');
   // It takes two calls to mutate an earlier result.
   if (original.earlier || !isRepeatable(original)) return;
 
@@ -107,9 +103,7 @@ function* shapesBuiltBy(
   for (const { name, given } of calls) {
     yield;
     guard.progress();
-    const args = given.map((value) =>
-      mutabilityOf(value) === 'fixed' ? deepFreeze(deepCopy(value)) : value,
-    );
+    const args = given.map((value) => deepFreeze(deepCopy(value)));
     const passedIn = nestedArraysAndObjects(args);
     try {
       for (const built of nestedArraysAndObjects(getExportedFunction(reference, name)(...args)))

@@ -2,7 +2,6 @@ import { compiledSolutionPath, isScenarioExercise } from '../verdict/solution-pa
 import {
   parseDependencySpecifier,
   compiledDependencyPath,
-  statefulTestPath,
   referenceModulePath,
   unfinishedModuleSource,
   unfinishedModulePath,
@@ -68,8 +67,6 @@ const suitePath = (exercise: ExerciseId) => `/test/exercises/${exercise}/suite.t
 /** The source files that grade a solution. */
 export interface SuiteFiles {
   readonly suite: string;
-  /** The content of `play.ts`, if the exercise has one. */
-  readonly play?: string;
   /** The reference solution, then its variants. Empty for a scenario. */
   readonly references: readonly string[];
   /** The reference solutions of the exercise's dependencies. */
@@ -79,7 +76,7 @@ export interface SuiteFiles {
 /** @throws CompileError */
 export function compileSuite(
   exercise: ExerciseId,
-  { suite, play, references, parts }: SuiteFiles,
+  { suite, references, parts }: SuiteFiles,
   mayImport: AllowedImports,
 ): CompiledSuite {
   const resolve = (specifier: string) =>
@@ -89,7 +86,6 @@ export function compileSuite(
   const modules: Record<string, ProgramModule> = {
     [suitePath(exercise)]: compileModule(suite, suitePath(exercise), resolve, asSuite),
   };
-  if (play !== undefined) modules[statefulTestPath] = compileModule(play, statefulTestPath, resolve, asSuite);
   for (const [index, text] of references.entries()) {
     const path = referenceModulePath(index);
     modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);

@@ -35,7 +35,7 @@ const entries: readonly TestEvent[] = [
       state: 'fail',
       error: { name: 'Error', message: 'no', stack: '' },
       compared: { differences, more: 0 },
-      wrongCall: { call, differences, more: 1, conditions: ['It replies.'] },
+      wrongCall: { call, differences, more: 1 },
       steps: ['Ana pays'],
       last: call,
       nondeterministicCall: { callee: 'Math.random()', line: 9 },

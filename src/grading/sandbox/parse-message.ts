@@ -74,7 +74,6 @@ const result = v.object({
       differences,
       more: nonNegativeIntegerSchema,
       sentence: v.optional(truncatedStringSchema),
-      conditions: v.optional(boundedArraySchema(truncatedStringSchema)),
       stack: v.optional(truncatedStringSchema),
       earlier: v.optional(call),
     }),

@@ -53,7 +53,7 @@ export interface RunHandle {
 
 /** A suite and its correct solutions, compiled when the site is built (`compileSuite`). */
 export interface CompiledSuite extends ModuleContract {
-  /** By path: the suite, the correct solutions with their dependencies, and the exercise's `play.ts`. */
+  /** By path: the suite, and the correct solutions with their dependencies. */
   readonly modules: Readonly<Record<string, ProgramModule>>;
   /** The number of correct solutions: the reference solution and its variants. */
   readonly referenceCount: number;

@@ -139,13 +139,12 @@ function wordsOfTest(
 }
 
 function failureFromWrongCall(wrongCall: FirstWrongCall, solution: string): Failure {
-  const { call, earlier, sentence = '', conditions, stack = '' } = wrongCall;
+  const { call, earlier, sentence = '', stack = '' } = wrongCall;
   const hasThrown = call.threw !== undefined && !earlier;
   return {
     kind: hasThrown ? 'threw' : 'wrong',
     name: hasThrown ? (/^\w+(?=: )/.exec(call.threw)?.[0] ?? 'Thrown value') : 'AssertionError',
     message: sentence,
-    ...(conditions && { conditions }),
     calls: earlier ? [earlier, call] : [call],
     ...differenceFields(wrongCall),
     ...sourceLocation(solutionLineInStack(stack), solution),

@@ -45,5 +45,3 @@ export const unfinished = (what) => toDo(${JSON.stringify(`${dependency}: `)} + 
  * The module path of a correct solution. Index 0 is the reference solution, and the rest are its variants.
  */
 export const referenceModulePath = (index: number): string => `/reference/${index}.js`;
-/** The module path of the exercise's stateful test, `play.ts`. */
-export const statefulTestPath = '/reference/play.js';

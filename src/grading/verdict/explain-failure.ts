@@ -54,7 +54,6 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
         index === 0 ? `Failed check: “${line.replace(/\.$/, '')}”.` : line,
       ),
       ...(first !== undefined && failure.message !== '' ? [describeError(failure)] : []),
-      ...(failure.conditions ?? []),
       ...message.commands,
       ...labeled.commands,
       ...introduction,

@@ -4,7 +4,6 @@ import { afterEach, expect, inject, it, type TestContext, type TestOptions } fro
 import { buggyClusterTest, correctClusterTest, randomizedTest } from './test-meta.ts';
 import { unfinished } from './unfinished.ts';
 
-export type { StatefulTest } from '../differential/stateful-test.ts';
 export { deepCopy } from './deep-values.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
 export { clearHistory, recordCalls, recordStep } from './test-history.ts';
@@ -112,7 +111,7 @@ export function edgeCase(name: string, ...definition: TestDefinition): void {
 }
 
 /**
- * Defines a suite's randomized test, which fuzzes the suite's calls and runs the stateful test in `play.ts`.
+ * Defines a suite's randomized test, which fuzzes the suite's calls.
  * Each call is compared with the reference solution. Call this after all other tests. It has a default hint.
  */
 export function defineRandomizedTest(options: TestOptions = {}): void {

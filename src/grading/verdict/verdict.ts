@@ -64,8 +64,6 @@ export interface Failure {
   readonly testMessage?: string;
   /** The name of the assertion or case that failed, such as `after a restart`. */
   readonly label?: string;
-  /** Sentences about the conditions in the exercise's `play.ts` that the result violates. */
-  readonly conditions?: readonly string[];
   /** What the test did before it failed, if it recorded that. */
   readonly steps?: readonly string[];
   /** The first few places in which the compared values differ. */

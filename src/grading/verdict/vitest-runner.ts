@@ -8,11 +8,10 @@ import { toError, toUncaughtError } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/on-uncaught-error.ts';
 import { detectTampering } from './detect-tampering.ts';
 import { differencesFromAssertionError, splitAssertionMessage } from './assertion-differences.ts';
-import { StatefulTestFailure } from '../differential/stateful-test.ts';
+import { FuzzFailure } from '../differential/fuzz-calls.ts';
 import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
 import { timeLimitsMs } from './time-limits.ts';
 import { installNondeterminismDetector, type NondeterministicCall } from './detect-nondeterminism.ts';
-import type { OriginalNameByMutatedName } from '../differential/shrink-call.ts';
 import type { FirstWrongCall, CallRecorder } from '../differential/call-recorder.ts';
 import { isUnfinished, takeUnfinished } from './unfinished.ts';
 
@@ -173,15 +172,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
       ...(reportedLine !== undefined && { reportedLine }),
       ...(nondeterministicCall && { nondeterministicCall }),
     };
-    if (error instanceof StatefulTestFailure) {
-      const { found, plainNames } = error;
-      if ('call' in found) return { ...known, wrongCall: await shrink(found, plainNames) };
-      return {
-        ...known,
-        ...lastSteps(found.steps),
-        compared: { differences: found.differences, more: found.more },
-      };
-    }
+    if (error instanceof FuzzFailure) return { ...known, wrongCall: await shrink(error) };
     // Such a test judges an outcome, and a solution can reach it with other calls than the reference solution's.
     const isOutcomeTest = error.name === 'AssertionError' && !splitAssertionMessage(error.message).matcher;
     if (tampered !== undefined || uncaught || isUnfinished() || isOutcomeTest || !last) return known;
@@ -198,12 +189,9 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
   }
 
   /** Shrinks a call of the randomized test. It yields regularly, so that the watchdog doesn't consider the thread blocked. */
-  async function shrink(
-    found: FirstWrongCall,
-    plainNames: OriginalNameByMutatedName,
-  ): Promise<FirstWrongCall> {
-    if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return found;
-    const steps = recorder.shrink(found, plainNames);
+  async function shrink({ wrongCall, plainNames }: FuzzFailure): Promise<FirstWrongCall> {
+    if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return wrongCall;
+    const steps = recorder.shrink(wrongCall, plainNames);
     try {
       return await withoutConsoleOutput(async () => {
         for (let count = 1; ; count++) {

@@ -54,7 +54,7 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
         `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
       );
     const loader = (id: string) => `() => import(${JSON.stringify(id)})`;
-    const { suite, references, play } = readSuite(exercise, course);
+    const { suite, references } = readSuite(exercise, course);
     const own = [exercise, ...transitiveExerciseDependencies(exercise, course)]
       .map(learnerPath)
       .filter(existsSync)
@@ -74,7 +74,6 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
   solution: ${loader(path)},
   restartedSolution: ${loader(isScenarioExercise(exercise) ? path : `${path}?restarted`)},
   references: [${references.map((_, index) => loader(referenceId(exercise, index, course))).join()}],
-  statefulTest: ${play === undefined ? 'undefined' : loader(exerciseFilePaths(exercise, course).play)},
   ...${JSON.stringify(code)},
 }, ${JSON.stringify(buggyStub)});
 ${names.map((name, index) => `const _${index} = watched.${name}; export { _${index} as ${name} };`).join('\n')}`;

@@ -12,7 +12,7 @@ import {
 } from '../compiler/loop-guard.ts';
 import { createCallRecorder } from '../differential/call-recorder.ts';
 import type { ExportedValues } from '../differential/oracle.ts';
-import { StatefulTestFailure } from '../differential/stateful-test.ts';
+import { FuzzFailure } from '../differential/fuzz-calls.ts';
 import { createSuiteContext, type ExerciseModuleLoaders } from '../sandbox/worker/suite-context.ts';
 import { failureFromTestResult } from '../verdict/build-verdict.ts';
 import { formatCall, formatHistory, formatTestFailure } from '../cli/format-failure.ts';
@@ -110,14 +110,10 @@ export default class ExerciseRunner extends TestRunner {
   #explain(test: Test, error: Error): void {
     const { last, steps } = this.#recorder;
     const path = relative(repoRoot, this.#path);
-    if (error instanceof StatefulTestFailure) {
-      const { found } = error;
+    if (error instanceof FuzzFailure) {
       const failure = failureFromTestResult(
         { name: error.name, message: error.message, stack: '' },
-        {
-          state: 'fail',
-          ...('call' in found ? { wrongCall: found } : { compared: found, steps: found.steps }),
-        },
+        { state: 'fail', wrongCall: error.wrongCall },
         readText(this.#path),
       );
       const [, ...lines] = formatTestFailure(test.name, failure, { path, columns: 100 });

@@ -5,11 +5,7 @@ import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
 import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
-import {
-  parseDependencySpecifier,
-  statefulTestPath,
-  referenceModulePath,
-} from '../../verdict/exercise-dependencies.ts';
+import { parseDependencySpecifier, referenceModulePath } from '../../verdict/exercise-dependencies.ts';
 import * as suite from '../../verdict/suite.ts';
 import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 import type { GradeJob } from './serve-job.ts';
@@ -42,12 +38,9 @@ export const grade: GradeJob = async (
       { length: referenceCount },
       (_, index) => () => modules.load(referenceModulePath(index)),
     ),
-    statefulTest: Object.hasOwn(program.modules, statefulTestPath)
-      ? () => modules.load(statefulTestPath)
-      : undefined,
     learnerCode: codeOf((path) => /\.(answer|part)\.js$/.test(path)),
     specificationCode: codeOf((path) => path === program.entry || path === referenceModulePath(0)),
-    solutionsCode: codeOf((path) => path !== program.entry && path !== statefulTestPath),
+    solutionsCode: codeOf((path) => path !== program.entry),
   });
   const modules: ReturnType<typeof createModuleLoader> = createModuleLoader(
     program,

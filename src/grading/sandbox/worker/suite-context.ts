@@ -2,11 +2,6 @@ import type { LoopGuard } from '../../compiler/loop-guard.ts';
 import { createCallRecorder, isRestartFunction } from '../../differential/call-recorder.ts';
 import { fuzzCalls } from '../../differential/fuzz-calls.ts';
 import type { ExportedValues } from '../../differential/oracle.ts';
-import {
-  recordReferenceCalls,
-  runStatefulTests,
-  type StatefulTest,
-} from '../../differential/stateful-test.ts';
 import { createInstanceConverter } from '../../verdict/instances-to-plain-data.ts';
 import { withoutConsoleOutput } from '../../verdict/vitest-runner.ts';
 
@@ -19,8 +14,6 @@ export interface ExerciseModuleLoaders {
   readonly restartedSolution: Load;
   /** The reference solution, then its variants. Empty for a scenario. */
   readonly references: readonly Load[];
-  /** The exercise's `play.ts`, if it has one. */
-  readonly statefulTest: Load | undefined;
   /** The text of the learner's solution and of the solutions that it imports. */
   readonly learnerCode: string;
   /** The text of the suite and the reference solution. */
@@ -38,14 +31,11 @@ export function createSuiteContext(guard: LoopGuard, modules: ExerciseModuleLoad
     guard,
     createInstanceConverter(modules.learnerCode, modules.specificationCode),
   );
-  const loadStatefulTest = async () =>
-    ((await modules.statefulTest?.())?.['play'] ?? {}) as StatefulTest<ExportedValues>;
   /** Loads the correct solutions lazily: only a failure and the randomized test need them. */
   const loadReferences = async () => {
     if (modules.references.length === 0 || recorder.canCompare) return;
     const [reference, ...variants] = await Promise.all(modules.references.map((load) => load()));
-    const { observables = {}, hasPureCallbacks = false } = await loadStatefulTest();
-    recorder.compareWith({ reference: reference!, variants, observables, hasPureCallbacks });
+    recorder.compareWith({ reference: reference!, variants });
   };
   const runRandomizedTest = async () => {
     await loadReferences();
@@ -55,16 +45,8 @@ export function createSuiteContext(guard: LoopGuard, modules: ExerciseModuleLoad
     if (Object.keys(exports).some(isRestartFunction))
       recorder.restartWith(await withoutConsoleOutput(modules.restartedSolution));
     const reference = await modules.references[0]!();
-    const context = { solution, reference, recorder, guard, pause };
-    const play = await loadStatefulTest();
-    await fuzzCalls({
-      ...context,
-      examples: recorder.examples,
-      searchesAllOrderings: play.searchesAllOrderings,
-      statefulCalls: await recordReferenceCalls(play, reference, context),
-      code: modules.solutionsCode,
-    });
-    if (play.begin) await runStatefulTests(play, context);
+    const { examples } = recorder;
+    await fuzzCalls({ solution, reference, recorder, guard, pause, examples, code: modules.solutionsCode });
   };
   return {
     recorder,
