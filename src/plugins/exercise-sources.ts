@@ -13,7 +13,6 @@ import {
   readReferenceSolution,
   readBlankStub,
   readStub,
-  readStubSource,
   readPageTitle,
 } from '../grading/cli/catalogue.ts';
 import { hashSources } from '../grading/cli/hash-sources.ts';
@@ -140,7 +139,7 @@ function suiteFingerprint(id: ExerciseId): string {
  */
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
   const { fallsBackToReference, try: example } = readExerciseMetadata(id, course);
-  const solution = withoutStubMarkers(readStubSource(id, course));
+  const solution = withoutStubMarkers(readReferenceSolution(id, course));
   const textsOfParts = (read: typeof readStub) =>
     Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, read(part, course)]));
   return {

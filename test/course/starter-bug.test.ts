@@ -32,6 +32,11 @@ describe('npm test', () => {
   });
   afterEach(() => rmSync(course, { recursive: true, force: true }));
 
+  it('says so if "start" names no mistake', async () => {
+    writeFileSync(`${course}/test/exercises/${id}/about.json`, '{ "start": "a-typo" }');
+    await expect(grade({}, course)).rejects.toThrow('is a-typo, which isn’t in mistakes.diff');
+  });
+
   it('succeeds on a fresh clone', async () => {
     const { code, scoreboard } = await grade({}, course);
     expect(code).toBe(0);

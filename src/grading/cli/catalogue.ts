@@ -119,7 +119,7 @@ export interface ExerciseMetadata extends Pick<CatalogueExercise, 'title' | 'sum
   readonly imports?: readonly string[];
   /** The exercises whose solutions it can import. */
   readonly dependencies?: readonly ExerciseId[];
-  /** The variant or mistake from which the stub is generated. The default is the reference solution. */
+  /** The entry of `mistakes.diff` that the starter code contains, for the learner to fix. */
   readonly start?: string;
   /** Whether an unsolved dependency falls back to its reference solution. */
   readonly fallsBackToReference?: boolean;
@@ -167,31 +167,18 @@ export function readStarterBug(exercise: ExerciseId, root: string): PatchedSolut
   if (start === undefined) return undefined;
   const solution = readReferenceSolution(exercise, root);
   const mistakes = readPatchedSolutions(exercise, root, 'mistakes.diff', 'caught by', solution);
-  return mistakes.find(({ name }) => name === start);
-}
-
-/**
- * The correct solution from which the stub is generated: the reference solution, or the variant that
- * `about.json` names.
- */
-export function readStubSource(exercise: ExerciseId, root: string): string {
-  const solution = readReferenceSolution(exercise, root);
-  const { start } = readExerciseMetadata(exercise, root);
-  if (start === undefined || readStarterBug(exercise, root)) return solution;
-  const variants = readPatchedSolutions(exercise, root, 'variants.diff', 'right because', solution);
-  const found = variants.find(({ name }) => name === start);
-  if (!found)
-    throw new Error(
-      `"start" in test/exercises/${exercise}/about.json is ${start}, which is in neither variants.diff nor mistakes.diff.`,
-    );
-  return found.text;
+  const found = mistakes.find(({ name }) => name === start);
+  if (found) return found;
+  throw new Error(
+    `"start" in test/exercises/${exercise}/about.json is ${start}, which isn’t in mistakes.diff. Name one of its entries.`,
+  );
 }
 
 /** The starter code with all of the learner's part left to do, even where the real one has a bug to fix. */
 export const readBlankStub = (exercise: ExerciseId, root: string): string =>
   isScenarioExercise(exercise)
     ? generateScenarioStub(readReferenceSolution(exercise, root))
-    : generateStub(readStubSource(exercise, root));
+    : generateStub(readReferenceSolution(exercise, root));
 
 /** Generates the starter code. It names its lesson, for learners who work in their own editor. */
 export function readStub(exercise: ExerciseId, root: string): string {
