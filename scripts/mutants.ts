@@ -34,10 +34,10 @@ const { ids, most } = parseCommandLine(command, () => {
 let mutantCount = 0;
 let killedCount = 0;
 for (const exercise of ids) {
-  const parts = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-      part,
-      readReferenceSolution(part, repoRoot),
+  const dependencies = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+      dependency,
+      readReferenceSolution(dependency, repoRoot),
     ]),
   );
   const known = readVariants(exercise, repoRoot);
@@ -50,7 +50,7 @@ for (const exercise of ids) {
     (_, index) => all[Math.floor(index * step)]!,
   );
   const graded = await gradeSubmissions(
-    chosen.map(({ text }) => ({ exercise, text, parts, checkTypes: false })),
+    chosen.map(({ text }) => ({ exercise, text, dependencies, checkTypes: false })),
   );
   const survivors = chosen.filter((_, index) => graded[index]!.verdict.outcome === 'solved');
   mutantCount += chosen.length;

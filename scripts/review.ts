@@ -142,13 +142,13 @@ function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string)
 async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
   const exercise = exerciseIdOfCard(id);
   const bug = readBuggySolutions(exercise, repoRoot).find(({ name }) => id === `${exercise}#${name}`)!;
-  const parts = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-      part,
-      readReferenceSolution(part, repoRoot),
+  const dependencies = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+      dependency,
+      readReferenceSolution(dependency, repoRoot),
     ]),
   );
-  const [graded] = await gradeSubmissions([{ exercise, text: bug.text, parts, checkTypes: false }]);
+  const [graded] = await gradeSubmissions([{ exercise, text: bug.text, dependencies, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};
   const format = { path: `exercises/${exercise}.ts`, columns: terminalWidth() };
   return failure && formatTestFailure(bug.caughtBy, failure, format).join('\n');

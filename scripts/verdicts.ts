@@ -34,10 +34,10 @@ const { ids, files } = parseCommandLine(command, () => {
 });
 
 for (const exercise of ids) {
-  const parts = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-      part,
-      readReferenceSolution(part, repoRoot),
+  const dependencies = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+      dependency,
+      readReferenceSolution(dependency, repoRoot),
     ]),
   );
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
@@ -49,7 +49,7 @@ for (const exercise of ids) {
           ...readBuggySolutions(exercise, repoRoot),
         ];
   const graded = await gradeSubmissions(
-    answers.map(({ text }) => ({ exercise, text, parts, checkTypes: false })),
+    answers.map(({ text }) => ({ exercise, text, dependencies, checkTypes: false })),
     repoRoot,
     { reuse: true },
   );

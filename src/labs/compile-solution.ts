@@ -27,7 +27,7 @@ const requiredExports: Readonly<Record<ExerciseId, readonly string[]>> = {
 export async function compileSolution(
   exercise: ExerciseId,
   text: string,
-  parts: DependencySources = {},
+  dependencies: DependencySources = {},
   mayImport: AllowedImports = allowedImportsOf(exercise, repoRoot),
 ): Promise<CompiledSolution> {
   const program = withTimeLimit(timeLimitsMs.compile, () => {
@@ -35,11 +35,11 @@ export async function compileSolution(
       exercise,
       text,
       { requiredExports: requiredExports[exercise]!, mayImport },
-      parts,
+      dependencies,
     );
     if (failure)
       throw new Error(`${failure.line === undefined ? '' : `Line ${failure.line}: `}${failure.message}`);
-    return compileSolutionProgram({ exercise, solution: text, parts }, { mayImport });
+    return compileSolutionProgram({ exercise, solution: text, dependencies }, { mayImport });
   });
   if (!program) throw new Error(compileTimeoutFailure.message);
   return { exercise, program, code: await buildSandboxCode('lab', 'src/labs/sandbox.entry.ts') };
@@ -55,9 +55,9 @@ export async function compileWithDependencies(
   exercise: ExerciseId,
   text: string,
 ): Promise<{ readonly answer: CompiledSolution; readonly why: readonly string[] }> {
-  const { parts, fallbacks } = await resolveDependenciesOnDisk(exercise, text);
+  const { dependencies, fallbacks } = await resolveDependenciesOnDisk(exercise, text);
   return {
-    answer: await compileSolution(exercise, text, parts),
+    answer: await compileSolution(exercise, text, dependencies),
     why: fallbacks.map(formatReferenceFallback),
   };
 }

@@ -31,13 +31,13 @@ const attacks = {
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
   const text = readReferenceSolution(exercise, repoRoot);
   expect(text).toContain(place);
-  const parts = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-      part,
-      readReferenceSolution(part, repoRoot),
+  const dependencies = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+      dependency,
+      readReferenceSolution(dependency, repoRoot),
     ]),
   );
-  const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), parts);
+  const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), dependencies);
   return dryRunSolution(answer, commands).then(String, ({ message }: Error) => message);
 }
 

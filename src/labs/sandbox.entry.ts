@@ -73,6 +73,6 @@ const silentConsole = new Proxy({} as Console, { get: () => () => {} });
 
 /** The line that threw, in the solution or in another solution that it imports. */
 function locationIn(stack = ''): string {
-  const [, file, kind, line] = /\/exercises\/([\w/-]+)\.(answer|part)\.js:(\d+)/.exec(stack) ?? [];
-  return line === undefined ? '' : `Line ${line}${kind === 'part' ? ` of ${file}` : ''}: `;
+  const [, file, kind, line] = /\/exercises\/([\w/-]+)\.(answer|dependency)\.js:(\d+)/.exec(stack) ?? [];
+  return line === undefined ? '' : `Line ${line}${kind === 'dependency' ? ` of ${file}` : ''}: `;
 }

@@ -106,7 +106,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
-      parts: dependencies,
+      dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
       ...headingAfter(lesson, id),
@@ -140,16 +140,18 @@ function suiteFingerprint(id: ExerciseId): string {
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
   const { fallsBackToReference, try: example } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readReferenceSolution(id, course));
-  const textsOfParts = (read: typeof readStub) =>
-    Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, read(part, course)]));
+  const textsOfDependencies = (read: typeof readStub) =>
+    Object.fromEntries(
+      transitiveExerciseDependencies(id, course).map((dependency) => [dependency, read(dependency, course)]),
+    );
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
     others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
-    parts: textsOfParts(readStub),
-    ...(fallsBackToReference && { references: textsOfParts(readReferenceSolution) }),
+    dependencies: textsOfDependencies(readStub),
+    ...(fallsBackToReference && { references: textsOfDependencies(readReferenceSolution) }),
     hints: readHints(id, course),
   };
 }

@@ -83,7 +83,7 @@ const exercise: ExercisePageData = {
   rules: [],
   hasSystem: false,
   hasOrders: false,
-  parts: [],
+  dependencies: [],
   tests: 20,
   minutes: 5,
   lesson: { title: 'Lesson', to: '/' },
@@ -147,10 +147,10 @@ async function generated(): Promise<Plugin> {
     ),
   );
   const files: LazyExerciseData = {
-    suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], parts: {} }, {}),
+    suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], dependencies: {} }, {}),
     solution: { code: '', changed: [] },
     others: [],
-    parts: {},
+    dependencies: {},
     hints: {},
   };
   return {

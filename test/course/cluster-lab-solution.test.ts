@@ -22,10 +22,15 @@ const scenario = parseScenario(
   systemFor({ system: 'raft', nodes: [] }),
 );
 
-const runSolution = (solution: string, until = 1_000, of: Scenario = scenario, parts: SolutionSources = {}) =>
+const runSolution = (
+  solution: string,
+  until = 1_000,
+  of: Scenario = scenario,
+  dependencies: SolutionSources = {},
+) =>
   new Promise<EngineRunProgress | EngineFailure>((resolve) => {
     const turns = { now: () => 0, schedule: () => () => {} };
-    const open = async () => ({ ...parts, [raftNodeExerciseId]: solution });
+    const open = async () => ({ ...dependencies, [raftNodeExerciseId]: solution });
     createLearnerRaftEngine(open, run, resolve, turns).runUntil(of, until);
   });
 
@@ -51,9 +56,9 @@ describe('the learner’s node in the cluster lab', () => {
       1_000,
       scenario,
       Object.fromEntries(
-        transitiveExerciseDependencies(raftNodeExerciseId, repoRoot).map((part) => [
-          part,
-          readReferenceSolution(part, repoRoot),
+        transitiveExerciseDependencies(raftNodeExerciseId, repoRoot).map((dependency) => [
+          dependency,
+          readReferenceSolution(dependency, repoRoot),
         ]),
       ),
     )) as EngineRunProgress;
@@ -83,10 +88,10 @@ describe('the learner’s node in the cluster lab', () => {
   it('uses the learner’s solutions to other exercises', async () => {
     const withPart = `import { generous } from '#exercise/raft/request-vote';
 ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
-    const part = 'export const generous = () => true;';
+    const dependency = 'export const generous = () => true;';
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
     const { judged } = (await runSolution(withPart, 1_000, split, {
-      'raft/request-vote': part,
+      'raft/request-vote': dependency,
     })) as EngineRunProgress;
     expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
     expect(await runSolution(withPart)).toMatchObject({
@@ -94,12 +99,12 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
     });
     const stored: SolutionSources = {
       [raftNodeExerciseId]: withPart,
-      'raft/request-vote': part,
+      'raft/request-vote': dependency,
       'raft/pre-vote': 'x',
     };
     expect(collectSolutions(raftNodeExerciseId, (exercise) => stored[exercise])).toEqual({
       [raftNodeExerciseId]: withPart,
-      'raft/request-vote': part,
+      'raft/request-vote': dependency,
     });
     expect(collectSolutions(raftNodeExerciseId, () => undefined)).toBeUndefined();
   });

@@ -29,7 +29,7 @@ const dependenciesWith = (overrides: Overrides) =>
 
 async function grade(overrides: Overrides = {}): Promise<Verdict> {
   const [graded] = await gradeSubmissions([
-    { exercise, text: importingSolution, parts: dependenciesWith(overrides) },
+    { exercise, text: importingSolution, dependencies: dependenciesWith(overrides) },
   ]);
   return graded!.verdict;
 }
@@ -111,8 +111,8 @@ export const invoice = (prices: readonly number[]): number =>
   const calculator = 'export const add = (a: number, b: number): number => a + b;';
 
   async function gradeOrder(overrides: Overrides = {}): Promise<Verdict> {
-    const parts = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...overrides };
-    const answer = { exercise: 'fixture/order', text: order, parts };
+    const dependencies = { 'fixture/invoice': invoice, 'fixture/calculator': calculator, ...overrides };
+    const answer = { exercise: 'fixture/order', text: order, dependencies };
     const [graded] = await gradeSubmissions([answer], `${repoRoot}/test/course/fixture`);
     return graded!.verdict;
   }
@@ -122,12 +122,12 @@ export const invoice = (prices: readonly number[]): number =>
   });
 
   it('has the types of its own dependencies', async () => {
-    const parts = {
+    const dependencies = {
       'fixture/invoice': `import { add } from '#exercise/fixture/calculator';
 export const invoice = ([one = 0, two = 0]: readonly number[]) => add(one, two);`,
       'fixture/calculator': 'export const add = (a: number, b: number): string => `${a + b}`;',
     };
-    expect((await gradeOrder(parts)).typeWarnings).toMatchObject([
+    expect((await gradeOrder(dependencies)).typeWarnings).toMatchObject([
       { line: 3, message: expect.stringContaining('is not assignable') },
     ]);
   });

@@ -42,7 +42,10 @@ const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises
 /** The reference solutions of the exercises that this one may import. */
 const dependencySolutions = (id: string) =>
   Object.fromEntries(
-    transitiveExerciseDependencies(id, repoRoot).map((part) => [part, readReferenceSolution(part, repoRoot)]),
+    transitiveExerciseDependencies(id, repoRoot).map((dependency) => [
+      dependency,
+      readReferenceSolution(dependency, repoRoot),
+    ]),
   );
 
 const testsNotInState = (verdict: Verdict, state: string) => [
@@ -66,7 +69,7 @@ describe.each(ids)('%s', (id) => {
   let gradedVariants: readonly GradedSubmission[];
 
   beforeAll(async () => {
-    const answer = { exercise: id, parts: dependencySolutions(id) };
+    const answer = { exercise: id, dependencies: dependencySolutions(id) };
     const submissions = [
       { ...answer, text: readStub(id, repoRoot) },
       { ...answer, text: solution },
@@ -216,14 +219,16 @@ describe.each(ids)('%s', (id) => {
 
 it('a solution may import only solutions to exercises that exist', () => {
   for (const id of ids)
-    for (const part of readExerciseMetadata(id, repoRoot).dependencies ?? [])
-      expect(ids, `"dependencies" in test/exercises/${id}/about.json`).toContain(part);
+    for (const dependency of readExerciseMetadata(id, repoRoot).dependencies ?? [])
+      expect(ids, `"dependencies" in test/exercises/${id}/about.json`).toContain(dependency);
 });
 
 it('no solution runs the bug in another exercise’s starter code', () => {
   for (const id of ids.filter((each) => !readExerciseMetadata(each, repoRoot).fallsBackToReference))
     expect(
-      transitiveExerciseDependencies(id, repoRoot).filter((part) => readStarterBug(part, repoRoot)),
+      transitiveExerciseDependencies(id, repoRoot).filter((dependency) =>
+        readStarterBug(dependency, repoRoot),
+      ),
       `These start with a bug, so write "fallsBackToReference": true in test/exercises/${id}/about.json`,
     ).toEqual([]);
 });

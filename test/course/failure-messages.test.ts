@@ -28,14 +28,14 @@ describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))(
           'src/grading/sandbox/worker/sandbox.entry.ts',
         ],
         async () => {
-          const parts = Object.fromEntries(
-            transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-              part,
-              readReferenceSolution(part, repoRoot),
+          const dependencies = Object.fromEntries(
+            transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+              dependency,
+              readReferenceSolution(dependency, repoRoot),
             ]),
           );
           const bugs = readBuggySolutions(exercise, repoRoot).slice(0, bugsPerExercise);
-          const submissions = bugs.map(({ text }) => ({ exercise, text, parts, checkTypes: false }));
+          const submissions = bugs.map(({ text }) => ({ exercise, text, dependencies, checkTypes: false }));
           const graded = await gradeSubmissions(submissions, repoRoot, { reuse: true });
           const names = readTests(exercise, repoRoot).map(({ name }) => name);
           graded.forEach(({ verdict }, index) => {

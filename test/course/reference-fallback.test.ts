@@ -12,15 +12,15 @@ import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
 
 const course = `${repoRoot}/test/course/fixture`;
 
-const gradeBill = async (text: string, parts: DependencySources) => {
-  const [graded] = await gradeSubmissions([{ exercise: fallbackExercise, text, parts }], course);
+const gradeBill = async (text: string, dependencies: DependencySources) => {
+  const [graded] = await gradeSubmissions([{ exercise: fallbackExercise, text, dependencies }], course);
   return graded!.verdict;
 };
 
 it.each(fallbackCases)(
   'an exercise with reference fallback is solved with $name',
-  async ({ parts, fallbacks }) => {
-    const verdict = await gradeBill(readReferenceSolution(fallbackExercise, course), parts);
+  async ({ dependencies, fallbacks }) => {
+    const verdict = await gradeBill(readReferenceSolution(fallbackExercise, course), dependencies);
     expect(verdict).toMatchObject({ outcome: 'solved', passed: 1 });
     expect(verdict.fallbacks ?? []).toEqual(fallbacks);
   },
@@ -35,9 +35,9 @@ it('an exercise with reference fallback does not depend on itself', () => {
   for (const id of exerciseIds(repoRoot).filter(
     (id) => readExerciseMetadata(id, repoRoot).fallsBackToReference,
   ))
-    for (const part of transitiveExerciseDependencies(id, repoRoot))
+    for (const dependency of transitiveExerciseDependencies(id, repoRoot))
       expect(
-        transitiveExerciseDependencies(part, repoRoot),
-        `"dependencies" in test/exercises/${part}/about.json`,
+        transitiveExerciseDependencies(dependency, repoRoot),
+        `"dependencies" in test/exercises/${dependency}/about.json`,
       ).not.toContain(id);
 });

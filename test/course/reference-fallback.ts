@@ -19,7 +19,7 @@ const priceFallback = (why: string): readonly ReferenceFallback[] => [
 
 interface FallbackCase {
   readonly name: string;
-  readonly parts: DependencySources;
+  readonly dependencies: DependencySources;
   /** The dependencies that the grader is expected to replace with their reference solutions. */
   readonly fallbacks: readonly ReferenceFallback[];
 }
@@ -29,40 +29,46 @@ interface FallbackCase {
  * way.
  */
 export const fallbackCases: readonly FallbackCase[] = [
-  { name: 'solved dependencies', parts: solvedDependencies, fallbacks: [] },
+  { name: 'solved dependencies', dependencies: solvedDependencies, fallbacks: [] },
   {
     name: 'missing dependencies',
-    parts: {},
+    dependencies: {},
     fallbacks: [...priceFallback('is not finished'), { exercise: 'fixture/rate', reason: 'is not finished' }],
   },
   {
     name: 'a dependency that fails a test',
-    parts: { ...solvedDependencies, 'fixture/price': price.replace('net +', '1 + net +') },
+    dependencies: { ...solvedDependencies, 'fixture/price': price.replace('net +', '1 + net +') },
     fallbacks: priceFallback('passes 0 of its 2 tests'),
   },
   {
     name: 'a dependency that does not compile',
-    parts: { ...solvedDependencies, 'fixture/price': price.replace('net +', 'net + +;') },
+    dependencies: { ...solvedDependencies, 'fixture/price': price.replace('net +', 'net + +;') },
     fallbacks: priceFallback('does not compile (line 3)'),
   },
   {
     name: 'a dependency with a type error that no test notices',
-    parts: { ...solvedDependencies, 'fixture/price': `${price}export const tax: string = rate(100);\n` },
+    dependencies: {
+      ...solvedDependencies,
+      'fixture/price': `${price}export const tax: string = rate(100);\n`,
+    },
     fallbacks: [],
   },
   {
     name: 'a dependency that never ends',
-    parts: { ...solvedDependencies, 'fixture/price': price.replace('net + rate(net)', '{ for (;;) {} }') },
+    dependencies: {
+      ...solvedDependencies,
+      'fixture/price': price.replace('net + rate(net)', '{ for (;;) {} }'),
+    },
     fallbacks: priceFallback('has an infinite loop (line 3)'),
   },
   {
     name: 'a dependency that throws',
-    parts: { ...solvedDependencies, 'fixture/price': `${price}throw new Error('no');\n` },
+    dependencies: { ...solvedDependencies, 'fixture/price': `${price}throw new Error('no');\n` },
     fallbacks: priceFallback('throws while loading (line 4)'),
   },
   {
     name: 'a wrong dependency of a correct dependency',
-    parts: {
+    dependencies: {
       'fixture/price': price.replace('rate(net)', 'net / 10'),
       'fixture/rate': rate.replace('10', '9'),
     },

@@ -7,16 +7,16 @@ import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';
 const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === 'reads-without-the-log')!;
-const parts = Object.fromEntries(
-  transitiveExerciseDependencies(exercise, repoRoot).map((part) => [
-    part,
-    readReferenceSolution(part, repoRoot),
+const dependencies = Object.fromEntries(
+  transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
+    dependency,
+    readReferenceSolution(dependency, repoRoot),
   ]),
 );
 
 it('--seed runs only that seed, and reports it', async () => {
-  const [allSeeds] = await gradeSubmissions([{ exercise, text, parts }]);
-  const [oneSeed] = await gradeSubmissions([{ exercise, text, parts, seed: 7 }]);
+  const [allSeeds] = await gradeSubmissions([{ exercise, text, dependencies }]);
+  const [oneSeed] = await gradeSubmissions([{ exercise, text, dependencies, seed: 7 }]);
   const failureMessageOf = (graded: typeof oneSeed) =>
     graded!.verdict.tests.find(({ state }) => state === 'failed')!.failure!.testMessage;
   expect(failureMessageOf(allSeeds)).toMatch(/^A client received .+ With seed 1: /);
@@ -34,7 +34,7 @@ it('the link to a failed run is not truncated, even in a long report', async () 
       server.commitIndex = Math.max(server.commitIndex, stored.sort((a, b) => b - a)[stored.length >> 1]!);
     },`,
   );
-  const [graded] = await gradeSubmissions([{ exercise, text: long, parts, seed: 1 }]);
+  const [graded] = await gradeSubmissions([{ exercise, text: long, dependencies, seed: 1 }]);
   const { testMessage: message = '' } = graded!.verdict.tests.find(
     ({ state }) => state === 'failed',
   )!.failure!;

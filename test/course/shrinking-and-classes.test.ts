@@ -7,7 +7,7 @@ import { randomizedTest } from '../../src/grading/verdict/test-meta.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 async function grade(exercise: string, text: string, course = repoRoot) {
-  const [graded] = await gradeSubmissions([{ exercise, text, parts: {}, checkTypes: false }], course, {
+  const [graded] = await gradeSubmissions([{ exercise, text, dependencies: {}, checkTypes: false }], course, {
     reuse: true,
   });
   const { outcome, tests } = graded!.verdict;

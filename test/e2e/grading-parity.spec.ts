@@ -82,7 +82,7 @@ async function bundleGrader(): Promise<Record<string, string>> {
         const language = createLanguageClient(() => new Worker('/language.js'));
         const grade = (request) => {
           const path = solutionPathInEditor(request.exercise);
-          const files = { ...dependencySourcesByPath(request.parts), [path]: request.solution };
+          const files = { ...dependencySourcesByPath(request.dependencies), [path]: request.solution };
           const types = isScenarioExercise(request.exercise)
             ? Promise.resolve({ [path]: [] })
             : language.request('diagnose', { files });
@@ -90,9 +90,9 @@ async function bundleGrader(): Promise<Record<string, string>> {
           return { verdict: Promise.all([verdict, types]).then(([tested, found]) => withTypeWarnings(tested, found[path])), stop };
         };
         const cache = { readPlain: () => null, writePlain() {} };
-        window.gradeSubmission = ({ files, parts, ...request }) => {
+        window.gradeSubmission = ({ files, dependencies, ...request }) => {
           const grader = { grade, load: async (exercise) => files[exercise], cache };
-          return gradeWithDependencies(request, files[request.exercise], parts, grader).verdict;
+          return gradeWithDependencies(request, files[request.exercise], dependencies, grader).verdict;
         };`,
       resolveDir: repoRoot,
       loader: 'ts',
@@ -108,7 +108,7 @@ interface Submission {
   readonly exercise: ExerciseId;
   readonly solution: string;
   /** The learner's solutions to the exercises that this one imports. */
-  readonly parts: DependencySources;
+  readonly dependencies: DependencySources;
   /** What the page loads for this exercise and for those that it imports. */
   readonly files: Readonly<Record<ExerciseId, Partial<LazyExerciseData>>>;
   readonly seed?: number;
@@ -148,12 +148,12 @@ for (const exercise of ids) {
       // determinism.spec.ts compares whole runs with many seeds.
       const seed = /\bseeds\b/.test(readText(exerciseFilePaths(exercise, repoRoot).suite)) ? 1 : undefined;
       const inNode = await gradeSubmissions(
-        texts.map((text) => ({ exercise, text, parts: {}, seed })),
+        texts.map((text) => ({ exercise, text, dependencies: {}, seed })),
         repoRoot,
         { reuse: true },
       );
       const verdicts = await Promise.all(
-        texts.map((solution) => gradeIn(gradingPage, { exercise, solution, parts: {}, files, seed })),
+        texts.map((solution) => gradeIn(gradingPage, { exercise, solution, dependencies: {}, files, seed })),
       );
       expect(verdicts).toEqual(inNode.map(({ verdict }) => verdict));
     },
@@ -165,11 +165,15 @@ const fixture = `${repoRoot}/test/course/fixture`;
 test('an exercise that imports other solutions gets the same verdict as in Node', async ({ gradingPage }) => {
   const solution = readReferenceSolution(fallbackExercise, fixture);
   const files = filesFor(fallbackExercise, fixture);
-  for (const { name, parts } of fallbackCases) {
-    const [inNode] = await gradeSubmissions([{ exercise: fallbackExercise, text: solution, parts }], fixture);
-    expect(await gradeIn(gradingPage, { exercise: fallbackExercise, solution, parts, files }), name).toEqual(
-      inNode!.verdict,
+  for (const { name, dependencies } of fallbackCases) {
+    const [inNode] = await gradeSubmissions(
+      [{ exercise: fallbackExercise, text: solution, dependencies }],
+      fixture,
     );
+    expect(
+      await gradeIn(gradingPage, { exercise: fallbackExercise, solution, dependencies, files }),
+      name,
+    ).toEqual(inNode!.verdict);
   }
 });
 
@@ -179,7 +183,9 @@ test('a suite with fakes and crashes gives the same verdicts as in Node', async 
   const files = filesFor(exercise, fixture);
   for (const solution of [stub, fixed, fixed.replace('await this.store.insert', 'this.store.insert')]) {
     const [inNode] = await gradeSubmissions([{ exercise, text: solution }], fixture);
-    expect(await gradeIn(gradingPage, { exercise, solution, parts: {}, files })).toEqual(inNode!.verdict);
+    expect(await gradeIn(gradingPage, { exercise, solution, dependencies: {}, files })).toEqual(
+      inNode!.verdict,
+    );
   }
 });
 
@@ -206,7 +212,7 @@ test('invalid code gets the same verdict as in Node, and leaves the page working
   const queue = badSubmissions.entries();
   const gradeRemaining = async () => {
     for (const [index, { name, answer: solution }] of queue) {
-      const verdict = await gradeIn(gradingPage, { exercise, solution, parts: {}, files });
+      const verdict = await gradeIn(gradingPage, { exercise, solution, dependencies: {}, files });
       expect(withoutRandomValues(verdict), name).toEqual(withoutRandomValues(inNode[index]!.verdict));
       expect(await gradingPage.title(), name).toBe('parity');
     }

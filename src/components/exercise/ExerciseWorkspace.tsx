@@ -98,7 +98,7 @@ const FileSyncStatus =
  * its result is below the editor. A narrow window shows one column at a time.
  */
 export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) {
-  const { id, title, blanks, lesson, place, parts } = exercise;
+  const { id, title, blanks, lesson, place, dependencies } = exercise;
   const path = useActivePath();
   const coreStep = useNextCoreStep();
   const next = path === 'core' && coreStep ? { title: coreStep.title, to: coreStep.path } : exercise.next;
@@ -211,7 +211,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
   const openLab = useOpenHuntInLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
   const editing = useShouldLoadEditor(isHydrated && saved.draft !== undefined, isChecking);
-  const importable = useImportableFiles(id, isHydrated && parts.length > 0, verdict?.fallbacks);
+  const importable = useImportableFiles(id, isHydrated && dependencies.length > 0, verdict?.fallbacks);
   const { line, failure } = feedback;
   const message = (failure && describeError(failure)) || feedback.title;
   const found = useMemo(

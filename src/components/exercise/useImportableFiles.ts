@@ -25,14 +25,14 @@ export function useImportableFiles(
     if (!isEnabled) return;
     // If this fails, the check loads it again and reports the problem.
     loadExercise(id).then(
-      ({ parts, references = {} }) => setCourseFiles({ stubs: parts, references }),
+      ({ dependencies, references = {} }) => setCourseFiles({ stubs: dependencies, references }),
       () => {},
     );
   }, [id, isEnabled]);
   const saved = useSavedSolutions(useCallback(() => savedDependencies(stubs), [stubs]));
   return useCallback(() => {
-    const fromReference = fallbacks.flatMap(({ exercise: part }) =>
-      references[part] === undefined ? [] : [[part, references[part]]],
+    const fromReference = fallbacks.flatMap(({ exercise: dependency }) =>
+      references[dependency] === undefined ? [] : [[dependency, references[dependency]]],
     );
     return dependencySourcesByPath({ ...stubs, ...saved, ...Object.fromEntries(fromReference) });
   }, [stubs, saved, references, fallbacks]);

@@ -27,7 +27,7 @@ export function useLiveVerdict(
     let isCanceled = false;
     const run = async () => {
       const files = await loadExercise(id);
-      const dependencies = await savedDependencies(files.parts);
+      const dependencies = await savedDependencies(files.dependencies);
       if (isCanceled) return;
       const { verdict, stop } = gradeWithDependencies(
         { exercise: id, solution: text },

@@ -56,7 +56,7 @@ export function useSolutionCheck(
 
   const grade = useCallback(
     async (files: LazyExerciseData) => {
-      const dependencies = await savedDependencies(files.parts).catch(() => undefined);
+      const dependencies = await savedDependencies(files.dependencies).catch(() => undefined);
       if (!dependencies) {
         setIsChecking(false);
         return setNotice(testsLoadFailedMessage);

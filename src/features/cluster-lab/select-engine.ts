@@ -41,5 +41,8 @@ export function selectEngineFactory(
 async function withDependencies(solutions: SolutionSources): Promise<SolutionSources> {
   const node = solutions[raftNodeExerciseId]!;
   if (!node.includes('#exercise/')) return solutions;
-  return { ...(await resolveSavedDependencies(raftNodeExerciseId, node)).parts, [raftNodeExerciseId]: node };
+  return {
+    ...(await resolveSavedDependencies(raftNodeExerciseId, node)).dependencies,
+    [raftNodeExerciseId]: node,
+  };
 }

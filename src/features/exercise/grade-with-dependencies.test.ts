@@ -5,13 +5,13 @@ import { gradeWithDependencies } from './grade-with-dependencies.ts';
 import type { LazyExerciseData } from './load-exercise.ts';
 
 const bank = "import { book } from '#exercise/bank/book';";
-const filesOf = (parts: LazyExerciseData['parts']): LazyExerciseData => ({
+const filesOf = (dependencies: LazyExerciseData['dependencies']): LazyExerciseData => ({
   suite: { requiredExports: [], mayImport: {}, modules: {}, referenceCount: 0 },
   solution: { code: '', changed: [] },
   others: [],
   hints: {},
-  parts,
-  references: parts,
+  dependencies,
+  references: dependencies,
 });
 
 /** A fake grader with a cache. Every solution passes unless it contains "wrong". */

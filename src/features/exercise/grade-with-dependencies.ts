@@ -28,18 +28,18 @@ export interface BrowserGrader {
  * @returns a verdict that rejects if something fails to load
  */
 export function gradeWithDependencies(
-  request: Omit<GradeRequest, 'suite' | 'parts'>,
+  request: Omit<GradeRequest, 'suite' | 'dependencies'>,
   files: LazyExerciseData,
   own: DependencySources,
   grader: BrowserGrader,
 ): GradeHandle {
   const { suite, references } = files;
-  if (!references) return grader.grade({ ...request, suite, parts: own });
+  if (!references) return grader.grade({ ...request, suite, dependencies: own });
   const sequence = new GradingSequence();
   const started = resolveDependenciesInBrowser(request.solution, files, own, grader, sequence).then(
-    ({ parts, fallbacks }) => ({
+    ({ dependencies, fallbacks }) => ({
       fallbacks: sequence.isStopped ? [] : fallbacks,
-      grading: sequence.start(grader.grade({ ...request, suite, parts })),
+      grading: sequence.start(grader.grade({ ...request, suite, dependencies })),
     }),
   );
   const verdict = started.then(async ({ grading, fallbacks }) =>
@@ -54,20 +54,22 @@ export function gradeWithDependencies(
  */
 export function resolveDependenciesInBrowser(
   answer: string,
-  { parts: stubs, references = {} }: LazyExerciseData,
+  { dependencies: stubs, references = {} }: LazyExerciseData,
   own: DependencySources,
   grader: BrowserGrader,
   sequence = new GradingSequence(),
 ): Promise<ResolvedDependencies> {
-  const judge = async (part: ExerciseId, solution: string): Promise<string | undefined> => {
-    const files = await grader.load(part);
-    const parts = Object.fromEntries(Object.keys(files.parts).map((each) => [each, own[each] ?? '']));
-    const name = `dependency:${part}`;
-    const key = `${hash32(JSON.stringify([solution, parts, files.suite]))} `;
+  const judge = async (dependency: ExerciseId, solution: string): Promise<string | undefined> => {
+    const files = await grader.load(dependency);
+    const dependencies = Object.fromEntries(
+      Object.keys(files.dependencies).map((each) => [each, own[each] ?? '']),
+    );
+    const name = `dependency:${dependency}`;
+    const key = `${hash32(JSON.stringify([solution, dependencies, files.suite]))} `;
     const cached = grader.cache.readPlain(name);
     if (cached?.startsWith(key)) return cached.slice(key.length) || undefined;
-    const request = { exercise: part, solution };
-    const grading = sequence.start(gradeWithDependencies(request, files, parts, grader));
+    const request = { exercise: dependency, solution };
+    const grading = sequence.start(gradeWithDependencies(request, files, dependencies, grader));
     const verdict = await grading.verdict;
     const problem = unsolvedReason(verdict);
     if (!sequence.isStopped && isVerdictReproducible(verdict))

@@ -47,7 +47,7 @@ export interface ExercisePageData extends ExerciseCardData {
   /** The initial call in the call playground. */
   readonly example?: string;
   /** The exercises whose solutions this one can import. */
-  readonly parts: readonly ExerciseId[];
+  readonly dependencies: readonly ExerciseId[];
   readonly lesson: PageLink;
   /** The exercise's number within the lesson, from 1, and how many there are. */
   readonly place: readonly [nth: number, of: number];

@@ -20,7 +20,7 @@ export async function resolveSavedDependencies(
   return resolveDependenciesInBrowser(
     solution,
     files,
-    await savedDependencies(files.parts),
+    await savedDependencies(files.dependencies),
     createBrowserGrader(),
   );
 }
@@ -36,13 +36,15 @@ export async function solutionsForSimulation(
   also: readonly ExerciseId[] = [],
   text: string,
 ): Promise<SolutionSources> {
-  const parts = text.includes('#exercise/') ? (await resolveSavedDependencies(exercise, text)).parts : {};
+  const dependencies = text.includes('#exercise/')
+    ? (await resolveSavedDependencies(exercise, text)).dependencies
+    : {};
   // A bug in another exercise's code would be blamed on this exercise's solution.
   const solved = also.filter((other) => progressReader().readVerdict(other)?.outcome === 'solved');
   const saved = await Promise.all(solved.map(savedSolutionWithImports));
   return {
     ...Object.assign({}, ...saved),
-    ...parts,
+    ...dependencies,
     [exercise]: text,
   };
 }

@@ -105,7 +105,7 @@ export const allowedImportsOf = (exercise: ExerciseId, root: string): AllowedImp
 export function transitiveExerciseDependencies(exercise: ExerciseId, root: string): readonly ExerciseId[] {
   const found = new Set([exercise]);
   for (const each of found)
-    for (const part of readExerciseMetadata(each, root).dependencies ?? []) found.add(part);
+    for (const dependency of readExerciseMetadata(each, root).dependencies ?? []) found.add(dependency);
   return [...found].slice(1);
 }
 

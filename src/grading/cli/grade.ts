@@ -41,12 +41,12 @@ export type Submission = {
       /** Absolute path of the file to grade. */
       readonly path: string;
       /** The folder that contains its dependencies. The default is the learner's `exercises/`. */
-      readonly partsIn?: string;
+      readonly dependenciesIn?: string;
     }
   | {
       readonly text: string;
       /** The source code of its dependencies. The default is the learner's files. */
-      readonly parts?: DependencySources;
+      readonly dependencies?: DependencySources;
     }
 );
 
@@ -147,16 +147,17 @@ async function requestFor(
 ): Promise<{ readonly request: GradingInputs; readonly fallbacks: ResolvedDependencies['fallbacks'] }> {
   const { exercise, seed, checkTypes = true } = submission;
   const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
-  const own = ('parts' in submission && submission.parts) || readDependencies(submission, course);
-  const { parts, fallbacks } = readExerciseMetadata(exercise, course).fallsBackToReference
+  const own =
+    ('dependencies' in submission && submission.dependencies) || readDependencies(submission, course);
+  const { dependencies, fallbacks } = readExerciseMetadata(exercise, course).fallsBackToReference
     ? await chooseDependencySources(text, candidatesFor(exercise, own, course, grade))
-    : { parts: own, fallbacks: [] };
+    : { dependencies: own, fallbacks: [] };
   const request: GradingInputs = {
     exercise,
     seed,
     checkTypes,
     solution: text,
-    parts,
+    dependencies,
     suite: readSuite(exercise, course),
     imports: allowedImportsOf(exercise, course),
   };
@@ -169,25 +170,31 @@ function candidatesFor(
   course: string,
   grade: (submission: Submission) => Promise<Verdict>,
 ): DependencyCandidates {
-  const sourcesFor = (id: ExerciseId, textOf: (part: ExerciseId) => string): DependencySources =>
-    Object.fromEntries(transitiveExerciseDependencies(id, course).map((part) => [part, textOf(part)]));
+  const sourcesFor = (id: ExerciseId, textOf: (dependency: ExerciseId) => string): DependencySources =>
+    Object.fromEntries(
+      transitiveExerciseDependencies(id, course).map((dependency) => [dependency, textOf(dependency)]),
+    );
   return {
     own,
-    stubs: sourcesFor(exercise, (part) => readStub(part, course)),
-    references: sourcesFor(exercise, (part) => readReferenceSolution(part, course)),
-    judge: async (part, text) =>
+    stubs: sourcesFor(exercise, (dependency) => readStub(dependency, course)),
+    references: sourcesFor(exercise, (dependency) => readReferenceSolution(dependency, course)),
+    judge: async (dependency, text) =>
       unsolvedReason(
-        await grade({ exercise: part, text, parts: sourcesFor(part, (each) => own[each] ?? '') }),
+        await grade({
+          exercise: dependency,
+          text,
+          dependencies: sourcesFor(dependency, (each) => own[each] ?? ''),
+        }),
       ),
   };
 }
 
 function readDependencies(submission: Submission, course: string): DependencySources {
-  const folder = ('partsIn' in submission && submission.partsIn) || `${course}/exercises`;
+  const folder = ('dependenciesIn' in submission && submission.dependenciesIn) || `${course}/exercises`;
   return Object.fromEntries(
-    transitiveExerciseDependencies(submission.exercise, course).map((part) => [
-      part,
-      readOrEmpty(`${folder}/${part}.ts`),
+    transitiveExerciseDependencies(submission.exercise, course).map((dependency) => [
+      dependency,
+      readOrEmpty(`${folder}/${dependency}.ts`),
     ]),
   );
 }
@@ -206,10 +213,10 @@ async function gradeInSandbox(
   suite: CompiledSuite,
   workers: WorkerPool,
 ): Promise<Verdict> {
-  const { exercise, solution, parts, seed, checkTypes } = request;
+  const { exercise, solution, dependencies, seed, checkTypes } = request;
   const events: TestEvent[] = [];
   let rejected: Verdict | undefined;
-  const run = workers.work({ type: 'grade', exercise, solution, parts, suite, seed }, (message) => {
+  const run = workers.work({ type: 'grade', exercise, solution, dependencies, suite, seed }, (message) => {
     if (message.type === 'test-event') events.push(message.entry);
     if (message.type === 'console') events.push(toPrintedEvent(message));
     if (message.type === 'rejected' || message.type === 'failed')
@@ -231,10 +238,10 @@ async function gradeInSandbox(
 async function typeProblems({
   exercise,
   solution,
-  parts,
+  dependencies,
 }: GradingInputs): Promise<readonly TypeProblem[] | undefined> {
   if (isScenarioExercise(exercise)) return [];
   const path = solutionPathInEditor(exercise);
   const diagnose = await loadTypeChecker();
-  return diagnose({ ...dependencySourcesByPath(parts), [path]: solution }, path);
+  return diagnose({ ...dependencySourcesByPath(dependencies), [path]: solution }, path);
 }

@@ -15,11 +15,11 @@ export function readSuite(exercise: ExerciseId, root: string): SuiteFiles {
     references: isCompared
       ? [readReferenceSolution(exercise, root), ...readVariants(exercise, root).map(({ text }) => text)]
       : [],
-    parts: isCompared
+    dependencies: isCompared
       ? Object.fromEntries(
-          transitiveExerciseDependencies(exercise, root).map((part) => [
-            part,
-            readReferenceSolution(part, root),
+          transitiveExerciseDependencies(exercise, root).map((dependency) => [
+            dependency,
+            readReferenceSolution(dependency, root),
           ]),
         )
       : {},

@@ -9,13 +9,12 @@ import type { AllowedImports, DependencySources } from '../verdict/exercise-depe
 import type { SuiteFiles } from '../sandbox/compile-job.ts';
 
 /**
- * All inputs that determine a verdict. `solution` is the learner's source code, and `parts` are its
- * dependencies.
+ * All inputs that determine a verdict. `solution` is the learner's source code.
  */
 export interface GradingInputs {
   readonly exercise: ExerciseId;
   readonly solution: string;
-  readonly parts: DependencySources;
+  readonly dependencies: DependencySources;
   readonly suite: SuiteFiles;
   readonly imports: AllowedImports;
   readonly seed?: number;
@@ -44,7 +43,7 @@ export function createVerdictStore(): VerdictStore {
   };
   return {
     keyOf(request) {
-      const texts = [request.suite.suite, request.solution, ...Object.values(request.parts)];
+      const texts = [request.suite.suite, request.solution, ...Object.values(request.dependencies)];
       return createHash('sha256')
         .update(codeOf(courseModulesIn(texts.join('\n'))))
         .update(JSON.stringify(request))

@@ -38,7 +38,7 @@ export function prepareJob(job: SandboxJob): PreparedJob {
       const { files, entry } = job;
       return { job: { type: 'run', files, program: compileProgram(files, entry) } };
     }
-    const failure = findStaticFailure(job.exercise, job.solution, job.suite, job.parts);
+    const failure = findStaticFailure(job.exercise, job.solution, job.suite, job.dependencies);
     if (failure) return { response: { type: 'rejected', failure } };
     const { exercise, suite, seed } = job;
     return {
@@ -70,13 +70,13 @@ export interface SuiteFiles {
   /** The reference solution, then its variants. Empty for a scenario. */
   readonly references: readonly string[];
   /** The reference solutions of the exercise's dependencies. */
-  readonly parts: DependencySources;
+  readonly dependencies: DependencySources;
 }
 
 /** @throws CompileError */
 export function compileSuite(
   exercise: ExerciseId,
-  { suite, references, parts }: SuiteFiles,
+  { suite, references, dependencies }: SuiteFiles,
   mayImport: AllowedImports,
 ): CompiledSuite {
   const resolve = (specifier: string) =>
@@ -89,7 +89,7 @@ export function compileSuite(
   for (const [index, text] of references.entries()) {
     const path = referenceModulePath(index);
     modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);
-    addDependencies(modules, modules[path], parts, { mayImport });
+    addDependencies(modules, modules[path], dependencies, { mayImport });
   }
   return { ...moduleContractOf(exercise, suite, mayImport), modules, referenceCount: references.length };
 }
@@ -109,14 +109,14 @@ function gradingProgram(request: GradeRequest): CompiledProgram {
  * @throws CompileError
  */
 export function compileSolutionProgram(
-  { exercise, solution, parts = {} }: Pick<GradeRequest, 'exercise' | 'solution' | 'parts'>,
+  { exercise, solution, dependencies = {} }: Pick<GradeRequest, 'exercise' | 'solution' | 'dependencies'>,
   contract: Pick<ModuleContract, 'mayImport'>,
 ): CompiledProgram {
   const entry = compiledSolutionPath(exercise);
   if (isScenarioExercise(exercise)) return { entry, modules: { [entry]: textModule(solution) } };
   const compiled = compileModule(solution, entry, createResolver(exercise, contract));
   const modules = { [entry]: compiled };
-  addDependencies(modules, compiled, parts, contract);
+  addDependencies(modules, compiled, dependencies, contract);
   return { entry, modules };
 }
 
@@ -129,28 +129,29 @@ const textModule = (text: string): ProgramModule => ({
 function addDependencies(
   modules: Record<string, ProgramModule>,
   importer: ProgramModule,
-  parts: DependencySources,
+  dependencies: DependencySources,
   contract: Pick<ModuleContract, 'mayImport'>,
 ): void {
-  for (const part of Object.keys(importer.imports).flatMap(
+  for (const dependency of Object.keys(importer.imports).flatMap(
     (specifier) => parseDependencySpecifier(specifier) ?? [],
   )) {
-    const path = compiledDependencyPath(part);
+    const path = compiledDependencyPath(dependency);
     if (Object.hasOwn(modules, path)) continue;
-    const resolve = createResolver(part, contract);
+    const resolve = createResolver(dependency, contract);
     modules[path] = compileModule(
-      parts[part]!,
+      dependencies[dependency]!,
       path,
-      (specifier) => (specifier === '#course/unfinished' ? unfinishedModulePath(part) : resolve(specifier)),
+      (specifier) =>
+        specifier === '#course/unfinished' ? unfinishedModulePath(dependency) : resolve(specifier),
       { isDependency: true },
     );
-    modules[unfinishedModulePath(part)] = compileModule(
-      unfinishedModuleSource(part),
-      unfinishedModulePath(part),
+    modules[unfinishedModulePath(dependency)] = compileModule(
+      unfinishedModuleSource(dependency),
+      unfinishedModulePath(dependency),
       (specifier) => specifier,
       { guarded: false },
     );
-    addDependencies(modules, modules[path], parts, contract);
+    addDependencies(modules, modules[path], dependencies, contract);
   }
 }
 
@@ -159,7 +160,7 @@ function createResolver(exercise: ExerciseId, { mayImport }: Pick<ModuleContract
   const allowed = allowedModules(mayImport[exercise] ?? []);
   return (specifier: string) => {
     if (!allowed.includes(specifier)) return undefined;
-    const part = parseDependencySpecifier(specifier);
-    return part === undefined ? specifier : compiledDependencyPath(part);
+    const dependency = parseDependencySpecifier(specifier);
+    return dependency === undefined ? specifier : compiledDependencyPath(dependency);
   };
 }

@@ -64,7 +64,7 @@ export interface GradeRequest {
   /** The source code of the learner's solution. */
   readonly solution: string;
   /** The source code of the solution's dependencies. */
-  readonly parts?: DependencySources;
+  readonly dependencies?: DependencySources;
   readonly suite: CompiledSuite;
   /** Runs randomized tests with only this seed. */
   readonly seed?: number;

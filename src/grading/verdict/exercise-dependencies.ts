@@ -2,8 +2,7 @@ import type { ExerciseId } from './verdict.ts';
 
 /**
  * The source code of solutions to other exercises that a solution can import, by exercise ID: `import {
- * isUpToDate } from '#exercise/raft/request-vote'`. A dependency can have its own dependencies. Fields named
- * `parts` hold this type.
+ * isUpToDate } from '#exercise/raft/request-vote'`. A dependency can have its own dependencies.
  */
 export type DependencySources = Readonly<Record<ExerciseId, string>>;
 
@@ -21,7 +20,8 @@ export const parseDependencySpecifier = (specifier: string): ExerciseId | undefi
  * The path of a compiled dependency in stack traces. It differs from `compiledSolutionPath`, so that their
  * lines aren't confused.
  */
-export const compiledDependencyPath = (dependency: ExerciseId): string => `/exercises/${dependency}.part.js`;
+export const compiledDependencyPath = (dependency: ExerciseId): string =>
+  `/exercises/${dependency}.dependency.js`;
 
 /** The path of a dependency's source file, for the type checker and the runner. */
 export const dependencySourcePath = (dependency: ExerciseId): string => `/${dependency}.ts`;

@@ -10,8 +10,8 @@ const references = { 'bank/book': 'book', 'bank/coin': 'coin' };
 async function resolve(solution: string, own: Readonly<Record<string, string>> = {}) {
   const judged: string[] = [];
   const stubs = { 'bank/book': 'stub', 'bank/coin': 'stub' };
-  const judge = async (part: string, text: string) => {
-    judged.push(part);
+  const judge = async (dependency: string, text: string) => {
+    judged.push(dependency);
     return text.includes('own') ? undefined : 'passes 1 of its 2 tests';
   };
   return { ...(await chooseDependencySources(solution, { own, stubs, references, judge })), judged };
@@ -37,7 +37,7 @@ it.each([
   "export type { A } from '#exercise/bank/book';",
 ])('doesn’t grade a type-only dependency: %s', async (solution) => {
   expect(await resolve(solution, { 'bank/book': 'wrong' })).toEqual({
-    parts: { 'bank/book': 'book' },
+    dependencies: { 'bank/book': 'book' },
     fallbacks: [],
     judged: [],
   });
@@ -48,14 +48,14 @@ it.each([
   "// import { a } from '#exercise/bank/book';",
   "import { a } from '#exercise/bank/unknown';",
 ])('ignores %s', async (solution) => {
-  expect(await resolve(solution)).toEqual({ parts: {}, fallbacks: [], judged: [] });
+  expect(await resolve(solution)).toEqual({ dependencies: {}, fallbacks: [], judged: [] });
 });
 
 it('resolves transitive dependencies, each one once', async () => {
   const book = "import '#exercise/bank/coin'; // own";
   const solution = "import '#exercise/bank/book';\nimport '#exercise/bank/coin';";
   expect(await resolve(solution, { 'bank/book': book, 'bank/coin': 'stub' })).toEqual({
-    parts: { 'bank/book': book, 'bank/coin': 'coin' },
+    dependencies: { 'bank/book': book, 'bank/coin': 'coin' },
     fallbacks: [{ exercise: 'bank/coin', reason: 'is not finished' }],
     judged: ['bank/book'],
   });

@@ -7,7 +7,7 @@ import type { ExerciseId, Failure, ReferenceFallback, Verdict } from './verdict.
  */
 export interface ResolvedDependencies {
   /** Only those that the solution imports, directly or indirectly. */
-  readonly parts: DependencySources;
+  readonly dependencies: DependencySources;
   readonly fallbacks: readonly ReferenceFallback[];
 }
 
@@ -21,7 +21,7 @@ export interface DependencyCandidates {
    *
    * @returns the result of `unsolvedReason` for the verdict
    */
-  judge(part: ExerciseId, solution: string): Promise<string | undefined>;
+  judge(dependency: ExerciseId, solution: string): Promise<string | undefined>;
 }
 
 /**
@@ -32,33 +32,34 @@ export async function chooseDependencySources(
   solution: string,
   { own, stubs, references, judge }: DependencyCandidates,
 ): Promise<ResolvedDependencies> {
-  const parts: Record<ExerciseId, string> = {};
+  const dependencies: Record<ExerciseId, string> = {};
   const fallbacks: ReferenceFallback[] = [];
-  const missing = (part: ExerciseId) => !Object.hasOwn(parts, part) && Object.hasOwn(references, part);
-  const fallbackReason = (part: ExerciseId, text: string) => {
-    if (text === references[part]) return undefined;
-    return text === stubs[part] || text.trim() === '' ? notFinished : judge(part, text);
+  const missing = (dependency: ExerciseId) =>
+    !Object.hasOwn(dependencies, dependency) && Object.hasOwn(references, dependency);
+  const fallbackReason = (dependency: ExerciseId, text: string) => {
+    if (text === references[dependency]) return undefined;
+    return text === stubs[dependency] || text.trim() === '' ? notFinished : judge(dependency, text);
   };
   const add = async (importer: string): Promise<void> => {
-    for (const { part, runs } of importedBy(importer)) {
-      if (!runs || !missing(part)) continue;
-      const why = await fallbackReason(part, own[part] ?? '');
-      parts[part] = why === undefined ? own[part]! : references[part]!;
-      if (why !== undefined) fallbacks.push({ exercise: part, reason: why });
-      await add(parts[part]);
+    for (const { dependency, runs } of importedBy(importer)) {
+      if (!runs || !missing(dependency)) continue;
+      const why = await fallbackReason(dependency, own[dependency] ?? '');
+      dependencies[dependency] = why === undefined ? own[dependency]! : references[dependency]!;
+      if (why !== undefined) fallbacks.push({ exercise: dependency, reason: why });
+      await add(dependencies[dependency]);
     }
   };
   /** Adds type-only dependencies, which the type checker needs but which never run. */
   const addTypes = (importer: string): void => {
-    for (const { part } of importedBy(importer)) {
-      if (!missing(part)) continue;
-      parts[part] = references[part]!;
-      addTypes(parts[part]);
+    for (const { dependency } of importedBy(importer)) {
+      if (!missing(dependency)) continue;
+      dependencies[dependency] = references[dependency]!;
+      addTypes(dependencies[dependency]);
     }
   };
   await add(solution);
-  [solution, ...Object.values(parts)].forEach(addTypes);
-  return { parts, fallbacks };
+  [solution, ...Object.values(dependencies)].forEach(addTypes);
+  return { dependencies, fallbacks };
 }
 
 /** Tells the learner that a dependency fell back to the reference solution, and why. */
@@ -70,9 +71,9 @@ export const withReferenceFallbacks = (verdict: Verdict, fallbacks: readonly Ref
   fallbacks.length === 0 ? verdict : { ...verdict, fallbacks };
 
 /** The exercises that a file imports. `runs` is false for type-only imports. */
-const importedBy = (text: string): readonly { readonly part: ExerciseId; readonly runs: boolean }[] =>
-  [...text.replace(comments, '').matchAll(importPattern)].map(([, names = '', part]) => ({
-    part: part!,
+const importedBy = (text: string): readonly { readonly dependency: ExerciseId; readonly runs: boolean }[] =>
+  [...text.replace(comments, '').matchAll(importPattern)].map(([, names = '', dependency]) => ({
+    dependency: dependency!,
     runs: !onlyTypes.test(names),
   }));
 

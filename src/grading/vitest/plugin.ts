@@ -42,7 +42,7 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
     if (!existsSync(path) || isStub(exercise)) return 'is not finished';
     if (readText(path) === readReferenceSolution(exercise, course)) return undefined;
     const { gradeSubmissions } = await import('../cli/grade.ts');
-    const [graded] = await gradeSubmissions([{ exercise, path, partsIn: folder }], course);
+    const [graded] = await gradeSubmissions([{ exercise, path, dependenciesIn: folder }], course);
     return unsolvedReason(graded!.verdict);
   }
 
@@ -148,8 +148,8 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (isScenarioExercise(exercise))
         return { code: `export default ${JSON.stringify(source)};`, map: null };
       // Which file an import resolves to depends on whether that exercise is solved.
-      for (const part of readExerciseMetadata(exercise, course).dependencies ?? [])
-        this.addWatchFile(learnerPath(part));
+      for (const dependency of readExerciseMetadata(exercise, course).dependencies ?? [])
+        this.addWatchFile(learnerPath(dependency));
       try {
         return { code: compileSolution(exercise, source), map: lineMap(path, source), moduleType: 'js' };
       } catch (error) {

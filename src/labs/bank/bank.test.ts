@@ -17,10 +17,10 @@ async function bankWith(changed = exercise, from = '', to = '') {
     if (id === changed) expect(text).toContain(from);
     return id === changed ? text.replace(from, to) : text;
   };
-  const parts = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((part) => [part, textOf(part)]),
+  const dependencies = Object.fromEntries(
+    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [dependency, textOf(dependency)]),
   );
-  return compileSolution(exercise, textOf(exercise), parts);
+  return compileSolution(exercise, textOf(exercise), dependencies);
 }
 
 const apply = (bank: CompiledSolution, ...lines: readonly string[]) =>

@@ -38,7 +38,7 @@ export const grade: GradeJob = async (
       { length: referenceCount },
       (_, index) => () => modules.load(referenceModulePath(index)),
     ),
-    learnerCode: codeOf((path) => /\.(answer|part)\.js$/.test(path)),
+    learnerCode: codeOf((path) => /\.(answer|dependency)\.js$/.test(path)),
     specificationCode: codeOf((path) => path === program.entry || path === referenceModulePath(0)),
     solutionsCode: codeOf((path) => path !== program.entry),
   });

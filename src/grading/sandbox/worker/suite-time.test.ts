@@ -30,7 +30,7 @@ async function longestSilence(solution: string, test: string): Promise<number> {
   const guard = createLoopGuard(timeLimitsMs.loop, { slowLimitMs: timeLimitsMs.slowLoop, heartbeat });
   const recorder = createCallRecorder(guard);
   const suite = `import * as solution from '#exercise/${exercise}'; import { work, simulate } from '#suite'; ${test}`;
-  const compiled = compileSuite(exercise, { suite, references: [], parts: {} }, {});
+  const compiled = compileSuite(exercise, { suite, references: [], dependencies: {} }, {});
   const modules = {
     ...compiled.modules,
     ...compileSolutionProgram({ exercise, solution }, compiled).modules,
