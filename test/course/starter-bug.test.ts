@@ -15,9 +15,12 @@ it('generates the starter code from the mistake that "start" names', () => {
   expect(stub).not.toMatch(/unfinished|SOLUTION|Last, because/);
 });
 
-it('shows the fixed function as the reference solution', () => {
-  expect(readExerciseGradingData(id, fixture).solution).toEqual([
-    { name: 'onPaid', code: expect.stringMatching(/insert\(order\);\n.*Last, because.*\n.*acknowledge/) },
+it('shows the reference solution with the lines that fix the bug', () => {
+  const { code, changed } = readExerciseGradingData(id, fixture).solution;
+  expect(code).toMatch(/insert\(order\);\n.*Last, because.*\n.*acknowledge/);
+  expect(changed.map((line) => code.split('\n')[line - 1]!.trim())).toEqual([
+    '// Last, because this ends the redeliveries.',
+    'await this.store.acknowledge(order);',
   ]);
 });
 
