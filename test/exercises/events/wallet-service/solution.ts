@@ -8,8 +8,8 @@
  * updateReadModel(), then balanceOf(store, 'Ana') → 20
  * ```
  *
- * - Reject only a withdrawal that would overdraw. Accounts start at 0. Results
- *   must be as if one server had executed all commands, one at a time.
+ * - Reject overdrafts, and nothing else. Accounts start at 0. Results must be
+ *   as if one server had executed all commands, one at a time.
  * - Execute each command once. A retry gets the original result, even a
  *   rejection, however late it is and whichever instance receives it.
  * - Queries catch up. They can show an earlier balance. But once a call to
@@ -116,7 +116,7 @@ export class WalletService {
     // END SOLUTION
   }
 
-  /** Runs on another server, which has no instance and no access to the log. */
+  /** Runs on another server, which has access only to the store. */
   static async balanceOf(store: Store, account: string): Promise<number> {
     // BEGIN SOLUTION: return the balance of the account
     return (await store.get('balance:' + account)) ?? 0;

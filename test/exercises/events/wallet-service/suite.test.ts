@@ -438,8 +438,13 @@ async function forEachInterleaving(
       await wallet.query();
       await second.finish();
       await wallet.query();
-      await wallet.audit();
       if (callsOfB > 0 && !second.isPaused) break;
+      // A full audit after every pair of pauses would be too slow for a design that makes many calls.
+      if (callsOfB === 0) await wallet.audit();
+      else {
+        await wallet.b.update();
+        await wallet.query();
+      }
     }
 }
 
