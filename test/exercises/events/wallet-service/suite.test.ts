@@ -747,8 +747,9 @@ dependentTest(
   async () => {
     const { a, b, query, audit } = await startWallet();
     await a.send(cash, rent, salary);
+    // With other IDs, a correct solution that copies an object of results for each entry takes several seconds.
     for (let count = 0; count < longReplay; count++)
-      await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(`n${count}`, 3));
+      await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(String(count), 3));
     clearHistory();
     recordStep('Ana deposits €100, withdraws €80, fails to withdraw €150, and deposits €900');
     recordStep(`A handles ${longReplay} more commands, which leave her balance at €920`);
