@@ -35,7 +35,10 @@ export interface Leader {
   initialMembers: string[];
 }
 
-/** Returns null if there's nothing to append now. `wanted` has the leader. */
+/**
+ * Returns the members of the next configuration, or null if there's nothing to
+ * append now. `wanted` always includes the leader itself.
+ */
 export function nextConfiguration(
   leader: Leader,
   wanted: string[],

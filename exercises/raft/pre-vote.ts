@@ -12,8 +12,8 @@
  * - Grant a pre-vote only if an election is needed and can be won. The proposed
  *   term is newer, the log is up to date, and the voter neither leads nor has
  *   had a heartbeat within the minimum election timeout.
- * - A current majority starts the election. More than half of the cluster, the
- *   server included, has granted a pre-vote since its last timeout.
+ * - A current majority starts the election. That's more than half of the
+ *   cluster: the server, and those whose grants arrived since its last timeout.
  * - A newer term in a reply is real. The server adopts it as a follower.
  */
 // Lesson: docs/03-raft/12-pre-vote/index.mdx
@@ -85,7 +85,7 @@ export class Server {
   }
 }
 
-/** As in raft/request-vote. */
+/** The same comparison as for a real vote. */
 function isUpToDate(request: PreVote, log: { term: number }[]): boolean {
   const ownTerm = log.at(-1)?.term ?? 0;
   if (request.lastLogTerm !== ownTerm) return request.lastLogTerm > ownTerm;

@@ -55,13 +55,17 @@ export type AppendEntriesReply =
 export interface Rejection {
   term: number;
   success: false;
+  /** The follower's term at `prevLogIndex`, or null if its log is too short. */
   conflictTerm: number | null;
+  /** Its first index with that term, or else the first index that it lacks. */
   conflictIndex: number;
 }
 
 /** Where to resume, going by this rejection alone. It skips a whole term. */
 function nextIndexAfter(rejection: Rejection, log: Entry[]): number {
-  const at = log.findLastIndex(({ term }) => term === rejection.conflictTerm);
+  const at = log.findLastIndex(
+    (entry) => entry.term === rejection.conflictTerm,
+  );
   return at === -1 ? rejection.conflictIndex : at + 2;
 }
 

@@ -103,7 +103,8 @@ describe('a buggy solution on the command line', () => {
       await createNodeProgramRunner(),
     );
     const [text, hash] = result!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
-    expect(text).toBe(`What this breaks: n2 voted twice in term 1: for n2, and for n1.
+    expect(text)
+      .toBe(`What this breaks in a separate, simulated run: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:
   n1’s election timer fires
   n2’s election timer fires`);

@@ -30,10 +30,11 @@ export async function describeCounterexample(
   );
   if (typeof runs === 'string' || runs.run.checkResult.kind !== 'broken') return undefined;
   const { sentence } = runs.run.checkResult;
-  if (!runs.shortest) return `What this breaks: ${sentence}\n${runLink(exercise, defaultScenario)}`;
+  if (!runs.shortest)
+    return `What this breaks in a separate, simulated run: ${sentence}\n${runLink(exercise, defaultScenario)}`;
   const { checkResult, causes, scenario } = runs.shortest;
   return [
-    `What this breaks: ${checkResult.kind === 'broken' ? checkResult.sentence : sentence}`,
+    `What this breaks in a separate, simulated run: ${checkResult.kind === 'broken' ? checkResult.sentence : sentence}`,
     causes.length > 0 ? 'Minimal reproduction:' : 'It fails even without any faults.',
     ...causes.map((cause) => `  ${cause}`),
     runLink(exercise, scenario),

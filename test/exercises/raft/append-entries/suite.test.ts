@@ -176,8 +176,21 @@ dependentTest(
   () => {
     const first = request(1, [ana]);
     deliver(followerWith([]), first, request(1, [ana, ben], { prevLogIndex: 1 }), first);
-    deliver(followerWith([ana, ben]), request(1, [ana], { prevLogIndex: 1 }));
   },
+);
+
+dependentTest(
+  'keeps Ben’s payment when a heartbeat arrives late',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'This heartbeat was sent before Ben paid. Can a request without entries conflict with anything?',
+        'Delete entries only when one of `entries` has another term than the log has at its index.',
+      ],
+    },
+  },
+  () => deliver(followerWith([ana, ben]), request(1, [ana], { prevLogIndex: 1 })),
 );
 
 dependentTest(

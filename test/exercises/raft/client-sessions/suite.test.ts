@@ -1,4 +1,4 @@
-import { dependentTest, edgeCase, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, edgeCase, longHistory, recordStep } from '#suite';
 import { afterEach, assert, beforeEach, vi } from 'vitest';
 import { ClientSessions, type Result } from '#exercise/raft/client-sessions';
 
@@ -63,6 +63,13 @@ function createReplica(maxSessions: number, { tick = 1_000, isRecorded = true } 
       assert(result === expected, `${name}’s retry got “${result}” instead of “${expected}”. ${why}`);
     },
   };
+}
+
+/** Starts a new replica, and drops the steps of the cases that have passed. */
+function startCase(maxSessions: number) {
+  clearHistory();
+  recordStep(`A replica starts, with maxSessions = ${maxSessions}`);
+  return createReplica(maxSessions);
 }
 
 const isRetry = 'The session is open, so the retry must get the saved result.';
@@ -144,8 +151,7 @@ dependentTest(
   },
   () => {
     for (const maxSessions of [2, 1]) {
-      recordStep(`A new replica starts, with maxSessions = ${maxSessions}`);
-      const { register, ids } = createReplica(maxSessions);
+      const { register, ids } = startCase(maxSessions);
       for (const name of ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva']) {
         register(name);
         const [first] = [...ids].find(([, id]) => id === ids.get(name))!;
@@ -173,8 +179,7 @@ dependentTest(
       ['a retry', 2, 10],
       ['an outdated retry', 1, 10],
     ] as const) {
-      recordStep('A new replica starts, with maxSessions = 2');
-      const { register, pay, retry, apply } = createReplica(2);
+      const { register, pay, retry, apply } = startCase(2);
       register('Ana', 'Ben');
       pay('Ana', 2, 10);
       pay('Ben', 1, 20);
@@ -183,11 +188,11 @@ dependentTest(
       const why = `Ana’s latest entry, ${kind}, is newer than Ben’s, so only his session should have been evicted.`;
       pay('Ana', 4, 5, why);
       retry('Ben', 1, 20, 'rejected', why);
+      pay('Cleo', 1, 5, 'Ben’s rejected payment needs no session, so it mustn’t evict hers.');
       register('Dev', 'Eva');
       pay('Dev', 1, 5, 'Dev and Eva have the two latest entries, so both should have a session.');
     }
-    recordStep('A new replica starts, with maxSessions = 1');
-    const { register, pay, retry } = createReplica(1);
+    const { register, pay, retry } = startCase(1);
     register('Ana');
     pay('Ana', 1, 10);
     register('Ben');

@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Server, type Snapshot } from '#exercise/raft/install-snapshot';
 
@@ -22,6 +22,7 @@ function serverWith(terms: readonly number[], { compacted = 0, applied = 0, comm
   server.commitIndex = committed;
   server.lastApplied = applied;
   server.seatsSold = seats * applied;
+  clearHistory();
   recordStep(`A server has: ${describeServer(server)}`);
   return server;
 }
@@ -39,11 +40,16 @@ function install(server: Server, snapshot: Snapshot): void {
   recordStep(`After installSnapshot: ${describeServer(server)}`);
 }
 
-function checkSnapshot({ snapshot }: Server, expected: Snapshot): void {
+function checkSnapshot({ snapshot, log }: Server, expected: Snapshot): void {
   const index = expected.lastIncludedIndex;
+  const position = log.findIndex((entry) => entry?.index === index);
+  assert(
+    position < 0 || snapshot.lastIncludedIndex >= index,
+    `The stored snapshot ends at entry ${snapshot.lastIncludedIndex} instead of ${index}, and entry ${index} still takes up space, in \`log[${position}]\`.`,
+  );
   assert(
     snapshot.lastIncludedIndex === index,
-    `The stored snapshot ends at entry ${snapshot.lastIncludedIndex} instead of ${index}, so a restart would resume at the wrong sale.`,
+    `The stored snapshot ends at entry ${snapshot.lastIncludedIndex} instead of ${index}, so it doesn’t replace the right sales.`,
   );
   assert(
     snapshot.lastIncludedTerm === expected.lastIncludedTerm,

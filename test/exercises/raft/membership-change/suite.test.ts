@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, recordStep } from '#suite';
 import { assert, expect } from 'vitest';
 import { nextConfiguration, type Entry } from '#exercise/raft/membership-change';
 
@@ -22,14 +22,17 @@ function disjointMajorities(one: readonly string[], other: readonly string[]) {
   return second.length > other.length / 2 ? ([first.toSorted(), second] as const) : undefined;
 }
 
-/** n1, which leads term 1 and has committed its no-op. */
-function createLeader(initial: string) {
+/** n1, which leads term 1. By default, it has committed its no-op. */
+function createLeader(initial: string, { hasCommitted = true } = {}) {
   const initialMembers = namesOf(initial);
   const log: Entry[] = [{ index: 1, term: 1 }];
   let members = initialMembers;
   let currentTerm = 1;
-  let commitIndex = 1;
-  recordStep(`n1 leads ${list(members)} in term 1, and has committed entry 1, its no-op`);
+  let commitIndex = hasCommitted ? 1 : 0;
+  clearHistory();
+  recordStep(
+    `n1 leads ${list(members)} in term 1, and ${hasCommitted ? 'has' : 'hasn’t'} committed entry 1, its no-op`,
+  );
 
   function append(what: string, configuration?: string[]): void {
     log.push({ index: log.length + 1, term: currentTerm, ...(configuration && { members: configuration }) });
@@ -42,8 +45,14 @@ function createLeader(initial: string) {
   }
   function ask(wanted: string): string[] | null {
     const leader = structuredClone({ currentTerm, commitIndex, log, initialMembers });
-    const next = nextConfiguration(leader, namesOf(wanted)) ?? null;
+    const names = namesOf(wanted);
+    const before = JSON.stringify([leader, names]);
+    const next = nextConfiguration(leader, names) ?? null;
     recordStep(`Lea wants ${list(namesOf(wanted))} → ${next ? list(next) : 'null'}`);
+    assert(
+      JSON.stringify([leader, names]) === before,
+      `Your code modified ${names.join(' ') === wanted ? 'the leader’s own state' : 'Lea’s list'}, which the next call relies on. Copy an array before you call \`push\`, \`splice\`, \`sort\` or \`reverse\` on it.`,
+    );
     return next && [...next];
   }
   /** The leader must append a configuration that is one server closer to `wanted`. */
@@ -184,6 +193,13 @@ dependentTest(
     );
     commit();
     reach('n1 n2 n3');
+
+    const first = createLeader('n1 n2 n3', { hasCommitted: false });
+    const early = first.ask('n1 n2 n3 n4');
+    assert(
+      !early,
+      `The leader appends ${list(early ?? [])} before it has committed any entry from its own term.`,
+    );
   },
 );
 

@@ -21,7 +21,7 @@ const describeEntries = (log: readonly Entry[]) =>
     : log.map(({ command, term }) => `${command} (term ${term})`).join(', ') || 'no entries';
 
 const describeState = ({ currentTerm, votedFor, log }: PersistentState) =>
-  `term ${currentTerm}, ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`} and ${describeEntries(log)}`;
+  `term ${currentTerm}, ${votedFor === null ? 'no vote' : `a vote for ${votedFor}`}, and a log with ${describeEntries(log)}`;
 
 /** What goes wrong if a server that has replied as `after` restarts with `disk`. */
 function findBrokenReply(after: PersistentState, disk: PersistentState): string | undefined {

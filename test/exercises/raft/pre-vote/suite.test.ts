@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Server, type PreVote } from '#exercise/raft/pre-vote';
 
@@ -25,7 +25,7 @@ function timeOut(server: Server): PreVote {
   );
   assert(
     server.votedFor === votedFor,
-    `${id} changed its vote in term ${currentTerm}, so that term can have two leaders.`,
+    `${id} voted for ${votedFor} in term ${currentTerm}, but its timeout set \`votedFor\` to ${server.votedFor}, so that term can have two leaders.`,
   );
   assert(
     server.role === 'pre-candidate',
@@ -45,6 +45,7 @@ function timeOut(server: Server): PreVote {
 /** @param objection why the voter must reject the request, if it must */
 function ask(voter: Server, request: PreVote, now: number, objection?: string): void {
   const { id, currentTerm, lastHeartbeatAt } = voter;
+  clearHistory();
   const before = describeServer(voter);
   const { term, voteGranted } = voter.onPreVote({ ...request }, now);
   recordStep(
@@ -193,6 +194,7 @@ dependentTest(
   },
   () => {
     for (const size of [4, 5]) {
+      clearHistory();
       const n3 = serverNamed('n3', {}, size);
       timeOut(n3);
       reply(n3, 'n2', true);
@@ -207,6 +209,20 @@ dependentTest(
       );
       reply(n3, 'n2', true);
       assert(isCandidate(), 'A late reply ended n3’s election in term 2, so the sales are delayed again.');
+    }
+    for (const size of [3, 6, 7]) {
+      clearHistory();
+      const n3 = serverNamed('n3', {}, size);
+      timeOut(n3);
+      const voters = ['n2', 'n4', 'n5'].slice(0, Math.floor(size / 2));
+      for (const [at, voter] of voters.entries()) {
+        expectToWait(n3, at + 1);
+        reply(n3, voter, true);
+      }
+      assert(
+        n3.role === 'candidate' && n3.currentTerm === 2,
+        `n3 has ${voters.length + 1} of ${size} pre-votes, but isn’t a candidate in term 2. The sales can’t resume.`,
+      );
     }
   },
 );
@@ -224,6 +240,7 @@ dependentTest(
   },
   () => {
     for (const hasHeartbeat of [false, true]) {
+      clearHistory();
       const n3 = serverNamed('n3', {}, 5);
       timeOut(n3);
       reply(n3, 'n2', true);
@@ -261,6 +278,7 @@ dependentTest(
   },
   () => {
     for (const role of ['pre-candidate', 'candidate', 'follower', 'leader'] as const) {
+      clearHistory();
       const n3 = serverNamed('n3');
       timeOut(n3);
       n3.role = role;

@@ -1,4 +1,4 @@
-import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { clearHistory, dependentTest, edgeCase, longReplay, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { ReadQueue, type HeartbeatAck, type Leader } from '#exercise/raft/read-index';
 
@@ -14,8 +14,9 @@ function createLeader(servers: number, change: Partial<Leader> = {}) {
     round: 7,
     ...change,
   };
+  clearHistory();
   recordStep(
-    `n1 leads ${servers} servers in term 2, with round ${leader.round}, noOpIndex ${leader.noOpIndex}, commitIndex ${leader.commitIndex} and lastApplied ${leader.lastApplied}`,
+    `n1 leads a cluster of ${servers} in term 2, with round ${leader.round}, noOpIndex ${leader.noOpIndex}, commitIndex ${leader.commitIndex} and lastApplied ${leader.lastApplied}`,
   );
   const queue = new ReadQueue(leader);
   const served = new Set<string>();
@@ -241,6 +242,27 @@ dependentTest(
     ack('n3', 8, { term: 3 });
     expectReady([], 'n3 is in term 3, so its reply rejects n1’s heartbeat.');
     ack('n2', 8);
+    expectReady(['shop']);
+  },
+);
+
+dependentTest(
+  'treats round 10 as later than round 9',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Do you sort the rounds? `sort()` compares them as text, so 10 comes before 9. Pass it `(a, b) => a - b`.',
+    },
+  },
+  () => {
+    const { read, startRound, ack, expectReady } = createLeader(5, { round: 9 });
+    ack('n3', 9);
+    read('shop');
+    startRound();
+    ack('n2', 10);
+    expectReady([], `${noMajority(2, 5)} If you use \`sort()\`, note that it puts 10 before 9.`);
+    ack('n4', 9);
+    ack('n5', 10);
     expectReady(['shop']);
   },
 );

@@ -32,7 +32,7 @@ function electionAmong(size: number, term = 1) {
     history.push(`${event}: ${id} is a ${role} in term ${currentTerm}`);
     if (currentTerm !== term)
       fail(
-        `${id} should be in term ${term}, but its \`currentTerm\` is ${currentTerm}. The others can’t tell its elections apart, or whether it’s out of date.`,
+        `${id} should be in term ${term}, but its \`currentTerm\` is ${currentTerm}. ${currentTerm < term ? 'It would still take part in a term that is over.' : `It would reject the leader of term ${term}.`}`,
       );
     if (role === 'leader' && !hasWon())
       fail(
