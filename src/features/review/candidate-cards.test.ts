@@ -29,12 +29,27 @@ function cardsWith(overdraftTest: string) {
   return buildCandidateCards('fixture/cards', root);
 }
 
-it('explains a bug with its test’s hints, and takes the distractors from other requirements', () => {
+it('explains a bug with its test’s last hint, and takes the distractors from other requirements', () => {
   const { cards } = cardsWith(
-    "it('rejects an overdraft', { meta: { requirement: 1, hint: ['Compare.', 'First.'] } }, run);",
+    "it('rejects an overdraft', { meta: { requirement: 1, hint: ['What did Ana have?', 'Compare first.'] } }, run);",
   );
-  expect(cards[0]!.because).toBe('Compare. First.');
+  expect(cards[0]!.because).toBe('Compare first.');
   expect(cards[0]!.breaks!.keeps.toSorted()).toEqual(['allows zero', 'subtracts the amount']);
+});
+
+it('keeps the question that the last hint answers, without the reference to the test’s output', () => {
+  const { cards } = cardsWith(
+    "it('rejects an overdraft', { meta: { requirement: 1, hint: ['Find CRASH in the list. Can a balance be negative?', 'It can’t.'] } }, run);",
+  );
+  expect(cards[0]!.because).toBe('Can a balance be negative? It can’t.');
+});
+
+it('makes no card from a bug whose last hint is only a question', () => {
+  const { cards, leftOut } = cardsWith(
+    "it('rejects an overdraft', { meta: { requirement: 1, hint: 'What did Ana have?' } }, run);",
+  );
+  expect(cards).toEqual([]);
+  expect(leftOut[0]!.why).toContain('question without an answer');
 });
 
 it('makes no card from a bug whose test has no hint', () => {

@@ -136,12 +136,25 @@ function docOf(code: string, name: string): readonly string[] {
 /** Why the bugs that a test catches don't make cards, if they don't. */
 function whyUnsuitable(test: DeclaredTest): string | undefined {
   if (isCatchAll(test)) return 'The test that catches it checks everything, and names no specific guarantee.';
-  return hintsOf(test) === ''
-    ? 'The test that catches it has no hint that could explain the bug.'
-    : undefined;
+  const explanation = explanationOf(test);
+  if (explanation === '') return 'The test that catches it has no hint that could explain the bug.';
+  return explanation.endsWith('?') ? 'Its test’s last hint is a question without an answer.' : undefined;
 }
 
-const hintsOf = ({ meta }: DeclaredTest): string => hintLevelsOf(meta.hint ?? []).join(' ');
+/** A hint that starts by answering the question in the hint before it. */
+const startsWithAnswer = /^(It|They|Those|Nothing|None|No|Yes|When it)\b/;
+/** A sentence that sends the learner to the test's output. */
+const pointsToOutput = /^Find [^.?]*\. /;
+
+/**
+ * The last hint states the fix. Earlier ones ask about the learner's code or the failed run, which a card doesn't
+ * show, so one of them is included only if the last hint answers it.
+ */
+function explanationOf({ meta }: DeclaredTest): string {
+  const hints = hintLevelsOf(meta.hint ?? []);
+  const count = startsWithAnswer.test(hints.at(-1) ?? '') ? 2 : 1;
+  return hints.slice(-count).join(' ').replace(pointsToOutput, '');
+}
 
 function buggyCard(
   test: DeclaredTest,
@@ -168,13 +181,13 @@ function buggyCard(
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, limits.wrongChoices);
   if (keeps.length < 2) return 'The task has too few other guarantees.';
-  return { breaks: { promise: guaranteeOf(caughtBy), keeps }, because: hintsOf(test) };
+  return { breaks: { promise: guaranteeOf(caughtBy), keeps }, because: explanationOf(test) };
 }
 
 function fixCard(test: DeclaredTest): Omit<ReviewCard, 'id' | 'lines'> | string {
   return (
     whyUnsuitable(test) ?? {
-      because: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(test.name)}. ${hintsOf(test)}`,
+      because: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(test.name)}. ${explanationOf(test)}`,
     }
   );
 }
