@@ -142,7 +142,7 @@ function whyUnsuitable(test: DeclaredTest): string | undefined {
 }
 
 /** A hint that starts by answering the question in the hint before it. */
-const startsWithAnswer = /^(It|They|Those|Nothing|None|No|Yes|When it)\b/;
+const startsWithAnswer = /^(It|They|Those|Nothing|None|No|Yes|Only|When it)\b/;
 /** A sentence that sends the learner to the test's output. */
 const pointsToOutput = /^Find [^.?]*\. /;
 
