@@ -23,7 +23,8 @@ function cardsWith(overdraftTest: string) {
     'suite.test.ts': `${overdraftTest}
       it('allows the whole balance', { meta: { requirement: 1 } }, run);
       it('subtracts the amount', { meta: { requirement: 2 } }, run);
-      it('allows zero', run);`,
+      it('allows zero', { meta: { requirement: 3 } }, run);
+      it('handles any withdrawal', run);`,
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(`${folder}/${name}`, text);
   return buildCandidateCards('fixture/cards', root);
@@ -53,7 +54,7 @@ it('makes no card from a bug whose last hint is only a question', () => {
 });
 
 it('makes no card from a bug whose test has no hint', () => {
-  const { cards, leftOut } = cardsWith("it('rejects an overdraft', run);");
+  const { cards, leftOut } = cardsWith("it('rejects an overdraft', { meta: { requirement: 1 } }, run);");
   expect(cards).toEqual([]);
   expect(leftOut[0]!.why).toContain('has no hint');
 });
