@@ -33,6 +33,7 @@ export interface Database {
   /**
    * `await this.db.transaction(async () => { … })` commits all the writes in
    * the block when it ends, or none. Any other write commits immediately.
+   * There's one connection, so run one transaction at a time.
    */
   transaction(work: () => Promise<void>): Promise<void>;
 }

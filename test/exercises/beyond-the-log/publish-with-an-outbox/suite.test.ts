@@ -60,6 +60,7 @@ function createShop(fault?: InjectedFault) {
   return {
     published,
     tick,
+    isOutboxEmpty: () => committed.outbox.length === 0,
     /** @returns whether the request succeeded */
     async order(orderId: number, item: string): Promise<boolean> {
       await run(`Ana orders a ${item}`, async (instance) => {
@@ -219,7 +220,7 @@ dependentTest(
     shop.setBrokerDown(true);
     assert(await shop.order(7, 'lamp'), 'Ana’s request failed, only because the broker is down.');
     shop.checkSaved();
-    for (let second = 0; second < 12; second++) await shop.tick();
+    for (let second = 0; second < 120 && !shop.isOutboxEmpty(); second++) await shop.tick();
     shop.setBrokerDown(false);
     await shop.settle();
     shop.checkPublished();
