@@ -13,7 +13,7 @@
  * - Lose no event in a crash. The relay can crash after any call, and an error
  *   restarts it too. Consumers ignore events that they've already received.
  * - Don't let the log fill the disk. Transactions can overlap all day, but as
- *   long as each is short, the database must retain fewer than 100 entries.
+ *   long as each ends within ten entries, the database must retain fewer than 100.
  */
 // Lesson: docs/06-beyond-the-log/02-change-data-capture/index.mdx
 

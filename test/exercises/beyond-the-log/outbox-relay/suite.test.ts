@@ -1,4 +1,5 @@
 import {
+  clearHistory,
   createProcess,
   dependentTest,
   forEachFault,
@@ -36,6 +37,12 @@ function describeEntry(entry: Entry): string {
   return `Entry ${entry.position}: transaction ${entry.txId} ${action}`;
 }
 
+/** In a long log, only the last few entries explain a failure. */
+function omitEarlierSteps(): void {
+  clearHistory();
+  recordStep('(Earlier steps are left out)');
+}
+
 /** A database with this log, a broker, and a relay that resumes from its checkpoint after each crash. */
 function createBank(entries: Entry[]) {
   const log = logOf(entries);
@@ -45,6 +52,18 @@ function createBank(entries: Entry[]) {
   let resumedAt = 1;
   /** The last entry that the current relay has received. */
   let position = 0;
+  let callCount = 0;
+  /** The first call after which a crash would lose a row, the position of that row, and where the loss shows. */
+  let unsafeCall: { call: number; row: number; end: number } | undefined;
+
+  function findUnsafeCall(saved: number): typeof unsafeCall {
+    for (const entry of log.slice(checkpoint, Math.max(0, saved))) {
+      if (entry.type !== 'write' || entry.table !== 'outbox' || received.has(entry.row)) continue;
+      const end = log.find(({ type, txId }) => type === 'commit' && txId === entry.txId);
+      if (end) return { call: callCount, row: entry.position, end: Math.max(end.position, position) };
+    }
+    return undefined;
+  }
 
   const committedRows = (end: number) => {
     const rowsByTx = new Map<number, string[]>();
@@ -64,12 +83,15 @@ function createBank(entries: Entry[]) {
               Number.isInteger(saved) && saved <= position,
               `The relay has read up to entry ${position}, so ${saved} can’t be its checkpoint.`,
             );
+            callCount++;
+            unsafeCall ??= findUnsafeCall(saved);
             if (saved < checkpoint) recordStep(`The log is already deleted up to entry ${checkpoint}`);
             checkpoint = Math.max(checkpoint, saved);
           },
         }),
         connect('broker', {
           publish(event: string) {
+            callCount++;
             if (!received.has(event)) received.set(event, position);
           },
         }),
@@ -85,6 +107,7 @@ function createBank(entries: Entry[]) {
 
   return {
     restart,
+    unsafeCall: () => unsafeCall,
     retained: () => position - checkpoint,
     async readUpTo(end = log.length, fault?: InjectedFault) {
       while (position < end) {
@@ -128,6 +151,7 @@ function createBank(entries: Entry[]) {
 async function checkRetention(entries: Entry[]): Promise<void> {
   const bank = createBank(entries);
   for (let end = 1; end <= entries.length; end++) {
+    if (bank.retained() === 94) omitEarlierSteps();
     if (end === 120) bank.restart();
     await bank.readUpTo(end);
     assert(
@@ -212,6 +236,43 @@ dependentTest(
       await bank.readUpTo(busyLog.length, crash);
       bank.checkEvents();
     }),
+);
+
+dependentTest(
+  'loses no event after a crash at any point of a long log',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find the checkpoint just before CRASH. Which unpublished row is at or before it?',
+        'However rarely you save it, publish first, and stay before the first row of every open transaction.',
+      ],
+    },
+  },
+  async () => {
+    // A relay that saves its checkpoint rarely never does so in a short log. The rounds differ in length, so that
+    // its checkpoints fall on different entries of `busyLog`.
+    const entries = Array.from({ length: 100 }, (_, round) => [
+      ...busyLog.map((entry) => ({
+        ...entry,
+        txId: entry.txId + 10 * round,
+        ...(entry.type === 'write' && entry.table === 'outbox' && { row: `${entry.row} (day ${round + 1})` }),
+      })),
+      ...repeat(round % 3, (txId) => [update(txId + 4 + 10 * round), commit(txId + 4 + 10 * round)]),
+    ]).flat();
+    // Trying a crash at each call would take too long, so a first run finds the one that matters.
+    const firstRun = createBank(entries);
+    await firstRun.readUpTo();
+    const unsafe = firstRun.unsafeCall();
+    if (!unsafe) return;
+
+    const crash: InjectedFault = { kind: 'crash', call: unsafe.call, wasReached: false };
+    const bank = createBank(entries.slice(0, unsafe.end));
+    await bank.readUpTo(unsafe.row - 1, crash);
+    omitEarlierSteps();
+    await bank.readUpTo(unsafe.end, crash);
+    bank.checkEvents();
+  },
 );
 
 dependentTest(
