@@ -11,9 +11,9 @@
  * - Serve the latest leader. It can send any number of requests with its token.
  * - Reject a former leader once a later one has read or written. That goes for
  *   reads and writes, and a rejected request changes nothing.
- * - A crash doesn't let a former leader back in. The database can crash after
- *   any call to the disk. Once a leader has got a response, or its price is on
- *   the disk, earlier leaders stay rejected.
+ * - Keep rejecting it after a crash. The database can crash after any call to
+ *   the disk. A leader has written as soon as its price is on the disk, even if
+ *   it never gets a response.
  */
 
 /** Only this survives a crash. Each call is atomic and durable. */

@@ -13,6 +13,9 @@ function createDatabase() {
   /** The price that the leaders have been told. */
   let price = 100;
   let latest = 0;
+  /** What made the earlier leaders stale. */
+  let takeover = '';
+  let beforeRequest = { latest, takeover };
   let steps = ['The lamp costs €100'];
   /** The disk and the history after each save of the latest request. */
   let saves: { disk: DiskContents; steps: string[] }[] = [];
@@ -41,11 +44,12 @@ function createDatabase() {
   function send(token: number, euros?: number) {
     const [leader, kind] = [`n${token}`, euros === undefined ? 'read' : 'write'];
     saves = [];
+    beforeRequest = { latest, takeover };
     steps.push(`${leader} calls \`${kind}(${euros === undefined ? token : `${token}, ${euros}`})\``);
     const result = euros === undefined ? database.read(token) : database.write(token, euros);
     steps.push(`${leader} gets \`${String(result)}\``);
     if (token < latest) {
-      const after = `after n${latest} had used the database`;
+      const after = `after ${takeover}`;
       if (disk.price !== price) fail(`The lamp costs €${disk.price}: ${leader} changed the price ${after}.`);
       if (result !== 'rejected')
         fail(`${leader} goes on as the leader: its ${kind} wasn’t rejected ${after}.`);
@@ -53,6 +57,8 @@ function createDatabase() {
     }
     if (result === 'rejected')
       fail(`The price job can’t run: ${leader} is the latest leader, but its ${kind} was rejected.`);
+    if (token > latest)
+      takeover = `${leader} had ${euros === undefined ? 'read the price' : `written €${euros}`}`;
     [latest, price] = [token, euros ?? price];
     if (disk.price !== price) fail(`The lamp should cost €${price}, but the disk says €${disk.price}.`);
     const expected = euros === undefined ? price : 'written';
@@ -68,11 +74,11 @@ function createDatabase() {
       database = start();
     },
     /** Goes back to just after a save of the latest request, as if the database had crashed there. */
-    crashAfterSave(index: number, latestBefore: number): boolean {
+    crashAfterSave(index: number): boolean {
       const saved = saves[index];
       if (!saved) return false;
       // A leader whose price didn't reach the disk may or may not have been registered.
-      if (saved.disk.price !== price) latest = latestBefore;
+      if (saved.disk.price !== price) ({ latest, takeover } = beforeRequest);
       [disk, price, steps] = [
         saved.disk,
         saved.disk.price,
@@ -181,7 +187,7 @@ dependentTest(
       const database = createDatabase();
       database.send(2);
       database.send(3, 110);
-      if (!database.crashAfterSave(index, 2)) return;
+      if (!database.crashAfterSave(index)) return;
       database.send(1, 10);
       if (database.latest() === 3) database.send(2, 10);
       database.send(3, 110);
@@ -202,13 +208,15 @@ dependentTest(
       ...[1, 2, 3].flatMap((token) => [[token], [token, 10 * token], [token, 100]]),
     ] as const;
     let sequences: (typeof actions)[number][][] = [[]];
-    for (let length = 0; length < 4; length++)
+    // Shorter ones first, so that the one that fails has no irrelevant steps.
+    for (let length = 1; length <= 4; length++) {
       sequences = sequences.flatMap((sequence) => actions.map((action) => [...sequence, action]));
-    for (const sequence of sequences) {
-      const database = createDatabase();
-      for (const action of sequence)
-        if (action === 'restart') database.restart();
-        else database.send(action[0]!, action[1]);
+      for (const sequence of sequences) {
+        const database = createDatabase();
+        for (const action of sequence)
+          if (action === 'restart') database.restart();
+          else database.send(action[0]!, action[1]);
+      }
     }
   },
 );
