@@ -9,12 +9,13 @@
  * ```
  *
  * - Move the money only if the sender has it. Otherwise, the debit is rejected.
- * - Refund the sender if the recipient's account is closed. A refund is never
- *   rejected.
+ * - Refund the sender if the recipient's account is closed. A credit to a closed
+ *   account is rejected, but a credit to the sender never is.
  * - Finish the transfer despite timeouts. Every shard responds eventually, and
  *   you don't need a delay between calls.
  * - Survive a crash after any call. After `recover`, each transfer is complete
- *   or undone. One that had finished before the crash isn't resumed.
+ *   or undone. Once `transfer` or `recover` has returned, no later restart
+ *   sends those steps again.
  */
 
 export interface Transfer {

@@ -27,12 +27,14 @@ function createBank(outage?: Outage) {
   const outcomes = new Map<string, Outcome>();
   const saved = new Map<string, Transfer>();
   let stepCount = 0;
-  /** The history of a long outage shows only the calls. */
-  const explain = (step: string) => (outage?.count ?? 0) < 10 && recordStep(step);
   clearHistory();
-  recordStep('Ana, Ben and Cem have €100 each, and Dora’s account is closed');
+  recordStep('Ana and Cem in Berlin, and Ben in Paris, have €100 each. Dora’s account in Paris is closed');
 
-  function execute(stepId: string, account: string, change: number): Outcome {
+  const describe = (amounts: Map<string, number>) =>
+    [...amounts].map(([account, euros]) => `${account} €${euros}`).join(', ');
+  const surplus = () => [...balances.values()].reduce((sum, euros) => sum + euros, -300);
+
+  function execute(stepId: string, account: string, change: number, explain = recordStep): Outcome {
     const shard = shardOf[account];
     const recorded = outcomes.get(`${shard} ${stepId}`);
     if (recorded) {
@@ -44,6 +46,10 @@ function createBank(outage?: Outage) {
     if (outcome === 'done') balances.set(account, balance! + change);
     else explain(`${shard} rejects that`);
     outcomes.set(`${shard} ${stepId}`, outcome);
+    assert(
+      surplus() <= 0,
+      `The bank has created €${surplus()} from nothing, and ${account} can already spend it. The balances are: ${describe(balances)}.`,
+    );
     return outcome;
   }
 
@@ -54,8 +60,11 @@ function createBank(outage?: Outage) {
     );
     if (!outage || stepCount < outage.from || stepCount >= outage.from + outage.count)
       return execute(stepId, account, change);
-    if (outage.lost === 'response') execute(stepId, account, change);
-    explain(`That times out, because the ${outage.lost} is lost`);
+    const lost =
+      outage.lost === 'request'
+        ? 'the request'
+        : `${shardOf[account]}’s response, '${execute(stepId, account, change, () => {})}',`;
+    recordStep(`That times out, because ${lost} is lost`);
     return 'timeout';
   }
 
@@ -73,9 +82,6 @@ function createBank(outage?: Outage) {
         }),
       ),
   );
-
-  const describe = (amounts: Map<string, number>) =>
-    [...amounts].map(([account, euros]) => `${account} €${euros}`).join(', ');
 
   return {
     stepCount: () => stepCount,
@@ -95,13 +101,8 @@ function createBank(outage?: Outage) {
     },
     /** Each alternative is a list of the transfers that have taken effect. */
     check(...alternatives: Transfer[][]) {
-      const difference = [...balances.values()].reduce((sum, euros) => sum + euros, -300);
       const actual = describe(balances);
-      assert(difference >= 0, `€${-difference} has vanished. The balances are: ${actual}.`);
-      assert(
-        difference === 0,
-        `The bank has created €${difference} from nothing. The balances are: ${actual}.`,
-      );
+      assert(surplus() === 0, `€${-surplus()} has vanished. The balances are: ${actual}.`);
       const allowed = alternatives.map((transfers) => {
         const expected = new Map([...balances.keys()].map((account) => [account, 100]));
         for (const { from, to, euros } of transfers)
@@ -176,6 +177,22 @@ dependentTest(
     bank.check([]);
     await bank.transfer([{ ...toDora, id: 't2', from: 'Ben' }]);
     bank.check([]);
+  },
+);
+
+dependentTest(
+  'runs several transfers concurrently',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Another transfer can start at every `await`. Do two transfers share a field of the coordinator?',
+    },
+  },
+  async () => {
+    const bank = createBank();
+    const toCem = { id: 't2', from: 'Ben', to: 'Cem', euros: 5 };
+    await bank.transfer([toBen, toCem, { id: 't3', from: 'Cem', to: 'Dora', euros: 20 }]);
+    bank.check([toBen, toCem]);
   },
 );
 
@@ -265,24 +282,44 @@ dependentTest(
 );
 
 dependentTest(
+  'executes a new transfer after a restart',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'The shards remember step IDs from before the restart. Can a new step get one of those? Derive it from the transfer’s ID.',
+    },
+  },
+  async () => {
+    const bank = createBank();
+    const next = { ...toBen, id: 't2' };
+    await bank.transfer([toBen]);
+    await bank.recover();
+    await bank.transfer([next]);
+    bank.check([toBen, next]);
+  },
+);
+
+dependentTest(
   'doesn’t resume a finished transfer',
   {
     meta: {
       requirement: 4,
-      hint: 'How does `recover` tell a finished transfer from an interrupted one? Delete a transfer at its end, however it ends.',
+      hint: 'How does `recover` tell a finished transfer from an interrupted one? Delete a transfer at its end, however it ends, and in `recover` too.',
     },
   },
   async () => {
-    for (const [transfer, completed] of cases) {
-      const bank = createBank();
-      await bank.transfer([transfer]);
-      const before = bank.stepCount();
-      await bank.recover();
-      bank.check(completed);
-      assert(
-        bank.stepCount() === before,
-        'Ana’s transfer had finished, but the restart sent its steps again. With years of transfers, recovery would take hours.',
-      );
-    }
+    for (const [transfer, completed] of cases)
+      await forEachFault('crash', async (crash) => {
+        const bank = createBank();
+        await bank.transfer([transfer], crash);
+        if (crash.wasReached) await bank.recover();
+        const before = bank.stepCount();
+        await bank.recover();
+        bank.check(completed, []);
+        assert(
+          bank.stepCount() === before,
+          'Ana’s transfer had finished, but the last restart sent its steps again. With years of transfers, recovery would take hours.',
+        );
+      });
   },
 );
