@@ -86,7 +86,6 @@ export type { LinearizabilityViolation } from './linearizability/explain.ts';
 export { historyOf, nameOperation, type History, type Operation } from './linearizability/history.ts';
 export { linearizable } from './linearizability/property.ts';
 export type { SequentialModel } from './linearizability/search.ts';
-export { checkSeeds } from './shrink/check-seeds.ts';
 export { shrink, shrinkInSteps, type ShrinkScenarioOptions, type ShrinkResult } from './shrink/shrink.ts';
 export { runToCompletion, type Steps } from '../lib/data/generator-task.ts';
 export { describeScript, describeShrunk, describeFailure } from './shrink/describe-failure.ts';

@@ -3,7 +3,7 @@ import { readReferenceSolution } from './catalogue.ts';
 import { nonCommentLines, readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 
 /** A plausible wrong solution, and the test that must catch it. */
-export interface BuggySolution extends PatchedSolution {
+interface BuggySolution extends PatchedSolution {
   readonly caughtBy: string;
 }
 

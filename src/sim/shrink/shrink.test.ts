@@ -8,7 +8,6 @@ import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
 import { inputLoggingProgram, type InputLog } from '../world/test-helpers.ts';
 import { pinRandomness } from './pin-randomness.ts';
-import { checkSeeds } from './check-seeds.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
 import { describeFailure } from './describe-failure.ts';
 
@@ -154,34 +153,5 @@ describe('describeFailure', () => {
     const broken = { ...system, inTheEnd: () => keptUnless('It is always wrong.') };
     const text = describeFailure(shrink(broken, parseScenario('crash primary', system))!);
     expect(text).toContain('With seed 1: It is always wrong.\nIt fails even without any faults.\n');
-  });
-});
-
-describe('checkSeeds', () => {
-  it('throws only if a seed fails, and names the seed', () => {
-    expect(() => checkSeeds(pingAck, parseScenario('loss 10%'), { seeds: 20 })).not.toThrow();
-    expect(() => checkSeeds(system, busy, { seeds: 50 })).toThrow(`With seed ${failingSeed}: `);
-  });
-
-  it('does not count an inconclusive run as a pass', () => {
-    const inconclusive = {
-      ...pingAck,
-      inTheEnd: () => ({ kind: 'unknown', sentence: 'Too long.' }) as const,
-    };
-    expect(() => checkSeeds(inconclusive, parseScenario(''), { seeds: 3 })).toThrow(
-      'With seed 1: Inconclusive: Too long.',
-    );
-  });
-
-  it('reports a program that is not deterministic', () => {
-    let runs = 0;
-    const nondeterministic: System<InputLog, string> = {
-      nodes: ['a'],
-      program: () => inputLoggingProgram(),
-      inTheEnd: () => keptUnless(runs++ === 0 ? 'Bad luck.' : undefined),
-    };
-    expect(() => checkSeeds(nondeterministic, parseScenario(''), { seeds: 3 })).toThrow(
-      'Seed 1 failed once, but passed when repeated: Bad luck. The program is not deterministic.',
-    );
   });
 });

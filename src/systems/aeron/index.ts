@@ -18,14 +18,13 @@ export {
   type ClusteredService,
   type ExclusivePublication,
   type FragmentHandler,
-  type Header,
   type IdleStrategy,
   type Image,
   type Role,
   type TimeUnit,
 } from './service.ts';
 export type { AeronCluster, EgressListener } from './client-library.ts';
-export { clusterSystem, membersOf, type Application, type ClusterOptions } from './cluster.ts';
+export { clusterSystem, type Application, type ClusterOptions } from './cluster.ts';
 export { quick, type Timings } from './timings.ts';
 export { createSolo, type SingleMember } from './single-member.ts';
 export { clusterInvariants } from './invariants.ts';

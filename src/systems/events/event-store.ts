@@ -18,7 +18,7 @@ export interface EventStore<Event extends DomainEvent = DomainEvent> {
  */
 export type ExpectedVersion = number | 'no-stream' | 'stream-exists' | 'any';
 
-export type Appended<Event extends DomainEvent> =
+type Appended<Event extends DomainEvent> =
   | {
       readonly kind: 'appended';
       readonly store: EventStore<Event>;

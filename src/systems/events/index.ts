@@ -1,16 +1,14 @@
 /**
- * The `#course/events` entry point: an event store, deciders, projections and a command journal for lessons
+ * The `#course/events` entry point: an event store, deciders and a command journal for lessons
  * and exercises.
  */
-export type { DomainEvent, Metadata, NewEvent, RecordedEvent } from './event.ts';
+export type { DomainEvent, NewEvent } from './event.ts';
 export {
   append,
   emptyStore,
   lastPosition,
   readAll,
   readStream,
-  versionOf,
-  type Appended,
   type EventStore,
   type ExpectedVersion,
 } from './event-store.ts';
@@ -23,16 +21,8 @@ export {
   type CommandDecision,
   type Snapshot,
 } from './decider.ts';
-export { handle, type CommandEnvelope, type HandleResult } from './handle-command.ts';
+export { handle, type HandleResult } from './handle-command.ts';
 export { upcast, type Upcasters } from './upcasting.ts';
-export {
-  catchUp,
-  lagOf,
-  initialProjection,
-  type CaughtUp,
-  type ProjectionState,
-  type Projection,
-} from './projection.ts';
 export {
   emptyJournal,
   appendCommand,
@@ -44,4 +34,3 @@ export {
   type RuleVersions,
   type Rules,
 } from './command-journal.ts';
-export { given } from './given-when-then.ts';

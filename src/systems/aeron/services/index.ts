@@ -1,4 +1,4 @@
-export { auction, auctionProtocol } from './auction.ts';
+export { auction } from './auction.ts';
 export {
   announceSale,
   auctionHouseProtocol,

@@ -39,7 +39,7 @@ export const rollingCrashes: FaultToggle = {
 export type ExerciseRaftServer = AnyServer<KeyValues, KeyValueCommand>;
 export type KeyValueRaftMessage = AnyMessage<KeyValues, KeyValueCommand>;
 export type KeyValueRaftProgram = RaftServer<KeyValues, KeyValueCommand>;
-export type KeyValueEntries = ExerciseRaftServer['log']['entries'];
+type KeyValueEntries = ExerciseRaftServer['log']['entries'];
 type ServerInput = Input<KeyValueRaftMessage, KeyValueCommand | AdminCommand>;
 
 /**
