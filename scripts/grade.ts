@@ -316,18 +316,14 @@ async function watchInteractively(
 const command = {
   usage: [
     ['npm test', 'grades your solutions in exercises/'],
-    [
-      'npm test -- raft/request-vote',
-      'grades one exercise, given its name, part of its name or its file path',
-    ],
+    ['npm test -- raft/request-vote', 'grades one exercise, by its name or path'],
     ['npm test -- fencing capstone', 'grades several exercises'],
-    ['npm test -- --core', 'grades the core module, and follows it from now on'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never runs the course’s own tests'],
   ],
   options: {
     fresh: { type: 'boolean', about: 'ignores cached results' },
-    core: { type: 'boolean', about: 'switches to the core module' },
+    core: { type: 'boolean', about: 'grades the core module, and follows it from now on' },
     all: { type: 'boolean', about: 'switches to the full course' },
     hint: { type: 'boolean', about: 'shows the next hint for the named exercise' },
     seed: { type: 'string', takes: '7', about: 'runs randomized tests with only this seed' },
