@@ -90,8 +90,9 @@ describe('npx vitest run', () => {
       const { code, output, ran, collected, statuses } = await runVitest(stub);
       expect(code, output).toBe(0);
       expect(ran).toEqual(ids.toSorted());
+      const declared = (id: string) => readTests(id, repoRoot).map(({ name, meta }) => ({ name, meta }));
       for (const id of ids)
-        expect(readTests(id, repoRoot), `The catalogue and Vitest disagree on ${id}`).toEqual(collected(id));
+        expect(declared(id), `The catalogue and Vitest disagree on ${id}`).toEqual(collected(id));
       for (const id of ids) expect(statuses(id), id).toEqual(['skipped']);
     }));
 
