@@ -40,6 +40,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
     it('that returns a malformed result fails with a message instead of crashing', () =>
       cachedCheck('shapes', async () => {
         const { parts, failureWith } = await loadPatchableSolution(system);
+        expect(parts, 'The system reports no fallback for the starter code').not.toEqual([]);
         for (const part of parts) {
           const paths = new Set<string>();
           failureWith(part, (original) => {

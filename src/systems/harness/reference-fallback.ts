@@ -59,7 +59,7 @@ export const withReferenceFallback = <Parts extends object>(
   ) as Parts;
 
 /** Runs a function with the clock and random numbers disabled. */
-function runDeterministically<Result>(name: string, run: () => Result): Result {
+export function runDeterministically<Result>(name: string, run: () => Result): Result {
   try {
     return runDeterministic(name, run, 'use only the function’s arguments');
   } catch (error) {
@@ -98,9 +98,15 @@ function methodsOf(object: object): readonly string[] {
  */
 let lastReturned: { readonly name: string; readonly result: unknown } | undefined;
 
-function recordResult<Result>(name: string, result: Result): Result {
+/** A simulated node takes each step synchronously, so it can't wait for a result. */
+export function requireSynchronous<Result>(name: string, result: Result): Result {
   if (result instanceof Promise)
     throw new WorldError(`${name} returned a promise. Remove “async” from ${name}.`);
+  return result;
+}
+
+function recordResult<Result>(name: string, result: Result): Result {
+  requireSynchronous(name, result);
   lastReturned = { name, result };
   return result;
 }

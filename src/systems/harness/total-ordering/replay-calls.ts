@@ -1,4 +1,4 @@
-import { dedupeFallbackReports, withReferenceFallback } from '../reference-fallback.ts';
+import { dedupeFallbackReports, requireSynchronous, withReferenceFallback } from '../reference-fallback.ts';
 
 export type MethodCall = readonly [method: string, ...inputs: unknown[]];
 
@@ -24,7 +24,7 @@ export function createReplayer(
       let result: unknown;
       for (const [method, ...inputs] of copyOf(calls)) {
         running = method;
-        result = instance[method]!(...inputs);
+        result = requireSynchronous(method, instance[method]!(...inputs));
       }
       return result;
     };

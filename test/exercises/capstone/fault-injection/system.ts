@@ -1,7 +1,12 @@
 import { bankSystem, referenceBank, type BankComponents } from '#course/bank';
 import { parseScenario, runScenario } from '#course/sim';
 import { buildReadModel, fromSnapshot, toSnapshot } from '#systems/bank/components';
-import { dedupeFallbackReports, isUnfinished } from '#systems/harness/reference-fallback';
+import {
+  dedupeFallbackReports,
+  isUnfinished,
+  requireSynchronous,
+  runDeterministically,
+} from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
@@ -54,7 +59,7 @@ until 4s`,
       fallback: () => Result,
     ): Result {
       try {
-        if (run) return run();
+        if (run) return requireSynchronous(name, runDeterministically(name, run));
       } catch (error) {
         if (!isUnfinished(error)) throw error;
       }

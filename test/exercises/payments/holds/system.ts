@@ -1,6 +1,10 @@
 import { Account } from '#solution/payments/holds';
 import { reply, type Program, type System, type World } from '#course/sim';
-import { dedupeFallbackReports, isUnfinished } from '#systems/harness/reference-fallback';
+import {
+  dedupeFallbackReports,
+  isUnfinished,
+  runDeterministically,
+} from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 /** A simulated node's state is plain data, so the bank keeps its commands and replays them on a new account. */
@@ -60,7 +64,8 @@ until 1500ms`,
     /** The learner chooses the fields, so the reference can replace only the whole class. */
     function replayOnSolution(log: readonly string[]): Bank {
       try {
-        if (own['Account']) return replay(own['Account'] as typeof Account, log);
+        const Own = own['Account'] as typeof Account | undefined;
+        if (Own) return runDeterministically('Account', () => replay(Own, log));
       } catch (error) {
         if (!isUnfinished(error)) throw error;
       }
