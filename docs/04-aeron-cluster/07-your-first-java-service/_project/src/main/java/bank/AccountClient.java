@@ -106,7 +106,7 @@ final class AccountClient implements EgressListener, AutoCloseable {
     } catch (AeronException error) {
       // There's no leader yet, or the cluster has reached its session limit.
       String reason = error.getMessage().split("[:\n]")[0];
-      System.err.println("Can't connect yet, and will retry: " + reason);
+      System.err.println("no session yet: " + reason.replace("ERROR - ", ""));
       connectAt = now() + RECONNECT_MS;
     }
   }

@@ -36,23 +36,22 @@ final class AccountService implements ClusteredService {
   public void onSessionMessage(
       ClientSession session, long timestamp,
       DirectBuffer buffer, int offset, int length, Header header) {
-    // A malformed message is in the log for good, so skip it everywhere.
-    if (!Messages.isCommand(buffer, offset, length)) return;
-    Receipt receipt = switch (in.wrap(buffer, offset).templateId()) {
-      case DepositDecoder.TEMPLATE_ID -> {
-        var deposit =
-            new DepositDecoder().wrapAndApplyHeader(buffer, offset, in);
-        yield account.deposit(
-            deposit.clientId(), deposit.correlationId(), deposit.amount());
-      }
-      default -> null;
-    };
-    if (receipt != null) respond(session, receipt);
+    boolean isComplete = Messages.isComplete(buffer, offset, length);
+    int templateId = isComplete ? in.wrap(buffer, offset).templateId() : -1;
+    // 24 bytes is a deposit's first version, which old log entries have.
+    if (templateId == DepositDecoder.TEMPLATE_ID && in.blockLength() >= 24) {
+      var deposit = new DepositDecoder().wrapAndApplyHeader(buffer, offset, in);
+      respond(session, account.deposit(
+          deposit.clientId(), deposit.correlationId(), deposit.amount()));
+    } else {
+      // It's in the log for good, so every member has to skip it.
+      System.err.println("skipped a message with template ID " + templateId);
+    }
   }
 
   /** Gives up on a client that has stopped reading, which would block all. */
   private void respond(ClientSession session, Receipt receipt) {
-    if (session == null || session.isClosing()) return;
+    if (receipt == null || session == null || session.isClosing()) return;
     int length = Messages.encode(receipt, out);
     cluster.idleStrategy().reset();
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {

@@ -20,6 +20,7 @@ public final class Demo {
   private final AccountClient client;
   private long correlationId;
   private long expectedBalance;
+  private Status expectedStatus;
 
   /** Sends the latest command again, with the same correlation ID. */
   private Callable<Receipt> lastCommand;
@@ -44,7 +45,7 @@ public final class Demo {
   /** The demo calls this before the crash, after it, and at the end. */
   private void sendCommands() throws Exception {
     for (int count = 0; count < 100; count++) {
-      long id = ++correlationId;
+      long id = ++correlationId; // outside the lambda, which a retry reruns
       send(() -> client.deposit(id, 10), 10);
     }
     say("deposited 10 cents 100 times: balance " + expectedBalance);
@@ -86,23 +87,28 @@ public final class Demo {
   }
 
   /**
-   * Sends a command, and checks the balance in its receipt.
+   * Sends a command, and checks its receipt.
    *
    * @param change what it should add to the balance: 0 if it's to be rejected
    */
   private void send(Callable<Receipt> command, long change) throws Exception {
     lastCommand = command;
     expectedBalance += change;
-    Receipt receipt = command.call();
-    if (receipt.balance() != expectedBalance) {
-      throw new IllegalStateException("The balance should be "
-          + expectedBalance + ", but the response is " + receipt);
+    expectedStatus = change == 0 ? Status.REJECTED : Status.ACCEPTED;
+    check(command.call());
+  }
+
+  private void check(Receipt receipt) {
+    if (receipt.status() != expectedStatus
+        || receipt.balance() != expectedBalance) {
+      throw new IllegalStateException("Expected " + expectedStatus + " and the "
+          + "balance " + expectedBalance + ", but the response is " + receipt);
     }
   }
 
   /** What a client does if a response is lost. */
   private void retryLastCommand() throws Exception {
-    send(lastCommand, 0);
+    check(lastCommand.call());
     say("retried the last command, and member " + client.leader()
         + " responded: balance " + expectedBalance);
   }

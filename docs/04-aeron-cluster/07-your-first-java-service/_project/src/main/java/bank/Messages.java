@@ -6,18 +6,11 @@ import org.agrona.MutableDirectBuffer;
 
 /** Helpers for the classes that SBE generates from messages.xml. */
 final class Messages {
-  /**
-   * The size of a command's fields in version 0 of the schema. The generated
-   * BLOCK_LENGTH grows with new fields, and would reject old log entries.
-   */
-  private static final int MIN_COMMAND_BYTES = 24;
-
-  /** Whether the message uses our schema, and is long enough to decode. */
-  static boolean isCommand(DirectBuffer buffer, int offset, int length) {
+  /** Whether the message uses our schema, and is as long as its header says. */
+  static boolean isComplete(DirectBuffer buffer, int offset, int length) {
     if (length < MessageHeaderDecoder.ENCODED_LENGTH) return false;
     var header = new MessageHeaderDecoder().wrap(buffer, offset);
     return header.schemaId() == MessageHeaderDecoder.SCHEMA_ID
-        && header.blockLength() >= MIN_COMMAND_BYTES
         && length >= header.encodedLength() + header.blockLength();
   }
 
