@@ -16,7 +16,6 @@
  *   it never gets a response.
  */
 // Lesson: docs/06-beyond-the-log/03-fencing-tokens/index.mdx
-import { unfinished } from '#course/unfinished';
 
 /** Only this survives a crash. Each call is atomic and durable. */
 export interface Disk {

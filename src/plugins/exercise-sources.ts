@@ -20,7 +20,7 @@ import { repoRoot } from '../lib/node/repo-root.ts';
 import { readSuite } from '../grading/cli/read-suite.ts';
 import { renderTaskHtml } from '../grading/cli/render-task.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { solutionPathInEditor, isScenarioExercise } from '../grading/verdict/solution-paths.ts';
+import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';

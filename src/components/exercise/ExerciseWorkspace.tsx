@@ -98,7 +98,7 @@ const FileSyncStatus =
  * its result is below the editor. A narrow window shows one column at a time.
  */
 export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) {
-  const { id, title, blanks, lesson, place, dependencies } = exercise;
+  const { id, title, lesson, place, dependencies } = exercise;
   const path = useActivePath();
   const coreStep = useNextCoreStep();
   const next = path === 'core' && coreStep ? { title: coreStep.title, to: coreStep.path } : exercise.next;
@@ -112,11 +112,14 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
 
   const [state, dispatch] = useReducer(workspaceReducer, initialWorkspaceState);
   const { column, leftColumn, panel, notice, faultScenario, hasContinuedReading, jump } = state;
-  const show = useCallback((column: WorkspaceColumn) => dispatch({ type: 'columnSelected', column }), []);
-  const setNotice = useCallback((notice?: string) => dispatch({ type: 'noticeChanged', notice }), []);
+  const show = useCallback(
+    (column: WorkspaceColumn) => dispatch({ type: 'columnSelected', column }),
+    [dispatch],
+  );
+  const setNotice = useCallback((notice?: string) => dispatch({ type: 'noticeChanged', notice }), [dispatch]);
   const onRunFeedback = useCallback(
     (feedback?: RunFeedback) => dispatch({ type: 'runFeedbackChanged', feedback }),
-    [],
+    [dispatch],
   );
 
   const solution = useEditableSolution(exercise, isHydrated);
@@ -207,7 +210,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
     dispatch({ type: 'checkStarted' });
     resumeAutoRun();
     void check();
-  }, [check]);
+  }, [check, dispatch]);
   const openLab = useOpenHuntInLab(isHunt ? id.split('/')[1] : undefined, solution, setNotice, show);
 
   const editing = useShouldLoadEditor(isHydrated && saved.draft !== undefined, isChecking);

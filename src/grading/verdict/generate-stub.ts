@@ -87,6 +87,7 @@ function replaceSolutions(solution: string, comment: string, unfinished: (todo: 
 }
 
 function insertImport(stub: string): string {
+  if (!stub.includes('unfinished(')) return stub;
   const leadingComment = /^\s*\/\*\*[\s\S]*?\*\/\n/.exec(stub)?.[0] ?? '';
   const rest = stub.slice(leadingComment.length).replace(/^\n+/, '');
   const line = "import { unfinished } from '#course/unfinished';\n";
