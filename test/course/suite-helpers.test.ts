@@ -50,6 +50,18 @@ describe('a suite with fakes and faults', () => {
     });
   });
 
+  it('lets a concurrent call overtake an earlier one before a crash', async () => {
+    const { states, failure } = await grade(
+      `if (await store.has(order)) ${acknowledge} else await Promise.all([store.insert(order), store.acknowledge(order)]);`,
+    );
+    expect(states).toEqual(['passed', 'failed', 'not-run', 'not-run']);
+    expect(failure?.steps?.slice(2)).toEqual([
+      '`store.insert(7)` is delayed, and a concurrent call overtakes it',
+      '`store.acknowledge(7)`',
+      'CRASH',
+    ]);
+  });
+
   it('loses the fields in a crash', async () => {
     const { failure } = await grade(
       `if (!this.seen) await store.insert(order); this.seen = true; ${acknowledge}`,

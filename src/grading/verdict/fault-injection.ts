@@ -14,22 +14,30 @@ export interface InjectedFault {
   /** The 1-based number of the call that it hits, among those of a process's runs that were given this fault. */
   readonly call: number;
   wasReached: boolean;
+  /** Whether the solution had started another call without waiting for the one that the crash hit. */
+  wasConcurrent?: boolean;
+  /** Lets that other call arrive first. The crash then follows it, and the overtaken call is lost. */
+  readonly isOvertaken?: boolean;
 }
 
 /**
  * Runs a scenario with a fault at the solution's first call, then at its second, and so on, until the solution finishes
  * without reaching the fault. The scenario must create everything that it uses, and pass the fault to `run`. For two
- * faults, nest this. The history shows only the scenario that failed.
+ * faults, nest this. The history shows only the scenario that failed. Concurrent calls can arrive in any order, so a
+ * crash between two of them is tried in both.
  */
 export async function forEachFault(
   kind: FaultKind,
   scenario: (fault: InjectedFault) => Promise<void>,
 ): Promise<void> {
   for (let call = 1; ; call++) {
-    const fault = { kind, call, wasReached: false };
+    const fault: InjectedFault = { kind, call, wasReached: false };
     clearHistory();
     await scenario(fault);
     if (!fault.wasReached) return;
+    if (!fault.wasConcurrent) continue;
+    clearHistory();
+    await scenario({ kind, call, wasReached: false, isOvertaken: true });
   }
 }
 
@@ -88,11 +96,23 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
   async function perform(caller: number, text: string, work: () => unknown): Promise<unknown> {
     const run = current;
     // Without latency, a call would be complete before a method that doesn't wait for it returns.
+    run.callsInTransit++;
     await microtasks(latency);
+    run.callsInTransit--;
     if (caller !== generation) return never();
     const { fault } = run;
     if (fault) callCounts.set(fault, (callCounts.get(fault) ?? 0) + 1);
-    const hit = fault && callCounts.get(fault) === fault.call ? fault : undefined;
+    const isDue = fault !== undefined && callCounts.get(fault) === fault.call;
+    if (isDue && fault.kind === 'crash' && run.callsInTransit > 0) {
+      fault.wasConcurrent = true;
+      if (fault.isOvertaken) {
+        recordStep(`${text} is delayed, and a concurrent call overtakes it`);
+        run.crashesAtNextCall = true;
+        return never();
+      }
+    }
+    const hit = isDue || run.crashesAtNextCall ? fault : undefined;
+    run.crashesAtNextCall = false;
     if (hit) hit.wasReached = run.hasFault = true;
     recordStep(hit?.kind === 'error' ? `${text} throws` : text);
     if (hit?.kind === 'error') throw new Error('The connection timed out.');
@@ -152,11 +172,14 @@ interface Run {
   readonly fault: InjectedFault | undefined;
   /** How many calls the solution has made to fakes. */
   callCount: number;
+  /** How many of those haven't reached their fake yet. */
+  callsInTransit: number;
   /** Those that it hasn't waited for so far, by number. */
   readonly notAwaited: Map<number, string>;
   /** What the fakes threw. */
   readonly errors: unknown[];
   hasFault?: boolean;
+  crashesAtNextCall?: boolean;
   hasEnded?: boolean;
   /** The first call that completed after the end. */
   lateCall?: string;
@@ -166,6 +189,7 @@ interface Run {
 const newRun = (fault?: InjectedFault): Run => ({
   fault,
   callCount: 0,
+  callsInTransit: 0,
   notAwaited: new Map(),
   errors: [],
   reportCrash() {},
