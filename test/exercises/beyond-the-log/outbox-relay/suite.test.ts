@@ -4,6 +4,7 @@ import {
   dependentTest,
   forEachFault,
   longHistory,
+  longReplay,
   recordStep,
   type InjectedFault,
 } from '#suite';
@@ -348,7 +349,7 @@ dependentTest(
       requirement: 2,
       hint: [
         'Can a transaction still commit, however old it is?',
-        'It can, so its rows hold the checkpoint back until it ends. The limit of 100 entries is only for short transactions.',
+        'It can, so its rows stay in the buffer and hold the checkpoint back until it ends. The limit of 100 entries is only for short transactions.',
       ],
     },
   },
@@ -358,8 +359,10 @@ dependentTest(
       ...Array.from({ length: 99 }, () => update(txId)),
       commit(txId),
     ]);
-    const bank = createBank([write(1, 'Ana paid'), ...others, commit(1)]);
-    await bank.readUpTo(others.length + 1);
+    const bulkImport = Array.from({ length: longReplay }, (_, index) => write(999, `Import ${index + 1}`));
+    const entries = [write(1, 'Ana paid'), ...bulkImport, rollback(999), ...others, commit(1)];
+    const bank = createBank(entries);
+    await bank.readUpTo(entries.length - 1);
     bank.restart();
     await bank.readUpTo();
     bank.checkEvents();

@@ -1,4 +1,11 @@
-import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import {
+  clearHistory,
+  createProcess,
+  dependentTest,
+  forEachFault,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
 import { assert } from 'vitest';
 import { OrderService, type Order, type OrderEvent } from '#exercise/beyond-the-log/publish-with-an-outbox';
 
@@ -239,4 +246,26 @@ dependentTest(
     },
   },
   () => atEveryCall('error'),
+);
+
+dependentTest(
+  'publishes every event after a long outage',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Does your code have a limit? Delete only the events that the broker has confirmed.',
+    },
+  },
+  async () => {
+    // Not `longReplay`: a relay that reads the outbox for each event takes quadratic time.
+    const backlog = 300;
+    const shop = createShop();
+    shop.setBrokerDown(true);
+    for (let orderId = 1; orderId <= backlog; orderId++) await shop.order(orderId, 'lamp');
+    clearHistory();
+    recordStep(`The shop takes ${backlog} orders while the broker is down`);
+    shop.setBrokerDown(false);
+    await shop.settle();
+    shop.checkPublished();
+  },
 );

@@ -1,4 +1,12 @@
-import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import {
+  clearHistory,
+  createProcess,
+  dependentTest,
+  forEachFault,
+  longReplay,
+  recordStep,
+  type InjectedFault,
+} from '#suite';
 import { assert } from 'vitest';
 import { Checkout, type Entry, type Order } from '#exercise/events/charge-once';
 
@@ -238,4 +246,22 @@ dependentTest(
         shop.checkLedger();
       }),
     ),
+);
+
+dependentTest(
+  'rebuilds the ledger from a long log',
+  {
+    meta: { requirement: 1, hint: 'Does your replay have a limit? The ledger needs every entry of the log.' },
+  },
+  async () => {
+    const shop = createShop();
+    await shop.start();
+    for (let count = 0; count < longReplay; count++) await shop.order(lamp);
+    clearHistory();
+    recordStep(`Ana places ${longReplay} orders`);
+    shop.waitFourMonths();
+    await shop.start();
+    shop.checkLedger();
+    shop.checkCharges();
+  },
 );

@@ -100,7 +100,7 @@ dependentTest(
       requirement: 1,
       hint: [
         'Which rate and which month did your code use for the last order in the list?',
-        'Read both for each new order. Don’t keep them in a field.',
+        'Read both for each new order, and don’t keep them in a field. Only month 11 has the discount.',
       ],
     },
   },
@@ -111,6 +111,8 @@ dependentTest(
     await shop.checkPrice('Ana', 4700);
     shop.moveTo('November', 0.9);
     await shop.checkPrice('Bob', 4050);
+    shop.moveTo('December', 0.9);
+    await shop.checkPrice('Bob', 4500);
   },
 );
 

@@ -153,6 +153,8 @@ dependentTest(
     deliver([berlin, paid(7, 2), kiel, kiel, ulm]);
     deliver([paid(7, 1), berlin]);
     deliver([berlin, paid(7, 2), ulm, kiel]);
+    // Ana has moved back, so only the version is new.
+    deliver([berlin, paid(7, 3), moved(3, 'Berlin'), kiel, paid(8, 2)]);
   },
 );
 

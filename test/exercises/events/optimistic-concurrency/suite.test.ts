@@ -219,7 +219,7 @@ dependentTest(
       requirement: 3,
       hint: [
         'No lamp is left, but who has the last one?',
-        'Look for the command’s ID first, and check the stock only if it isn’t there.',
+        'Look for the command’s ID first, also after a conflict, and check the stock only if it isn’t there.',
       ],
     },
   },
@@ -228,6 +228,9 @@ dependentTest(
     await shop.buy('order-1', { appends: ['response lost'] });
     shop.restart();
     await shop.buy('order-1');
+    // In these, the append that causes the conflict is Ana's own.
+    await createShop(1, 3).buy('order-1', { appends: ['delayed'] });
+    await raceAtEveryCall(1, 3, 'order-1');
   },
 );
 
@@ -236,13 +239,19 @@ dependentTest(
   {
     meta: {
       requirement: 4,
-      hint: 'Do conflicts and timeouts both count as attempts? Count every append, and stop after `maxAttempts`.',
+      hint: 'Do conflicts and timeouts both count as attempts? Count every append of this call to `buy`, and stop after `maxAttempts`.',
     },
   },
   async () => {
     for (const fault of ['Bob is faster', 'request lost'] as const)
       for (const length of [20, maxAttempts - 1])
         await createShop(50, 3).buy('order-1', { appends: Array.from({ length }, () => fault) });
+    const shop = createShop(50, 3);
+    const appends = Array.from({ length: 20 }, (_, at): AppendFault =>
+      at % 2 ? 'Bob is faster' : 'request lost',
+    );
+    await shop.buy('order-1', { appends });
+    await shop.buy('order-1');
   },
 );
 

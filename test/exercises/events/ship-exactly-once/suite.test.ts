@@ -29,10 +29,20 @@ function createShop(fault?: InjectedFault) {
       ),
   );
 
-  function deliver(orderId: number): Promise<void> {
+  /** @returns whether the handler finished without throwing */
+  async function deliver(orderId: number): Promise<boolean> {
     const step = `OrderPaid arrives${unacknowledged.has(orderId) ? ' again' : ''} for order ${orderId}`;
     unacknowledged.add(orderId);
-    return shipping.run(step, (instance) => instance.onOrderPaid({ type: 'OrderPaid', orderId }), fault);
+    let hasReturned = false;
+    await shipping.run(
+      step,
+      async (instance) => {
+        await instance.onOrderPaid({ type: 'OrderPaid', orderId });
+        hasReturned = true;
+      },
+      fault,
+    );
+    return hasReturned;
   }
 
   const noRetry = (orderId: number) =>
@@ -40,6 +50,7 @@ function createShop(fault?: InjectedFault) {
 
   return {
     deliver,
+    isAcknowledged: (orderId: number) => !unacknowledged.has(orderId),
     restart() {
       recordStep('Shipping restarts');
       shipping.restart();
@@ -210,5 +221,24 @@ dependentTest(
       shop.checkShippedOnce(7);
       shop.checkAnnounced(7);
       shop.checkAcknowledged(7);
+    }),
+);
+
+dependentTest(
+  'lets an error propagate',
+  {
+    meta: {
+      requirement: 3,
+      hint: ['If `onOrderPaid` returns normally, what does its caller conclude?', 'Don’t catch the error.'],
+    },
+  },
+  () =>
+    forEachFault('error', async (error) => {
+      const shop = createShop(error);
+      if (!(await shop.deliver(7))) return;
+      assert(
+        shop.isAcknowledged(7),
+        'Order 7 is unfinished, and nobody is alerted, because `onOrderPaid` hid the error.',
+      );
     }),
 );

@@ -236,16 +236,22 @@ dependentTest(
     meta: {
       requirement: 2,
       hint: [
-        'When did your code last query the order, and what has happened since?',
-        'Query `orders` when `OrderPaid` arrives, even if you’ve seen that order before.',
+        'When did your code last query the order and its user, and what has happened since?',
+        'Query `orders` and `users` when `OrderPaid` arrives, even if you’ve seen that order before.',
       ],
     },
   },
   async () => {
-    const { cancel, deliver, shipments } = createShop();
+    const { cancel, deliver, moveAna, shipments } = createShop();
     await deliver('OrderPlaced', 7);
     cancel(7);
     await deliver('OrderPaid', 7);
     assert(shipments.length === 0, 'Ana canceled order 7, but the lamp was shipped anyway.');
+    await deliver('OrderPlaced', 9);
+    moveAna('Kiel');
+    await deliver('OrderPaid', 9);
+    const address = shipments.at(0)?.address;
+    assert(address !== undefined, 'Ana paid for order 9, but it was never shipped.');
+    assert(address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
   },
 );

@@ -170,19 +170,26 @@ dependentTest(
     },
   },
   () => {
-    for (const [conflictTerm, conflictIndex, resumeAt] of [
-      [1, 1, 7],
-      [null, 4, 4],
-      [null, 1, 1],
+    for (const rejections of [
+      [[1, 1, 7]],
+      [[null, 4, 4]],
+      [[null, 1, 1]],
+      // n1's log is too short, and its last entry conflicts too.
+      [
+        [null, 9, 9],
+        [1, 1, 7],
+      ],
     ] as const) {
       const leader = leaderWith(nine);
-      leader.send();
-      leader.reject(conflictTerm, conflictIndex);
-      const { nextIndex } = leader.progress;
-      if (nextIndex !== resumeAt)
-        leader.fail(
-          `n1 needs the entries from ${resumeAt} on, but the leader resumes at ${nextIndex}. ${nextIndex > resumeAt ? 'n1 will reject that too, and Mia keeps waiting.' : 'It resends payments that n1 already has.'}`,
-        );
+      for (const [conflictTerm, conflictIndex, resumeAt] of rejections) {
+        leader.send();
+        leader.reject(conflictTerm, conflictIndex);
+        const { nextIndex } = leader.progress;
+        if (nextIndex !== resumeAt)
+          leader.fail(
+            `n1 needs the entries from ${resumeAt} on, but the leader resumes at ${nextIndex}. ${nextIndex > resumeAt ? 'n1 will reject that too, and Mia keeps waiting.' : 'It resends payments that n1 already has.'}`,
+          );
+      }
     }
   },
 );

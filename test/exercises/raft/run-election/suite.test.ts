@@ -131,7 +131,7 @@ dependentTest(
     meta: {
       requirement: 2,
       hint: [
-        'One server has voted for a rival. Can the others still make a majority?',
+        'A rejection can also be the reply to a request from an earlier election. Can the candidate still get a majority?',
         'If a reply from the current term doesn’t grant the vote, change nothing.',
       ],
     },
@@ -143,6 +143,14 @@ dependentTest(
     election.grant('n3');
     election.grant('n4');
     election.reject('n5');
+
+    // A voter that is already in term 3 rejects the late request of term 2, and grants that of term 3.
+    const second = electionAmong(5);
+    second.timeOut();
+    second.timeOut();
+    second.grant('n3');
+    for (const voter of ['n3', 'n4', 'n5']) second.reject(voter);
+    second.grant('n4');
   },
 );
 
@@ -200,6 +208,9 @@ dependentTest(
     election.timeOut();
     election.grant('n1');
     election.stepDown('It loses contact with the others');
+    election.grant('n3');
+    election.timeOut();
+    election.stepDown('It gives up the election');
     election.grant('n3');
   },
 );
