@@ -1,6 +1,12 @@
 import { dependentTest } from '#suite';
 import { assert } from 'vitest';
-import { apply, type Account, type Command, type Outcome } from '#exercise/state-machines/bank-account';
+import {
+  apply,
+  newAccount,
+  type Account,
+  type Command,
+  type Outcome,
+} from '#exercise/state-machines/bank-account';
 
 const unopened: Account = { status: 'new', balance: 0 };
 const opened = (balance: number): Account => ({ status: 'open', balance });
@@ -178,7 +184,7 @@ dependentTest(
     meta: {
       requirement: 3,
       hint: [
-        'Does your code assign to `account.balance` or `account.status`?',
+        'Does your code assign to the `balance` or `status` of an existing object?',
         'Build a new object, as the code for a deposit does.',
       ],
     },
@@ -193,5 +199,9 @@ dependentTest(
           `\`${formatCommand(command)}\` changed the account that was passed in, from ${formatAccount(before)} to ${formatAccount(shared)}. A second replica that starts from the same object now starts in the wrong state.`,
         );
       }
+    assert(
+      formatAccount(newAccount) === formatAccount(unopened),
+      `\`newAccount\` has changed, so the next customer’s account starts out ${formatAccount(newAccount)}.`,
+    );
   },
 );
