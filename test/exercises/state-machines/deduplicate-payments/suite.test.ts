@@ -97,7 +97,7 @@ dependentTest(
     },
   },
   () => {
-    const { sendNew, retry, salary } = createBank(130);
+    const { sendNew, retry, salary } = createBank(100);
     sendNew(1);
     retry(1);
     sendNew(2);
