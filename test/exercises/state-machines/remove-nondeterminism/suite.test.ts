@@ -46,7 +46,7 @@ function withLocale<Result>(work: () => Result): Result {
   /* oxlint-enable no-extend-native */
 }
 
-const guestListOf = (service: BookingService) => withLocale(() => service.guestList()).join(', ');
+const guestListOf = (service: BookingService) => service.guestList().join(', ');
 const formatResult = (hold: Hold | null) => (hold ? `held until ${formatTime(hold.expiresAt)}` : 'rejected');
 
 /** An edge, its log, and a replica that applies each command as soon as it's logged. */
@@ -209,8 +209,13 @@ dependentTest(
     request(minutes(1), 'Ana', 'A2');
     request(minutes(2), 'Cleo', 'A3');
     request(minutes(20), 'Ben', 'A3');
+    request(minutes(21), 'Ben', 'A4');
     const list = guestListOf(live);
-    assert(list === 'Ana, Ben, Zoe', `The guest list should be “Ana, Ben, Zoe”, but it’s “${list}”.`);
+    const expected = 'Ana, Ben, Ben, Zoe';
+    assert(
+      list === expected,
+      `The guest list has one name for each seat, so it should be “${expected}”, but it’s “${list}”.`,
+    );
   },
 );
 
@@ -221,23 +226,25 @@ dependentTest(
       requirement: 4,
       hint: [
         'The two servers have the same holds. Which call in `guestList` depends on a setting of the server?',
-        '`localeCompare` uses the server’s locale. `names.sort()`, without a comparator, doesn’t.',
+        '`localeCompare` and `Intl.Collator` use the server’s locale. `names.sort()`, without a comparator, doesn’t.',
       ],
     },
   },
-  () => {
-    const { request, replay, live } = createTheater();
-    request(minutes(0), 'Zoe', 'A1');
-    request(minutes(1), 'Ärla', 'A2');
-    request(minutes(2), 'Ben', 'A3');
-    const berlin = guestListOf(live);
-    locale = 'sv';
-    const stockholm = guestListOf(replay(minutes(3)).service);
-    assert(
-      berlin === stockholm,
-      `The replica in Berlin prints the guest list “${berlin}”, but the one in Stockholm prints “${stockholm}”.`,
-    );
-  },
+  // Around the whole run, because a service can create a collator or sort its names at any point.
+  () =>
+    withLocale(() => {
+      const { request, replay, live } = createTheater();
+      request(minutes(0), 'Zoe', 'A1');
+      request(minutes(1), 'Ärla', 'A2');
+      request(minutes(2), 'Ben', 'A3');
+      const berlin = guestListOf(live);
+      locale = 'sv';
+      const stockholm = guestListOf(replay(minutes(3)).service);
+      assert(
+        berlin === stockholm,
+        `The replica in Berlin prints the guest list “${berlin}”, but the one in Stockholm prints “${stockholm}”.`,
+      );
+    }),
 );
 
 dependentTest(
