@@ -174,7 +174,10 @@ dependentTest(
       hint: 'Who would resend a message that you dropped? Don’t limit the size of the buffer.',
     },
   },
-  () => checkArrivals([...range(2, longReplay), 1]),
+  () => {
+    checkArrivals([...range(2, longReplay), 1]);
+    checkArrivals([longHistory, ...range(1, longHistory - 1)]);
+  },
 );
 
 dependentTest(
