@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { onRequest, recover, type ClientRequest, type Entry } from '#exercise/total-ordering/sequencer';
 
 const deposit: ClientRequest = { client: 'Ana', id: 1, command: 'deposit 100' };
-const withdrawal: ClientRequest = { client: 'Ben', id: 7, command: 'withdraw 80' };
+const withdrawal: ClientRequest = { client: 'Ben', id: 0, command: 'withdraw 80' };
 const smallDeposit: ClientRequest = { client: 'Ana', id: 2, command: 'deposit 5' };
 
 const nameOf = ({ client, id, command }: ClientRequest) => `${client}’s request ${id} (${command})`;
@@ -85,6 +85,11 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
       if (lost)
         fail(
           `Entry ${lost.sequence} is in the log but not in \`entries\`, so it can’t be resent to a replica.`,
+        );
+      const numbers = (entries: Entry[]) => entries.map(({ sequence }) => sequence).join(', ');
+      if (numbers(state.entries) !== numbers(log))
+        fail(
+          `The log has the entries ${numbers(log)}, but \`entries\` has ${numbers(state.entries)}. Retransmissions rely on it being the whole log, oldest first.`,
         );
     },
   };
@@ -245,11 +250,22 @@ dependentTest(
     for (const request of [deposit, withdrawal, deposit]) {
       const state = sequencer.getState();
       const before = JSON.stringify(state);
-      sequencer.send(request);
+      const handle = () =>
+        onRequest(state, { ...request })
+          .effects.map(({ kind, entry }) => `${kind} #${entry.sequence}`)
+          .join(', ');
+      const first = handle();
       if (JSON.stringify(state) !== before)
         expect.fail(
           `Handling ${nameOf(request)} changed the state that was passed in, so the simulator can’t go back to it to try another order of messages.`,
         );
+      // JSON doesn't show a change to a `Map`, a `Set` or a top-level variable.
+      const second = handle();
+      if (second !== first)
+        expect.fail(
+          `From the same state, ${nameOf(request)} led to “${first}” the first time and to “${second}” the second, so the simulator can’t go back to that state. Do you change a \`Map\`, a \`Set\` or a top-level variable?`,
+        );
+      sequencer.send(request);
     }
   },
 );
