@@ -21,6 +21,9 @@ function checkCluster(size: number, reports: readonly Report[]): void {
   const copiesOf = (entry: number) =>
     `${holdersOf(entry).length} of ${size} replicas (${holdersOf(entry).join(', ') || 'none'})`;
 
+  const initial = tracker.commitPosition();
+  if (initial !== 0) fail(`Nothing has been stored yet, but the commit position is ${initial} instead of 0.`);
+
   for (const [replica, position] of reports) {
     steps.push(replica === 'n1' ? `n1 stores up to ${position}` : `${replica} acknowledges ${position}`);
     if (replica === 'n1') tracker.onAppend(position);
