@@ -266,7 +266,7 @@ dependentTest(
     meta: {
       requirement: 4,
       hint: [
-        'Can a request end before the follower’s `commitIndex`, even though its `leaderCommit` is higher?',
+        'Can a request end before the follower’s `commitIndex`, even though its `leaderCommit` is higher? Can `leaderCommit` itself be lower?',
         'Take the maximum of the old `commitIndex` and the new value.',
       ],
     },
@@ -277,6 +277,11 @@ dependentTest(
         followerWith([ana, ben], { commitIndex: 2 }),
         request(1, [ana, ben, cleo], { count: 1, leaderCommit }),
       );
+    // A new leader can know less about what's committed than its follower.
+    deliver(
+      followerWith([ana, ben], { currentTerm: 2, commitIndex: 2 }),
+      request(2, [ana, ben, mia], { prevLogIndex: 2, leaderCommit: 1 }),
+    );
   },
 );
 
