@@ -16,9 +16,16 @@ const closingTime = 3_000;
 
 const service = (): ClusteredService => new AuctionService();
 
+/** Each bidder has a session, and counts its own correlation IDs. Cleo's need a long. */
+const clients = {
+  Ana: { clusterSessionId: 1, firstCorrelationId: 41 },
+  Ben: { clusterSessionId: 2, firstCorrelationId: 41 },
+  Cleo: { clusterSessionId: 3, firstCorrelationId: 7_000_000_001 },
+};
+
 /** A new auction on a leader without followers, where the test chooses each timestamp. */
 function createLeader() {
-  let correlationId = 40;
+  const bidsSent = { Ana: 0, Ben: 0, Cleo: 0 };
   let response = { length: 0, correlationId: 0 as number | null, words: '' };
   const member = createSolo({
     service,
@@ -30,13 +37,15 @@ function createLeader() {
   });
   return {
     /** @returns the winning bid, according to the response */
-    bid(name: string, price: number, timestamp: number): string {
+    bid(name: keyof typeof clients, price: number, timestamp: number): string {
+      const { clusterSessionId, firstCorrelationId } = clients[name];
+      const correlationId = firstCorrelationId + bidsSent[name]++;
       const request = new ExpandableArrayBuffer();
-      const length = protocol.encode(`${name} ${price}`, ++correlationId, request);
-      recordStep(`${timestamp} ms: ${name} bids €${price}`);
+      const length = protocol.encode(`${name} ${price}`, correlationId, request);
+      recordStep(`${timestamp} ms: ${name} bids €${price}, with correlation ID ${correlationId}`);
       const payload = { bytes: bytesOf(request, 0, length), says: `${name} ${price}` };
-      const sent = member.take({ kind: 'SessionMessage', clusterSessionId: 1, payload }, timestamp);
-      const count = sent['session 1 receives']?.length ?? 0;
+      const sent = member.take({ kind: 'SessionMessage', clusterSessionId, payload }, timestamp);
+      const count = sent[`session ${clusterSessionId} receives`]?.length ?? 0;
       assert(count > 0, `${name} bid €${price} and never got a response.`);
       assert(count === 1, `${name} bid once and got ${count} responses.`);
       assert(
