@@ -17,7 +17,11 @@ beforeEach(() => {
   // Every call returns another value, as on a real server, but each run of the test is the same.
   let draws = 0;
   vi.spyOn(Math, 'random').mockImplementation(() => (++draws * 0.6180339887) % 1);
-  vi.spyOn(crypto, 'randomUUID').mockImplementation(() => `${1000 + ++draws}-4f1c-4b2a-9d3e-7a6c`);
+  vi.spyOn(crypto, 'randomUUID').mockImplementation(() => {
+    // Both ends vary, because a solution can shorten it.
+    const draw = 1000 + ++draws;
+    return `${draw}-4f1c-4b2a-9d3e-${draw}`;
+  });
   locale = 'de';
 });
 
