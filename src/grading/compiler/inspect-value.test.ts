@@ -56,6 +56,17 @@ describe('print', () => {
     expect(inspectBriefly(Array.from({ length: 1_000 }, (_, n) => n))).toMatch(/^\[ 0, 1, .{190,}…$/);
   });
 
+  it('turns stack traces off only while it prints, even if that fails', () => {
+    const before = Error.stackTraceLimit;
+    const value = {
+      get field(): never {
+        throw new Error(`The limit is ${Error.stackTraceLimit}.`);
+      },
+    };
+    expect(inspectBriefly(value)).toBe('[cannot be printed: The limit is 0.]');
+    expect(Error.stackTraceLimit).toBe(before);
+  });
+
   it('cuts a text of ten million characters and says how many are missing', () => {
     expect(formatConsoleArguments(['x'.repeat(10_000_000)])).toMatch(
       /^x{10000}… \(9,990,000 more characters\)$/,

@@ -82,10 +82,15 @@ export function inspectBriefly(value: unknown): string {
 }
 
 function safely(format: () => string): string {
+  // object-inspect finds an object's type by catching errors. Their stack traces would take most of the time.
+  const limit = Error.stackTraceLimit;
+  Error.stackTraceLimit = 0;
   try {
     return format();
   } catch (error) {
     return `[cannot be printed: ${errorMessageOf(error)}]`;
+  } finally {
+    Error.stackTraceLimit = limit;
   }
 }
 
