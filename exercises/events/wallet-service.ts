@@ -39,7 +39,7 @@ export interface Entry {
 /**
  * Replicated, so it never loses a committed entry. If its leader crashes, an
  * append throws, and the entry is committed already, later or never. No other
- * call to the log or the store throws.
+ * call to the log or the store throws. If you retry, do so without a delay.
  */
 export interface Log {
   /** Commits the entry, and returns its position: 1, 2, 3 and so on. */

@@ -147,7 +147,7 @@ function createLog() {
   const entries: Entry[] = [];
   /** Entries that the next leader has, and commits along with its own first one. */
   const uncommitted: Entry[] = [];
-  let failure: { appendsLeft: number; commit: Commit } | undefined;
+  let failure: { appendsLeft: number; commit: Commit; times: number } | undefined;
   let conflicts = 0;
 
   function append(entry: Entry, position?: number): boolean {
@@ -155,7 +155,7 @@ function createLog() {
     if (uncommitted.splice(0).length > 0)
       recordStep('First, the new leader commits the entry whose append threw');
     const fits = position === undefined || position === entries.length + 1;
-    if (failure !== undefined && --failure.appendsLeft === 0) {
+    if (failure !== undefined && --failure.appendsLeft <= 0 && failure.times-- > 0) {
       const commit = fits ? failure.commit : 'never';
       if (commit !== 'never') (commit === 'now' ? entries : uncommitted).push(entry);
       const fate = { now: 'is committed', later: 'isn’t committed yet', never: 'is lost' }[commit];
@@ -177,11 +177,11 @@ function createLog() {
     appendAt: (position: number, entry: Entry) => append(entry, position),
     readAfter: (after: number) =>
       entries
-        .map((entry, index) => ({ position: index + 1, entry }))
-        .filter(({ position }) => position > after),
-    /** Makes the nth append from now throw. The result cancels that, and says whether it has happened. */
-    failAppend(nth: number, commit: Commit) {
-      const planned = (failure = { appendsLeft: nth, commit });
+        .slice(Math.max(after, 0))
+        .map((entry, index, { length }) => ({ position: entries.length - length + index + 1, entry })),
+    /** Makes appends throw, from the nth on. The result cancels that, and says whether it has happened. */
+    failAppend(nth: number, commit: Commit, times = 1) {
+      const planned = (failure = { appendsLeft: nth, commit, times });
       return () => {
         failure = undefined;
         return planned.appendsLeft <= 0;
@@ -191,12 +191,15 @@ function createLog() {
 }
 
 /** One process's connection to the store. Its transactions can be `async`, so they take turns. */
-function connectToStore(rows: Map<string, unknown>) {
+function connectToStore(rows: Map<string, unknown>, onWrite: () => void) {
   let previous: Promise<unknown> = Promise.resolve();
   const connection = {
     isInTransaction: false,
     get: (key: string) => rows.get(key),
-    put: (key: string, value: unknown) => void rows.set(key, value),
+    put(key: string, value: unknown) {
+      rows.set(key, value);
+      onWrite();
+    },
     transaction(work: (tx: Transaction) => unknown) {
       const result = previous.then(() => run(work));
       previous = result.catch(() => {});
@@ -212,7 +215,7 @@ function connectToStore(rows: Map<string, unknown>) {
         get: (key) => deepCopy((puts.has(key) ? puts : rows).get(key)),
         put: (key, value) => void puts.set(key, deepCopy(value)),
       });
-      for (const [key, value] of puts) rows.set(key, value);
+      for (const [key, value] of puts) connection.put(key, value);
       const saved = [...puts]
         .slice(0, 6)
         .map(([key, value]) => `\`${key}: ${typeof value === 'object' ? '…' : String(value)}\``);
@@ -240,13 +243,18 @@ function createWallet() {
   const log = createLog();
   const rows = new Map<string, unknown>();
   const checker = createChecker();
+  /** Accounts whose query would only repeat the last one: the store is the same, and so is what it has to include. */
+  const queried = new Set<string>();
+  const queryAgain = () => queried.clear();
 
   function createInstance(name: string) {
     let pause: { callsLeft: number; begin(): void; end: Promise<void> } | undefined;
     let isResuming = false;
+    let callCount = 0;
+    let afterRead: (() => Promise<void>) | undefined;
 
     const process = createProcess((connect) => {
-      const store = connectToStore(rows);
+      const store = connectToStore(rows, queryAgain);
       /** A pause holds back the response to a call that has taken effect. */
       const pausable =
         <Args extends unknown[], Value>(method: (...args: Args) => Value, canWrite = false) =>
@@ -255,6 +263,7 @@ function createWallet() {
           // A stale write counts even if the next one corrects it.
           if (isResuming && canWrite && checker.published.size > 0) await wallet.query();
           if (pause === undefined || store.isInTransaction) return value;
+          callCount++;
           if (--pause.callsLeft === 0) pause.begin();
           if (pause.callsLeft <= 0) await pause.end;
           return value;
@@ -263,7 +272,11 @@ function createWallet() {
         connect(`${name}.log`, {
           append: pausable(log.append),
           appendAt: pausable(log.appendAt),
-          readAfter: pausable(log.readAfter),
+          readAfter: pausable(async (after: number) => {
+            const entries = log.readAfter(after);
+            if (!store.isInTransaction) await afterRead?.();
+            return entries;
+          }),
         }),
         connect(`${name}.store`, {
           get: pausable(store.get),
@@ -320,6 +333,7 @@ function createWallet() {
         const answered = [...checker.responses.keys()];
         if (!(await attempt(`${name} updates the read model`, (service) => service.updateReadModel(), crash)))
           return false;
+        if (answered.some((command) => !checker.published.has(command))) queryAgain();
         for (const command of answered) checker.published.add(command);
         return true;
       },
@@ -337,6 +351,13 @@ function createWallet() {
           ));
         }),
 
+      /** Sends a command once. Whenever this instance has read the log, `overtake` runs before it continues. */
+      async tryToSendOvertaken(command: Command, overtake: () => Promise<void>) {
+        afterRead = overtake;
+        await instance.tryToSend(command);
+        afterRead = undefined;
+      },
+
       /** Runs `work` until this instance has made that many calls, or to its end if it makes fewer. */
       async pauseAfter(calls: number, work: () => Promise<void>) {
         let resume!: () => void;
@@ -344,11 +365,13 @@ function createWallet() {
         const paused = new Promise<boolean>(
           (resolve) => (pause = { callsLeft: calls, begin: () => resolve(true), end }),
         );
+        callCount = 0;
         const done = work();
         const isPaused = await Promise.race([paused, done.then(() => false)]);
         if (isPaused) recordStep(`${name} PAUSES`);
         return {
           isPaused,
+          callCount,
           async finish() {
             if (isPaused) recordStep(`${name} RESUMES`);
             pause = undefined;
@@ -366,7 +389,7 @@ function createWallet() {
   const [a, b] = [createInstance('A'), createInstance('B')];
   const createQueryServer = () =>
     createProcess((connect) => {
-      const { get, put, transaction } = connectToStore(rows);
+      const { get, put, transaction } = connectToStore(rows, queryAgain);
       return connect('store', { get, put, transaction }) as Store;
     });
 
@@ -377,6 +400,8 @@ function createWallet() {
     /** Queries each account that has had a command, or these. */
     async query(accounts = [...new Set([...checker.sent].map(({ account }) => account))]): Promise<void> {
       for (const account of accounts) {
+        if (queried.has(account)) continue;
+        queried.add(account);
         let shown: unknown;
         await createQueryServer().run(
           `${account} queries the balance`,
@@ -388,6 +413,7 @@ function createWallet() {
     loseStore() {
       recordStep('All instances stop, and the store loses its data');
       rows.clear();
+      queryAgain();
       checker.published.clear();
     },
     /** Exposes damage that no client has seen so far: in an instance's memory, in the store or in the log. */
@@ -428,8 +454,8 @@ async function forEachInterleaving(
   onB: (wallet: Wallet) => Promise<void>,
 ) {
   for (let callsOfA = 1; ; callsOfA++)
-    // The first run has no pause in B, which makes the simplest history.
-    for (let callsOfB = 0; ; callsOfB++) {
+    // The first run has no pause in B, which makes the simplest history, and counts B's calls.
+    for (let callsOfB = 0, allCallsOfB = 0; callsOfB <= allCallsOfB; callsOfB++) {
       const wallet = await startWallet();
       const first = await wallet.a.pauseAfter(callsOfA, () => onA(wallet));
       if (!first.isPaused) return;
@@ -438,7 +464,7 @@ async function forEachInterleaving(
       await wallet.query();
       await second.finish();
       await wallet.query();
-      if (callsOfB > 0 && !second.isPaused) break;
+      if (callsOfB === 0) allCallsOfB = second.callCount;
       // A full audit after every pair of pauses would be too slow for a design that makes many calls.
       if (callsOfB === 0) await wallet.audit();
       else {
@@ -672,6 +698,38 @@ dependentTest(
             await wallet[retryOn].send(command);
             await wallet.audit();
           }
+  },
+);
+
+/** At least as many attempts as a solution is likely to make before it gives up. */
+const manyAttempts = 10;
+
+dependentTest(
+  'makes up no result when attempt after attempt fails',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'What does your code do when it runs out of attempts? Does the log agree with that response?',
+        'A busy or unavailable log is no reason to reject a command, or to skip a check. Keep trying, or throw so that the client retries.',
+      ],
+    },
+  },
+  async () => {
+    const busy = await startWallet();
+    const deposits = Array.from({ length: manyAttempts }, (_, index) => deposit(`d${index + 1}`, index + 1));
+    // A starts out behind, in case it appends before it reads.
+    await busy.b.send(gift);
+    await busy.a.tryToSendOvertaken(cash, () => busy.b.send(...deposits.splice(0, 1)));
+    await busy.b.send(cash);
+    await busy.audit();
+
+    const unavailable = await startWallet();
+    const endOutage = unavailable.failAppend(1, 'never', manyAttempts);
+    await unavailable.a.tryToSend(cash);
+    endOutage();
+    await unavailable.b.send(groceries, cash);
+    await unavailable.audit();
   },
 );
 
