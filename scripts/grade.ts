@@ -125,11 +125,10 @@ export async function grade(
         ),
     },
   );
-  const failedExercise =
-    exercises && !watch
-      ? graded.find((each) => hasFailedInSystem(each, course))?.submission.exercise
-      : undefined;
-  const run = failedExercise && (await findCounterexample(failedExercise, course));
+  const failedVerdict =
+    exercises && !watch ? graded.find((each) => hasFailedInSystem(each, course))?.verdict : undefined;
+  const failedExercise = failedVerdict?.exercise;
+  const run = failedVerdict && (await findCounterexample(failedVerdict, course));
   showStatusLine('');
   pruneVerdictCache();
   const found = new Map(
@@ -195,9 +194,12 @@ const hasFailedInSystem = (
 ): boolean => verdict.outcome === 'failed' && existsSync(exerciseFilePaths(exercise, course).system);
 
 /** Imports the simulated systems lazily, because loading them takes a second. */
-async function findCounterexample(exercise: ExerciseId, course: string): Promise<string | undefined> {
+async function findCounterexample(
+  { exercise, fallbacks }: Verdict,
+  course: string,
+): Promise<string | undefined> {
   const { findCounterexampleOnDisk } = await import('../src/features/cli/find-counterexample.ts');
-  return findCounterexampleOnDisk(exercise, course);
+  return findCounterexampleOnDisk(exercise, course, fallbacks);
 }
 
 interface Row {

@@ -1,8 +1,8 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { exerciseFilePaths, readReferenceSolution } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readBlankStub, readReferenceSolution } from '../../grading/cli/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { findCounterexampleOnDisk } from './find-counterexample.ts';
 
@@ -21,4 +21,19 @@ it('doesn’t blame a solution for a bug in another exercise of its system', asy
 
   expect(await findCounterexampleOnDisk(buffer, course)).toContain('What this breaks');
   expect(await findCounterexampleOnDisk(sequencer, course)).toBeUndefined();
+});
+
+it('doesn’t run an unfinished import that the tests replaced with the reference solution', async () => {
+  const course = mkdtempSync(join(tmpdir(), 'counterexample-'));
+  onTestFinished(() => rmSync(course, { recursive: true }));
+  const stage = 'raft/server-elections';
+  const imports = ['raft/request-vote', 'raft/run-election'];
+  cpSync(join(repoRoot, 'test/exercises/raft'), join(course, 'test/exercises/raft'), { recursive: true });
+  mkdirSync(join(course, 'exercises/raft'), { recursive: true });
+  writeFileSync(exerciseFilePaths(stage, course).answer, readReferenceSolution(stage, repoRoot));
+  for (const id of imports) writeFileSync(exerciseFilePaths(id, course).answer, readBlankStub(id, repoRoot));
+  const fallbacks = imports.map((exercise) => ({ exercise, reason: 'is not finished' }));
+
+  expect(await findCounterexampleOnDisk(stage, course)).toContain('What this breaks');
+  expect(await findCounterexampleOnDisk(stage, course, fallbacks)).toBeUndefined();
 });

@@ -45,8 +45,10 @@ describe('a solution', () => {
 });
 
 describe('withResultDiagnostics', () => {
-  const failureWith = (list: () => unknown) => {
-    const parts = withReferenceFallback({ list }, { list: (): readonly string[] => [] }, ignore);
+  const failureWith = (list: () => unknown, canMutate = false) => {
+    const parts = withReferenceFallback({ list }, { list: (): readonly string[] => [] }, ignore, {
+      canMutate,
+    });
     const program = { init: () => null, step: () => ({ state: parts.list().join(), effects: [] }) };
     const system = withResultDiagnostics({ nodes: ['n1'], program: () => program });
     return runScenario(system, parseScenario('seed 1')).failure?.sentence;
@@ -57,6 +59,11 @@ describe('withResultDiagnostics', () => {
     expect(failureWith(() => 5)).toBe(
       'list returned 5, which the simulation can’t use. Check it against the return type of list: an “any” can hide a mismatch.',
     );
+  });
+
+  it('doesn’t blame a function that updates its arguments for returning nothing', () => {
+    expect(failureWith(() => {})).toMatch(/^list returned undefined/);
+    expect(failureWith(() => {}, true)).toMatch(/^n1 threw while handling its start event: /);
   });
 
   it('passes on the solution’s own errors', () => {

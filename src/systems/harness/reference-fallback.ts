@@ -52,8 +52,14 @@ export const withReferenceFallback = <Parts extends object>(
   Object.fromEntries(
     Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
       const part = withFallback(name, learnerCode[name], theirs, onFallback);
-      const call = (...inputs: unknown[]) =>
-        runDeterministically(name, () => toPlainData(part(...(canMutate ? inputs : deepFreeze(inputs)))));
+      const call = (...inputs: unknown[]) => {
+        const result = runDeterministically(name, () =>
+          toPlainData(part(...(canMutate ? inputs : deepFreeze(inputs)))),
+        );
+        // A function that updates its arguments needn't return anything, so its result isn't to blame.
+        if (canMutate && result === undefined) lastReturned = undefined;
+        return result;
+      };
       return [name, call];
     }),
   ) as Parts;
