@@ -59,6 +59,7 @@ function transfer(accounts: Accounts, command: Transfer, fee: number): Outcome {
   return applyTo(accounts, FEES, { kind: 'deposit', cents: fee });
 }
 
+/** `apply` returns a new account, and never changes the one that it's given. */
 function applyTo(accounts: Accounts, id: string, step: AccountCommand) {
   const { account, outcome } = apply(accounts.get(id) ?? newAccount, step);
   if (outcome === 'done') accounts.set(id, account);

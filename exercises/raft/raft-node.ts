@@ -10,7 +10,7 @@
  * ```
  *
  * - The leader appends each request to its log, and replicates it immediately.
- *   That includes reads, because this server has no ReadIndex.
+ *   That includes retries, and reads, because this server has no ReadIndex.
  * - Any other server only redirects the client. It names the leader that it
  *   follows, if there is one.
  * - Every server executes each committed entry once, in order. `io.execute`

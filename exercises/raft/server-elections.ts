@@ -1,7 +1,7 @@
 /**
  * The bank's leader has crashed, and Ana can't pay until there's a new one.
  * Your earlier code decides each vote. Now decide when an election starts, and
- * when a server stands down. Here, n1 is a follower in term 3:
+ * when a server steps down. Here, n1 is a follower in term 3:
  *
  * ```text
  * n3 asks for a vote with an outdated log   rejected, the timer keeps running
@@ -42,8 +42,9 @@ export function observeTerm(server: Server, term: number): void {
 }
 
 /**
- * `handleRequestVote(server, from, request)` returns `{ voter, reply }`. That
- * `voter` can be a copy, so `server` might not have the vote yet.
+ * `handleRequestVote(server, from, request)` returns `{ voter, reply }`, with
+ * the decision in `reply.voteGranted`. That `voter` can be a copy, so `server`
+ * might not have its `votedFor` yet.
  */
 export function onRequestVote(
   server: Server,

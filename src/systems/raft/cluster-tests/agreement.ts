@@ -131,7 +131,8 @@ export const agreementCases: readonly ClusterTestCase[] = [
       const leader = cluster.leader();
       cluster.wait(200);
       const count = 10;
-      expectMessagesAtMost(cluster, `agree on ${count} requests`, (count + 1 + 3) * 3, () =>
+      // For each of two followers: every request, one more after its acknowledgment, and five heartbeats.
+      expectMessagesAtMost(cluster, `agree on ${count} requests`, 2 * (2 * count + 5), () =>
         cluster.agree(submitAll(cluster, commands(count), leader)),
       );
     },

@@ -99,8 +99,7 @@ export function createClusterTest(
     world.nodes.filter((each) => world.status(each) !== 'down' && !disconnected.includes(each));
   const wait = (time: Time) => run(world.now + time);
 
-  function until<Found>(lack: string, find: () => Found | undefined): Found {
-    const end = world.now + timeoutMs;
+  function until<Found>(lack: string, find: () => Found | undefined, end = world.now + timeoutMs): Found {
     for (;;) {
       const found = find();
       if (found !== undefined) return found;
@@ -119,8 +118,15 @@ export function createClusterTest(
     return { client, request };
   }
 
-  const answered = (asked: readonly SubmittedRequest[]) =>
-    void until('a request has no response', () => asked.every(isAnswered) || undefined);
+  function answered(asked: readonly SubmittedRequest[]): void {
+    const end = world.now + timeoutMs;
+    for (const each of asked)
+      until(
+        `request ${each.request} from ${each.client} has no response, even after retries`,
+        () => isAnswered(each) || undefined,
+        end,
+      );
+  }
 
   function cutOff(...servers: readonly NodeId[]): void {
     if (disconnected.length > 0) world.do({ kind: 'heal-all' });

@@ -32,6 +32,7 @@ function createBank(today = 1) {
     today,
     records: new Map(),
   };
+  recordStep(`It’s day ${today}, and Ana has €100.00`);
   const responses = new Map<string, string>();
   const balance = () => state.accounts.get('Ana')!.balance;
   return {
@@ -128,6 +129,7 @@ dependentTest(
     send(payment('a17', 1), 'expired', 0);
     send(payment('a18', 2), 'done', -40_00);
     send(payment('a19', 6), 'done', -40_00);
+    send(deposit('a20', 30), 'done', 100_00);
   },
 );
 

@@ -163,6 +163,7 @@ dependentTest(
   () => {
     const { pay, expectFinal } = createReadModel();
     pay(1, 'cash', 'Ida', 50_00);
+    expectFinal('Ida', 1, false);
     pay(2, 'cash', 'Ben', 5_00);
     expectFinal('Ida', 1, true);
     expectFinal('Dora', 1, true);

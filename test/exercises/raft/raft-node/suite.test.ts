@@ -2,6 +2,7 @@ import { createFakeIo, createStageServer, logWithTerms, runClusterCase } from '#
 import { serialize, type Server } from '#course/raft-server';
 import { parseScenario, runScenario } from '#course/sim';
 import {
+  clearHistory,
   dependentTest,
   edgeCase,
   longHistory,
@@ -85,6 +86,28 @@ dependentTest(
 );
 
 dependentTest(
+  'appends a retry like any other request',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'When does the leader respond, and will that happen again for the old entry? Append the retry too. The client’s session keeps it from taking effect twice.',
+    },
+  },
+  () => {
+    const command = serialize({ clientId: 'Ben', seq: 1, command: 'add x 5' });
+    const server = createLeader({ log: [{ term: 3, command }], commitIndex: 1, lastApplied: 1 });
+    recordStep('Entry 1 is Ben’s request. n1 has executed it, but the response was lost');
+    const { responses } = send(server, 'add x 5');
+    assert(
+      server.log[1]?.command === command,
+      responses.length === 0
+        ? 'n1 didn’t append Ben’s retry. It responds only when it applies an entry, so Ben will never get his result.'
+        : 'n1 responded to Ben’s retry without appending it. Every request has to go through the log.',
+    );
+  },
+);
+
+dependentTest(
   'redirects a client if it isn’t the leader',
   {
     meta: {
@@ -98,6 +121,7 @@ dependentTest(
       ['follower', null],
       ['candidate', null],
     ] as const) {
+      clearHistory();
       const server = createStageServer({ role, leader, votedFor: role === 'follower' ? 'n2' : 'n1' });
       const { responses, timers, appendEntries } = send(server, 'add x 5');
       assert(
@@ -133,6 +157,7 @@ dependentTest(
   },
   () => {
     for (const server of [createLeader(), createStageServer()]) {
+      clearHistory();
       server.log = logWithTerms(2, 3, 3, 3);
       for (const [commitIndex, expected] of [
         [2, ['add x 1', 'add x 2']],
@@ -141,7 +166,7 @@ dependentTest(
         const { executed } = commit(server, commitIndex);
         assert(
           list(executed) === list(expected),
-          `n1 executed ${list(executed)}, but the newly committed entries are ${list(expected)}. Its balances now differ from the other servers’.`,
+          `n1, a ${server.role}, executed ${list(executed)}, but the newly committed entries are ${list(expected)}. Its balances now differ from the other servers’.`,
         );
         assert(
           server.lastApplied === commitIndex,
@@ -171,6 +196,7 @@ dependentTest(
       told === expected,
       `Ana needs a result for each committed request, including her retry. n1 sent ${told} instead of ${expected}.`,
     );
+    clearHistory();
     assert(
       commit(createStageServer({ log }), 3).responses.length === 0,
       'n1 is a follower, but it responded. Ana would get a response from every server, and again after every restart.',
@@ -320,7 +346,7 @@ describe('a cluster', () => {
     'commits concurrent requests with few messages',
     {
       meta: {
-        hint: 'One message to each follower is enough for a request. Do not send another one after a success, nor after a rejection that does not change nextIndex.',
+        hint: 'One message to each follower is enough for a request. Do you call `replicate` only once for it, and never when you apply entries?',
       },
     },
     checkCluster,

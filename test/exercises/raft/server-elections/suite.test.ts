@@ -6,7 +6,7 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { Server } from '#course/raft-server';
-import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
+import { clearHistory, dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
 import { assert, describe, expect, it, type TestContext } from 'vitest';
 import {
   observeTerm,
@@ -21,6 +21,7 @@ const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier 
 /** n1 in term 3, with two entries, of which the first is committed and applied. */
 function createServer(change: Partial<Server>) {
   const server = createStageServer({ log: logWithTerms(1, 2), commitIndex: 1, lastApplied: 1, ...change });
+  clearHistory();
   recordStep(`n1 is a ${server.role} in term 3, and has voted for ${server.votedFor ?? 'nobody'}`);
   function handle<Result>(event: string, handler: (io: ReturnType<typeof createFakeIo>['io']) => Result) {
     recordStep(event);
@@ -91,6 +92,25 @@ dependentTest(
         `n1 still names ${server.leader} as its leader in term ${term}, so it would send Ana to a server that doesn’t lead that term.`,
       );
     }
+  },
+);
+
+dependentTest(
+  'leads immediately if it’s the only server',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Whose reply is a single server waiting for? `startElection` sets the role, so leave it as it is afterward.',
+    },
+  },
+  () => {
+    const { server, timeOut } = createServer({ members: ['n1'], peers: [] });
+    recordStep('n1 has no peers');
+    timeOut();
+    assert(
+      server.role === 'leader',
+      `n1’s own vote is a majority, but it’s a ${server.role}. No reply will ever arrive to make it the leader, so keep the role that startElection sets.`,
+    );
   },
 );
 

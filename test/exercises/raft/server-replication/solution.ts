@@ -14,7 +14,7 @@
  * - It does so again at every heartbeat, for as long as it leads. That also
  *   resends lost entries. The heartbeat timer fires only once per reset.
  * - A reply updates that follower's progress. After a rejection, retry
- *   immediately, but send nothing to a follower that is up to date.
+ *   immediately. Send nothing to other followers, or to one that is up to date.
  * - Only the current term's leader acts. A timer or a reply can be left over
  *   from an earlier term.
  */
@@ -57,8 +57,9 @@ export function onHeartbeatTimeout(server: Server, io: Io): void {
 }
 
 /**
- * Stage 1 has already stepped down if the reply's term is newer.
- * `handleAppendEntriesReply(server, progress, reply)` updates a progress.
+ * Stage 1 has already stepped down if `reply.term` is newer. `reply.success` is
+ * false for a rejection. `handleAppendEntriesReply(server, progress, reply)`
+ * updates a follower's progress in place.
  */
 export function onAppendEntriesReply(
   server: Server,

@@ -235,10 +235,10 @@ dependentTest(
 );
 
 /** Runs the cluster test case whose title is the test's name. */
-async function checkCluster(context: TestContext): Promise<void> {
+async function checkCluster(context: TestContext, seedCount = 5): Promise<void> {
   onceOthersPass(context);
   const { failure, inconclusive } = await runClusterCase(withLaterStages(stage2), context.task.name, {
-    seeds: seeds(5),
+    seeds: seeds(seedCount),
     rerunHint: (seed) => rerunSeedHint('raft/server-replication', seed),
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
   });
@@ -265,6 +265,17 @@ describe('a cluster', () => {
       },
     },
     checkCluster,
+  );
+
+  // With all of stage 5's seeds, so that a leader that sends too much fails here, where it can be fixed.
+  it(
+    'commits concurrent requests with few messages',
+    {
+      meta: {
+        hint: 'How many requests can one reply cause? At most one, to the follower that replied. You needn’t send any after a success.',
+      },
+    },
+    (context) => checkCluster(context, 20),
   );
 
   it(

@@ -7,6 +7,7 @@ import {
 } from '#course/harness';
 import type { WalRecord } from '#course/raft-server';
 import {
+  clearHistory,
   dependentTest,
   edgeCase,
   longHistory,
@@ -36,6 +37,7 @@ function describeRecord(record: WalRecord): string {
 }
 
 function restart(records: WalRecord[]) {
+  clearHistory();
   for (const record of records.slice(0, 10)) recordStep(`On disk: ${describeRecord(record)}`);
   recordStep('n1 starts');
   const server = createStageServer({ currentTerm: 0 });
