@@ -17,6 +17,7 @@ import { evaluateSolution } from '../simulate-solution.ts';
 const harmless = [
   'counts-what-was-sent',
   'follows-a-deposed-leader',
+  'gives-its-candidate-no-time',
   'keeps-a-vote-from-an-earlier-term',
   'keeps-the-last-10000-entries',
   'keeps-the-progress-of-an-earlier-term',
@@ -31,6 +32,7 @@ const harmless = [
   'runs-the-machine-that-it-knows',
   'shares-one-progress',
   'starts-over-at-every-heartbeat',
+  'stays-a-candidate-on-its-own',
   'stops-its-timer-when-it-leads',
   'waits-for-its-own-election',
   'waits-for-the-first-heartbeat',

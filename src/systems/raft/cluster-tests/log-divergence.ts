@@ -59,7 +59,8 @@ export const logDivergenceCases: readonly ClusterTestCase[] = [
       // The next leader assumes that all followers have its log, and finds out which do not.
       cluster.crash(cluster.leader());
       cluster.leader();
-      expectMessagesAtMost(cluster, 'replace 30 conflicting entries in two logs', 45, () => cluster.agree());
+      // A correct leader usually needs about 20, but 50 in an unlucky run. Going entry by entry takes 140.
+      expectMessagesAtMost(cluster, 'replace 30 conflicting entries in two logs', 90, () => cluster.agree());
     },
   },
 ];
