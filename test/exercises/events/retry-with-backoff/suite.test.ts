@@ -1,4 +1,4 @@
-import { clearHistory, createProcess, dependentTest, longReplay } from '#suite';
+import { clearHistory, createProcess, dependentTest, longReplay, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { OrderClient, type Order } from '#exercise/events/retry-with-backoff';
 
@@ -65,6 +65,11 @@ function createShop(failures: number) {
 
   return {
     waits,
+    goDownAgain() {
+      recordStep('Later, the order service goes down again');
+      queryCounts.clear();
+      waits.length = 0;
+    },
     /** Looks up the orders concurrently, and checks the results. */
     async getOrders(...orderIds: number[]) {
       const step = `Shipping looks up order ${orderIds.join(' and order ')}`;
@@ -218,5 +223,8 @@ dependentTest(
       total === 1400,
       `One order’s failures changed the other’s backoff. Each should wait 100, 200 and 400 ms, which makes 1400 ms, but they waited ${total} ms.`,
     );
+    shop.goDownAgain();
+    await shop.getOrders(7);
+    shop.checkWaits();
   },
 );
