@@ -282,6 +282,26 @@ dependentTest(
 );
 
 dependentTest(
+  'recovers the other transfers after one that is rejected',
+  {
+    meta: {
+      requirement: 4,
+      hint: 'Two transfers were in the store. What does `recover` do with the second after a step of the first is rejected? It has to finish each one.',
+    },
+  },
+  async () => {
+    const next = { id: 't2', from: 'Cem', to: 'Ben', euros: 20 };
+    for (const rejected of [tooMuch, toDora])
+      await forEachFault('crash', async (crash) => {
+        const bank = createBank();
+        await bank.transfer([rejected, next], crash);
+        await bank.recover();
+        bank.check([next], []);
+      });
+  },
+);
+
+dependentTest(
   'executes a new transfer after a restart',
   {
     meta: {
