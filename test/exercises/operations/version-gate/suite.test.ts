@@ -136,8 +136,10 @@ dependentTest(
       ],
     },
   },
-  () =>
-    replay([...upgradeAll(2), announce('n2', 1), activate(2), pay, announce('n2', 2), activate(2), pay], 2),
+  () => {
+    replay([...upgradeAll(2), announce('n2', 1), activate(2), pay, announce('n2', 2), activate(2), pay], 2);
+    replay([...upgradeAll(3), activate(2), announce('n2', 1), activate(3), pay], 3);
+  },
 );
 
 dependentTest(
