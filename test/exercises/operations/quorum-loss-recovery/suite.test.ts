@@ -124,7 +124,11 @@ dependentTest(
       ],
     },
   },
-  () => void [...allCounts()],
+  () => {
+    void [...allCounts()];
+    inEachOrder(3, [disk('n1', [1, 1, 1]), disk('n2', [1, 2])]);
+    inEachOrder(3, [disk('n1', []), disk('n2', [1])]);
+  },
 );
 
 dependentTest(
@@ -204,5 +208,10 @@ dependentTest(
   },
   () => {
     for (const each of allCounts()) each?.checkWarning();
+    for (const survivors of [
+      [disk('n1', [1, 1], { commitIndex: 2 }), disk('n2', [1, 1], { commitIndex: 2 })],
+      [disk('n1', [1, 1, 1]), disk('n2', [1, 2])],
+    ])
+      for (const size of [5, 4]) plan(size, survivors)!.checkWarning();
   },
 );
