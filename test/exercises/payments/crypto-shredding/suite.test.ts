@@ -121,6 +121,15 @@ function contains(value: unknown, text: string, seen = new Set<unknown>()): bool
   return inner.flat().some((each) => contains(each, text, seen));
 }
 
+function expectGone([bank, where]: [Bank, string], texts: string[]): void {
+  for (const text of texts)
+    for (const [field, value] of Object.entries(bank))
+      assert(
+        !contains(value, text),
+        `${where}, “${text}” is still in \`${field}\`, so the next snapshot will contain it.`,
+      );
+}
+
 dependentTest(
   'works as before while nobody is erased',
   {
@@ -230,13 +239,7 @@ dependentTest(
     cluster.erase(ana);
     for (const replica of cluster.replicas()) {
       expectSearch(replica, 'Ana', []);
-      const [bank, where] = replica;
-      for (const text of ['Ana', 'for the concert', 'for dinner'])
-        for (const [field, value] of Object.entries(bank))
-          assert(
-            !contains(value, text),
-            `${where}, “${text}” is still in \`${field}\`, so the next snapshot will contain it.`,
-          );
+      expectGone(replica, ['Ana', 'for the concert', 'for dinner']);
     }
   },
 );
@@ -260,6 +263,34 @@ dependentTest(
       expectPayment(replica, ana, 5_00, 'your change');
       expectSearch(replica, 'Ana', [cleo]);
       expectSearch(replica, 'Ben', [ben]);
+    }
+  },
+);
+
+dependentTest(
+  'erases several customers, one after the other',
+  {
+    meta: {
+      requirement: 2,
+      hint: 'Does your code find her ID anywhere in the list for her name, and does an earlier erasure still hold after the next one?',
+    },
+  },
+  () => {
+    const cluster = createStory();
+    cluster.open(cleo, 'Ana', 1975, 50_00);
+    cluster.erase(cleo);
+    for (const replica of cluster.replicas()) {
+      expectSearch(replica, 'Ana', [ana]);
+      expectPayment(replica, ben, 30_00, 'for the concert');
+    }
+    cluster.erase(ana);
+    cluster.erase(ben);
+    for (const replica of cluster.replicas()) {
+      expectBalances(replica);
+      expectPayment(replica, ben, 30_00, null);
+      expectPayment(replica, ana, 5_00, null);
+      for (const name of ['Ana', 'Ben']) expectSearch(replica, name, []);
+      expectGone(replica, ['Ana', 'Ben', 'for the concert', 'your change']);
     }
   },
 );
