@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readExercisePageData } from './exercise-sources.ts';
@@ -23,4 +23,10 @@ describe('the Next link of an exercise', () => {
       true,
     );
   });
+});
+
+it('resumes a lesson without skipping the text below an exercise', () => {
+  const readOn = (id: string) => readExercisePageData().find((page) => page.id === id)!.readOn;
+  expect(readOn('events/ship-paid-order')?.anchor).toBe(exerciseAnchor('events/ship-paid-order'));
+  expect(readOn('state-machines/bank-account')?.anchor).toBe('in-your-own-system');
 });

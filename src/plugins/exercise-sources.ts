@@ -26,7 +26,7 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
 import { findStubBlanks } from '../features/course/stub-blanks.ts';
-import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { exerciseAnchor, exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
@@ -109,16 +109,19 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
-      ...headingAfter(lesson, id),
+      ...whereToResume(lesson, id),
       ...(next && { next: { title: next.title, to: next.path } }),
     };
   });
 }
 
-/** Finds the first heading after an exercise, where the reader resumes the lesson. */
-function headingAfter(lesson: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
+/** Where the reader resumes the lesson: at the next heading, or at the exercise if its section continues below it. */
+function whereToResume(lesson: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
   const [before, after = ''] = readText(`${repoRoot}/${lesson}`).split(`<Exercise id="${id}" />`);
   const headings = (text: string) => [...text.matchAll(/^#{2,3} (.+)$/gm)].map(([, heading]) => heading!);
+  const current = headings(before!).at(-1);
+  if (current !== undefined && !/^\s*(#|<Recap>|<Sources>|$)/.test(after))
+    return { readOn: { title: current, anchor: exerciseAnchor(id) } };
   const [title] = headings(after);
   if (title === undefined) return {};
   const slugger = new GithubSlugger();
