@@ -200,6 +200,7 @@ dependentTest(
       [0, [1, 1, 2, 2, 2, 2]],
       [2, [1, 1, 4, 4, 4, 4]],
       [0, [1, 1, 2, 2, 3]],
+      [0, [1, 1, 3, 4, 4, 4]],
     ] as const) {
       const server = serverWith(own, { compacted, applied: 2, committed: 2 });
       const snapshot = { ...snapshotOf(terms, 4), lastIncludedTerm: own.length === 5 ? 4 : 3 };
