@@ -127,7 +127,7 @@ dependentTest(
     },
   },
   () => {
-    const { register, pay, retry, ids } = createReplica(2);
+    const { register, pay, retry, apply, ids } = createReplica(2);
     register('Ana');
     pay('Ana', 1, 10);
     register('Ben', 'Cleo');
@@ -135,6 +135,12 @@ dependentTest(
     if (new Set(ids.values()).size < 3) return;
     for (let attempt = 0; attempt < 2; attempt++)
       retry('Ana', 1, 10, 'rejected', 'The table holds 2 sessions, so Cleo’s must have replaced hers.');
+    const { result, count } = apply('Ana', 2, 5);
+    assert(count === 0, 'Ana’s session was evicted, but her next payment, of €5, still reached the bank.');
+    assert(
+      result === 'rejected',
+      `Ana’s session was evicted, but her next payment got “${result}” instead of “rejected”.`,
+    );
   },
 );
 
@@ -197,6 +203,14 @@ dependentTest(
     pay('Ana', 1, 10);
     register('Ben');
     retry('Ana', 1, 10, 'rejected', 'The table holds 1 session, so Ben’s must have replaced hers.');
+
+    const larger = startCase(4);
+    larger.register('Ana', 'Ben', 'Cleo', 'Dev');
+    for (const name of ['Cleo', 'Ana', 'Dev', 'Ben']) larger.pay(name, 1, 10);
+    larger.register('Eva');
+    const why = 'Cleo’s latest entry is the oldest, so only her session should have been evicted.';
+    for (const name of ['Ana', 'Ben', 'Dev']) larger.pay(name, 2, 5, why);
+    larger.retry('Cleo', 1, 10, 'rejected', why);
   },
 );
 
