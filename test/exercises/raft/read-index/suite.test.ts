@@ -114,6 +114,8 @@ dependentTest(
     expectReady(['shop'], sentEarlier(8));
     ack('n3', 9);
     expectReady(['cafe']);
+    read('kiosk');
+    expectReady([], sentEarlier(9));
   },
 );
 
@@ -239,10 +241,13 @@ dependentTest(
     expectReady([], leftOver);
     ack('n2', 8, { heartbeatTerm: 1 });
     expectReady([], leftOver);
-    ack('n3', 8, { term: 3 });
-    expectReady([], 'n3 is in term 3, so its reply rejects n1’s heartbeat.');
     ack('n2', 8);
     expectReady(['shop']);
+    // This comes last, because a queue that stops serving once it has seen a newer term is right too.
+    read('cafe');
+    startRound();
+    ack('n3', 9, { term: 3 });
+    expectReady([], 'n3 is in term 3, so its reply rejects n1’s heartbeat.');
   },
 );
 
