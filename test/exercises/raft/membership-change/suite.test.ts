@@ -137,6 +137,8 @@ dependentTest(
     createLeader('n1 n2 n3').reach('n1 n2 n3 n4 n5');
     createLeader('n1 n2 n3 n4 n5').reach('n1 n2 n3');
     createLeader('n1 n2 n3').reach('n1 n4 n5');
+    createLeader('n1 n2 n3').reach('n1');
+    createLeader('n1').reach('n1 n2 n3');
   },
 );
 
@@ -168,6 +170,15 @@ dependentTest(
       commit();
       reach(wanted);
     }
+
+    const { ask, step, reach } = createLeader('n1 n2 n3');
+    reach('n1 n2 n3 n4');
+    step('n1 n2 n4');
+    const next = ask('n1 n2 n4 n5');
+    assert(
+      !next,
+      `The leader appends ${list(next ?? [])} while entry 3, which removes n3, isn’t committed. With two changes in progress, servers can use configurations whose majorities don’t overlap, and sell a seat twice.`,
+    );
   },
 );
 
@@ -199,6 +210,15 @@ dependentTest(
     assert(
       !early,
       `The leader appends ${list(early ?? [])} before it has committed any entry from its own term.`,
+    );
+
+    const reelected = createLeader('n1 n2 n3');
+    reelected.reach('n1 n2 n3 n4');
+    reelected.elect(2);
+    const again = reelected.ask('n1 n2 n3');
+    assert(
+      !again,
+      `The leader appends ${list(again ?? [])} before it has committed any entry from term 2. The committed configuration is from term 1.`,
     );
   },
 );
