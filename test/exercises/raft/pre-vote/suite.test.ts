@@ -25,7 +25,9 @@ function timeOut(server: Server): PreVote {
   );
   assert(
     server.votedFor === votedFor,
-    `${id} voted for ${votedFor} in term ${currentTerm}, but its timeout set \`votedFor\` to ${server.votedFor}, so that term can have two leaders.`,
+    votedFor === null
+      ? `${id}’s timeout set \`votedFor\` to ${server.votedFor}, so it can no longer vote for a real candidate in term ${currentTerm}.`
+      : `${id} voted for ${votedFor} in term ${currentTerm}, but its timeout set \`votedFor\` to ${server.votedFor}, so that term can have two leaders.`,
   );
   assert(
     server.role === 'pre-candidate',
@@ -108,8 +110,16 @@ dependentTest(
     },
   },
   () => {
-    for (const log of [logOf([1, 1]), []]) {
-      const n3 = serverNamed('n3', { log });
+    const cases: Partial<Server>[] = [
+      {},
+      { log: [] },
+      { votedFor: null },
+      { role: 'candidate', currentTerm: 3, votedFor: 'n3', log: logOf([1, 2]) },
+    ];
+    for (const fields of cases) {
+      clearHistory();
+      const n3 = serverNamed('n3', fields);
+      recordStep(`n3 is ${describeServer(n3)}`);
       timeOut(n3);
       timeOut(n3);
     }
