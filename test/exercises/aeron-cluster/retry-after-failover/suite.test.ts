@@ -253,6 +253,14 @@ dependentTest(
       ana.electLeader();
       ana.checkResultsWithin(5 * tick);
     }
+    ana.network.loses = 'bid';
+    ana.placeBid(130);
+    for (let failover = 0; failover < 2; failover++) {
+      ana.network.loses = 'bid';
+      ana.run(4 * tick);
+      ana.electLeader();
+    }
+    ana.checkResultsWithin(5 * tick);
     ana.electLeader();
     ana.run(4 * tick);
   },
@@ -324,6 +332,17 @@ dependentTest(
     ana.placeBid(110);
     ana.placeBid(100);
     ana.checkResultsWithin(5 * timeout);
+
+    clearHistory();
+    const again = createAna();
+    recordStep('Each response takes 600 ms');
+    again.network.responseDelay = 600;
+    again.placeBid(110);
+    again.run(4 * tick);
+    again.electLeader();
+    again.run(10 * tick);
+    again.placeBid(120);
+    again.checkResultsWithin(2 * timeout);
   },
 );
 
