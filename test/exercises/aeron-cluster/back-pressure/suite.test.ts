@@ -211,6 +211,17 @@ dependentTest(
       idles <= maxIdles,
       `Ana had to wait while the service idled ${idles} times for Ben’s 1000 bids. The limit is ${maxIdles}.`,
     );
+
+    const member = createMember();
+    const frozen = ['Ben', 'Cleo'].map((name) => member.connect(name, BACK_PRESSURED, Infinity));
+    let total = 0;
+    for (let turn = 0; turn < 500; turn++) for (const client of frozen) total += client.flood(1);
+    clearHistory();
+    recordStep('Ben’s and Cleo’s clients have both frozen, and their bids alternate in the log, 500 each');
+    assert(
+      total <= 2 * maxIdles,
+      `Ana had to wait while the service idled ${total} times for Ben and Cleo. The limit is ${maxIdles} for each.`,
+    );
   },
 );
 
