@@ -211,6 +211,28 @@ dependentTest(
     const house = createMember();
     house.bidJustBeforeTheTimer();
     house.checkAllAreSold();
+
+    clearHistory();
+    recordStep('The service lags behind the log, so two events for this auction are stale');
+    const lagging = createMember();
+    lagging.bid(1_000, 'Ana', 90);
+    for (const [time, name, price, oldDeadline] of [
+      [1_290, 'Ben', 100, 1_300],
+      [1_400, 'Ana', 110, 1_590],
+    ] as const) {
+      const due = lagging.timersDueAt(oldDeadline + 1);
+      lagging.logBid(time, name, price);
+      lagging.fire(due, oldDeadline + 1, `: the leader logged this event before ${name}’s bid was applied`);
+    }
+    lagging.checkAllAreSold();
+
+    clearHistory();
+    const slow = createMember();
+    slow.bid(1_000, 'Ana', 90);
+    const stale = slow.timersDueAt(1_301);
+    slow.logBid(1_100, 'Ben', 100);
+    slow.fire(stale, 1_301, ': the leader logged this event before Ben’s bid was applied');
+    slow.checkAllAreSold();
   },
 );
 
