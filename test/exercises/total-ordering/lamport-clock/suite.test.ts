@@ -29,7 +29,7 @@ function createBank() {
       return command;
     },
     receive(at: string, command: Command): void {
-      recordStep(`${at} receives ${command.name}`);
+      recordStep(`${at} receives ${command.name}, with time ${command.timestamp.time}`);
       atm(at).clock.receive({ ...command.timestamp });
       atm(at).seen.push(command);
     },
@@ -84,6 +84,9 @@ dependentTest(
       send('atm-2', name);
     receive('atm-2', late);
     send('atm-2', 'Ana’s withdrawal');
+    receive('atm-2', { name: 'Ben’s second deposit', timestamp: { time: 500, process: 'atm-3' } });
+    receive('atm-2', { name: 'Cleo’s second deposit', timestamp: { time: 2, process: 'atm-4' } });
+    send('atm-2', 'Ben’s withdrawal');
   },
 );
 
