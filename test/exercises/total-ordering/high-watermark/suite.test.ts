@@ -100,7 +100,11 @@ dependentTest(
       ],
     },
   },
-  () => checkReads([append(6), fetchFrom('b2', 5), 0, fetchFrom('b3', 4), 0, 2, 4, 5, fetchFrom('b3', 6), 0]),
+  () => {
+    checkReads([append(6), fetchFrom('b2', 5), 0, fetchFrom('b3', 4), 0, 2, 4, 5, fetchFrom('b3', 6), 0]);
+    const bothFetch = (offset: number) => [fetchFrom('b2', offset), fetchFrom('b3', offset)];
+    checkReads([append(2), ...bothFetch(2), 0, append(2), 0, ...bothFetch(4), 0]);
+  },
 );
 
 dependentTest(
@@ -149,6 +153,7 @@ dependentTest(
   () => {
     checkReads([append(4), isrOf(), fetchFrom('b3', 3), isrOf('b3'), 0]);
     checkReads([append(4), fetchFrom('b3', 3), isrOf('b2'), isrOf('b2', 'b3'), fetchFrom('b2', 4), 0]);
+    checkReads([append(4), isrOf(), fetchFrom('b3', 3), { isr: ['b3', 'b1'] }, 0]);
   },
 );
 
