@@ -4,6 +4,7 @@ type Input = 'pay' | 'ship' | 'deliver';
 // The faulty replica skips the input with this index.
 const skippedIndex: number = 1;
 
+// For each state, the inputs that it allows and where they lead.
 const transitions: Record<State, Partial<Record<Input, State>>> = {
   created: { pay: 'paid' },
   paid: { ship: 'shipped' },

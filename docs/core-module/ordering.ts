@@ -10,7 +10,10 @@ const apply = (balance: number, { amount }: Command) =>
 
 function replica(arrivals: Command[]) {
   let balance = 100;
-  if (!useSequenceNumbers) return arrivals.reduce(apply, balance);
+  if (!useSequenceNumbers) {
+    for (const command of arrivals) balance = apply(balance, command);
+    return balance;
+  }
   const buffer = new Map<number, Command>();
   let next = 1;
   for (const command of arrivals) {

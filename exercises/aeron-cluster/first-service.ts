@@ -36,6 +36,7 @@ const PRICE_OFFSET = 16;
 const MESSAGE_LENGTH = 24;
 
 export class AuctionService implements ClusteredService {
+  // A byte buffer that grows as needed. Write each response into it.
   private response = new ExpandableArrayBuffer();
   // The state of the auction:
 

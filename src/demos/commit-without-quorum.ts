@@ -16,7 +16,7 @@ export default {
   description:
     'Three replicas keep a bank’s log, and n3 is down. The leader, n1, receives an €80 withdrawal from an ATM and is then destroyed. n3 restarts and takes over. Each replica’s row shows its log.',
   simplification:
-    'The leader responds as soon as it has stored an entry itself, without waiting for a follower.',
+    'Without the fix, the leader responds as soon as it has stored an entry itself. With it, the leader waits for a majority.',
   time: [startAt, end],
   legend: { pending: 'not yet committed' },
   fault: {

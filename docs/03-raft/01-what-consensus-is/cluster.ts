@@ -2,7 +2,7 @@ import { raftSystem } from '#course/raft';
 import { parseScenario, startScenario } from '#course/sim';
 import { printChanges } from './print-changes.ts';
 
-// Basic Raft: pre-vote is an extension that this example doesn't need.
+// Basic Raft, without the optional trial election (preVote) of lesson 3.12.
 const cluster = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const scenario = parseScenario(`
   seed 1

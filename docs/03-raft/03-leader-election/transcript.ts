@@ -4,7 +4,7 @@ import { messagesOf, parseScenario, startScenario } from '#course/sim';
 /** Runs a scenario and prints the election messages sent from 420 ms on. */
 export function printTranscript(faults: string, seed = 4) {
   const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
-  // Basic Raft: pre-vote is an extension that this example doesn't need.
+  // Basic Raft, without the optional trial election (preVote) of lesson 3.12.
   const system = raftSystem({ servers, preVote: false });
   const setup = `seed ${seed}\nlatency 10ms\nfire election of n1\n`;
   const world = startScenario(system, parseScenario(setup + faults));

@@ -13,7 +13,7 @@ const rules: Partial<Rules> = {
     return { ...result, log: { ...log, entries } };
   },
 };
-// Basic Raft: pre-vote is an extension that this example doesn't need.
+// Basic Raft, without the optional trial election (preVote) of lesson 3.12.
 const system = raftSystem({ rules, preVote: false });
 const script = `
   seed 1
@@ -41,5 +41,5 @@ for (const name of world.nodes) {
   const log = entries.map((e) => (e.kind === 'command' ? e.client : e.kind));
   console.log(`${name} (${world.status(name)}): [${log.join(', ')}]`);
 }
-console.log(failure?.sentence ?? 'No invariant was violated.');
+console.log(failure?.sentence ?? 'No safety guarantee was violated.');
 console.log(trace);

@@ -20,7 +20,7 @@ const scenarios = {
     at 500ms restart orders`,
 };
 
-function run(name: keyof typeof scenarios) {
+function run(name: 'Delayed event' | 'Outage') {
   const text = `seed 1\nlatency 10ms\n${scenarios[name]}\nuntil 5s`;
   const { trace } = runScenario(system, parseScenario(text, system));
   for (const event of trace.events)

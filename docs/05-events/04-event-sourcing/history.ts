@@ -1,4 +1,4 @@
-import { tryDecide, fold } from '#course/events';
+import { tryDecide } from '#course/events';
 import { customer, type CustomerEvent } from './customer.ts';
 
 const asOf = '2026-03-10'; // the day the lamp was shipped
@@ -21,13 +21,14 @@ console.log('Address on record today:', replay(log));
 
 // In May Bob reports a move, 19 days late.
 const move = { to: 'Ulm', since: '2026-05-01', today: '2026-05-20' };
+// Calls customer.decide, and returns a rejection instead of throwing it.
 const decision = tryDecide(customer, 'Paris', move);
 const response = decision.kind === 'rejected' ? decision.reason : 'Thank you.';
 console.log('Response to Bob:', response);
 
 function replay(entries: typeof log): string {
-  return fold(
-    customer,
-    entries.map(([, event]) => event),
-  );
+  let address = customer.initialState();
+  for (const [_recordedOn, event] of entries)
+    address = customer.evolve(address, event);
+  return address;
 }

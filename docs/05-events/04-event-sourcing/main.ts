@@ -3,12 +3,13 @@ type UserEvent =
   | { type: 'UserMoved'; user: string; city: string }
   | { type: 'UserDeleted'; user: string };
 
-type Users = Readonly<Record<string, string>>; // user → city
+type Users = Record<string, string>; // user → city
 
 function evolve(users: Users, event: UserEvent): Users {
   if (event.type !== 'UserDeleted')
     return { ...users, [event.user]: event.city };
-  const { [event.user]: _deleted, ...others } = users;
+  const others = { ...users }; // a copy
+  delete others[event.user];
   return others;
 }
 
