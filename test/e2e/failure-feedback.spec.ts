@@ -107,7 +107,7 @@ test('an exercise that asks for a fix shows its bug as a history of calls', asyn
   await expect(editor, 'the fakes’ documentation isn’t folded').toContainText('export interface');
 
   await checkButton(page).click();
-  await expect(testResultHeading(page)).toContainText('Order 7');
+  await expect(testResultHeading(page)).toContainText('Ana paid for order 7');
   await expect(testResult(page).getByRole('listitem').first()).toBeInViewport();
   await expect(failingLine(page)).toHaveCount(0);
   await expectAccessibleLayout(page, 'main', 'a history of calls');
