@@ -1,3 +1,4 @@
+import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import { cardUrlHash } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -5,13 +6,13 @@ import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import { waitForIdle } from './support/actions.ts';
 import { expect, phone, test } from './support/fixtures.ts';
 
-const cardId = 'raft/request-vote#compares-nothing-but-the-last-terms';
-const cardUrl = `review/${cardUrlHash(cardId)}`;
+/** A bug that also shows in a simulated run. */
+const card = readDecks(repoRoot)
+  .flatMap(({ cards }) => cards)
+  .find(({ id }) => id.startsWith('raft/') && brokenByRun.includes(id))!;
+const cardUrl = `review/${cardUrlHash(card.id)}`;
 
 test('a linked review card is answered by keyboard, and shows the failing run', async ({ page }) => {
-  const card = readDecks(repoRoot)
-    .flatMap(({ cards }) => cards)
-    .find(({ id }) => id === cardId)!;
   await page.goto(cardUrl);
   await expect(page.getByRole('button', { name: 'Request changes' })).toBeVisible();
   // An effect adds the key listener after the card is painted.
