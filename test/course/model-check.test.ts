@@ -66,7 +66,9 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
             .toBe(expectedMisses[exercise]!.includes(name));
           if (!broken) continue;
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
-          expect(narrateTrace(broken.trace), name).not.toEqual([]);
+          // Nothing has happened yet if a node's initial state is invalid.
+          if (!broken.sentence.includes('while handling its start event'))
+            expect(narrateTrace(broken.trace), name).not.toEqual([]);
           for (const cause of narrateTrace(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
       }));

@@ -110,7 +110,9 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
 
   let before = space.start;
   send(before.packets, 0);
-  moves.forEach((move, nth) => {
+  for (const [nth, move] of moves.entries()) {
+    // A solution that mutates its state can send other messages than it did during the search.
+    if ('packet' in move && !inFlight.some(({ packet }) => packet === JSON.stringify(move.packet))) break;
     const at = (nth + 1) * actionIntervalMs;
     const after = space.after(before, move);
     const script = (what: Intervention, later = 0) => lines.push({ at: at + later, intervention: what });
@@ -151,7 +153,7 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
         send(sent, at);
     }
     before = after;
-  });
+  }
 
   for (const { name, sent, arrives } of all) {
     const by = arrives - sent - latencyMs;
