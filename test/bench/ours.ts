@@ -1,6 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
+import { coreReviewPath } from '../../src/features/course/core-module-constants.ts';
 import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
 import { buildInlineBootstrapScripts, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -133,7 +134,13 @@ const docusaurus: Readonly<Record<string, string>> = {
     export const useLocation = () => location;
     export const useHistory = () => globalThis.history;`,
   globalData: "export default { 'lockstep-exercises': { default: { chapters: [] } } };",
-  client: 'export const useDocsSidebar = () => undefined;',
+  useGlobalData: `
+    const data = { chapters: [], coreSteps: [{ path: '${coreReviewPath}', title: 'Review' }] };
+    export const usePluginData = () => data;`,
+  client: `
+    const docs = { versions: [{ docs: [] }] };
+    export const useDocsData = () => docs;
+    export const useDocsSidebar = () => undefined;`,
   'theme-common': "export const useColorMode = () => ({ colorMode: 'light' });",
 };
 
