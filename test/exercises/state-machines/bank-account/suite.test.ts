@@ -23,18 +23,18 @@ const formatCommand = (command: Command) =>
 
 /** Applies the command to a copy, so that a solution that changes its argument fails only the test for that. */
 function send(before: Account, command: Command) {
-  const story = `Ana’s account is ${formatAccount(before)}, and she sends \`${formatCommand(command)}\`.`;
+  const story = `Ana sends \`${formatCommand(command)}\` while her account is ${formatAccount(before)}`;
   const result = apply({ ...before }, { ...command });
-  assert(result?.account, `${story} She gets no result: \`apply\` must return \`{ account, outcome }\`.`);
+  assert(result?.account, `${story}, and gets no result: \`apply\` must return \`{ account, outcome }\`.`);
   return { story, outcome: result.outcome, after: formatAccount(result.account) };
 }
 
 function checkAccepted(before: Account, command: Command, expected: Account): void {
   const { story, outcome, after } = send(before, command);
-  assert(outcome === 'done', `${story} That’s allowed, but the outcome is \`${outcome}\`, not \`done\`.`);
+  assert(outcome === 'done', `${story}, which is allowed, but the outcome is \`${outcome}\`, not \`done\`.`);
   assert(
     after === formatAccount(expected),
-    `${story} It should now be ${formatAccount(expected)}, but it’s ${after}.`,
+    `${story}, and it ends up ${after} instead of ${formatAccount(expected)}.`,
   );
 }
 
@@ -42,13 +42,16 @@ function checkRejected(before: Account, command: Command, ...reasons: Outcome[])
   const { story, outcome, after } = send(before, command);
   assert(
     outcome !== 'done',
-    `${story} The bank should reject that, but accepts it. The account is now ${after}.`,
+    `${story}, and the bank accepts it instead of rejecting it. The account is now ${after}.`,
   );
   assert(
     reasons.includes(outcome),
-    `${story} She’s given the wrong reason: \`${outcome}\` instead of \`${reasons[0]}\`.`,
+    `${story}, and is given the wrong reason: \`${outcome}\` instead of \`${reasons[0]}\`.`,
   );
-  assert(after === formatAccount(before), `${story} It’s rejected, and yet the account is now ${after}.`);
+  assert(
+    after === formatAccount(before),
+    `${story}, and it ends up ${after} although the command is rejected.`,
+  );
 }
 
 dependentTest(
