@@ -48,7 +48,8 @@ const runPiped = (command: string, input?: string) =>
     cwd: course,
     encoding: 'utf8',
     input,
-    env: { ...process.env, INIT_CWD: course },
+    // Where CI is set, piped output has colors too.
+    env: { ...process.env, INIT_CWD: course, NO_COLOR: '1' },
   });
 
 function start(command: string, env?: NodeJS.ProcessEnv): PseudoTerminal {
