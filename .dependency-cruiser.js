@@ -15,7 +15,7 @@ const layers = [
   ['components/ui', 'offline'],
   ['features/review'],
   ['features'],
-  ['demos', 'diagrams'],
+  ['demos'],
   ['figures'],
   ['labs'],
   ['grading'],
@@ -79,7 +79,7 @@ export default {
       name: 'react-below',
       comment: 'Only the components may import React. Move what needs it to src/components.',
       severity: 'error',
-      from: { path: within(['features', 'demos', 'diagrams', 'figures', 'grading']) },
+      from: { path: within(['features', 'demos', 'figures', 'grading']) },
       to: { path: react },
     },
     {
@@ -104,7 +104,7 @@ export default {
       comment:
         'The simulator, the simulated systems and the figure models may import only each other, the diff package, and the solution.ts, system.ts and model-check.ts of exercises. Let the caller pass in anything else.',
       severity: 'error',
-      from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos', 'diagrams']) },
+      from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos']) },
       to: {
         pathNot: [
           '^src/(?!(grading/(cli|sandbox)|lib/node)/)',

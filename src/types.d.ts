@@ -21,6 +21,26 @@ declare module '@generated/lockstep-exercises/default/*.json' {
   export default data;
 }
 
+declare module '@generated/lockstep-figures/default/all' {
+  import type { Demo } from '@site/src/demos/demo.ts';
+  import type { Diagram } from '@site/src/figures/diagram/diagram.ts';
+  import type { Scene } from '@site/src/scenes/scene.ts';
+  import type { Puzzle } from '@site/src/puzzles/puzzle.ts';
+  export const demos: Record<string, Demo>;
+  export const diagrams: Record<string, Diagram>;
+  export const scenes: Record<string, Scene>;
+  export const puzzles: Record<string, Puzzle>;
+}
+
+declare module '@generated/lockstep-figures/default/loaders' {
+  import type * as all from '@generated/lockstep-figures/default/all';
+  type Loaders<Figures> = { [Name in keyof Figures]: () => Promise<Figures[Name]> };
+  export const demos: Loaders<typeof all.demos>;
+  export const diagrams: Loaders<typeof all.diagrams>;
+  export const scenes: Loaders<typeof all.scenes>;
+  export const puzzles: Loaders<typeof all.puzzles>;
+}
+
 declare module '@generated/lockstep-lab/default/presets.json' {
   import type { Preset } from './features/cluster-lab/presets.ts';
   const presets: readonly Preset[];

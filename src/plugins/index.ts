@@ -3,6 +3,7 @@ import type { PluginModule } from '@docusaurus/types';
 import bundlingPlugin from './bundler-config.ts';
 import { expandChapterSummaryTag } from './chapter-summary.ts';
 import clusterLabPresetsPlugin from './cluster-lab-presets.ts';
+import figureFilesPlugin from './figure-files.ts';
 import devServerPlugin from './dev-server.ts';
 import fileSyncPlugin from './file-sync/plugin.ts';
 import exercisesPlugin from './exercise-pages.ts';
@@ -34,6 +35,7 @@ export const plugins = [
   fontsPlugin,
   fileSyncPlugin,
   clusterLabPresetsPlugin,
+  figureFilesPlugin,
   devServerPlugin,
   offlinePlugin,
   revealAnswersPlugin,

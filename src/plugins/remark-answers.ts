@@ -1,6 +1,7 @@
 import type { Node, Parent } from 'unist';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
+import { figureFile } from './figure-files.ts';
 
 interface Element extends Parent {
   readonly name?: string | null;
@@ -65,7 +66,7 @@ const attribute = ({ attributes }: Element, name: string) =>
 
 /** The ID under which a demo stores the reader's choice. Read from its source, because Docusaurus can't load a demo. */
 function predictionOf(demo: string): string | undefined {
-  const source = readText(`${repoRoot}/src/demos/${demo}.ts`);
+  const source = readText(`${repoRoot}/${figureFile('demo', demo)}`);
   return (
     /^ {2}prediction: \{\s*id: '([^']+)'/m.exec(source)?.[1] ??
     (/^ {2}choice: /m.test(source) ? 'fork' : undefined)

@@ -13,6 +13,7 @@ import { exercisesOnPath, isOptionalPage } from '../features/course/course-path.
 import { huntExerciseId, faultFreeHuntScenarioText } from '../features/cluster-lab/bug-hunt-scenarios.ts';
 import type { ExerciseCardData, LiveExampleSource } from '../features/exercise/page-data-types.ts';
 import { readExerciseCard } from './exercise-sources.ts';
+import { figureFile, figureKindByTag } from './figure-files.ts';
 import { chapterMinutesByItem, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { sectionNumberOf } from './sidebar.ts';
@@ -83,6 +84,15 @@ export default function remarkLessonFiles() {
         titles.add(title);
         const value = readScenarioText(read('scenario'), fail);
         element.attributes.push({ type: 'mdxJsxAttribute', name: 'source', value });
+      }
+      for (const [tag, kind] of Object.entries(figureKindByTag)) {
+        if (element.name !== tag) continue;
+        const names = read('name').trim().split(/\s+/);
+        try {
+          for (const name of names) figureFile(kind, name);
+        } catch (error) {
+          fail((error as Error).message);
+        }
       }
       if (element.name === 'ClusterLab') {
         element.attributes.push({

@@ -81,7 +81,7 @@ export interface SceneEvent {
 }
 
 /** Returns its argument, so that TypeScript infers the names of the handles. */
-export const defineScene = <Name extends string>(defineScene: Scene<Name>): Scene<Name> => defineScene;
+export const defineScene = <Name extends string>(scene: Scene<Name>): Scene<Name> => scene;
 
 /** The initial value of each handle. */
 export const initialHandleValues = <Name extends string>({ handles }: Scene<Name>): Record<Name, number> =>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { PrecomputedDemoData } from '../../src/demos/demo.ts';
-import { demos } from '../../src/demos/index.ts';
+import { importDemos } from './figure-definitions.ts';
 import {
   extractDisplayedCode,
   seedsPerDemo,
@@ -21,11 +21,9 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles } from './demos.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 
-const read = (file: string) => readText(`${repoRoot}/${file}`);
+const demos = await importDemos();
 
-it('every demo is in src/demos/index.ts', () => {
-  expect(Object.keys(demos).toSorted()).toEqual(demoFiles().map(({ name }) => name));
-});
+const read = (file: string) => readText(`${repoRoot}/${file}`);
 
 /** What a lane shows up to the time `until`, without its name. */
 const visibleUntil = ({ bands, level, statuses = [], downtime = [] }: Lane, until: number) => ({

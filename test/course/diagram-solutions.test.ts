@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
+import { importDiagrams } from './figure-definitions.ts';
 import {
   availableFaultActions,
   scenarioWithFaults,
@@ -15,6 +15,8 @@ import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sa
 import { runSolutionInDiagram, type DiagramRunResult } from '../../src/features/exercise/run-in-diagram.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
+const diagrams = await importDiagrams();
+
 /** "Run with my solution", in the same sandbox as in a page. */
 let sandbox: SandboxProgramRunner;
 beforeAll(async () => {
@@ -27,7 +29,7 @@ function run(
   scenario = 'Normal case',
   faults: readonly InjectedFault[] = [],
 ) {
-  const diagram = diagramNamed(name);
+  const diagram = diagrams[name]!;
   const of = diagram.cases.find((each) => each.name === scenario)!;
   const answers = code === undefined ? undefined : { [diagram.solution!.exercise]: code };
   return new Promise<DiagramRunResult>((resolve) =>
@@ -41,7 +43,7 @@ function stepsIn(result: DiagramRunResult) {
 }
 
 describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))('%s', (name) => {
-  const diagram = diagramNamed(name);
+  const diagram = diagrams[name]!;
   const { exercise, boxes, system } = diagram.solution!;
   const cases = diagram.cases.filter((each) => each.system === system);
 
@@ -128,7 +130,7 @@ it.each([
     /, and Server 1 has applied it.* different result.* Server 3 have applied it/,
   ],
 ])('%s, %s: describes the bug %s', async (name, scenario, bugName, kind, text) => {
-  const { text: answer } = readBuggySolutions(diagramNamed(name).solution!.exercise, repoRoot).find(
+  const { text: answer } = readBuggySolutions(diagrams[name]!.solution!.exercise, repoRoot).find(
     (each) => each.name === bugName,
   )!;
   expect(stepsIn(await run(name, answer, scenario)).at(-1)!.outcome).toEqual({

@@ -1,6 +1,6 @@
-import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { diagramNamed, diagrams } from '../../src/diagrams/index.ts';
+import { figureFile } from '../../src/plugins/figure-files.ts';
+import { importDiagrams } from './figure-definitions.ts';
 import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';
 import {
   architectureOf,
@@ -21,8 +21,9 @@ import {
 import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { sampleOf } from './cached.ts';
+
+const diagrams = await importDiagrams();
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {
@@ -113,15 +114,8 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
   });
 }
 
-it('lists every file of src/diagrams in its index', () => {
-  const files = readdirSync(`${repoRoot}/src/diagrams`).filter(
-    (file) => file.endsWith('.ts') && file !== 'index.ts',
-  );
-  expect(Object.keys(diagrams).sort()).toEqual(files.map((file) => file.replace(/\.ts$/, '')).sort());
-});
-
 it('rejects an unknown name', () => {
-  expect(() => diagramNamed('cqsr')).toThrow(/no diagram "cqsr"\. Use one of .*cqrs/);
+  expect(() => figureFile('diagram', 'cqsr')).toThrow(/no diagram "cqsr"\. Write cqsr\.diagram\.ts .*cqrs/);
 });
 
 describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {

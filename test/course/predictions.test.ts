@@ -1,8 +1,10 @@
 import { expect, it } from 'vitest';
-import { demos } from '../../src/demos/index.ts';
+import { importDemos } from './figure-definitions.ts';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+
+const demos = await importDemos();
 
 const inDemos = Object.entries(demos).flatMap(([name, { prediction }]) =>
   prediction ? [{ name: `the demo ${name}`, ids: prediction.answers.map(({ id }) => id) }] : [],

@@ -1,7 +1,7 @@
 /** The site on a host that sends a Content Security Policy: the one in the guide, and stricter ones. */
 import type { Page } from '@playwright/test';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
-import { diagrams } from '../../src/diagrams/index.ts';
+import { importDiagrams } from '../course/figure-definitions.ts';
 import { raftNodeExerciseId } from '../../src/features/exercise/saved-solutions.ts';
 import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { runnerProblems } from '../../src/grading/verdict/runner-problems.ts';
@@ -37,6 +37,8 @@ import {
 } from './support/locators.ts';
 import { basePath, buildFolder, exercisePath, lessonPath } from './support/paths.ts';
 import { savedCode } from './support/saved-work.ts';
+
+const diagrams = await importDiagrams();
 
 const exercise = readCatalogue(repoRoot)[0]!.exercises[0]!;
 const solution = readReferenceSolution(exercise.id, repoRoot);

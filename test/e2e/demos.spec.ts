@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { demos } from '../../src/demos/index.ts';
+import { importDemos } from '../course/figure-definitions.ts';
 import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -9,6 +9,8 @@ import { hydrate } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
+
+const demos = await importDemos();
 
 const embedded = lessonFiles(repoRoot).flatMap((file) =>
   [...readText(`${repoRoot}/${file}`).matchAll(/<Demo name="([^"]+)"/g)].map(([, name]) => ({

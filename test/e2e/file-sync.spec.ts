@@ -3,7 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
-import { diagrams } from '../../src/diagrams/index.ts';
+import { importDiagrams } from '../course/figure-definitions.ts';
 import { readSavedPath, savePath } from '../../src/features/cli/saved-path.ts';
 import { raftNodeExerciseId } from '../../src/features/exercise/saved-solutions.ts';
 import { exerciseIds, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
@@ -25,6 +25,8 @@ import {
 } from './support/locators.ts';
 import { lessonWithDiagram } from './support/lessons.ts';
 import { exercisePath } from './support/paths.ts';
+
+const diagrams = await importDiagrams();
 
 // The tests share one dev server, so they run in one worker.
 test.describe.configure({ mode: 'default' });

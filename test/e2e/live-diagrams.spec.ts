@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { diagrams } from '../../src/diagrams/index.ts';
+import { importDiagrams } from '../course/figure-definitions.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -9,6 +9,8 @@ import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
 import { lessonWithDiagram } from './support/lessons.ts';
 import { savedCode } from './support/saved-work.ts';
+
+const diagrams = await importDiagrams();
 
 const selectorOf = (name: string) => `[data-live-diagram="${name}"]`;
 const raft = 'raft-log-replication';

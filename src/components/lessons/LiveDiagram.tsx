@@ -1,6 +1,6 @@
 import Link from '@docusaurus/Link';
+import { diagrams } from '@generated/lockstep-figures/default/loaders';
 import { useLayoutEffect, useMemo, useRef } from 'react';
-import type { Diagram } from '../../figures/diagram/diagram.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
 import type { DiagramHostServices } from '../figures/LiveDiagram/useSolutionRun.ts';
 import { useLazyLoad } from '../ui/useLazyLoad.ts';
@@ -10,17 +10,8 @@ import { ServerRenderedFigure } from './ScenarioFigure/ServerRenderedFigure.tsx'
 const load = (names: readonly string[]) =>
   Promise.all([
     import(/* webpackChunkName: "lockstep-diagram" */ '../figures/LiveDiagram/DiagramView.tsx'),
-    ...names.map(
-      (name) =>
-        import(
-          /* webpackChunkName: "lockstep-diagram-[request]", webpackExclude: /index\.ts$/ */
-          `../../diagrams/${name}.ts`
-        ) as Promise<{ readonly default: Diagram }>,
-    ),
-  ]).then(([{ SideBySideDiagrams }, ...files]) => ({
-    SideBySideDiagrams,
-    diagrams: files.map((file) => file.default),
-  }));
+    ...names.map((name) => diagrams[name]!()),
+  ]).then(([{ SideBySideDiagrams }, ...diagrams]) => ({ SideBySideDiagrams, diagrams }));
 
 const site: DiagramHostServices = {
   Link,
@@ -33,7 +24,7 @@ const site: DiagramHostServices = {
 const buttonsIn = (container: HTMLElement | null) => [...(container?.querySelectorAll('button') ?? [])];
 
 /**
- * An architecture diagram of src/diagrams that the reader steps through. The server renders its first frame.
+ * An architecture diagram from `<name>.diagram.ts` that the reader steps through. The server renders its first frame.
  *
  * @param name one name, or two with a space between them to show the diagrams side by side
  */

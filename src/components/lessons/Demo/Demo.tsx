@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import { useLocation } from '@docusaurus/router';
-import type { Demo as AnyDemo } from '../../../demos/demo.ts';
+import { demos } from '@generated/lockstep-figures/default/loaders';
 import { lessonKeyFromPath } from '../../../features/progress/read-progress.ts';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
@@ -8,18 +8,14 @@ import styles from './Demo.module.css';
 
 /** Loads the view and only this demo, with the systems that it imports. */
 const load = (name: string) => () =>
-  Promise.all([
-    import(/* webpackChunkName: "lockstep-demo" */ './DemoView.tsx'),
-    import(
-      /* webpackChunkName: "lockstep-demo-[request]", webpackExclude: /(\b(demo|index|failing-seeds|describe-run)|\.test)\.ts$/ */
-      `../../../demos/${name}.ts`
-    ) as Promise<{ readonly default: AnyDemo }>,
-  ]).then(([{ DemoView }, { default: demo }]) => ({ DemoView, demo }));
+  Promise.all([import(/* webpackChunkName: "lockstep-demo" */ './DemoView.tsx'), demos[name]!()]).then(
+    ([{ DemoView }, demo]) => ({ DemoView, demo }),
+  );
 
 /** The width of a demo with its border, in pixels (Demo.module.css). */
 const maxWidth = 758;
 
-/** An interactive failure from src/demos. The server renders its first frame, and the rest loads on demand. */
+/** An interactive failure defined in `<name>.demo.ts`. The server renders its first frame, and the rest loads on demand. */
 export function Demo({ name }: { readonly name: string }) {
   const { pathname } = useLocation();
   const container = useRef<HTMLDivElement>(null);

@@ -1,23 +1,28 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
+import { puzzles } from '@generated/lockstep-figures/default/loaders';
 import { useLocation } from '@docusaurus/router';
-import type { PuzzleName } from '../../../puzzles/index.ts';
 import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Puzzle.module.css';
 
-const load = () => import(/* webpackChunkName: "lockstep-puzzles" */ './lazy-puzzle-exports.ts');
+const load = (name: string) => () =>
+  Promise.all([
+    import(/* webpackChunkName: "lockstep-puzzle" */ './ShareablePuzzle.tsx'),
+    puzzles[name]!(),
+  ]).then(([{ ShareablePuzzle }, puzzle]) => ({ ShareablePuzzle, puzzle }));
 
 /**
- * A puzzle from src/puzzles, in which the reader controls the network. The server renders its first frame.
+ * A puzzle from `<name>.puzzle.ts`, in which the reader controls the network. The server renders its first frame.
  */
-export function Puzzle({ name }: { readonly name: PuzzleName }) {
+export function Puzzle({ name }: { readonly name: string }) {
   const container = useRef<HTMLDivElement>(null);
   const { hash } = useLocation();
-  const loaded = useLazyLoad(container, load);
+  const [loadPuzzle] = useState(() => load(name));
+  const loaded = useLazyLoad(container, loadPuzzle);
   return (
     <div ref={container}>
       {loaded ? (
-        <loaded.ShareablePuzzle puzzle={loaded.puzzles[name]} hash={hash} />
+        <loaded.ShareablePuzzle puzzle={loaded.puzzle} hash={hash} />
       ) : (
         <ServerRenderedFigure of={{ puzzle: name }} className={styles.late} />
       )}

@@ -1,10 +1,6 @@
 import type { ReactNode } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { puzzles, type PuzzleName } from '../../../puzzles/index.ts';
-import { demos } from '../../../demos/index.ts';
-import { diagramNamed } from '../../../diagrams/index.ts';
-import { scenes } from '../../../scenes/index.ts';
-import type { Scene } from '../../../scenes/scene.ts';
+import { demos, diagrams, puzzles, scenes } from '@generated/lockstep-figures/default/all';
 import { runShop } from '../../../systems/shop/run.ts';
 import { allShops } from '../../../systems/shop/shops.ts';
 import { initialPlayhead } from '../../../figures/playhead.ts';
@@ -45,7 +41,9 @@ export function renderStaticFigure(
   if ('text' in options) return renderRun(options);
   if ('scene' in options) return renderScene(options);
   if ('diagrams' in options)
-    return renderToStaticMarkup(<SideBySideDiagrams diagrams={options.diagrams.map(diagramNamed)} />);
+    return renderToStaticMarkup(
+      <SideBySideDiagrams diagrams={options.diagrams.map((name) => diagrams[name]!)} />,
+    );
   if ('demo' in options) return renderDemo(options);
   return 'puzzle' in options ? renderPuzzle(options.puzzle) : renderComparison();
 }
@@ -54,29 +52,21 @@ type Architectures = { readonly picture: 'architectures' };
 type OfScene = { readonly scene: string };
 type OfDemo = { readonly demo: string };
 type OfDiagrams = { readonly diagrams: readonly string[] };
-type OfPuzzle = { readonly puzzle: PuzzleName };
+type OfPuzzle = { readonly puzzle: string };
 
 const widths = { wide: 758, narrow: 356 } as const;
 
-function sceneNamed(name: string): Scene {
-  const scene = scenes[name];
-  if (!scene) throw new Error(`There is no scene “${name}”. Add it to src/scenes/index.ts.`);
-  return scene;
-}
-
 function renderScene({ scene: name }: OfScene): string {
-  const scene = sceneNamed(name);
+  const scene = scenes[name]!;
   return renderToStaticMarkup(inBothWidths((width) => <SceneView {...{ scene, width }} />));
 }
 
 function renderDemo({ demo: name }: OfDemo): string {
-  const demo = demos[name];
-  if (!demo) throw new Error(`There is no demo “${name}”. Add it to src/demos/index.ts.`);
+  const demo = demos[name]!;
   return renderToStaticMarkup(inBothWidths((width) => <DemoView {...{ demo, width }} lesson="" />));
 }
 
-const renderPuzzle = (name: PuzzleName): string =>
-  renderToStaticMarkup(<PuzzleView puzzle={puzzles[name]} />);
+const renderPuzzle = (name: string): string => renderToStaticMarkup(<PuzzleView puzzle={puzzles[name]!} />);
 
 /** A wide version, and one for phones. */
 const inBothWidths = (draw: (width: number, name: string) => ReactNode) => (

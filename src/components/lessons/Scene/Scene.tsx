@@ -1,25 +1,30 @@
-import { useRef } from 'react';
+import { useRef, useState } from 'react';
+import { scenes } from '@generated/lockstep-figures/default/loaders';
 import { ServerRenderedFigure } from '../ScenarioFigure/ServerRenderedFigure.tsx';
 import { useLazyLoad } from '../../ui/useLazyLoad.ts';
 import styles from './Scene.module.css';
 
-const load = () => import(/* webpackChunkName: "lockstep-scenes" */ './lazy-chunk.ts');
+const load = (name: string) => () =>
+  Promise.all([import(/* webpackChunkName: "lockstep-scene" */ './SceneView.tsx'), scenes[name]!()]).then(
+    ([{ SceneView }, scene]) => ({ SceneView, scene }),
+  );
 
 interface SceneProps {
   readonly name: string;
 }
 
 /**
- * An interactive sequence diagram from src/scenes. The server renders its first frame, and the rest loads on
+ * An interactive sequence diagram from `<name>.scene.ts`. The server renders its first frame, and the rest loads on
  * demand.
  */
 export function Scene({ name }: SceneProps) {
   const container = useRef<HTMLDivElement>(null);
-  const loaded = useLazyLoad(container, load);
+  const [loadScene] = useState(() => load(name));
+  const loaded = useLazyLoad(container, loadScene);
   return (
     <div ref={container} data-scene>
       {loaded ? (
-        <loaded.SceneView scene={loaded.scenes[name]!} />
+        <loaded.SceneView scene={loaded.scene} />
       ) : (
         <ServerRenderedFigure of={{ scene: name }} className={styles.late} />
       )}

@@ -1,0 +1,153 @@
+import type { LaneStateBand, Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { seededRandom } from '../../../src/sim/random.ts';
+import type { Time } from '../../../src/sim/time.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './clock-read-during-replay.demo.json' with { type: 'json' };
+
+/** In minutes after 20:00. */
+const [startAt, end] = [-4, 21];
+
+interface Command {
+  readonly who: string;
+  readonly timestamp: Time;
+}
+
+const payAt = 17;
+
+interface Clock {
+  now(): Time;
+}
+
+interface Hold {
+  readonly who: string;
+  readonly until: Time;
+}
+
+const clockTime = (at: Time) =>
+  at < 0 ? `19:${60 + at}` : `20:${String(at).padStart(2, '0')}`;
+
+/** A booking service that reads the clock, even while it replays its log. */
+export default {
+  title: 'Replaying a log with the current time',
+  description:
+    'Ana reserves a seat for ten minutes and leaves. After her hold expires, Ben reserves the seat, and he pays at 20:17. Whenever the server restarts, it rebuilds its state by applying the logged commands again.',
+  legend: { off: 'restarting' },
+  time: [startAt, end],
+  timeOf: clockTime,
+  fault: {
+    label: 'Server restarts',
+    instruction:
+      'Drag the handle to find a restart time at which Ben keeps his seat.',
+    sign: 'event',
+    on: 'Seat A1',
+    start: 13,
+    from: -1,
+    to: 16,
+    step: 1,
+  },
+  seedVariation:
+    'In those runs, Ana reserves between 19:57 and 20:01, and Ben 11 minutes after her.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const first = seed === 0 ? 0 : seededRandom(seed).integer(5) - 3;
+    const log = [
+      { who: 'Ana', timestamp: first },
+      { who: 'Ben', timestamp: first + 11 },
+    ];
+    // BEGIN DISPLAYED CODE
+    function timeOf(command: Command, clock: Clock) {
+      if (isFixed) return command.timestamp;
+      return clock.now();
+    }
+    // END DISPLAYED CODE
+    const history = runWithRestart(log, at, timeOf);
+    const isTaken = history.at(-1)!.hold?.who !== 'Ben';
+    return {
+      isBroken: isTaken,
+      headline: isTaken
+        ? 'Ben loses his seat to Ana’s expired hold.'
+        : 'Ben keeps his seat.',
+      why: isTaken
+        ? `The server replayed Ana’s command at ${clockTime(at)} and read the clock, so her ten minutes started again.`
+        : isFixed
+          ? 'The server reads the same timestamps from the log before and after the restart.'
+          : 'The restart was early enough that Ana’s hold still expired before Ben arrived.',
+      draw: () => lanesOf(log, history, at),
+    };
+  },
+} satisfies Demo;
+
+interface SeatState {
+  readonly at: Time;
+  readonly hold: Hold | undefined;
+}
+
+/** Runs the logic of the lesson's seats.ts, with one restart. */
+function runWithRestart(
+  log: readonly Command[],
+  restart: Time,
+  timeOf: (command: Command, clock: Clock) => Time,
+): readonly SeatState[] {
+  const apply = (hold: Hold | undefined, command: Command, at: Time): Hold => {
+    const now = timeOf(command, { now: () => at });
+    return hold && now < hold.until
+      ? hold
+      : { who: command.who, until: now + 10 };
+  };
+  const history: SeatState[] = [{ at: startAt, hold: undefined }];
+  const applyLive = (command: Command) =>
+    history.push({
+      at: command.timestamp,
+      hold: apply(history.at(-1)!.hold, command, command.timestamp),
+    });
+  const before = log.filter(({ timestamp }) => timestamp <= restart);
+  before.forEach(applyLive);
+  const replayed = before.reduce<Hold | undefined>(
+    (hold, command) => apply(hold, command, restart),
+    undefined,
+  );
+  history.push({ at: restart, hold: replayed });
+  log.slice(before.length).forEach(applyLive);
+  return history;
+}
+
+function lanesOf(
+  log: readonly Command[],
+  history: readonly SeatState[],
+  restart: Time,
+): Lanes {
+  const requests = [
+    ...log.map(({ who, timestamp }) => ({
+      who,
+      words: `${who} reserves`,
+      at: timestamp,
+    })),
+    { who: 'Ben', words: 'Ben pays', at: payAt },
+  ];
+  const isLost = history.at(-1)!.hold?.who !== 'Ben';
+  return {
+    messages: [],
+    lanes: [
+      {
+        name: 'Requests',
+        bands: requests.map(({ who, words, at }, index): LaneStateBand => ({
+          from: at,
+          to: Math.min(at + 7, requests[index + 1]?.at ?? end),
+          words,
+          hue: who === 'Ana' ? 1 : 3,
+        })),
+      },
+      {
+        name: 'Seat A1',
+        downtime: [[restart - 0.4, restart]],
+        bands: history.flatMap(({ at, hold }, index): LaneStateBand[] => {
+          const to = Math.min(hold?.until ?? at, history[index + 1]?.at ?? end);
+          if (!hold || at >= to) return [];
+          const hue =
+            isLost && at >= restart ? 'wrong' : hold.who === 'Ana' ? 1 : 3;
+          return [{ from: at, to, words: `held for ${hold.who}`, hue }];
+        }),
+      },
+    ],
+  };
+}

@@ -1,0 +1,263 @@
+import type {
+  LaneStateBand,
+  Lane,
+  Lanes,
+  LaneMessage,
+} from '../../../src/figures/lanes/lanes.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { seededRandom } from '../../../src/sim/random.ts';
+import type { Time } from '../../../src/sim/time.ts';
+import {
+  compareTimestamps,
+  isStable as isStampStable,
+  type Timestamp,
+} from '../../../src/systems/ordering/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './lamport-timestamp-order.demo.json' with { type: 'json' };
+
+const end = 7_000;
+const atms = ['ATM 1', 'ATM 2'] as const;
+const replicas = ['replica 1', 'replica 2'] as const;
+const [depositedAt, withdrawnAt, heartbeatAt] = [1_000, 2_500, 5_000];
+/** The latency of a message that isn't delayed, in ms. */
+const normalLatency = 200;
+
+/** What an ATM sends to a replica: a command, or a heartbeat (`euros` is 0). */
+interface Delivery {
+  readonly stamp: Timestamp;
+  readonly euros: number;
+  readonly sentAt: Time;
+  readonly at: Time;
+}
+
+/** Lamport timestamps order two commands, but one replica receives the second before the first. */
+export default {
+  title: 'Applying commands in timestamp order',
+  description:
+    'Ana deposits €100 at ATM 1 (Lamport timestamp 1), then withdraws €80 at ATM 2 (timestamp 3). Each replica applies the lowest timestamp that it has received. The ATM rows show their logical clocks, which the gray messages advance.',
+  time: [0, end],
+  timeOf: (at) => `${at / 1_000} s`,
+  legend: {
+    pending: 'holding a command',
+    message: 'message (t is its timestamp)',
+  },
+  fault: {
+    label: 'Deposit reaches replica 2',
+    instruction:
+      'Drag the handle to change when the deposit arrives, until both replicas agree.',
+    sign: 'event',
+    on: replicas[1],
+    start: 4_250,
+    from: 1_250,
+    to: 4_750,
+    step: 250,
+  },
+  seedVariation:
+    'In those runs, the other commands take up to 4 seconds to reach a replica.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const random = seededRandom(seed);
+    const delay = () =>
+      seed === 0 ? normalLatency : normalLatency + random.integer(3_800);
+    const sent = replicas.map((name) =>
+      messagesTo(
+        name === replicas[1] ? at : depositedAt + delay(),
+        withdrawnAt + delay(),
+      ),
+    );
+    const states = sent.map((deliveries) => runReplica(deliveries, isFixed));
+    const rejecting = replicas.filter((_, index) =>
+      states[index]!.some(({ isRejected }) => isRejected),
+    );
+    const isBroken = rejecting.length > 0;
+    return {
+      isBroken,
+      headline: isBroken
+        ? 'A valid withdrawal is rejected.'
+        : 'Both replicas end at €20.',
+      why: isBroken
+        ? `The withdrawal (timestamp 3) reached ${formatList(rejecting)} while the deposit (timestamp 1) was still in flight.`
+        : isFixed
+          ? 'A replica holds each command until every ATM has sent a timestamp at least as high.'
+          : 'Both replicas happened to receive the deposit first.',
+      draw: () => lanesOf(sent, states, isFixed),
+    };
+  },
+} satisfies Demo;
+
+/** The messages to one replica, in order of arrival. Messages from the same ATM are never reordered. */
+function messagesTo(depositAt: Time, withdrawalAt: Time): readonly Delivery[] {
+  const [one, two] = atms;
+  const after = (before: Time) => ({
+    euros: 0,
+    sentAt: heartbeatAt,
+    at: Math.max(before + 1, heartbeatAt + normalLatency),
+  });
+  return [
+    {
+      stamp: { time: 1, process: one },
+      euros: 100,
+      sentAt: depositedAt,
+      at: depositAt,
+    },
+    {
+      stamp: { time: 3, process: two },
+      euros: -80,
+      sentAt: withdrawnAt,
+      at: withdrawalAt,
+    },
+    { stamp: { time: 5, process: one }, ...after(depositAt) },
+    { stamp: { time: 4, process: two }, ...after(withdrawalAt) },
+  ].toSorted((first, second) => first.at - second.at);
+}
+
+/** A replica's state from time `at` onward. */
+interface ReplicaState {
+  readonly at: Time;
+  readonly balance: number;
+  readonly isRejected: boolean;
+  readonly isWaiting: boolean;
+}
+
+/** The same replica logic as in the lesson's bank.ts. */
+function runReplica(
+  deliveries: readonly Delivery[],
+  isFixed: boolean,
+): readonly ReplicaState[] {
+  const latest: Record<string, Timestamp> = {};
+  const queue: Delivery[] = [];
+  let balance = 0;
+  const isStable = ({ stamp }: Delivery) => isStampStable(stamp, atms, latest);
+  // BEGIN DISPLAYED CODE
+  function nextToApply() {
+    const [lowest] = queue.sort(byTimestamp);
+    if (!lowest) return;
+    if (isFixed && !isStable(lowest)) return;
+    return queue.shift();
+  }
+  // END DISPLAYED CODE
+  return deliveries.map((delivery) => {
+    latest[delivery.stamp.process] = delivery.stamp;
+    if (delivery.euros !== 0) queue.push(delivery);
+    let isRejected = false;
+    for (let command = nextToApply(); command; command = nextToApply()) {
+      isRejected = balance + command.euros < 0;
+      if (!isRejected) balance += command.euros;
+    }
+    return {
+      at: delivery.at,
+      balance,
+      isRejected,
+      isWaiting: queue.length > 0,
+    };
+  });
+}
+
+const byTimestamp = (one: Delivery, other: Delivery) =>
+  compareTimestamps(one.stamp, other.stamp);
+
+function lanesOf(
+  sent: readonly (readonly Delivery[])[],
+  states: readonly (readonly ReplicaState[])[],
+  isFixed: boolean,
+): Lanes {
+  const laneOf = (index: number): Lane => ({
+    name: replicas[index]!,
+    bands: bands(
+      [
+        { at: 0, balance: 0, isRejected: false, isWaiting: false },
+        ...states[index]!,
+      ],
+      bandOf,
+    ),
+  });
+  const atm = (
+    index: number,
+    numbers: readonly (readonly [at: Time, number: number])[],
+  ): Lane => ({
+    name: atms[index]!,
+    bands: bands(
+      numbers.map(([at, number]) => ({ at, number })),
+      ({ number }) => ({ words: `clock ${number}`, hue: 'soft' }),
+    ),
+  });
+  const deliveries = sent.flatMap((deliveries, index) =>
+    deliveries
+      .filter(({ euros }) => euros !== 0 || isFixed)
+      .map(({ stamp, euros, sentAt, at }): LaneMessage => ({
+        from: stamp.process,
+        to: replicas[index]!,
+        at: [sentAt, at],
+        words:
+          euros === 0 ? `t=${stamp.time}` : `${signed(euros)}, t=${stamp.time}`,
+        hue: euros === 0 ? 'soft' : euros > 0 ? 1 : 3,
+      })),
+  );
+  const betweenAtms: readonly LaneMessage[] = [
+    {
+      from: atms[0],
+      to: atms[1],
+      at: [depositedAt, depositedAt + normalLatency],
+      words: 't=1',
+    },
+    {
+      from: atms[1],
+      to: atms[0],
+      at: [withdrawnAt, withdrawnAt + normalLatency],
+      words: '',
+    },
+  ];
+  return {
+    lanes: [
+      laneOf(0),
+      atm(0, [
+        [0, 0],
+        [depositedAt, 1],
+        [withdrawnAt + normalLatency, 4],
+        [heartbeatAt, 5],
+      ]),
+      atm(1, [
+        [0, 0],
+        [depositedAt + normalLatency, 2],
+        [withdrawnAt, 3],
+        [heartbeatAt, 4],
+      ]),
+      laneOf(1),
+    ],
+    messages: [...deliveries, ...betweenAtms],
+  };
+}
+
+/** One band per change, merging consecutive changes with the same label. */
+function bands<Change extends { readonly at: Time }>(
+  changes: readonly Change[],
+  styleOf: (change: Change) => Omit<LaneStateBand, 'from' | 'to'>,
+): readonly LaneStateBand[] {
+  return changes
+    .filter(
+      (each, index) =>
+        index === 0 ||
+        styleOf(each).words !== styleOf(changes[index - 1]!).words,
+    )
+    .map((each, index, all) => ({
+      from: each.at,
+      to: all[index + 1]?.at ?? end,
+      ...styleOf(each),
+    }));
+}
+
+const bandOf = ({
+  balance,
+  isRejected,
+  isWaiting,
+}: ReplicaState): Omit<LaneStateBand, 'from' | 'to'> =>
+  isRejected
+    ? { words: '−80 rejected', hue: 'wrong' }
+    : isWaiting
+      ? { words: `€${balance}, waiting`, hue: 'soft', isUnsure: true }
+      : {
+          words: `€${balance}`,
+          hue: balance === 0 ? 'soft' : balance === 20 ? 'good' : 1,
+        };
+
+const signed = (euros: number) => (euros < 0 ? `−${-euros}` : `+${euros}`);

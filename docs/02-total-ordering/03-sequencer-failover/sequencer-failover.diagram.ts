@@ -1,0 +1,458 @@
+import type { Entry } from '#solution/total-ordering/sequencer';
+import type {
+  DiagramArrow,
+  DiagramBox,
+  Diagram,
+  Rect,
+  BoxSection,
+} from '../../../src/figures/diagram/diagram.ts';
+import {
+  joinPhrases,
+  groupIntoSentences,
+} from '../../../src/figures/diagram/describe.ts';
+import type {
+  ClientSnapshot,
+  SystemSnapshot,
+} from '../../../src/figures/diagram/system-snapshot.ts';
+import type { Disk } from '../../../src/sim/index.ts';
+import type { Answer } from '../../../src/systems/ordering/request.ts';
+import {
+  failoverSystem,
+  type FailoverMessage,
+  type PrimaryState,
+} from '../../../src/systems/ordering/sequenced/failover.ts';
+import type { ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
+import type { SequencerState } from '../../../src/systems/ordering/sequenced/sequencer.ts';
+import type { StandbyState } from '../../../src/systems/ordering/sequenced/standby.ts';
+import type { StateMachine } from '../../../src/systems/voting/index.ts';
+
+type Replica = ReplicaState<number, null>;
+
+/** A command is an amount with its sign, such as `−€80`. */
+const account: StateMachine<number, string, null> = {
+  initial: 0,
+  apply: (balance, command) => ({
+    state: balance + Number(command.replace('−', '-').replace('€', '')),
+    output: null,
+  }),
+};
+const replicas = ['r1', 'r2'];
+const [ungated, gated] = [
+  failoverSystem(account, replicas, false),
+  failoverSystem(account, replicas, true),
+];
+
+const nameOf = (id: string) => `Replica ${id.slice(1)}`;
+const textOf = ({ sequence, command }: Pick<Entry, 'sequence' | 'command'>) =>
+  `#${sequence} ${command}`;
+const entriesOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
+const logOn = (disk: Disk, isHeld = (_: Entry) => false): BoxSection => ({
+  storage: 'disk',
+  label: 'Log',
+  rows: entriesOn(disk).map((entry) => ({
+    text: textOf(entry),
+    isPending: isHeld(entry),
+  })),
+});
+
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
+  id,
+  name: nameOf(id),
+  kind: 'service',
+  wide,
+  narrow,
+  show: ({ machine, applied }: Replica) => ({
+    status: `balance: €${machine}`,
+    sections: [
+      {
+        storage: 'memory',
+        label: 'Applied',
+        rows: applied.map((each) => ({ text: textOf(each) })),
+      },
+    ],
+  }),
+});
+
+const isPromoted = (now: SystemSnapshot) =>
+  now.disk('standby')['promoted'] === true;
+const isReplaced = (now: SystemSnapshot) =>
+  now.disk('sequencer')['replaced'] === true;
+const running = (now: SystemSnapshot) =>
+  replicas
+    .filter(now.isUp)
+    .map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
+/** The entries that a replica has received under a number that it had already used. */
+const discarded = ({ heard }: Replica) =>
+  heard.filter(
+    (entry, index) =>
+      heard.findIndex(({ sequence }) => sequence === entry.sequence) < index,
+  );
+function hasDiverged(end: SystemSnapshot): boolean {
+  const [one, other] = running(end);
+  return (
+    other !== undefined &&
+    one!.applied.some(
+      ({ command }, index) =>
+        (other.applied[index]?.command ?? command) !== command,
+    )
+  );
+}
+
+const script = [
+  'at 10ms client setup sends +€100 to sequencer',
+  'at 112ms client client sends −€80 to sequencer',
+];
+const deposit = (at: number) =>
+  `at ${at}ms client client sends +€5 to sequencer`;
+
+const diagram: Diagram = {
+  title: 'Sequencer failover',
+  height: { wide: 368, narrow: 480 },
+  boxes: [
+    {
+      id: 'client',
+      name: 'Client',
+      kind: 'client',
+      wide: [2, 160, 100, 48],
+      narrow: [120, 2, 100, 48],
+      show: ({ waiting }: ClientSnapshot) =>
+        waiting.length > 0 ? { status: 'waiting' } : {},
+    },
+    {
+      id: 'sequencer',
+      name: 'Sequencer',
+      kind: 'service',
+      wide: [240, 2, 150, 136],
+      narrow: [1, 110, 120, 136],
+      show: ({ isReplaced, gating, copied }: PrimaryState, disk) => ({
+        ...(isReplaced
+          ? { status: 'replaced' }
+          : { status: gating ? 'active, gating' : 'active', role: 'leader' }),
+        sections: [
+          logOn(
+            disk,
+            ({ sequence }) => gating && !isReplaced && sequence > copied,
+          ),
+        ],
+      }),
+    },
+    {
+      id: 'standby',
+      name: 'Standby',
+      kind: 'service',
+      wide: [240, 230, 150, 136],
+      narrow: [219, 110, 120, 136],
+      show: (state: StandbyState | SequencerState, disk) => ({
+        ...('sequencer' in state
+          ? { status: 'now active', role: 'leader' }
+          : { status: 'passive', role: 'follower', timer: 'promote' }),
+        sections: [logOn(disk)],
+      }),
+    },
+    replica('r1', [568, 2, 150, 136], [1, 342, 120, 136]),
+    replica('r2', [568, 230, 150, 136], [219, 342, 120, 136]),
+  ],
+  arrows(now) {
+    const active = isPromoted(now) ? 'standby' : 'sequencer';
+    const copies: DiagramArrow[] = isPromoted(now)
+      ? []
+      : [['sequencer', 'standby', 'replicates']];
+    return [
+      ['client', active, 'commands'],
+      ...copies,
+      ...replicas.map((id): DiagramArrow => [active, id, 'publishes']),
+    ];
+  },
+  label(message: string | FailoverMessage | Answer, { from, to }) {
+    // The replicas respond to the client, which the diagram isn't about.
+    if (typeof message === 'string')
+      return replicas.includes(to) ? null : { kind: 'command', text: message };
+    if (!('kind' in message)) return null;
+    switch (message.kind) {
+      case 'entry':
+        return { kind: 'message', text: textOf(message.entry) };
+      case 'copy':
+        return { kind: 'event', text: textOf(message.entry) };
+      case 'copied':
+        return { kind: 'reply', text: `ack #${message.last}` };
+      case 'ask':
+        return { kind: 'reply', text: 'resend', isIdle: from === 'standby' };
+      default:
+        return null;
+    }
+  },
+  legend: {
+    pending: 'held back',
+    timer: 'time until promotion',
+    command: 'command',
+    message: 'published',
+    event: 'copy',
+    reply: 'reply',
+  },
+
+  changes(before, after) {
+    const added = (id: string) =>
+      entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
+    const quoted = (entries: readonly Pick<Entry, 'sequence' | 'command'>[]) =>
+      joinPhrases(entries.map((entry) => `\`${textOf(entry)}\``));
+    return [
+      ...(isPromoted(after) && !isPromoted(before)
+        ? [
+            `The standby is **promoted**. Its log ends at #${entriesOn(after.disk('standby')).length}.`,
+          ]
+        : []),
+      ...(isReplaced(after) && !isReplaced(before)
+        ? ['The old sequencer learns that it was replaced, and stops.']
+        : []),
+      ...['sequencer', 'standby'].flatMap((id) =>
+        added(id).length > 0 ? [`The ${id} logs ${quoted(added(id))}.`] : [],
+      ),
+      ...groupIntoSentences(
+        running(after).flatMap((now) => {
+          const old = before.state<Replica>(now.id);
+          const [applied, dropped] = [
+            now.applied.slice(old.applied.length),
+            discarded(now).slice(discarded(old).length),
+          ];
+          return [
+            ...(applied.length > 0 ? [`appl(y|ies) ${quoted(applied)}.`] : []),
+            ...(dropped.length > 0
+              ? [`discard(s) ${quoted(dropped)}, because that number is taken.`]
+              : []),
+          ].map((change) => [now.name, change] as const);
+        }),
+      ),
+    ];
+  },
+  outcome(end) {
+    const all = running(end);
+    const values = joinPhrases(
+      all.map(({ name, machine }) => `${name} has €${machine}`),
+    );
+    const active = isPromoted(end) ? 'standby' : 'sequencer';
+    if (hasDiverged(end))
+      return {
+        kind: 'failed',
+        text: `One sequence number went to two commands, and the replicas have **diverged**: ${values}.`,
+      };
+    if (all.some((each) => discarded(each).length > 0))
+      return {
+        kind: 'failed',
+        text: `One sequence number went to two commands, so the second was **never applied**. ${values}.`,
+      };
+    if (all.length === 0)
+      return {
+        kind: 'stalled',
+        text: 'No replica is running. Restart one to continue.',
+      };
+    if (!end.isUp(active))
+      return {
+        kind: 'stalled',
+        text: `No sequencer is active, so no command is ordered until you restart the ${active}. ${values}.`,
+      };
+    if (
+      !isPromoted(end) &&
+      !end.isUp('standby') &&
+      end.state<SequencerState>('sequencer').gating
+    )
+      return {
+        kind: 'stalled',
+        text: `A gating sequencer can’t publish new commands while its standby is down. ${values}.`,
+      };
+    return {
+      kind: 'ok',
+      text: `The ${active} is active, and every running replica has applied the same commands. ${values}.`,
+    };
+  },
+
+  cases: [
+    {
+      name: 'Normal case',
+      system: ungated,
+      script: [...script, 'at 145ms crash sequencer', deposit(162)],
+      steps: [
+        {
+          at: 111,
+          caption:
+            'The **sequencer** numbers each command and publishes it to the replicas. A **standby** keeps a copy of its log, ready to take over.',
+          shows: {
+            sequencer: '#1 +€100',
+            standby: '#1 +€100',
+            r1: 'balance: €100',
+            r2: 'balance: €100',
+          },
+        },
+        {
+          at: 117,
+          caption: 'The client withdraws €80.',
+          shows: { 'client>sequencer': '−€80' },
+        },
+        {
+          at: 127,
+          caption:
+            'The sequencer logs the command as #2, and sends it to the replicas and the standby at the same time.',
+          shows: {
+            'sequencer>r1': '#2 −€80',
+            'sequencer>r2': '#2 −€80',
+            'sequencer>standby': '#2 −€80',
+          },
+        },
+        {
+          at: 137,
+          caption:
+            'The replicas apply #2, and the standby acknowledges its copy.',
+          shows: {
+            r1: 'balance: €20',
+            r2: 'balance: €20',
+            'standby>sequencer': 'ack #2',
+          },
+        },
+        {
+          at: 167,
+          caption:
+            'The sequencer crashes. The client’s next command, a €5 deposit, gets no response.',
+          shows: { sequencer: 'Crashed', 'client>sequencer': '+€5 (lost)' },
+        },
+        {
+          at: 317,
+          caption:
+            'The sequencer stays silent, so the standby is **promoted**. The client retries there.',
+          shows: { standby: 'now active', 'client>standby': '+€5' },
+        },
+        {
+          at: 327,
+          caption: 'The standby’s log ended at #2, so it continues with #3.',
+          shows: { 'standby>r1': '#3 +€5', 'standby>r2': '#3 +€5' },
+        },
+        {
+          at: 337,
+          caption:
+            'Both replicas reach €25. This **failover** worked because the standby had every published command.',
+          shows: { r1: 'balance: €25', r2: 'balance: €25' },
+        },
+      ],
+    },
+    {
+      name: 'Without gating',
+      system: ungated,
+      script: [...script, deposit(162)],
+      goal: {
+        text: 'Make the two replicas end with different balances.',
+        hint: 'In step 1, drop #2 on its way to the standby and to Replica 2. Then crash the sequencer.',
+        isMet: hasDiverged,
+        solution: [
+          0,
+          'drop sequencer>standby',
+          'drop sequencer>r2',
+          'crash sequencer',
+        ],
+      },
+      steps: [
+        {
+          at: 127,
+          caption:
+            'This sequencer doesn’t wait for its standby. It has published #2, although the standby doesn’t have it yet.',
+          shows: { 'sequencer>r1': '#2 −€80', standby: 'not #2 −€80' },
+        },
+        {
+          at: 137,
+          caption: 'All three messages arrive.',
+          shows: { standby: '#2 −€80', r1: '#2 −€80', r2: '#2 −€80' },
+        },
+        {
+          at: 167,
+          caption: 'The client deposits €5.',
+          shows: { 'client>sequencer': '+€5' },
+        },
+        {
+          at: 177,
+          caption: 'The deposit becomes #3.',
+          shows: { 'sequencer>r1': '#3 +€5' },
+        },
+        {
+          at: 187,
+          caption:
+            'Nothing failed, so the replicas agree. Go back to step 1 and cause some faults.',
+          shows: { r1: 'balance: €25', r2: 'balance: €25' },
+        },
+      ],
+    },
+    {
+      name: 'With gating',
+      system: gated,
+      script: [
+        ...script,
+        deposit(162),
+        'at 177ms lose message 6 from sequencer to standby',
+        'at 185ms crash sequencer',
+      ],
+      steps: [
+        {
+          at: 127,
+          caption:
+            'With **gating**, the sequencer holds #2 back and sends it only to the standby.',
+          shows: {
+            sequencer: '#2 −€80 (pending)',
+            'sequencer>standby': '#2 −€80',
+            'sequencer>r1': 'not #2 −€80',
+          },
+        },
+        {
+          at: 137,
+          caption: 'The standby logs #2 and acknowledges it.',
+          shows: { 'standby>sequencer': 'ack #2' },
+        },
+        {
+          at: 147,
+          caption:
+            'Only now does the sequencer publish #2. Gating costs one round trip.',
+          shows: { 'sequencer>r1': '#2 −€80', 'sequencer>r2': '#2 −€80' },
+        },
+        {
+          at: 167,
+          caption: 'The client deposits €5.',
+          shows: { 'client>sequencer': '+€5' },
+        },
+        {
+          at: 177,
+          caption:
+            'The standby’s copy of #3 is lost, and the sequencer is about to crash.',
+          shows: { 'sequencer>standby': '#3 +€5 (lost)' },
+          predict: {
+            question: 'What happens to the deposit?',
+            options: [
+              'It’s confirmed, but lost',
+              'Only one replica applies it',
+              'The client retries it',
+            ],
+            answer: 2,
+          },
+        },
+        {
+          at: 317,
+          caption:
+            'No replica saw #3, so the client never got a response. It retries at the promoted standby.',
+          shows: {
+            r1: 'not #3 +€5',
+            r2: 'not #3 +€5',
+            'client>standby': '+€5',
+            standby: 'now active',
+          },
+        },
+        {
+          at: 327,
+          caption: 'The standby can safely use #3, which was never published.',
+          shows: { 'standby>r1': '#3 +€5' },
+        },
+        {
+          at: 337,
+          caption:
+            'Both replicas reach €25. With gating, the standby always has everything that a replica has seen.',
+          shows: { r1: 'balance: €25', r2: 'balance: €25' },
+        },
+      ],
+    },
+  ],
+};
+
+export default diagram;

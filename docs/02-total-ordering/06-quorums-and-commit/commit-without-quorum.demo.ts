@@ -1,0 +1,138 @@
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
+import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import {
+  quorumSolution,
+  quorumSystem,
+  type QuorumMemberState,
+} from '../../../src/systems/ordering/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './commit-without-quorum.demo.json' with { type: 'json' };
+
+const replicas = ['n1', 'n2', 'n3'];
+const [startAt, end] = [90, 255];
+const withdrawal = '−80';
+
+type Leader = Parameters<typeof quorumSolution.append>[0];
+
+/** A leader commits an entry that only it has stored, and is then lost for good. */
+export default {
+  title: 'Responding before an entry is replicated',
+  description:
+    'Three replicas keep a bank’s log, and n3 is down. The leader, n1, receives an €80 withdrawal from an ATM and is then destroyed. n3 restarts and takes over. Each replica’s row shows its log.',
+  simplification:
+    'Without the fix, the leader responds as soon as it has stored an entry itself. With it, the leader waits for a majority.',
+  time: [startAt, end],
+  legend: { pending: 'not yet committed' },
+  fault: {
+    label: 'n1 crashes',
+    instruction:
+      'Drag the handle to find a crash time at which the withdrawal survives.',
+    sign: 'crash',
+    on: 'n1',
+    start: 135,
+    from: 125,
+    to: 185,
+    step: 5,
+  },
+  seedVariation: 'In those runs, a message from n1 to n2 takes 5 to 100 ms.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const total = replicas.length;
+    // BEGIN DISPLAYED CODE
+    function isCommitted(copies: number) {
+      if (isFixed && copies <= total / 2) return false;
+      return copies > 0;
+    }
+    // END DISPLAYED CODE
+    const withCommitIndex = (leader: Leader): Leader => {
+      const { self, members, end, acknowledged } = leader;
+      const copiesOf = (entry: number) =>
+        members.filter(
+          (member) =>
+            (member === self ? end : (acknowledged[member] ?? 0)) >= entry,
+        ).length;
+      let commit = end;
+      while (commit > leader.commit && !isCommitted(copiesOf(commit))) commit--;
+      return { ...leader, commit };
+    };
+    const { newLeader, append, acknowledge } = quorumSolution;
+    const system = quorumSystem(replicas, {
+      counting: {
+        newLeader,
+        append: (leader, entries) =>
+          withCommitIndex({
+            ...append(leader, entries),
+            commit: leader.commit,
+          }),
+        acknowledge: (leader, from, position) =>
+          withCommitIndex({
+            ...acknowledge(leader, from, position),
+            commit: leader.commit,
+          }),
+      },
+    });
+    const world = startScenario(
+      system,
+      parseScenario(
+        `seed ${seed + 1}
+        latency 10ms
+        at 10ms client payroll sends +100 to n1
+        at 80ms crash n3
+        latency ${seed === 0 ? '30ms' : '5ms to 100ms'} on n1 -> n2
+        at 110ms client atm sends ${withdrawal} to n1
+        at ${at}ms crash n1
+        cut n1 -> n2
+        cut n1 -> n3
+        restart n3
+        after 5ms fire patience of n3`,
+        system,
+      ),
+      { checks: false },
+    );
+    world.run({ until: end });
+    const trace = world.trace();
+    const isPaid = trace.events.some(
+      (event) => event.kind === 'return' && event.node === 'atm',
+    );
+    const { log } = world.state('n3') as QuorumMemberState<
+      unknown,
+      string,
+      unknown
+    >;
+    const isStored = log.some(({ command }) => command === withdrawal);
+    return {
+      isBroken: isPaid && !isStored,
+      ...(isStored
+        ? {
+            headline: 'The new leader has the withdrawal.',
+            why: 'n3 missed the entry, but n2 had stored it, and n3 read n2’s log before taking over.',
+          }
+        : isPaid
+          ? {
+              headline: 'The cash is paid, and the withdrawal is lost.',
+              why: 'n1 responded while it had the only copy of the entry, and then crashed.',
+            }
+          : {
+              headline: 'Nothing was paid, so nothing is lost.',
+              why: 'Only n1 had the entry, so it hadn’t responded. The ATM can safely retry with the new leader.',
+            }),
+      draw: () => {
+        const drawn = lanesFromTrace(trace, {
+          names: { atm: 'ATM', n1: 'n1', n2: 'n2', n3: 'n3' },
+          time: [startAt, end],
+          messageLabels: {
+            store: withdrawal,
+            promise: 'n2’s log',
+            position: 'response',
+          },
+          cellOfReply: () => 'pays €80',
+        });
+        // The links are cut only to drop what n1 had in flight when it crashed, so they aren't drawn as a partition.
+        return {
+          ...drawn,
+          lanes: drawn.lanes.map((lane) => ({ ...lane, cuts: [] })),
+        };
+      },
+    };
+  },
+} satisfies Demo;

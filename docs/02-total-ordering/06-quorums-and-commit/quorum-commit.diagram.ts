@@ -1,0 +1,423 @@
+import type {
+  DiagramArrow,
+  DiagramBox,
+  Diagram,
+  Rect,
+} from '../../../src/figures/diagram/diagram.ts';
+import {
+  joinPhrases,
+  groupIntoSentences,
+} from '../../../src/figures/diagram/describe.ts';
+import type {
+  ClientSnapshot,
+  SystemSnapshot,
+} from '../../../src/figures/diagram/system-snapshot.ts';
+import { setTimer, type System } from '../../../src/sim/index.ts';
+import {
+  quorumMember,
+  type QuorumMemberState,
+} from '../../../src/systems/ordering/quorum/member.ts';
+import type { QuorumMessage } from '../../../src/systems/ordering/quorum/messages.ts';
+import {
+  redirectTarget,
+  type Answer,
+  type RedirectReply,
+} from '../../../src/systems/ordering/request.ts';
+import type { StateMachine } from '../../../src/systems/voting/index.ts';
+
+type Replica = QuorumMemberState<number, string, null>;
+
+/** A command is an amount with its sign, such as `−€80`. */
+const account: StateMachine<number, string, null> = {
+  initial: 0,
+  apply: (balance, command) => ({
+    state: balance + Number(command.replace('−', '-').replace('€', '')),
+    output: null,
+  }),
+};
+const replicas = ['n1', 'n2', 'n3'];
+const member = quorumMember(account);
+
+const system: System<
+  Replica,
+  QuorumMessage,
+  string,
+  Answer<null> | RedirectReply
+> = {
+  nodes: replicas,
+  program: () => ({
+    ...member,
+    step(before, input) {
+      const { state, effects } = member.step(before, input);
+      // Heartbeats are rare enough that none crosses the write.
+      const slower = effects.map((each) =>
+        each.kind === 'setTimer' && each.timer === 'beat'
+          ? setTimer('beat', 100)
+          : each,
+      );
+      return { state, effects: slower };
+    },
+  }),
+  clients: { retryAfter: 400, tries: 100, redirect: redirectTarget },
+  readCommand: (words) => words,
+};
+
+const nameOf = (id: string) => `Replica ${id.slice(1)}`;
+const entries = (first: number, last: number) =>
+  first === last ? `entry ${last}` : `entries ${first}–${last}`;
+
+function statusOf({ role, log, self }: Replica): string {
+  if (role.kind !== 'leader')
+    return role.kind === 'follower' ? 'Follower' : 'Taking over';
+  const copies = replicas.filter(
+    (id) => id === self || (role.counted.acknowledged[id] ?? 0) >= log.length,
+  );
+  return `Leader, ${copies.length} of 3 copies`;
+}
+
+const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
+  id,
+  name: nameOf(id),
+  kind: 'service',
+  wide,
+  narrow,
+  show: (state: Replica) => ({
+    role: state.role.kind,
+    status: statusOf(state),
+    sections: [
+      { storage: 'memory', label: 'Balance', value: `€${state.machine}` },
+      {
+        storage: 'disk',
+        label: 'Log on disk',
+        cells: state.log.map(({ command }, offset) => ({
+          index: offset + 1,
+          text: command,
+          isPending: offset >= state.commit,
+        })),
+      },
+    ],
+  }),
+});
+
+const running = (now: SystemSnapshot) =>
+  replicas.filter(now.isUp).map((id) => now.state<Replica>(id));
+const leaderOf = (now: SystemSnapshot) =>
+  running(now)
+    .filter(({ role }) => role.kind === 'leader')
+    .sort((a, b) => b.term - a.term)[0];
+const isConfirmed = (now: SystemSnapshot) =>
+  now.client('client').done.length > 0;
+
+function* changesOf(
+  old: Replica,
+  { role, log, commit }: Replica,
+): Generator<string> {
+  if (role.kind === 'candidate' && old.role.kind !== 'candidate')
+    yield 'time(s) out and ask(s) the others for their logs.';
+  if (role.kind === 'leader' && old.role.kind !== 'leader')
+    yield 'read(s) the logs of a majority and become(s) the **leader**.';
+  if (log.length > old.log.length)
+    yield `store(s) ${entries(old.log.length + 1, log.length)}.`;
+  if (commit > old.commit)
+    yield role.kind === 'leader'
+      ? `**commit(s)** ${entries(old.commit + 1, commit)}, which a majority has stored.`
+      : `appl(y|ies) ${entries(old.commit + 1, commit)}.`;
+}
+
+const script = [
+  'at 10ms client setup sends +€100 to n1',
+  'at 122ms client client sends −€80 to n1',
+];
+
+const diagram: Diagram = {
+  title: 'Commit by majority',
+  height: { wide: 378, narrow: 516 },
+  boxes: [
+    {
+      id: 'client',
+      name: 'Client',
+      kind: 'client',
+      wide: [2, 48, 110, 52],
+      narrow: [115, 2, 110, 48],
+      show: ({ waiting, done }: ClientSnapshot) =>
+        waiting.length > 0
+          ? { status: 'waiting' }
+          : done.length > 0
+            ? { status: 'confirmed' }
+            : {},
+    },
+    replica('n1', [260, 2, 200, 144], [90, 100, 160, 144]),
+    replica('n2', [2, 232, 200, 144], [2, 322, 160, 144]),
+    replica('n3', [518, 232, 200, 144], [178, 322, 160, 144]),
+  ],
+  routes: [
+    { between: ['client', 'n2'], narrow: [[36, 26]] },
+    { between: ['client', 'n3'], narrow: [[304, 26]] },
+    {
+      between: ['n2', 'n3'],
+      narrow: [
+        [82, 491],
+        [258, 491],
+      ],
+    },
+  ],
+  arrows(now) {
+    const leader = leaderOf(now)?.self;
+    if (leader === undefined) return [];
+    const followers = replicas.filter((id) => id !== leader);
+    return [
+      ['client', leader, 'commands'],
+      ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
+    ];
+  },
+  label(message: string | QuorumMessage | Answer | RedirectReply) {
+    if (typeof message === 'string') return { kind: 'command', text: message };
+    if (!('kind' in message))
+      return {
+        kind: 'reply',
+        text: 'elsewhere' in message ? 'not leader' : 'OK',
+      };
+    switch (message.kind) {
+      case 'store': {
+        const { start, commit } = message;
+        const count = message.entries.length;
+        return count === 0
+          ? { kind: 'message', text: `commit ${commit}`, isIdle: true }
+          : {
+              kind: 'message',
+              text: `store ${count > 1 ? `${start + 1}–` : ''}${start + count}`,
+            };
+      }
+      case 'stored':
+        return { kind: 'reply', text: `ack ${message.position}`, isIdle: true };
+      case 'prepare':
+        return { kind: 'message', text: 'your log?' };
+      case 'promise':
+        return { kind: 'reply', text: 'my log' };
+    }
+  },
+  legend: {
+    settled: 'committed',
+    pending: 'not known to be committed',
+    command: 'command',
+    message: 'request',
+    reply: 'reply',
+  },
+
+  changes: (before, after) => [
+    ...groupIntoSentences(
+      running(after)
+        .filter(({ self }) => before.isUp(self))
+        .flatMap((now) =>
+          [...changesOf(before.state(now.self), now)].map(
+            (change) => [nameOf(now.self), change] as const,
+          ),
+        ),
+    ),
+    ...(isConfirmed(after) && !isConfirmed(before)
+      ? ['The client receives `OK`.']
+      : []),
+  ],
+  outcome(end) {
+    const leader = leaderOf(end);
+    if (running(end).length < 2)
+      return {
+        kind: 'stalled',
+        text: 'Fewer than two of the three replicas are running. Without a **majority**, nothing new can be committed. Restart a replica to continue.',
+      };
+    if (!leader || !isConfirmed(end))
+      return {
+        kind: 'stalled',
+        text: 'A majority is running, but the client is still waiting for a leader to respond.',
+      };
+    const holders = running(end).filter(({ log }) =>
+      log.some(({ client }) => client === 'client'),
+    );
+    return holders.includes(leader)
+      ? {
+          kind: 'ok',
+          text: `The withdrawal is committed and confirmed. ${joinPhrases(holders.map(({ self }) => nameOf(self)))} have it, and ${nameOf(leader.self)} is the leader.`,
+        }
+      : {
+          kind: 'failed',
+          text: 'The withdrawal was confirmed, but the leader doesn’t have it.',
+        };
+  },
+
+  cases: [
+    {
+      name: 'Normal case',
+      system,
+      script: [...script, 'at 137ms delay message 4 from n1 to n3 by 30ms'],
+      steps: [
+        {
+          at: 121,
+          caption:
+            'The **leader** copies each command to two **followers**. It confirms a command once a **majority**, two of the three replicas, has stored it.',
+          shows: {
+            n1: ['Leader, 3 of 3 copies', '1 +€100'],
+            n2: '1 +€100',
+            n3: '1 +€100',
+          },
+        },
+        {
+          at: 127,
+          caption: 'The client withdraws €80.',
+          shows: { 'client>n1': '−€80' },
+        },
+        {
+          at: 137,
+          caption:
+            'The leader stores the command as entry 2 and replicates it. One copy isn’t enough, so the balance doesn’t change yet.',
+          shows: {
+            n1: ['Leader, 1 of 3 copies', '2 −€80 (pending)', '€100'],
+            'n1>n2': 'store 2',
+            'n1>n3': 'store 2',
+          },
+        },
+        {
+          at: 147,
+          caption:
+            'Replica 2 stores the entry and acknowledges it. The message to Replica 3 is slow.',
+          shows: { 'n2>n1': 'ack 2', 'n1>n3': 'store 2' },
+        },
+        {
+          at: 157,
+          caption:
+            'Two of three replicas have entry 2, so it’s **committed**. The leader applies it and responds, without waiting for Replica 3.',
+          shows: {
+            n1: ['Leader, 2 of 3 copies', '2 −€80', '€20'],
+            'n1>client': 'OK',
+            n3: 'not 2 −€80 (pending)',
+          },
+        },
+        {
+          at: 177,
+          caption:
+            'The client already has its response when Replica 3 stores the entry.',
+          shows: { client: 'confirmed', 'n3>n1': 'ack 2' },
+        },
+        {
+          at: 205,
+          caption:
+            'The leader’s next heartbeat tells the followers that entry 2 is committed.',
+          shows: { 'n1>n2': 'commit 2', 'n1>n3': 'commit 2' },
+        },
+        {
+          at: 221,
+          caption: 'They apply it too, and all three replicas have €20.',
+          shows: { n1: '€20', n2: '€20', n3: '€20' },
+        },
+      ],
+    },
+    {
+      name: 'Followers down',
+      system,
+      script: [
+        ...script,
+        'at 121ms crash n2',
+        'at 121ms crash n3',
+        'at 280ms restart n2',
+      ],
+      steps: [
+        {
+          at: 137,
+          caption:
+            'Both followers have crashed. The leader has the withdrawal safely on its own disk.',
+          shows: { n1: '2 −€80 (pending)', n2: 'Crashed', n3: 'Crashed' },
+          predict: {
+            question: 'What does the leader tell the client?',
+            options: ['OK', 'The withdrawal failed', 'Nothing yet'],
+            answer: 2,
+          },
+        },
+        {
+          at: 205,
+          caption:
+            'One copy isn’t a majority, but the entry can still be committed later. So the leader keeps retrying, and the client waits.',
+          shows: {
+            n1: 'Leader, 1 of 3 copies',
+            'n1>n2': 'store 2 (lost)',
+            client: 'waiting',
+          },
+        },
+        {
+          at: 305,
+          caption: 'Replica 2 restarts, and the next retry reaches it.',
+          shows: { n2: 'Follower', 'n1>n2': 'store 2' },
+        },
+        {
+          at: 315,
+          caption: 'It stores the entry and acknowledges it.',
+          shows: { 'n2>n1': 'ack 2' },
+        },
+        {
+          at: 325,
+          caption:
+            'The leader commits and responds. Three replicas keep working with one down, but not with two.',
+          shows: {
+            n1: ['Leader, 2 of 3 copies', '€20'],
+            'n1>client': 'OK',
+            n3: 'Crashed',
+          },
+        },
+      ],
+    },
+    {
+      name: 'Leader crashes',
+      system,
+      script: [
+        ...script,
+        'at 137ms lose message 4 from n1 to n3',
+        'at 165ms crash n1',
+      ],
+      steps: [
+        {
+          at: 157,
+          caption:
+            'Entry 2 never reached Replica 3. The leader commits it with two copies and responds.',
+          shows: { 'n1>client': 'OK', n3: 'not 2 −€80 (pending)' },
+        },
+        {
+          at: 346,
+          caption:
+            'The leader crashes. Replica 3, which missed the withdrawal, times out first and starts to take over.',
+          shows: { n1: 'Crashed', n3: ['Taking over', 'not 2 −€80 (pending)'] },
+          predict: {
+            question: 'Does the confirmed withdrawal survive?',
+            options: ['Yes', 'No'],
+            answer: 0,
+          },
+        },
+        {
+          at: 356,
+          caption:
+            'A new leader must first read the logs of a majority. Any majority includes a replica that has entry 2.',
+          shows: { 'n2>n3': 'my log' },
+        },
+        {
+          at: 366,
+          caption:
+            'Replica 3 continues from the most up-to-date log, and replicates it.',
+          shows: {
+            n3: ['Leader, 1 of 3 copies', '2 −€80 (pending)'],
+            'n3>n2': 'store 1–2',
+          },
+        },
+        {
+          at: 376,
+          caption: 'Replica 2 acknowledges the new leader’s log.',
+          shows: { 'n2>n3': 'ack 2' },
+        },
+        {
+          at: 386,
+          caption:
+            'The new leader applies the withdrawal and confirms it again. A committed entry outlives the leader that committed it.',
+          shows: { n3: ['2 −€80', '€20'] },
+        },
+      ],
+    },
+  ],
+};
+
+export default diagram;

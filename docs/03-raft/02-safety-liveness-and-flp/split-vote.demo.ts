@@ -1,0 +1,104 @@
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
+import {
+  leaderBands,
+  sampleTimerRemaining,
+} from '../../../src/figures/lanes/election-timer-and-leader.ts';
+import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './split-vote.demo.json' with { type: 'json' };
+
+const time = [120, 700] as const;
+/** Without randomization, every election timer expires at this time. */
+const timeout = 200;
+
+/** Three healthy servers with the same election timeout split the vote in every term. */
+export default {
+  title: 'Three servers with the same election timeout',
+  simplification:
+    'Raft picks each election timeout at random, but here it’s always 200 ms.',
+  description:
+    'Three servers have no leader. When its election timer expires, a server votes for itself and requests the others’ votes. It needs two of the three to win.',
+  time,
+  fault: {
+    label: 'n2 times out',
+    instruction: 'Drag n2’s first timeout earlier, until n2 wins.',
+    sign: 'request',
+    on: 'n2',
+    start: 195,
+    from: 150,
+    to: 195,
+    step: 5,
+  },
+  seedVariation: 'In those runs, the message delay is between 5 and 70 ms.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const delay = seed === 0 ? 10 : 5 + ((seed * 7) % 66);
+    // BEGIN DISPLAYED CODE
+    function electionTimeoutRange() {
+      const range = { min: 200, max: 200 };
+      if (isFixed) range.max += 100;
+      return range;
+    }
+    // END DISPLAYED CODE
+    const { min, max } = electionTimeoutRange();
+    const system = raftSystem({ preVote: false, electionTimeout: [min, max] });
+    const world = startScenario(
+      system,
+      parseScenario(
+        `seed ${seed + 1}\nlatency ${delay}ms\nat ${at}ms fire election of n2`,
+        system,
+      ),
+      { checks: false },
+    );
+    const servers = () =>
+      system.nodes.map((name) => world.state(name) as Server<unknown, unknown>);
+    const leader = () => servers().find(({ role }) => role.kind === 'leader');
+    world.run({ until: time[1] });
+    const trace = world.trace();
+    world.run({ until: 3_000, stopIf: () => leader() && 'There is a leader.' });
+    const winner = leader();
+    return {
+      isBroken: !winner,
+      headline: winner
+        ? `${winner.self} is the leader.`
+        : 'Every election ends in a split vote.',
+      why: !winner
+        ? 'Each server votes for itself before another’s request arrives, so none gets a second vote.'
+        : isFixed
+          ? 'Each timeout is now random, so sooner or later one request arrives before the other timers expire.'
+          : `n2 times out ${timeout - at} ms before the others, and its request takes ${delay} ms.`,
+      draw: () => {
+        const { lanes, messages } = lanesFromTrace(trace, {
+          names: Object.fromEntries(system.nodes.map((name) => [name, name])),
+          time,
+          messageLabels: {
+            voteGranted: 'yes',
+            voteDenied: 'no',
+            heartbeat: null,
+            ack: null,
+            nack: null,
+            entries: null,
+          },
+          cellsOfState: () => '',
+        });
+        return {
+          messages,
+          lanes: lanes.map((lane) => ({
+            ...lane,
+            bands: leaderBands(lane, time),
+            level: {
+              name: 'time left on the election timer',
+              hue: 1,
+              at: sampleTimerRemaining(
+                trace.events,
+                { node: lane.name, timer: 'election', maxMs: 300 },
+                time,
+              ),
+            },
+          })),
+        };
+      },
+    };
+  },
+} satisfies Demo;

@@ -1,0 +1,160 @@
+import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
+import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { seededRandom } from '../../../src/sim/random.ts';
+import {
+  raftSystem,
+  type KeyValues,
+  type Server,
+} from '../../../src/systems/raft/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './log-compaction.demo.json' with { type: 'json' };
+
+const customers = ['Ana', 'Ben', 'Mia', 'Tom'];
+const time = [40, 240] as const;
+
+/** A server takes a snapshot and deletes its whole log, including entries that it hasn't applied yet. */
+export default {
+  title: 'Compacting the log during a sale',
+  simplification:
+    'Unlike in real Raft, this server deletes its whole log after it takes a snapshot.',
+  description:
+    'The leader, n1, sells theater seats. Each sale is appended to its log, and added to the count of sold seats once it’s committed. To free disk space, n1 saves that count as a snapshot.',
+  time,
+  fault: {
+    label: 'n1 compacts its log',
+    instruction: 'Drag the compaction to a time at which no sale is lost.',
+    sign: 'cut',
+    on: 'n1’s log',
+    start: 155,
+    from: 80,
+    to: 200,
+    step: 5,
+  },
+  seedVariation: 'In those runs, each customer arrives up to 30 ms later.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const system = raftSystem({ preVote: false });
+    const world = startScenario(system, parseScenario(scriptOf(seed), system), {
+      checks: false,
+    });
+    world.run({ until: at });
+    const { log, lastApplied, machine } = world.state('n1') as Server<
+      KeyValues,
+      unknown
+    >;
+    const { entries } = log;
+    // BEGIN DISPLAYED CODE
+    function entriesToKeep() {
+      let last = entries.length;
+      if (isFixed) last = lastApplied;
+      return entries.slice(last);
+    }
+    // END DISPLAYED CODE
+    const sold = machine.seat ?? 0;
+    const waiting = entries.slice(lastApplied).map(nameOf);
+    const isBroken = entriesToKeep().length < waiting.length;
+    return {
+      isBroken,
+      headline: isBroken ? `${waiting[0]}’s sale is lost.` : 'No sale is lost.',
+      why: isBroken
+        ? `The snapshot says ${sold} sold. The sale to ${waiting.join(' and ')} hadn’t been applied yet, so it was only in the deleted log.`
+        : waiting.length > 0
+          ? `The snapshot says ${sold} sold. The sale to ${waiting.join(' and ')} hasn’t been applied yet, so it stays in the log.`
+          : `Every sale so far had been applied, so the snapshot (${sold} sold) includes them all.`,
+      draw: () => {
+        const trace = world.trace();
+        const until = [time[0], at] as const;
+        const [stored] = lanesFromTrace(trace, {
+          names: { n1: 'n1’s log' },
+          time: until,
+        }).lanes;
+        const [count] = lanesFromTrace(trace, {
+          names: { n1: 'n1’s state' },
+          time: until,
+          cellsOfState: (state) =>
+            formatSold((state as Server<KeyValues, unknown>).machine.seat),
+          usesAllMessages: true,
+        }).lanes;
+        const rest = waiting.map((name, index): LaneStateBand => {
+          const layer = { nth: sold + index, of: customers.length };
+          const after = { from: at, to: time[1], layer };
+          return isBroken
+            ? {
+                ...after,
+                words: `${name}’s sale is lost`,
+                hue: 'wrong',
+                isUnsure: true,
+              }
+            : { ...after, words: name, hue: 1, isUnsure: true };
+        });
+        const saved: LaneStateBand = {
+          from: at,
+          to: time[1],
+          words: `snapshot: ${sold} sold`,
+          hue: 'good',
+        };
+        const compacted = {
+          at,
+          terms: entries
+            .slice(0, lastApplied + entriesToKeep().length)
+            .map(({ term }) => term),
+          labels: entries.map((entry, index) =>
+            isBroken && index >= lastApplied
+              ? 'lost'
+              : nameOf(entry) || entry.kind,
+          ),
+          committed: lastApplied,
+          snapshot: lastApplied,
+          highlight: waiting.map((_, index) => lastApplied + index + 1),
+        };
+        return {
+          messages: [],
+          lanes: [
+            {
+              ...stored!,
+              statuses: [],
+              log: [compacted],
+              bands: [...stored!.bands.flatMap(withName), ...rest],
+            },
+            { ...count!, bands: [...count!.bands, saved] },
+          ],
+        };
+      },
+    };
+  },
+} satisfies Demo;
+
+const formatSold = (sold: number | undefined): string =>
+  sold === undefined ? '' : `${sold} sold`;
+
+const nameOf = (
+  entry: Server<KeyValues, unknown>['log']['entries'][number],
+): string => (entry.kind === 'command' ? entry.client : '');
+
+/** Entry 1 is the leader's no-op, so it has no customer. */
+const withName = ({
+  layer,
+  words,
+  ...band
+}: LaneStateBand): readonly LaneStateBand[] => {
+  const index = (layer?.nth ?? 0) - 1;
+  return index < 0
+    ? []
+    : [
+        {
+          ...band,
+          words: customers[index] ?? words,
+          layer: { nth: index, of: customers.length },
+        },
+      ];
+};
+
+function scriptOf(seed: number): string {
+  const random = seededRandom(seed);
+  const sales = customers.map((name, index) => {
+    const at = 50 + index * 40 + (seed === 0 ? 0 : random.integer(30));
+    return `at ${at}ms client ${name} sends add seat 1 to n1`;
+  });
+  return ['seed 1', 'latency 10ms', 'fire election of n1', ...sales].join('\n');
+}

@@ -1,0 +1,440 @@
+import type {
+  DiagramArrow,
+  DiagramBox,
+  Diagram,
+  DiagramLayout,
+  DiagramPoint,
+  Rect,
+} from '../../../src/figures/diagram/diagram.ts';
+import {
+  joinPhrases,
+  groupIntoSentences,
+} from '../../../src/figures/diagram/describe.ts';
+import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
+import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
+import {
+  isLeading,
+  type AeronMemberState,
+} from '../../../src/systems/aeron/consensus/state.ts';
+import type { LogEvent, Payload } from '../../../src/systems/aeron/log.ts';
+import type { ClusterMessage } from '../../../src/systems/aeron/messages.ts';
+import { auction } from '../../../src/systems/aeron/services/auction.ts';
+
+// The client's users, who aren't drawn, repeat a bid that gets no response.
+const system = {
+  ...clusterSystem(auction, { retries: true }),
+  clients: { retryAfter: 900, insists: true, tries: 100 },
+};
+
+const priceIn = ({ says }: Payload) => /\d+/.exec(says)![0];
+/** Null for the entries that the cluster adds by itself, such as the start of a session or a term. */
+const bidIn = (event: LogEvent) =>
+  event.kind === 'SessionMessage' ? `bid ${priceIn(event.payload)}` : null;
+const bidsIn = ({ log }: AeronMemberState) =>
+  log.flatMap((entry) => bidIn(entry) ?? []);
+const bestBidOf = ({ service }: AeronMemberState) =>
+  (service as { auction?: { bestPrice: number } } | null)?.auction?.bestPrice ??
+  0;
+
+/** The top left corner of each member. On a phone, member 0 is upside down, so that the consensus modules face each other. */
+const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
+  { wide: [276, 112], narrow: [171, 1] },
+  { wide: [1, 112], narrow: [1, 348] },
+  { wide: [551, 112], narrow: [171, 348] },
+];
+const members = corners.map((_, id) => `m${id}`);
+
+function place(
+  id: number,
+  rect: Rect,
+  flippedTop = rect[1],
+): Record<DiagramLayout, Rect> {
+  const [x, y, width, height] = rect;
+  const { wide, narrow } = corners[id]!;
+  return {
+    wide: [wide[0] + x, wide[1] + y, width, height],
+    narrow: [
+      narrow[0] + x,
+      narrow[1] + (id === 0 ? flippedTop : y),
+      width,
+      height,
+    ],
+  };
+}
+
+const partsOf = (id: number): readonly DiagramBox[] => [
+  {
+    id: `m${id}`,
+    name: `Consensus ${id}`,
+    kind: 'service',
+    ...place(id, [5, 24, 158, 50], 200),
+    show: (state: AeronMemberState) => ({
+      role: state.role,
+      status:
+        state.electionState !== 'CLOSED'
+          ? 'In an election'
+          : `${state.role === 'leader' ? 'Leader' : 'Follower'}, term ${state.leadershipTermId}`,
+    }),
+  },
+  {
+    id: `archive${id}`,
+    of: `m${id}`,
+    name: `Archive ${id}`,
+    kind: 'store',
+    ...place(id, [4, 154, 77, 96], 24),
+    show: (state: AeronMemberState) => ({
+      sections: [
+        { storage: 'disk', rows: bidsIn(state).map((text) => ({ text })) },
+      ],
+    }),
+    write: (entry: LogEvent, key) => (key === 'log' ? bidIn(entry) : null),
+  },
+  {
+    id: `service${id}`,
+    of: `m${id}`,
+    name: `Service ${id}`,
+    kind: 'part',
+    ...place(id, [84, 154, 80, 96], 24),
+    show: (state: AeronMemberState) => ({
+      sections: [
+        { storage: 'memory', label: 'Best bid', value: `€${bestBidOf(state)}` },
+      ],
+    }),
+    apply: bidIn,
+  },
+];
+
+const running = (now: SystemSnapshot) =>
+  members.filter(now.isUp).map((id) => now.state<AeronMemberState>(id));
+const leaderOf = (now: SystemSnapshot) =>
+  running(now)
+    .filter(isLeading)
+    .sort((a, b) => b.leadershipTermId - a.leadershipTermId)[0];
+const nameOf = ({ memberId }: AeronMemberState) => `Member ${memberId}`;
+
+function* changesOf(
+  old: AeronMemberState,
+  now: AeronMemberState,
+): Generator<string> {
+  const [was, is] = [old, now].map(
+    ({ electionState }) => electionState === 'CLOSED',
+  );
+  if (was && !is && now.electionState === 'CANVASS' && old.role !== 'candidate')
+    yield 'enter(s) an **election**.';
+  if (!was && is)
+    yield now.role === 'leader'
+      ? 'become(s) the **leader**.'
+      : `now follow(s) Member ${now.leaderMemberId}.`;
+  const recorded = bidsIn(now).slice(bidsIn(old).length);
+  if (recorded.length > 0)
+    yield `record(s) \`${recorded.at(-1)}\`${bidsIn(old).includes(recorded.at(-1)!) ? ' again, because the client retried' : ''}.`;
+  if (bestBidOf(now) > bestBidOf(old))
+    yield `appl(y|ies) the committed log: the best bid is €${bestBidOf(now)}.`;
+}
+
+const script = [
+  'at 11ms fire election of m0',
+  'at 300ms client ben sends bid 50 by 8 to client',
+  'at 552ms client ana sends bid 90 by 7 to client',
+];
+
+const diagram: Diagram = {
+  title: 'An auction on Aeron Cluster',
+  height: { wide: 368, narrow: 604 },
+  groups: corners.map((_, id) => ({
+    name: `Member ${id}`,
+    ...place(id, [0, 0, 168, 255]),
+  })),
+  boxes: [
+    {
+      id: 'client',
+      name: 'Client',
+      kind: 'client',
+      wide: [305, 2, 110, 40],
+      narrow: [40, 30, 100, 44],
+    },
+    ...corners.flatMap((_, id) => partsOf(id)),
+  ],
+  routes: [
+    { between: ['client', 'm0'], narrow: [[112, 226]] },
+    { between: ['client', 'm1'], wide: [[100, 22]], narrow: [[76, 300]] },
+    {
+      between: ['client', 'm2'],
+      wide: [[690, 22]],
+      narrow: [
+        [94, 274],
+        [310, 322],
+      ],
+    },
+    { between: ['m0', 'm2'], narrow: [[280, 300]] },
+    {
+      between: ['m1', 'm2'],
+      wide: [
+        [140, 100],
+        [650, 100],
+      ],
+      narrow: [
+        [110, 330],
+        [250, 330],
+      ],
+    },
+  ],
+  arrows(now) {
+    const leader = leaderOf(now) && `m${leaderOf(now)!.memberId}`;
+    const inside = members.flatMap((member, id): DiagramArrow[] => [
+      [member, `archive${id}`, 'records'],
+      [member, `service${id}`, 'applies'],
+    ]);
+    if (leader === undefined) return inside;
+    return [
+      ['client', leader],
+      [leader, 'client', 'ingress / egress'],
+      ...members
+        .filter((id) => id !== leader)
+        .map((id): DiagramArrow => [leader, id, 'log']),
+      ...inside,
+    ];
+  },
+  label(message: ClusterMessage) {
+    switch (message.kind) {
+      case 'SessionMessage':
+        return { kind: 'command', text: `bid ${priceIn(message.payload)}` };
+      case 'SessionEgress':
+        return { kind: 'reply', text: `best ${priceIn(message.payload)}` };
+      case 'NewLeaderEvent':
+        return { kind: 'reply', text: 'new leader' };
+      case 'Log': {
+        const bid = message.entries.map(bidIn).findLast(Boolean);
+        return bid ? { kind: 'message', text: bid } : null;
+      }
+      case 'AppendPosition':
+        return {
+          kind: 'reply',
+          text: `append ${message.logPosition}`,
+          isIdle: true,
+        };
+      case 'CommitPosition':
+        return {
+          kind: 'message',
+          text: `commit ${message.logPosition}`,
+          isIdle: true,
+        };
+      case 'CatchupPosition':
+        return { kind: 'message', text: 'catch up' };
+      case 'RequestVote':
+        return { kind: 'message', text: 'vote?' };
+      case 'Vote':
+        return { kind: 'reply', text: message.vote ? 'yes' : 'no' };
+      default:
+        return null;
+    }
+  },
+  legend: {
+    command: 'request',
+    message: 'consensus',
+    event: 'committed entry',
+    reply: 'reply',
+  },
+
+  changes: (before, after) =>
+    groupIntoSentences(
+      members
+        .filter((id) => before.isUp(id) && after.isUp(id))
+        .flatMap((id) =>
+          [...changesOf(before.state(id), after.state(id))].map(
+            (change) => [nameOf(after.state(id)), change] as const,
+          ),
+        ),
+    ),
+  outcome(end) {
+    const leader = leaderOf(end);
+    if (running(end).length < 2)
+      return {
+        kind: 'stalled',
+        text: 'Fewer than two of the three members are running. Without a **majority**, nothing can be committed. Restart a member to continue.',
+      };
+    if (!leader)
+      return {
+        kind: 'stalled',
+        text: 'The members haven’t finished their election yet, so bids have to wait.',
+      };
+    if (end.client('ana').done.length === 0)
+      return {
+        kind: 'stalled',
+        text: `${nameOf(leader)} is the leader, but the client is still waiting for a response.`,
+      };
+    const current = running(end).filter(
+      (each) => bestBidOf(each) === bestBidOf(leader),
+    );
+    return {
+      kind: 'ok',
+      text: `${nameOf(leader)} is the leader, and the client has its response. The best bid is €${bestBidOf(leader)} on ${joinPhrases(current.map(nameOf))}.`,
+    };
+  },
+
+  cases: [
+    {
+      name: 'Normal case',
+      system,
+      script,
+      steps: [
+        {
+          at: 555,
+          caption:
+            'Three members run one auction. In each, the **consensus module** agrees on a log of bids, the **archive** records it, and the **clustered service**, your code, applies it.',
+          shows: {
+            m0: 'Leader, term 0',
+            archive1: 'bid 50',
+            service0: '€50',
+            service1: '€50',
+            service2: '€50',
+          },
+        },
+        {
+          at: 567,
+          caption:
+            'The client bids €90. Its request, the **ingress**, goes to the leader.',
+          shows: { 'client>m0': 'bid 90' },
+        },
+        {
+          at: 577,
+          caption:
+            'The leader appends the bid to the log. Its archive records the log, and the followers receive it.',
+          shows: {
+            'm0>archive0': 'bid 90',
+            'm0>m1': 'bid 90',
+            'm0>m2': 'bid 90',
+            service0: '€50',
+          },
+        },
+        {
+          at: 587,
+          caption:
+            'Each follower records the bid and reports its **append position**: its recording now reaches byte 384.',
+          shows: {
+            archive1: 'bid 90',
+            archive2: 'bid 90',
+            'm1>m0': 'append 384',
+          },
+        },
+        {
+          at: 597,
+          caption:
+            'A majority has reached 384, so that’s the **commit position**. The leader’s service applies the bid, and its response, the **egress**, goes to the client.',
+          shows: {
+            service0: '€90',
+            'm0>client': 'best 90',
+            'm0>m1': 'commit 384',
+            service1: '€50',
+          },
+        },
+        {
+          at: 607,
+          caption:
+            'The followers’ services apply the same bid and reach the same state. Their responses aren’t sent.',
+          shows: {
+            service1: '€90',
+            service2: '€90',
+            'm1>client': 'not best 90',
+          },
+        },
+      ],
+    },
+    {
+      name: 'Leader crashes',
+      system,
+      script: [...script, 'at 625ms crash m0'],
+      steps: [
+        {
+          at: 630,
+          caption:
+            'The leader has confirmed the bid of €90, and now it crashes.',
+          shows: { m0: 'Crashed', service0: 'lost' },
+        },
+        {
+          at: 1123,
+          caption:
+            'Every service has applied the same log, so either follower can take over. They time out, and Member 2 asks for votes.',
+          shows: { service1: '€90', service2: '€90', 'm2>m1': 'vote?' },
+        },
+        {
+          at: 1133,
+          caption: 'Member 1 votes for it. That’s a majority.',
+          shows: { 'm1>m2': 'yes' },
+          predict: {
+            question: 'How does the client find the new leader?',
+            options: ['It tries each member', 'The new leader tells it'],
+            answer: 1,
+          },
+        },
+        {
+          at: 1243,
+          caption:
+            'Member 2 is the leader, and tells the client where to send its ingress. Its service carries on from €90.',
+          shows: {
+            m2: 'Leader, term 1',
+            'm2>client': 'new leader',
+            service2: '€90',
+          },
+        },
+      ],
+    },
+    {
+      name: 'Member restarts',
+      system,
+      script: [...script, 'at 505ms crash m2', 'at 660ms restart m2'],
+      steps: [
+        {
+          at: 655,
+          caption:
+            'Member 2 crashed and missed the bid of €90. The other two are a majority, so they committed it.',
+          shows: {
+            m2: 'Crashed',
+            archive2: ['bid 50', 'not bid 90'],
+            service0: '€90',
+            service1: '€90',
+          },
+          predict: {
+            question:
+              'Member 2 restarts. Which best bid does its service start with?',
+            options: ['€0', '€50', '€90'],
+            answer: 0,
+          },
+        },
+        {
+          at: 665,
+          caption:
+            'The service kept its state only in memory, and there’s no snapshot, so it starts from nothing.',
+          shows: { service2: '€0' },
+        },
+        {
+          at: 685,
+          caption:
+            'Member 2 **replays** the log from its own archive, and asks the leader for the rest.',
+          shows: {
+            'm2>service2': 'bid 50',
+            service2: '€50',
+            'm2>m0': 'catch up',
+          },
+        },
+        {
+          at: 695,
+          caption: 'The leader sends the part of the log that Member 2 missed.',
+          shows: { 'm0>m2': 'bid 90' },
+        },
+        {
+          at: 705,
+          caption:
+            'Member 2 records and applies it. Its service has rebuilt the same state from the log alone.',
+          shows: {
+            m2: 'Follower, term 0',
+            archive2: 'bid 90',
+            service2: '€90',
+          },
+        },
+      ],
+    },
+  ],
+};
+
+export default diagram;

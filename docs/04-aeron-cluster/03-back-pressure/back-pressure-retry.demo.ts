@@ -1,0 +1,197 @@
+import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { seededRandom } from '../../../src/sim/random.ts';
+import type { Time } from '../../../src/sim/time.ts';
+import { BACK_PRESSURED, CLOSED } from '../../../src/systems/aeron/index.ts';
+import { createPublication } from '../../../src/systems/aeron/publication.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './back-pressure-retry.demo.json' with { type: 'json' };
+
+const end = 200;
+/** Network latency, in ms. */
+const delay = 10;
+/** The pause between two attempts. */
+const idleTime = 10;
+const responseLength = 33;
+const bids = [
+  { by: 'Ben', at: 15 },
+  { by: 'Ana', at: 40 },
+] as const;
+
+/** How many times the service offers a response, once the fix is in. */
+const maxAttempts = 3;
+
+/** A client stops reading but stays connected, so every offer to it returns `BACK_PRESSURED`. */
+export default {
+  title: 'Retrying under back-pressure',
+  description:
+    'Ben and then Ana bid in an auction. Ben’s client reads slowly, so its buffer has no room for the leader’s response. While the leader retries, the client stops reading altogether, but stays connected.',
+  time: [0, end],
+  fault: {
+    label: 'Ben’s client stops reading',
+    instruction: 'Drag the handle to find a time at which Ana gets a response.',
+    sign: 'cut',
+    on: 'Ben',
+    start: 65,
+    from: 40,
+    to: 160,
+    step: 5,
+  },
+  seedVariation:
+    'In those runs, Ben’s client frees its buffer up to 70 milliseconds later.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const readsAt = 90 + (seed === 0 ? 0 : seededRandom(seed).integer(71));
+    const outcome = run(at, readsAt, isFixed);
+    const isBroken = outcome.Ana === undefined;
+    return {
+      isBroken,
+      headline: isBroken
+        ? 'Ana’s bid gets no response.'
+        : 'Ana gets her response.',
+      why: isBroken
+        ? 'The leader retries Ben’s response forever, and processes nothing else.'
+        : outcome.Ben === undefined
+          ? 'After three attempts, the leader drops Ben’s response and is free for Ana’s bid.'
+          : 'Ben’s client freed its buffer before it stopped reading.',
+      draw: () => draw(at, readsAt, outcome),
+    };
+  },
+} satisfies Demo;
+
+interface ResponseTimes {
+  /** When each response was sent. */
+  Ben?: Time;
+  Ana?: Time;
+  /** When the leader stopped retrying Ben’s response, or the end of the run. */
+  retriesUntil: Time;
+}
+
+/**
+ * The leader handles one bid after the other.
+ *
+ * @param stops when Ben’s client stops reading
+ * @param reads when it would free its buffer
+ */
+function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
+  const outcome: ResponseTimes = { retriesUntil: end };
+  let now = 0;
+  const idle = () => void (now = Math.min(now + idleTime, end));
+  for (const { by, at } of bids) {
+    now = Math.max(now, at + delay);
+    const stream = createPublication(
+      () => by === 'Ben' && (now < readsAt || stopsAt <= readsAt),
+    );
+    // The end of the run is the only way out of the unbounded loop.
+    const offer = () => (now >= end ? CLOSED : stream.claim(responseLength));
+    // BEGIN DISPLAYED CODE
+    function respond() {
+      for (let attempt = 1; ; attempt++) {
+        const result = offer();
+        if (result !== BACK_PRESSURED) return result;
+        if (isFixed && attempt === maxAttempts) return result;
+        idle();
+      }
+    }
+    // END DISPLAYED CODE
+    if (respond() > 0) outcome[by] = now;
+    if (by === 'Ben') outcome.retriesUntil = now;
+  }
+  return outcome;
+}
+
+function draw(
+  stopsAt: Time,
+  readsAt: Time,
+  { Ben, Ana, retriesUntil }: ResponseTimes,
+): Lanes {
+  const [bensBid, anasBid] = bids.map(({ at }) => at + delay) as [Time, Time];
+  const hasRoom = readsAt < stopsAt;
+  return {
+    lanes: [
+      {
+        name: 'Ben',
+        bands: [
+          {
+            from: 0,
+            to: hasRoom ? readsAt : end,
+            words: 'buffer is full',
+            hue: 3,
+          },
+          ...(hasRoom
+            ? [
+                {
+                  from: readsAt,
+                  to: end,
+                  words: 'has room',
+                  hue: 'soft' as const,
+                },
+              ]
+            : []),
+        ],
+        statuses: [{ at: stopsAt, words: 'stops reading' }],
+      },
+      {
+        name: 'leader',
+        bands: [
+          {
+            from: bensBid,
+            to: retriesUntil,
+            words: 'retries',
+            hue: Ana ? 'soft' : 'wrong',
+          },
+          ...(Ana
+            ? [
+                {
+                  from: retriesUntil,
+                  to: end,
+                  words: 'available',
+                  hue: 'good' as const,
+                },
+              ]
+            : []),
+        ],
+      },
+      {
+        name: 'Ana',
+        bands: [
+          {
+            from: anasBid - delay,
+            to: Ana ? Ana + delay : end,
+            words: 'waits',
+            isUnsure: true,
+          },
+          ...(Ana
+            ? [
+                {
+                  from: Ana + delay,
+                  to: end,
+                  words: 'accepted',
+                  hue: 'good' as const,
+                },
+              ]
+            : []),
+        ],
+      },
+    ],
+    messages: [
+      {
+        from: 'Ben',
+        to: 'leader',
+        at: [bensBid - delay, bensBid],
+        words: 'bid €110',
+      },
+      {
+        from: 'Ana',
+        to: 'leader',
+        at: [anasBid - delay, anasBid],
+        words: 'bid €120',
+      },
+      ...(Ben
+        ? [{ from: 'leader', to: 'Ben', at: [Ben, Ben + delay] as const }]
+        : []),
+      ...(Ana
+        ? [{ from: 'leader', to: 'Ana', at: [Ana, Ana + delay] as const }]
+        : []),
+    ],
+  };
+}

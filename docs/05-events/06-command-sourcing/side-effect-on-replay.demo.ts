@@ -1,0 +1,212 @@
+import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
+import {
+  parseScenario,
+  persist,
+  send,
+  setTimer,
+  startScenario,
+  type Program,
+  type System,
+} from '../../../src/sim/index.ts';
+import type { SummaryCell } from '../../../src/sim/trace/node-summary.ts';
+import {
+  emptyJournal,
+  appendCommand,
+  replay,
+  type CommandJournal,
+  type RuleVersions,
+} from '../../../src/systems/events/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './side-effect-on-replay.demo.json' with { type: 'json' };
+
+const restartAt = 3_000;
+const decideAt = 4_000;
+const time = [500, 6_000] as const;
+
+const scenarios = [
+  {
+    name: 'Scenario 1',
+    truth: 'The shop crashed right before the charge.',
+    crash: 'crash shop before send',
+  },
+  {
+    name: 'Scenario 2',
+    truth: 'The shop crashed right after the charge.',
+    crash: 'crash shop after send',
+  },
+] as const;
+
+/** After a crash, the command log doesn’t say whether a command’s side effect happened. */
+export default {
+  title: 'A crash around a side effect',
+  description:
+    'The shop logs Bob’s order for a €116 table, and crashes at about the time it charges his card. After the restart, its log is the same in both scenarios.',
+  time,
+  choice: {
+    question:
+      'The shop has restarted and replayed Bob’s order. What should it do?',
+    at: decideAt,
+    actions: ['Send the charge', 'Skip the charge'],
+  },
+  precomputed,
+  play({ at: action, isFixed }) {
+    const sellOn = ({ name, truth, crash }: (typeof scenarios)[number]) => {
+      const system: System<Shop | Bank, Charge, number> = {
+        nodes: ['shop', 'bank'],
+        program: (node: string) =>
+          node === 'shop' ? shop(isFixed, isFixed || action === 0) : bank,
+      };
+      const script = `
+        seed 1
+        latency 50ms
+        at 1s client bob sends 100 to shop
+        at 1500ms ${crash}
+        at ${restartAt}ms restart shop`;
+      const world = startScenario(system, parseScenario(script, system), {
+        checks: false,
+      });
+      world.run({ until: time[1] });
+      const { paid } = world.state('bank') as Bank;
+      return {
+        ...{ name, truth, trace: world.trace() },
+        isBroken: paid !== 116,
+        outcome: `Bob paid €${paid}.`,
+      };
+    };
+    const [before, after] = [sellOn(scenarios[0]), sellOn(scenarios[1])];
+    return {
+      isBroken: before.isBroken || after.isBroken,
+      ...(after.isBroken
+        ? {
+            headline: 'Scenario 2: Bob is charged twice.',
+            why: 'Sending the charge is right in scenario 1. In scenario 2, the bank had already processed it, and the new key makes it look like a new charge.',
+          }
+        : before.isBroken
+          ? {
+              headline: 'Scenario 1: Bob is never charged.',
+              why: 'Skipping the charge is right in scenario 2. In scenario 1, the shop crashed before sending it.',
+            }
+          : {
+              headline: 'Bob is charged once in both scenarios.',
+              why: 'The shop sends the charge with a key derived from the log position. In scenario 2, the bank recognizes the key and ignores the duplicate.',
+            }),
+      draw: () =>
+        stackScenarios(decideAt, [before, after], ({ trace }) =>
+          lanesFromTrace(trace, {
+            names: { bank: 'bank', shop: 'shop' },
+            time,
+            usesAllMessages: true,
+            hues: ['116', 'Bob'],
+            cellsOfState: labelOf,
+            labelMessage: () => '',
+          }),
+        ),
+    };
+  },
+} satisfies Demo;
+
+interface Bill {
+  /** The position of its command in the log. */
+  readonly position: number;
+  readonly euros: number;
+}
+
+interface Charge {
+  readonly key: string;
+  readonly euros: number;
+}
+
+interface Shop {
+  readonly journal: CommandJournal<number>;
+}
+
+interface Bank {
+  readonly paid: number;
+  readonly known: readonly string[];
+}
+
+/** Adds the tax to the price, and charges the customer. */
+const book: RuleVersions<null, number, number> = [
+  {
+    initialState: () => null,
+    execute: (state, euros) => ({
+      kind: 'done',
+      state,
+      effects: [(euros * 116) / 100],
+    }),
+  },
+];
+
+/** Logs each command, and charges the customer a second later. Only the log survives a restart. */
+const shop = (
+  isFixed: boolean,
+  chargesAgain: boolean,
+): Program<Shop, Charge, number> => ({
+  init: () => ({ journal: emptyJournal }),
+  step(state, input) {
+    const newKey = () => `made at ${input.clock}`;
+    // BEGIN DISPLAYED CODE
+    function charge({ position, euros }: Bill) {
+      let key = newKey();
+      if (isFixed) key = `charge-${position}`;
+      return send('bank', { key, euros });
+    }
+    // END DISPLAYED CODE
+    switch (input.kind) {
+      case 'start': {
+        const { journal = emptyJournal } = input.disk as Partial<Shop>;
+        const isAgain = journal.entries.length > 0 && chargesAgain;
+        return {
+          state: { journal },
+          effects: isAgain ? [setTimer('charge', decideAt - restartAt)] : [],
+        };
+      }
+      case 'request': {
+        const journal = appendCommand(state.journal, input.command, 1);
+        return {
+          state: { journal },
+          effects: [persist('journal', journal), setTimer('charge', 1_000)],
+        };
+      }
+      default:
+        return {
+          state,
+          effects: replay(book, state.journal).outcomes.flatMap(
+            ({ entry, outcome }) =>
+              outcome.kind === 'done'
+                ? outcome.effects.map((euros) =>
+                    charge({ position: entry.position, euros }),
+                  )
+                : [],
+          ),
+        };
+    }
+  },
+});
+
+/** Processes one charge per idempotency key. */
+const bank: Program<Bank, Charge, number> = {
+  init: () => ({ paid: 0, known: [] }),
+  step(state, input) {
+    if (input.kind !== 'message' || state.known.includes(input.message.key))
+      return { state, effects: [] };
+    const { key, euros } = input.message;
+    return {
+      state: { paid: state.paid + euros, known: [...state.known, key] },
+      effects: [],
+    };
+  },
+};
+
+/** What Bob has paid, or what the shop has logged. */
+function labelOf(state: unknown): SummaryCell | string {
+  const { paid, journal } = state as Partial<Shop & Bank>;
+  if (paid !== undefined)
+    return paid === 0
+      ? ''
+      : { words: `€${paid}`, hue: paid > 116 ? 'wrong' : String(paid) };
+  return journal!.entries.length === 0
+    ? ''
+    : { words: 'order logged', hue: 'Bob' };
+}

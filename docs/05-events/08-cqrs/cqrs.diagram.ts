@@ -1,0 +1,398 @@
+import {
+  diskSection,
+  type Diagram,
+  type SectionRow,
+} from '../../../src/figures/diagram/diagram.ts';
+import type {
+  ClientSnapshot,
+  SystemSnapshot,
+} from '../../../src/figures/diagram/system-snapshot.ts';
+import type { Disk } from '../../../src/sim/index.ts';
+import type { ProjectionState } from '../../../src/systems/events/projection.ts';
+import { createShopSystem } from '../../../src/systems/shop/build-architecture.ts';
+import {
+  readModelService,
+  type ReaderState,
+} from '../../../src/systems/shop/cqrs/reader.ts';
+import {
+  userListReadModel,
+  type UserAddresses,
+} from '../../../src/systems/shop/cqrs/read-models.ts';
+import {
+  writeSide,
+  type WriteSideTables,
+  type CqrsMessage,
+} from '../../../src/systems/shop/cqrs/write-side.ts';
+import {
+  userTable,
+  type UserRow,
+} from '../../../src/systems/shop/domain/tables.ts';
+import type { ServiceNodeState } from '../../../src/systems/shop/service-runtime.ts';
+import type {
+  ShopReply,
+  ShopRequest,
+} from '../../../src/systems/shop/protocol.ts';
+
+const system = createShopSystem({
+  services: {
+    users: writeSide(userTable),
+    'user-list': readModelService({
+      model: userListReadModel,
+      sourceNode: 'users',
+      serves: 'list-users',
+    }),
+  },
+});
+
+const script = [
+  'syncs take 10ms',
+  'at 40ms client setup sends create ana in Berlin, DE to users',
+  'at 200ms client ana sends move ana to Bonn to users',
+];
+const lag = 'at 190ms latency 60ms on users -> user-list';
+
+/** Ana's address in one of the two databases, and the version of that database. */
+interface Stored {
+  readonly city: string | undefined;
+  readonly version: number;
+}
+const written = (tables?: WriteSideTables<UserRow>): Stored => ({
+  city: tables?.rows['ana']?.address,
+  version: tables?.position ?? 0,
+});
+const projected = (view?: ProjectionState<UserAddresses>): Stored => ({
+  city: view?.view['ana']?.address,
+  version: view?.checkpoint ?? 0,
+});
+const inWriteDb = (disk: Disk) =>
+  written(disk['tables'] as WriteSideTables<UserRow>);
+const inReadDb = (disk: Disk) =>
+  projected(disk['view'] as ProjectionState<UserAddresses>);
+
+const short = ({ city, version }: Stored) => `${city} v${version}`;
+const showDb = ({ city, version }: Stored) => ({
+  status: `version ${version}`,
+  sections: [diskSection([`Ana: ${city}`])],
+});
+
+const cityIn = (reply: ShopReply) =>
+  reply.kind === 'answer'
+    ? /Berlin|Bonn/.exec(reply.lines.join())?.[0]
+    : undefined;
+const repliesTo = (now: SystemSnapshot) =>
+  now.client<ShopRequest, ShopReply>('ana').done.map(({ reply }) => reply);
+const heldQueries = (now: SystemSnapshot) =>
+  now.state<ServiceNodeState<ReaderState>>('user-list').state.waiting.length;
+
+const diagram: Diagram = {
+  title: 'CQRS: separate write and read models',
+  height: { wide: 280, narrow: 500 },
+  boxes: [
+    {
+      id: 'ana',
+      name: 'Client',
+      kind: 'client',
+      wide: [2, 104, 104, 52],
+      narrow: [1, 214, 96, 52],
+      show({ done }: ClientSnapshot<ShopRequest, ShopReply>) {
+        const city = done.map(({ reply }) => cityIn(reply)).findLast(Boolean);
+        return city ? { status: `sees ${city}` } : {};
+      },
+    },
+    {
+      id: 'users',
+      name: 'Write model',
+      kind: 'service',
+      wide: [260, 18, 180, 56],
+      narrow: [168, 132, 170, 54],
+      show: () => ({ status: 'validates commands' }),
+    },
+    {
+      id: 'write-db',
+      of: 'users',
+      name: 'Write database',
+      kind: 'store',
+      wide: [578, 2, 140, 88],
+      narrow: [183, 1, 140, 88],
+      show: (_: unknown, disk) => showDb(inWriteDb(disk)),
+      write: (tables: WriteSideTables<UserRow>, key) =>
+        key === 'tables' ? short(written(tables)) : null,
+      read: (disk) => short(inWriteDb(disk)),
+    },
+    {
+      id: 'user-list',
+      name: 'Read model',
+      kind: 'service',
+      wide: [260, 162, 180, 116],
+      narrow: [168, 252, 170, 116],
+      show({
+        state: { following, waiting },
+      }: ServiceNodeState<ReaderState<UserAddresses>>) {
+        const { city, version } = projected(following.sources['users']);
+        const held = waiting.map(({ atLeast }): SectionRow => ({
+          text: `query needs v${atLeast}`,
+          isPending: true,
+        }));
+        return {
+          status: 'answers queries',
+          sections: [
+            {
+              storage: 'memory',
+              rows: [{ text: `Ana: ${city} v${version}` }, ...held],
+            },
+          ],
+        };
+      },
+    },
+    {
+      id: 'read-db',
+      of: 'user-list',
+      name: 'Read database',
+      kind: 'store',
+      wide: [578, 176, 140, 88],
+      narrow: [183, 411, 140, 88],
+      show: (_: unknown, disk) => showDb(inReadDb(disk)),
+      write: (view: ProjectionState<UserAddresses>) => short(projected(view)),
+      read: (disk) => short(inReadDb(disk)),
+    },
+  ],
+  routes: [
+    { between: ['ana', 'users'], narrow: [[49, 159]] },
+    { between: ['ana', 'user-list'], narrow: [[49, 320]] },
+  ],
+  arrows: [
+    ['ana', 'users', 'commands'],
+    ['ana', 'user-list', 'queries'],
+    ['users', 'write-db', 'stores'],
+    ['users', 'user-list', 'publishes changes'],
+    ['user-list', 'read-db', 'stores view'],
+  ],
+  label(message: ShopRequest | ShopReply | CqrsMessage) {
+    switch (message.kind) {
+      case 'move-user':
+        return { kind: 'command', text: `Move to ${message.address}` };
+      case 'list-users':
+        return {
+          kind: 'query',
+          text: message.atLeast ? `Address? ≥v${message.atLeast}` : 'Address?',
+        };
+      case 'facts': {
+        const last = message.events.at(-1);
+        return last
+          ? {
+              kind: 'event',
+              text: `${(last.event.data as UserRow).address} v${last.position}`,
+            }
+          : null;
+      }
+      case 'done':
+        return { kind: 'reply', text: `OK v${message.position}` };
+      case 'answer':
+        return { kind: 'reply', text: cityIn(message) ?? 'not found' };
+      case 'rejected':
+        return { kind: 'reply', text: 'try later' };
+      default:
+        return null;
+    }
+  },
+  legend: {
+    pending: 'waiting',
+    command: 'command',
+    event: 'event',
+    query: 'query',
+    reply: 'reply',
+  },
+
+  changes(before, after) {
+    const [write, read] = [
+      inWriteDb(after.disk('users')),
+      inReadDb(after.disk('user-list')),
+    ];
+    const replies = repliesTo(after).slice(repliesTo(before).length);
+    return [
+      write.version > inWriteDb(before.disk('users')).version &&
+        `The write model has stored ${write.city} as version ${write.version}.`,
+      read.version > inReadDb(before.disk('user-list')).version &&
+        `The read model has caught up to version ${read.version}.`,
+      heldQueries(after) > heldQueries(before) &&
+        'The read model is behind, so it holds the query.',
+      ...replies.map((reply) =>
+        reply.kind === 'answer'
+          ? `The client sees ${cityIn(reply)}${cityIn(reply) === write.city ? '.' : ': a **stale read**.'}`
+          : reply.kind === 'done'
+            ? 'The client receives the confirmation.'
+            : 'The query fails, because the read model didn’t catch up in time.',
+      ),
+    ];
+  },
+  outcome(end) {
+    const [write, read] = [
+      inWriteDb(end.disk('users')),
+      inReadDb(end.disk('user-list')),
+    ];
+    const [writes, reads] = [end.isUp('users'), end.isUp('user-list')];
+    if (!writes && !reads)
+      return {
+        kind: 'stalled',
+        text: 'Both models are down. Their databases are intact, so restart them to continue.',
+      };
+    if (!writes)
+      return {
+        kind: 'stalled',
+        text: `Commands fail until you restart the write model. The read model can still answer queries, with ${read.city}${read.version < write.version ? ', which is **stale**' : ''}.`,
+      };
+    if (!reads)
+      return {
+        kind: 'stalled',
+        text: `Queries fail until you restart the read model. The write model still accepts commands, and has ${write.city}.`,
+      };
+    if (read.version < write.version)
+      return { kind: 'failed', text: 'The read model never caught up.' };
+    const seen = repliesTo(end).map(cityIn).findLast(Boolean);
+    return {
+      kind: 'ok',
+      text: `Both models now have ${write.city}, at version ${write.version}.${seen && seen !== write.city ? ` The client’s query came too early and returned ${seen}: the read model is only **eventually consistent**.` : ''}`,
+    };
+  },
+
+  cases: [
+    {
+      name: 'Normal case',
+      system,
+      script: [...script, 'at 240ms client ana sends list users to user-list'],
+      steps: [
+        {
+          at: 199,
+          caption:
+            '**Commands** change data and go to the write model. **Queries** only read data and go to a separate read model, which keeps its own copy.',
+          shows: { 'write-db': 'Ana: Berlin', 'read-db': 'Ana: Berlin' },
+        },
+        {
+          at: 205,
+          caption: 'Ana changes her address. That’s a command.',
+          shows: { 'ana>users': 'Move to Bonn' },
+        },
+        {
+          at: 215,
+          caption:
+            'The write model validates the command and writes the new address to its database.',
+          shows: { 'users>write-db': 'Bonn v2', 'write-db': 'Ana: Berlin' },
+        },
+        {
+          at: 225,
+          caption:
+            'The change is stored as version 2. The write model confirms it and publishes it, without waiting for the read model.',
+          shows: {
+            'write-db': ['Ana: Bonn', 'version 2'],
+            'users>ana': 'OK v2',
+            'users>user-list': 'Bonn v2',
+          },
+        },
+        {
+          at: 235,
+          caption:
+            'The read model updates its view of the data. This step is called a **projection**.',
+          shows: { 'user-list>read-db': 'Bonn v2' },
+        },
+        {
+          at: 245,
+          caption:
+            'Ana reloads the page. That’s a query, so it never touches the write model.',
+          shows: { 'ana>user-list': 'Address?', 'user-list': 'Ana: Bonn v2' },
+        },
+        {
+          at: 255,
+          caption:
+            'The read model returns Bonn. To serve more queries, you can add read models and keep a single write model.',
+          shows: { 'user-list>ana': 'Bonn' },
+        },
+      ],
+    },
+    {
+      name: 'Read model lags',
+      system,
+      script: [
+        ...script,
+        lag,
+        'at 232ms client ana sends list users to user-list',
+      ],
+      steps: [
+        {
+          at: 225,
+          caption:
+            'The write model confirms Ana’s move to Bonn, but this time the change is slow to reach the read model.',
+          shows: { 'users>ana': 'OK v2', 'users>user-list': 'Bonn v2' },
+        },
+        {
+          at: 237,
+          caption: 'Ana has her confirmation and reloads the page right away.',
+          shows: { 'ana>user-list': 'Address?', 'users>user-list': 'Bonn v2' },
+          predict: {
+            question: 'What does her query return?',
+            options: ['Bonn', 'Berlin', 'An error'],
+            answer: 1,
+          },
+        },
+        {
+          at: 247,
+          caption:
+            'The read model still has version 1 and returns Berlin. This is a **stale read**.',
+          shows: { 'user-list>ana': 'Berlin', 'user-list': 'Ana: Berlin v1' },
+        },
+        {
+          at: 285,
+          caption: 'The change finally arrives.',
+          shows: { 'user-list>read-db': 'Bonn v2' },
+        },
+        {
+          at: 305,
+          caption:
+            'The two models agree again, but Ana’s page shows her old address. The read model is only **eventually consistent**.',
+          shows: { 'read-db': 'Ana: Bonn', ana: 'sees Berlin' },
+        },
+      ],
+    },
+    {
+      name: 'Read your writes',
+      system,
+      script: [
+        ...script,
+        lag,
+        'at 232ms client ana sends list users from position 2 to user-list',
+      ],
+      steps: [
+        {
+          at: 225,
+          caption:
+            'The change is slow again. Note that the confirmation carries its version, 2.',
+          shows: { 'users>ana': 'OK v2', 'users>user-list': 'Bonn v2' },
+        },
+        {
+          at: 237,
+          caption: 'This time, Ana’s query asks for at least version 2.',
+          shows: { 'ana>user-list': 'Address? ≥v2' },
+        },
+        {
+          at: 247,
+          caption: 'The read model has only version 1, so it holds the query.',
+          shows: {
+            'user-list': ['Ana: Berlin v1', 'query needs v2 (pending)'],
+          },
+        },
+        {
+          at: 285,
+          caption: 'The change arrives, and the read model stores it.',
+          shows: { 'user-list>read-db': 'Bonn v2' },
+        },
+        {
+          at: 295,
+          caption:
+            'Now it returns Bonn. Ana waited longer, but she sees her own change. This guarantee is called **read-your-writes**.',
+          shows: { 'user-list>ana': 'Bonn' },
+        },
+      ],
+    },
+  ],
+};
+
+export default diagram;

@@ -1,0 +1,166 @@
+import { send, type Program } from '../../../src/sim/index.ts';
+import type {
+  ModelSpec,
+  GlobalState,
+} from '../../../src/sim/model-check/global-state.ts';
+import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
+
+type Term = number;
+type Message =
+  | { readonly kind: 'write'; readonly token: Term }
+  | { readonly kind: 'elected' };
+
+interface Database {
+  readonly highestToken: Term;
+  /** The terms of the leaders whose prices were written, in this order. */
+  readonly terms: readonly Term[];
+}
+interface Leader {
+  readonly leads: boolean;
+}
+type Nodes = { readonly voters: null; readonly database: Database } & Readonly<
+  Record<'Ada' | 'Bo', Leader>
+>;
+type FencingState = GlobalState<Nodes, Message>;
+
+const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
+
+/** Writes its price as soon as it becomes leader. */
+const leader = (
+  term: Term,
+  since: 'start' | 'message',
+): Program<Leader, Message> => ({
+  init: () => ({ leads: false }),
+  step: (state, { kind }) =>
+    kind === since && !state.leads
+      ? {
+          state: { leads: true },
+          effects: [send('database', { kind: 'write', token: term })],
+        }
+      : { state, effects: [] },
+});
+
+/** Without fencing, it forgets which terms it has seen. */
+const database = (isFenced: boolean): Program<Database, Message> => ({
+  init: () => ({ highestToken: 0, terms: [] }),
+  step(state, input) {
+    if (input.kind !== 'message' || input.message.kind === 'elected')
+      return { state, effects: [] };
+    const { token } = input.message;
+    // The leaders ignore replies, so none is sent.
+    if (token < state.highestToken) return { state, effects: [] };
+    return {
+      state: {
+        highestToken: isFenced ? token : 0,
+        terms: [...state.terms, token],
+      },
+      effects: [],
+    };
+  },
+});
+
+/** Notifies Bo that it won term 2. Ada isn’t notified. */
+const voters: Program<null, Message> = {
+  init: () => null,
+  step: (state, { kind }) => ({
+    state,
+    effects: kind === 'start' ? [send('Bo', { kind: 'elected' })] : [],
+  }),
+};
+
+const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
+  nodes: {
+    voters,
+    Ada: leader(1, 'start'),
+    database: database(isFenced),
+    Bo: leader(2, 'message'),
+  },
+  faults: { copies },
+  broken: (at) => (hasStaleWrite(at) ? 'old price' : null),
+});
+
+/** Whether an old price has replaced a new one, even if the new one was written once more. */
+const hasStaleWrite = ({ nodes }: FencingState): boolean => {
+  const { terms } = nodes.database.state;
+  return terms.some((term, index) => index > 0 && term < terms[index - 1]!);
+};
+
+const fencingPuzzle: Puzzle<Nodes, Message> = {
+  goal: 'Overwrite the new price with the old one.',
+  story:
+    'Server Ada, the leader of term 1, has sent the database a price of €10. Server Bo has since won term 2. You control the network.',
+  visibleNodes: ['Ada', 'database', 'Bo'],
+  rounds: [
+    {
+      rules: writes(false),
+      won: () => ({
+        headline: 'The *old price* is back.',
+        why: 'Ada’s write was delayed, and the database applied it. It can’t tell that Ada is no longer the leader.',
+      }),
+      next: 'Add fencing tokens',
+    },
+    {
+      rules: writes(true, 2),
+      rule: 'Each write carries its leader’s term as a token. The database rejects a token lower than the highest it has seen.',
+      power: 'Try again. This time, you can also duplicate two messages.',
+      proof: {
+        claim: 'The old price comes back in',
+        why: 'Once Bo’s write is applied, the database has seen token 2, and all of Ada’s writes carry token 1.',
+        within: 'with up to two duplicates',
+        without: writes(false, 2),
+      },
+    },
+  ],
+  displayNode(node, at) {
+    const { Ada, Bo, database } = at.nodes;
+    if (node !== 'database') {
+      const { leads } = (node === 'Ada' ? Ada : Bo).state;
+      const note = node === 'Ada' ? 'term 1' : 'term 2';
+      return {
+        name: node,
+        badges: [{ text: 'Leader', note, ...(!leads && { is: 'empty' }) }],
+      };
+    }
+    const { highestToken, terms } = database.state;
+    return {
+      name: 'Database',
+      badges: [
+        {
+          text: prices[terms.at(-1) ?? 0] ?? '€0',
+          note: 'price',
+          ...(hasStaleWrite(at) && { is: 'wrong' }),
+        },
+      ],
+      notes:
+        highestToken > 0
+          ? [{ text: `highest token: ${highestToken}`, is: 'disk' }]
+          : [],
+    };
+  },
+  labelPacket: ({ message }) =>
+    message.kind === 'elected'
+      ? { text: 'Bo is elected', hue: 2 }
+      : {
+          text: `Write ${prices[message.token]}`,
+          note: `token ${message.token}`,
+          hue: message.token,
+        },
+  describeMove(before, move, after) {
+    if (move.kind !== 'deliver') return 'The message is duplicated.';
+    const { message } = move.packet;
+    if (message.kind === 'elected')
+      return before.nodes.Bo.state.leads
+        ? 'Bo is already the leader.'
+        : 'Bo becomes leader and sends its price. Ada hasn’t been notified.';
+    const price = prices[message.token];
+    const isRejected =
+      after.nodes.database.state.terms.length ===
+      before.nodes.database.state.terms.length;
+    return isRejected
+      ? `The database rejects ${price}, because it has seen a higher token.`
+      : `The price is now ${price}.`;
+  },
+  ending: () => 'The database kept the new price. Try another order.',
+};
+
+export default fencingPuzzle;

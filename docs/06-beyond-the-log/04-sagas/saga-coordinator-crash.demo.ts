@@ -1,0 +1,222 @@
+import type { Lane } from '../../../src/figures/lanes/lanes.ts';
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
+import {
+  parseScenario,
+  persist,
+  send,
+  setTimer,
+  startScenario,
+  type Effect,
+  type Program,
+  type System,
+} from '../../../src/sim/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './saga-coordinator-crash.demo.json' with { type: 'json' };
+
+interface Step {
+  readonly id: string;
+  readonly account: string;
+  /** Negative for a debit. */
+  readonly euros: number;
+}
+/** Ana's €30 for Ben. No shard rejects a step here, so there's no refund. */
+interface Transfer {
+  readonly phase: 'debit' | 'credit' | 'completed';
+}
+interface Shard {
+  readonly balances: Readonly<Record<string, number>>;
+  readonly appliedIds: readonly string[];
+}
+type Message = Step | { readonly id: string; readonly outcome: 'done' };
+interface Coordinator {
+  readonly transfer: Transfer | null;
+  /** Whether it has sent the current step. */
+  readonly hasAsked: boolean;
+}
+
+const end = 220;
+/** How often the coordinator resends the current step. */
+const resendInterval = 50;
+const coin = '€30';
+
+/** A coordinator moves money from one shard to another, and crashes between the two steps. */
+export default {
+  title: 'A coordinator crashes during a transfer',
+  description:
+    'A coordinator debits €30 from Ana’s account in Berlin, then credits it to Ben’s in Paris. It crashes once and restarts. The bars marked €30 show where the money is.',
+  time: [30, end],
+  fault: {
+    label: 'The coordinator crashes',
+    instruction: 'Drag the crash to a time at which Ben gets his money.',
+    sign: 'crash',
+    on: 'coordinator',
+    start: 90,
+    from: 55,
+    to: 130,
+    step: 5,
+  },
+  seedVariation: 'In those runs, a message takes 5 to 40 ms.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const program: Program<Coordinator, Message> = {
+      init: () => ({ transfer: null, hasAsked: false }),
+      step(state, input) {
+        if (input.kind === 'start')
+          return work((input.disk['transfer'] as Transfer | undefined) ?? null);
+        if (input.kind === 'timer') return work(state.transfer);
+        if (input.kind === 'request')
+          return {
+            state: { transfer: { phase: 'debit' }, hasAsked: false },
+            effects: [],
+          };
+        if (!state.transfer || !('outcome' in input.message))
+          return { state, effects: [] };
+        const transfer = afterResponse(state.transfer, input.message.id);
+        return {
+          state: { transfer, hasAsked: transfer === state.transfer },
+          effects: [],
+        };
+      },
+    };
+    function work(transfer: Transfer | null) {
+      const effects: Effect<Message>[] = [setTimer('work', resendInterval)];
+      const step = transfer && stepOf(transfer);
+      if (step) runStep(transfer);
+      return { state: { transfer, hasAsked: true }, effects };
+      // BEGIN DISPLAYED CODE
+      function runStep(transfer: Transfer) {
+        if (isFixed) saveToDisk(transfer);
+        sendStep(stepOf(transfer));
+      }
+      // END DISPLAYED CODE
+      function saveToDisk(transfer: Transfer) {
+        effects.push(persist('transfer', transfer));
+      }
+      function sendStep(step: Step | null) {
+        if (step)
+          effects.push(send(step.account === 'ana' ? 'berlin' : 'paris', step));
+      }
+    }
+    const programs: Readonly<Record<string, unknown>> = {
+      berlin: shardWith('ana'),
+      program,
+      paris: shardWith('ben'),
+    };
+    const system = {
+      nodes: Object.keys(programs),
+      program: (node: string) => programs[node],
+    } as System;
+    const world = startScenario(
+      system,
+      parseScenario(
+        `seed ${seed + 1}
+        latency ${seed === 0 ? '15ms' : '5ms to 40ms'}
+        latency 1ms on customer -> program
+        at 30ms client customer sends transfer to program
+        at ${at}ms crash program
+        after 30ms restart program`,
+        system,
+      ),
+      { checks: false },
+    );
+    world.run({ until: 600 });
+    const euros = (city: string, name: string) =>
+      (world.state(city) as Shard).balances[name]!;
+    const isBroken = euros('berlin', 'ana') + euros('paris', 'ben') !== 200;
+    return {
+      isBroken,
+      headline: isBroken
+        ? 'Ana was debited €30, and Ben was never credited.'
+        : 'Ben has received the €30.',
+      why: isBroken
+        ? 'The transfer existed only in the coordinator’s memory, so nothing resumes it after the restart.'
+        : isFixed
+          ? 'After a restart, the coordinator reads the transfer from its disk and resends the current step. Both shards ignore duplicates.'
+          : 'The coordinator happened to send the credit before it crashed.',
+      draw: () => {
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
+          names: { berlin: 'Berlin', program: 'coordinator', paris: 'Paris' },
+          time: [30, end],
+          usesAllMessages: true,
+          cellsOfState: moneyLabelOf,
+          labelMessage: (message) => labelOf(message as Message | string),
+        });
+        return { lanes: lanes.map(withBalance), messages };
+      },
+    };
+  },
+} satisfies Demo;
+
+function stepOf({ phase }: Transfer): Step | null {
+  if (phase === 'completed') return null;
+  return phase === 'debit'
+    ? { id: phase, account: 'ana', euros: -30 }
+    : { id: phase, account: 'ben', euros: 30 };
+}
+
+/** Ignores a response to any step but the current one. */
+function afterResponse(transfer: Transfer, stepId: string): Transfer {
+  if (stepOf(transfer)?.id !== stepId) return transfer;
+  return { phase: transfer.phase === 'debit' ? 'credit' : 'completed' };
+}
+
+/** A shard, modeled as one node. It applies each step once. */
+const shardWith = (account: string): Program<Shard, Message> => ({
+  init: () => ({ balances: { [account]: 100 }, appliedIds: [] }),
+  step(state, input) {
+    if (input.kind !== 'message' || 'outcome' in input.message)
+      return { state, effects: [] };
+    const { id, euros } = input.message;
+    const effects = [send(input.from, { id, outcome: 'done' } as const)];
+    if (state.appliedIds.includes(id)) return { state, effects };
+    const balances = { [account]: state.balances[account]! + euros };
+    return {
+      state: { balances, appliedIds: [...state.appliedIds, id] },
+      effects,
+    };
+  },
+});
+
+/** Where the 30 euros are. */
+function moneyLabelOf(state: unknown): string {
+  const { balances, transfer, hasAsked } = state as Shard & Coordinator;
+  if (balances)
+    return balances['ana'] === 100 || balances['ben'] === 130 ? coin : '';
+  return transfer?.phase === 'credit' && !hasAsked ? coin : '';
+}
+
+/** The label of a message. The customer's request, a string, isn't drawn. */
+function labelOf(message: Message | string): string | undefined {
+  if (typeof message === 'string') return undefined;
+  if ('euros' in message) return message.euros < 0 ? 'debit' : 'credit';
+  return message.id === 'debit' ? 'OK' : undefined;
+}
+
+/** A shard's balance changes when the money leaves or arrives. */
+function withBalance(lane: Lane): Lane {
+  if (lane.name === 'coordinator') return endBandsAtCrash(lane);
+  const [held] = lane.bands;
+  const [who, before, after, changes] =
+    lane.name === 'Berlin'
+      ? ['Ana', 100, 70, held?.to]
+      : ['Ben', 100, 130, held?.from];
+  return {
+    ...lane,
+    statuses: [
+      { at: 0, words: `${who}: €${before}` },
+      ...(changes && changes < end
+        ? [{ at: changes, words: `${who}: €${after}` }]
+        : []),
+    ],
+  };
+}
+
+/** Ends each band at a crash, which wipes the coordinator's memory. */
+const endBandsAtCrash = (lane: Lane): Lane => ({
+  ...lane,
+  bands: lane.bands.map((band) => {
+    const [crash] =
+      lane.downtime?.find(([from]) => band.from < from && from < band.to) ?? [];
+    return { ...band, to: crash ?? band.to };
+  }),
+});

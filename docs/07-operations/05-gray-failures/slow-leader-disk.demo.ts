@@ -1,0 +1,257 @@
+import type {
+  LaneStateBand,
+  Lane,
+  Lanes,
+  LaneMessage,
+} from '../../../src/figures/lanes/lanes.ts';
+import { nodeActivityOf } from '../../../src/figures/timeline/node-activity.ts';
+import { indexTrace } from '../../../src/figures/trace-index.ts';
+import {
+  historyOf,
+  parseScenario,
+  startScenario,
+  type Time,
+  type Trace,
+} from '../../../src/sim/index.ts';
+import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
+import type { Demo } from '../../../src/demos/demo.ts';
+import precomputed from './slow-leader-disk.demo.json' with { type: 'json' };
+
+const second = 1_000;
+/** From this time on, every fsync on n1 is slow. */
+const slowFrom = second;
+const end = 6 * second;
+/** A client gives up after this long. */
+const clientTimeout = second;
+/** The interval between payments. */
+const paymentInterval = 200;
+
+/** The shortest election timeout of a run. The longest is twice that. */
+const electionTimeoutIn = (seed: number): Time => second + (seed % 5) * 200;
+
+/** A leader that blocks on its disk, but still sends heartbeats often enough to stay the leader. */
+export default {
+  title: 'A leader with a slow disk',
+  description:
+    'Clients send payments to the leader, n1, and give up after a second. At 1 s, n1’s disk slows down: every fsync (a flush to disk) now blocks n1 for 500 ms. n2 and n3 are healthy.',
+  time: [0, end],
+  legend: {
+    pending: 'no response yet',
+    message: 'message from n1, which resets the timer',
+  },
+  prediction: {
+    id: 'slow-leader',
+    question:
+      'n1 is in its first slow fsync. A follower starts an election after 1 to 2 seconds without a message from the leader. What happens next?',
+    at: slowFrom + 460,
+    answers: [
+      {
+        id: 'a-follower-takes-over',
+        answer: 'A follower takes over, and payments recover',
+        reason:
+          'n1 sends a message after every fsync. That resets both election timers long before they expire.',
+        on: 'n2',
+      },
+      {
+        id: 'payments-still-succeed',
+        answer: 'n1 stays the leader, and payments succeed half a second later',
+        reason:
+          'A payment waits for about three fsyncs, not one, because n1 handles no messages during any of them.',
+        on: 'clients',
+      },
+      {
+        id: 'payments-time-out',
+        answer: 'n1 stays the leader, and payments time out',
+        reason:
+          'n1 is fast enough to reset the election timers, and too slow to respond to a client within a second.',
+        isRight: true,
+        on: 'n1',
+      },
+    ],
+  },
+  fault: {
+    label: 'First slow fsync ends',
+    instruction:
+      'Drag the handle to the right to make every fsync even slower, until payments recover.',
+    sign: 'event',
+    on: 'n1',
+    start: slowFrom + 500,
+    from: slowFrom + 500,
+    to: slowFrom + 1_300,
+    step: 200,
+  },
+  seedVariation:
+    'In those runs, the shortest election timeout is set to between 1 and 1.8 seconds.',
+  precomputed,
+  play({ at, isFixed, seed }) {
+    const electionTimeout = [
+      electionTimeoutIn(seed),
+      2 * electionTimeoutIn(seed),
+    ] as const;
+    const cluster = raftSystem({ heartbeatEvery: 100, electionTimeout });
+    const run = (trace: true | 'clients') => {
+      const world = startScenario(
+        cluster,
+        parseScenario(scriptOf(at - slowFrom, seed), cluster),
+        {
+          trace,
+          checks: false,
+        },
+      );
+      // BEGIN DISPLAYED CODE
+      function onPaymentsTimingOut() {
+        alertOnCall();
+        if (isFixed) transferLeadership('n1', 'n2');
+      }
+      // END DISPLAYED CODE
+      function alertOnCall() {}
+      function transferLeadership(leader: string, successor: string) {
+        world.do({
+          kind: 'request',
+          client: 'admin',
+          to: leader,
+          command: `transfer to ${successor}`,
+        });
+      }
+      for (let now = slowFrom + clientTimeout; now < end; now += second) {
+        world.run({ until: now });
+        const latest = paymentsIn(world.trace()).findLast(
+          ({ at }) => at <= now - clientTimeout,
+        )!;
+        if (isLate(latest)) onPaymentsTimingOut();
+      }
+      world.run({ until: end + clientTimeout });
+      return world;
+    };
+    const world = run('clients');
+    const payments = paymentsIn(world.trace());
+    const isReplaced =
+      (world.state('n2') as Server<unknown, unknown>).currentTerm > 1;
+    const last = payments.filter(({ at }) => at >= end - second);
+    const isBroken = last.filter(isLate).length > last.length / 2;
+    return {
+      isBroken,
+      headline: isBroken
+        ? 'All three servers are up, and payments time out.'
+        : 'Payments succeed again.',
+      why: isBroken
+        ? isReplaced
+          ? 'An election timer did expire in the end, but too late for most payments.'
+          : `Each box on n1’s row is an fsync that blocks it for ${at - slowFrom} ms. Its next message always arrives before an election timer expires, so it stays the leader.`
+        : isFixed
+          ? 'Another server is the leader now. n1’s disk is as slow as before, but a majority doesn’t need it.'
+          : 'n1 was silent long enough for an election timer to expire, and a healthy server took over. A slower disk can mean a shorter outage.',
+      draw: () => lanesOf(run(true).trace(), payments, electionTimeout[1]),
+    };
+  },
+} satisfies Demo;
+
+interface Payment {
+  readonly at: Time;
+  /** Infinity if there was no response. */
+  readonly took: Time;
+}
+
+const isLate = ({ took }: Payment): boolean => took > clientTimeout;
+
+const paymentsIn = (trace: Trace): readonly Payment[] =>
+  historyOf(trace)
+    .filter(({ client }) => client !== 'admin')
+    .map(({ asked, answered }) => ({
+      at: asked.at,
+      took: (answered?.at ?? Infinity) - asked.at,
+    }));
+
+/** Five payments per second. Every client tries n1 first. */
+const scriptOf = (fsyncDuration: Time, seed: number): string => `
+  seed ${seed + 1}
+  latency 1ms to 3ms
+  fire election of n1
+  ${Array.from({ length: end / paymentInterval }, (_, index) => `at ${index * paymentInterval}ms client c${index} sends add paid 10 to n1`).join('\n')}
+  at ${slowFrom}ms syncs take ${fsyncDuration}ms on n1`;
+
+/** What happens to most of the payments sent in each second. Equal neighbors are merged. */
+function outcomesOf(payments: readonly Payment[]): readonly LaneStateBand[] {
+  const bands: LaneStateBand[] = [];
+  let wasLate = false;
+  for (let from = 0; from < end; from += second) {
+    const to = from + second;
+    const sent = payments.filter(({ at }) => from <= at && at < to);
+    const areLate = sent.filter(isLate).length > sent.length / 2;
+    // The first timeout comes a second after the first late payment was sent.
+    const outcome: Omit<LaneStateBand, 'from' | 'to'> = !areLate
+      ? { words: 'paid', hue: 'good' }
+      : wasLate
+        ? { words: 'timeouts', hue: 'wrong' }
+        : { words: 'waiting', hue: 'soft', isUnsure: true };
+    const start =
+      bands.at(-1)?.words === outcome.words ? bands.pop()!.from : from;
+    bands.push({ ...outcome, from: start, to });
+    wasLate = areLate;
+  }
+  return bands;
+}
+
+function lanesOf(
+  trace: Trace,
+  payments: readonly Payment[],
+  longestTimeout: Time,
+): Lanes {
+  const frames = indexTrace(trace, undefined, end);
+  const activity = nodeActivityOf(frames);
+  /** Rounded to 20 ms, because anything shorter is invisible at this scale. */
+  const timeOf = (step: number): Time =>
+    Math.min(end, Math.round((frames.steps[step]?.at ?? end) / 20) * 20);
+  const statusesOf = (node: string) =>
+    activity.statusIntervals.flatMap(({ head, from, ...interval }) =>
+      interval.node === node && head.says && timeOf(from) < end
+        ? [{ at: timeOf(from), words: head.says }]
+        : [],
+    );
+  const timers = activity.timerIntervals.filter(
+    ({ from, until }) => from.time < end && until.time - from.time > 20,
+  );
+  return {
+    messages: timers.flatMap(({ node, from, hue }): LaneMessage[] =>
+      hue === 'term 1' && from.time > slowFrom
+        ? [{ from: 'n1', to: node, at: [from.time - 2, from.time], hue: 4 }]
+        : [],
+    ),
+    lanes: [
+      { name: 'clients', bands: outcomesOf(payments) },
+      {
+        name: 'n1',
+        statuses: statusesOf('n1'),
+        bands: activity.syncs.flatMap(
+          ({ node, from, until }): LaneStateBand[] =>
+            node === 'n1' && timeOf(from) < timeOf(until)
+              ? [
+                  {
+                    from: timeOf(from),
+                    to: timeOf(until),
+                    words: 'fsync',
+                    hue: 2,
+                  },
+                ]
+              : [],
+        ),
+      },
+      ...['n2', 'n3'].map((name): Lane => ({
+        name,
+        statuses: statusesOf(name),
+        bands: [],
+        level: {
+          name: 'time left on the election timer',
+          hue: 4,
+          at: timers
+            .filter(({ node }) => node === name)
+            .flatMap(({ from, until, due }) =>
+              [from.time, Math.min(end, until.time)].map(
+                (at) => [at, Math.max(0, due - at) / longestTimeout] as const,
+              ),
+            ),
+        },
+      })),
+    ],
+  };
+}

@@ -1,0 +1,50 @@
+import { describe, expect, it } from 'vitest';
+import { importScenes } from './figure-definitions.ts';
+import { initialHandleValues, type SceneDiagram } from '../../src/scenes/scene.ts';
+import { sampleValuesOfOneHandle, sampleHandleValues } from './sample-handle-values.ts';
+
+const scenes = await importScenes();
+
+function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentence }: SceneDiagram): void {
+  const names = actors.map(({ name }) => name);
+  const isInTime = (at: number) => at >= time[0] && at <= time[1];
+  const wrong = [
+    ...arrows.filter(
+      ({ from, to, at }) =>
+        !names.includes(from) || !names.includes(to) || at[0] > at[1] || !at.every(isInTime),
+    ),
+    // More than 24 characters don't fit on a phone.
+    ...marks.filter(({ on, at, text }) => !names.includes(on) || !isInTime(at) || text.length > 24),
+  ];
+  expect(wrong).toEqual([]);
+  for (const words of [headline, sentence]) expect(words).toMatch(/^\S.*[.?!”]$/);
+}
+
+describe.each(Object.entries(scenes))('%s', (_, scene) => {
+  const { description, goal, handles } = scene;
+  const start = initialHandleValues(scene);
+  const diagrams = sampleHandleValues(scene).map((at) => scene.play(at));
+
+  it('has a short description and goal, and at most four actors', () => {
+    expect(description.split(/[.?!]”?(?= |$)/).filter(Boolean).length).toBeLessThanOrEqual(3);
+    expect(description.split(' ').length).toBeLessThanOrEqual(45);
+    expect(goal.split(' ').length).toBeLessThanOrEqual(14);
+    expect(scene.play(start).actors.length).toBeLessThanOrEqual(4);
+  });
+
+  it('starts with the goal unmet, and the goal is reachable', () => {
+    expect(scene.play(start).isReached).toBe(false);
+    expect(diagrams.some(({ isReached }) => isReached)).toBe(true);
+  });
+
+  it('draws a valid diagram for all handle values, and every handle has an effect', () => {
+    diagrams.forEach(checkDiagram);
+    for (const [name, handle] of Object.entries(handles)) {
+      if ('on' in handle) expect(scene.play(start).actors.map(({ name }) => name)).toContain(handle.on);
+      const shown = sampleValuesOfOneHandle(handle).map((value) =>
+        JSON.stringify(scene.play({ ...start, [name]: value })),
+      );
+      expect(new Set(shown).size, `“${name}” changes nothing`).toBeGreaterThan(1);
+    }
+  });
+});
