@@ -1,6 +1,6 @@
 /**
  * `npm run maintain -- diagrams`: renders the lessons' Mermaid code blocks in Chromium, and writes each SVG
- * next to its lesson. The SVG contains only geometry. Its colors come from src/css/figures.css.
+ * next to its lesson. The SVG contains only geometry. Its colors come from src/css/figures.css and vocabulary.css.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -78,6 +78,17 @@ async function render() {
             }
           }
         }
+        // Draw the boxes as the site's server shape. A flowchart's node has its role as a class, and a sequence
+        // diagram's participant has it as its name.
+        for (const box of element.querySelectorAll('.node, g:has(> rect.actor)')) {
+          const words = box.matches('.node') ? [...box.classList] : [box.textContent.toLowerCase()];
+          const role = words.find((word) => /^(leader|follower|candidate)$/.test(word));
+          if (role) box.setAttribute('data-role', role);
+          for (const shape of box.querySelectorAll(
+            ':scope > :is(rect, polygon, circle, path), .outer-path path',
+          ))
+            shape.classList.add('ls-server');
+        }
         return new XMLSerializer().serializeToString(element);
       },
       [id, source],
@@ -85,7 +96,7 @@ async function render() {
     const width = Number(/ width="(\d+)"/.exec(svg)![1]);
     if (width > maxDiagramWidthPx)
       throw new Error(
-        `"${title}" is ${width} pixels wide, too wide to read in a lesson: the limit is ${maxDiagramWidthPx}. Draw it from top to bottom, or use fewer words.`,
+        `"${title}" is ${width} pixels wide, too wide to read on a phone: the limit is ${maxDiagramWidthPx}. Draw it from top to bottom, or use fewer words.`,
       );
     mkdirSync(dirname(`${repoRoot}/${file}`), { recursive: true });
     writeFileSync(`${repoRoot}/${file}`, `${svg.replace('<svg ', `<svg data-fence="${hash}" `)}\n`);

@@ -18,10 +18,10 @@ export interface MermaidDiagram {
 }
 
 /** Increment this when the output of scripts/diagrams.ts changes. It invalidates all committed SVGs. */
-const rendererVersion = 2;
+const rendererVersion = 3;
 
-/** A lesson shows a diagram at most 760 pixels wide, and its 15-pixel text must not shrink below 12. */
-export const maxDiagramWidthPx = (760 * 15) / 12;
+/** A phone shows a diagram at most 358 pixels wide, and its 15-pixel text must not shrink below 12. */
+export const maxDiagramWidthPx = Math.floor((358 * 15) / 12);
 
 export const hashMermaidSource = (source: string) =>
   createHash('sha256').update(`${rendererVersion}\n${source.trim()}`).digest('hex').slice(0, 16);

@@ -80,7 +80,7 @@ describe.each(lessons)('the structure of %s', (file) => {
   });
 
   it('has a diagram of its subject', () => {
-    expect(text).toMatch(/<(LiveDiagram|LogGrid)\s|^```mermaid /m);
+    expect(text).toMatch(/<(LiveDiagram|LogGrid|Demo|Scene|ScenarioFigure)\s|^```mermaid /m);
   });
 });
 

@@ -24,7 +24,7 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
     ).toBeGreaterThanOrEqual(6);
   });
 
-  it('is readable at the width of a lesson', () => {
+  it('is readable on a phone', () => {
     expect(Number(/ width="(\d+)"/.exec(readRenderedSvg(file, hash) ?? '')?.[1])).toBeLessThanOrEqual(
       maxDiagramWidthPx,
     );
