@@ -1,13 +1,13 @@
 /**
  * `npm run check`: runs everything that a change must pass. Failures are printed last, each with its fix.
  * `npm run check -- --fresh` ignores the results cached in `.lockstep`.
- * `npm run check -- --skip-unit-tests` leaves out the tests that `npm test` runs, for a CI job that has run it already.
+ * `npm run check -- --skip-unit-tests` leaves out the tests that a clone's first `npm test` runs, for CI.
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
-import { runUnitTests } from './unit-tests.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
+import { isUnadapted } from '../test/course/house-style.ts';
 
 /** A failure and how to fix it, or undefined if the check passed. */
 type CheckFailure = string | undefined;
@@ -20,11 +20,24 @@ if (fresh) {
 }
 process.env['LOCKSTEP_AUTHOR'] = '1';
 
+/** Format and lint are house style, so they leave out the content once a company has added its own. */
+const skipped = isUnadapted ? [] : ['docs/**', 'exercises/**', 'test/exercises/**'];
+
 /** Runs one check at a time. The course tests run concurrently, so together they use two cores. */
 async function runStaticChecks(): Promise<CheckFailure[]> {
   return [
-    await tool('Format', 'oxfmt/bin/oxfmt', ['--check', '.'], 'npx oxfmt .'),
-    await tool('Lint', 'oxlint/bin/oxlint', ['.'], 'npx oxlint --fix . and fix the rest by hand.'),
+    await tool(
+      'Format',
+      'oxfmt/bin/oxfmt',
+      ['--check', '.', ...skipped.map((files) => `!${files}`)],
+      'npx oxfmt .',
+    ),
+    await tool(
+      'Lint',
+      'oxlint/bin/oxlint',
+      ['.', ...skipped.map((files) => `--ignore-pattern=${files}`)],
+      'npx oxlint --fix . and fix the rest by hand.',
+    ),
     await tool(
       'Imports',
       'dependency-cruiser/bin/dependency-cruise.mjs',
@@ -37,19 +50,14 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
     ),
     // TypeScript 7 is ten times as fast as the one that the page uses, which is still written in JavaScript.
     await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npx tsc -p . after each fix.'),
-    process.argv.includes('--skip-unit-tests')
-      ? undefined
-      : await runUnitTests({ fresh }).then(({ passed: holds, sentence }) => {
-          if (holds) printLine(sentence);
-          return holds ? undefined : sentence;
-        }),
   ];
 }
 
 async function runTests(): Promise<CheckFailure> {
+  const projects = process.argv.includes('--skip-unit-tests') ? ['--project', 'course'] : [];
   const { code } = await run(
     'vitest/vitest.mjs',
-    ['run', '--config', 'vitest.course.config.ts', '--project', 'course'],
+    ['run', '--config', 'vitest.course.config.ts', ...projects],
     'inherit',
   );
   return code === 0

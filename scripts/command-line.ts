@@ -3,6 +3,7 @@ import { closeSync, mkdirSync, openSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { formatHelp, type CliCommand } from '../src/lib/node/cli-arguments.ts';
+import { ContentError } from '../src/lib/node/content-error.ts';
 import { describeFsError } from '../src/lib/node/fs-error.ts';
 import { terminalWidth, printWarning } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
@@ -69,7 +70,7 @@ for (const output of [process.stdout, process.stderr])
   });
 
 process.on('uncaughtException', (error: NodeJS.ErrnoException) => {
-  const message = describeFsError(error);
+  const message = error instanceof ContentError ? error.message : describeFsError(error);
   if (message !== undefined) exitWithUsageError(message);
   console.error(error);
   process.exit(1);

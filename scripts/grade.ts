@@ -5,18 +5,29 @@ import { scenarioCommandHelp } from '../src/components/exercise/scenario-command
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { ignoringFsErrors } from '../src/lib/node/cache-file.ts';
 import {
-  exerciseIds,
+  exerciseFolders,
   exerciseFilePaths,
   isUntouchedStub,
   readCatalogue,
   readStarterBug,
   type CatalogueExercise,
 } from '../src/grading/cli/catalogue.ts';
+import {
+  checkExercise,
+  describeExercisesWithoutLesson,
+  findBrokenExercises,
+} from '../src/grading/cli/exercise-problems.ts';
 import { findExercises, exercisesMatchingExactly } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions, type GradedSubmission } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { devServerUrl } from '../src/grading/cli/dev-server-registration.ts';
-import { terminalWidth, terminalLink, printLine, showStatusLine } from '../src/lib/node/terminal.ts';
+import {
+  terminalWidth,
+  terminalLink,
+  printLine,
+  printWarning,
+  showStatusLine,
+} from '../src/lib/node/terminal.ts';
 import { pruneVerdictCache } from '../src/grading/cli/verdict-cache.ts';
 import { isScenarioExercise } from '../src/grading/verdict/solution-paths.ts';
 import { didSolutionRun } from '../src/grading/verdict/hint.ts';
@@ -93,6 +104,8 @@ export interface GradeCommandResult {
   readonly verdicts: readonly Verdict[];
   /** All verdicts, as JSON. */
   readonly report: string;
+  /** The author's mistakes in the exercises. An exercise that they make unusable is left out of the results. */
+  readonly problems: readonly string[];
   /** 0 when nothing failed, 1 when an exercise failed. */
   readonly code: number;
 }
@@ -102,7 +115,8 @@ export async function grade(
   { exercises, path, strict, seed, fresh, hint, full, watch }: GradeCommandOptions,
   course = repoRoot,
 ): Promise<GradeCommandResult> {
-  const chapters = readCatalogue(course);
+  const broken = findBrokenExercises(course);
+  const chapters = readCatalogue(course, broken);
   const all = chapters.flatMap((chapter) => chapter.exercises);
   const onPath = exercisesOnPath(path, all);
   // An optional exercise that the learner has started is graded and shown, but it doesn't count.
@@ -159,7 +173,10 @@ export async function grade(
   const next =
     (seed === undefined ? undefined : chosen.find((each) => counts(each.id) && !isSolved(each))) ??
     nextUnsolved(onPath, chosen.at(-1), isSolved);
-  const failed = verdicts.some(({ outcome }) => outcome === 'failed' || (strict && outcome !== 'solved'));
+  const ungraded = [...broken].filter(([id]) => exercises?.includes(id) ?? true);
+  const failed =
+    verdicts.some(({ outcome }) => outcome === 'failed' || (strict && outcome !== 'solved')) ||
+    (strict && ungraded.length > 0);
   const groups = path === 'core' && !exercises ? inCoreParts(all) : chapters;
   const board = toScoreboard(groups, rows, exercises !== undefined).map((group) => ({
     ...group,
@@ -175,14 +192,18 @@ export async function grade(
     ].join('\n'),
     verdicts,
     report: `${JSON.stringify({ version: 1, exercises: verdicts }, null, 2)}\n`,
+    problems: [
+      ...ungraded.map(([id, problem]) => `${id} can’t be graded. ${problem}`),
+      ...(exercises ? [] : describeExercisesWithoutLesson(course)),
+    ],
     code: failed ? 1 : 0,
   };
 }
 
-export function printGrades({ scoreboard, report }: GradeCommandResult, json?: string): void {
-  if (json === '-') return void process.stdout.write(report);
-  console.log(scoreboard);
-  if (json === undefined) return;
+export function printGrades({ scoreboard, report, problems }: GradeCommandResult, json?: string): void {
+  process.stdout.write(json === '-' ? report : `${scoreboard}\n`);
+  for (const problem of problems) printWarning(`\n${problem}`);
+  if (json === undefined || json === '-') return;
   writeFileSync(json, report);
   printLine(`Wrote the results to ${json}.`);
 }
@@ -263,7 +284,8 @@ export async function watch(options: GradeCommandOptions): Promise<never> {
   const saved = new Set<string>();
   let wake = () => {};
   const changes = watchFiles(createExerciseFileStore(`${repoRoot}/exercises`).signature);
-  for (const id of options.exercises ?? exerciseIds(repoRoot)) await changes.include(id);
+  const all = readCatalogue(repoRoot, findBrokenExercises(repoRoot)).flatMap(({ exercises }) => exercises);
+  for (const id of options.exercises ?? all.map(({ id }) => id)) await changes.include(id);
   changes.subscribe((id) => {
     saved.add(id);
     wake();
@@ -280,7 +302,7 @@ export async function watch(options: GradeCommandOptions): Promise<never> {
   // These options ask for output that the interactive screen doesn't show.
   const needsFullReport = options.json !== undefined || options.seed !== undefined || options.full;
   if (supportsFullScreen() && !options.plain && !needsFullReport)
-    return watchInteractively(options, nextSaves);
+    return watchInteractively(options, all, nextSaves);
   printGrades(await grade(options), options.json);
   for (;;) {
     printLine(colours.dim('Watching exercises/ for changes. Press Ctrl+C to stop.'));
@@ -290,10 +312,10 @@ export async function watch(options: GradeCommandOptions): Promise<never> {
 
 async function watchInteractively(
   options: GradeCommandOptions,
+  all: readonly CatalogueExercise[],
   nextSaves: () => Promise<ExerciseId[]>,
 ): Promise<never> {
   const { runWatchMode } = await import('../src/features/cli/watch/watch-mode.ts');
-  const all = readCatalogue(repoRoot).flatMap(({ exercises }) => exercises);
   const selected = options.exercises
     ? all.filter(({ id }) => options.exercises!.includes(id))
     : exercisesOnPath(options.path, all);
@@ -321,7 +343,7 @@ const command = {
     ['npm test -- raft/request-vote', 'grades one exercise, by its name or path'],
     ['npm test -- fencing capstone', 'grades several exercises'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
-    ['npm run grade', 'is like npm test, but never runs the course’s own tests'],
+    ['npm run grade', 'is like npm test, but never checks the installation'],
   ],
   options: {
     fresh: { type: 'boolean', about: 'ignores cached results' },
@@ -345,7 +367,7 @@ const command = {
 /** Parses the command line, and checks that the report file is writable before anything is graded. */
 export const readOptions = (): GradeCommandOptions =>
   parseCommandLine(command, () => {
-    const ids = exerciseIds(repoRoot);
+    const ids = exerciseFolders(repoRoot);
     const { values, positionals } = parseCliArguments(
       command,
       normalizeJsonOption(process.argv.slice(2), ids),
@@ -359,6 +381,7 @@ export const readOptions = (): GradeCommandOptions =>
       throw new Error(`${flag} already selects the exercises. Use either ${flag} or the names of exercises.`);
     rejectLeftoverNames(positionals, repoRoot);
     const exercises = positionals.length === 0 ? undefined : findExercises(positionals, ids);
+    for (const id of exercises ?? []) checkExercise(id, repoRoot);
     if (others.hint && exercises?.length !== 1)
       throw new Error('--hint needs exactly one exercise. For example: npm test -- raft/request-vote --hint');
     if (others.debug) checkDebugOptions(exercises, Object.keys(values));

@@ -1,20 +1,32 @@
-import type { Reporter, TestSpecification } from 'vitest/node';
+import type { Reporter, TestModule, TestSpecification } from 'vitest/node';
 
-export interface TestFileProgress {
-  readonly done: number;
-  readonly total: number;
+export interface TestProgress {
+  /** `done` and `total` count files. */
+  done: number;
+  total: number;
+  /** `passed` and `failed` count tests. */
+  passed: number;
+  failed: number;
+  firstFailure?: string;
 }
 
-/** A Vitest reporter that tells the parent process, over IPC, how many test files have finished. */
+/** A Vitest reporter that sends its progress to the parent process, over IPC, after each test file. */
 export default class ProgressReporter implements Reporter {
-  #done = 0;
-  #total = 0;
+  #progress: TestProgress = { done: 0, total: 0, passed: 0, failed: 0 };
 
   onTestRunStart(files: readonly TestSpecification[]): void {
-    this.#total = files.length;
+    this.#progress.total = files.length;
   }
 
-  onTestModuleEnd(): void {
-    process.send?.({ done: ++this.#done, total: this.#total } satisfies TestFileProgress);
+  onTestModuleEnd(file: TestModule): void {
+    const progress = this.#progress;
+    progress.done++;
+    progress.passed += [...file.children.allTests('passed')].length;
+    for (const test of file.children.allTests('failed')) {
+      progress.failed++;
+      progress.firstFailure ??= `${test.fullName}: ${test.result().errors?.[0]?.message}`;
+    }
+    for (const { message } of file.errors()) progress.firstFailure ??= `${file.relativeModuleId}: ${message}`;
+    process.send?.(progress);
   }
 }

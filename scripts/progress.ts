@@ -4,6 +4,7 @@
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { readCatalogue } from '../src/grading/cli/catalogue.ts';
+import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
@@ -74,8 +75,10 @@ else showTeam(positionals);
 /** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
-  const { verdicts } = await grade({});
-  console.log(progressSummary(readCatalogue(repoRoot), verdicts, terminalWidth(), repoRoot));
+  const { verdicts, problems } = await grade({});
+  const chapters = readCatalogue(repoRoot, findBrokenExercises(repoRoot));
+  console.log(progressSummary(chapters, verdicts, terminalWidth(), repoRoot));
+  for (const problem of problems) printWarning(`\n${problem}`);
 }
 
 /** Grades first, like `showProgress`. An export can be the only backup, so a failure to grade doesn't prevent it. */

@@ -1,6 +1,7 @@
 /** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { exerciseIds, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
+import { exerciseFolders, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
+import { checkExercise } from '../src/grading/cli/exercise-problems.ts';
 import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
@@ -29,7 +30,7 @@ const command = {
 } as const;
 
 const { exercises, all, yes } = parseCommandLine(command, () => {
-  const ids = exerciseIds(repoRoot);
+  const ids = exerciseFolders(repoRoot);
   const { values, positionals } = parseCliArguments(command);
   if (values.all && positionals.length > 0)
     throw new Error(
@@ -46,6 +47,7 @@ const { exercises, all, yes } = parseCommandLine(command, () => {
 
 const pathOf = (id: ExerciseId) => `exercises/${learnerSolutionPath(id)}`;
 
+for (const id of exercises) checkExercise(id, repoRoot);
 const edited = exercises.filter((id) => isExerciseFileEdited(id, repoRoot));
 if (edited.length > 1 && !yes) {
   printLine(`This replaces your code in ${edited.length} exercises with the starter code:`);

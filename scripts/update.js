@@ -9,7 +9,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { dirname, join } from 'node:path';
 
 const usage = `npm run update               gets the newest release of the course
 npm run update -- <remote>   gets it from this Git remote, now and in the future
@@ -39,6 +39,7 @@ const inScratch = () => ({
 
 function update(chosenRemote) {
   const branch = checkRepository();
+  const oldVersion = versionAt(git(['rev-parse', 'HEAD']));
   let isUpdated = false;
   try {
     if (fs.existsSync(journal())) {
@@ -51,6 +52,10 @@ function update(chosenRemote) {
     const course = findCourse(tracked);
     if (merge(course)) isUpdated = true;
     console.log(`The course is ${isUpdated ? 'now ' : ''}up to date with ${describe(course)}.`);
+    const newVersion = versionAt(git(['rev-parse', 'HEAD']));
+    console.log(
+      isUpdated ? `Old version: ${oldVersion}. New version: ${newVersion}.` : `Version: ${newVersion}.`,
+    );
     if (!course.isCourse)
       console.log(
         "If that's a fork, it can be behind. Run git remote add upstream <the course's URL>, and update again.",
@@ -480,45 +485,21 @@ function reportKeptFiles(kept, base, release) {
   );
   if (changed.length === kept.length) return;
 
-  const exercisesOnlyIn = (one, other) =>
-    [...filesIn(one).keys()].filter((path) => isExercise(path) && !filesIn(other).has(path));
-  const added = exercisesOnlyIn(release, base);
-  const successors = findSuccessors(exercisesOnlyIn(base, release), added, `${base}..${release}`);
   report(
-    "These exercises were renamed. Your files were kept, but they're no longer graded:",
-    kept.filter((path) => successors.get(path)).map((path) => `${path} is now ${successors.get(path)}`),
-    'Read the task in each new file, because it can have changed. Copy your code there, and then delete the old file.',
-  );
-  report(
-    "These exercises were removed. Your files were kept, but they're no longer graded:",
-    kept.filter((path) => !changed.includes(path) && !successors.get(path)),
-    'You can keep them or delete them.',
+    "These exercises were removed or renamed. Your files were kept, but they're no longer graded:",
+    kept.filter((path) => !changed.includes(path)),
+    'npm test lists them, with their new names if Git knows them.',
   );
   report(
     'These exercises are new:',
-    added.filter((path) => ![...successors.values()].includes(path)),
-    'If one takes over part of an old exercise, you can copy your code into it.',
+    [...filesIn(release).keys()].filter((path) => isExercise(path) && !filesIn(base).has(path)),
+    'If one continues an old exercise, read its task, and copy your code into it.',
   );
 }
 
-/**
- * Maps each removed exercise to the added one that continues it, if any. A stub can be rewritten when it's renamed, so
- * this follows the exercise's tests too, one commit at a time, and then looks for its name in another chapter.
- */
-function findSuccessors(removed, added, range) {
-  const idOf = (path) =>
-    /^(?:test\/)?exercises\/([^/]+\/[^/.]+)(?:\/(?:solution|suite|about))?\.[^/]+$/.exec(path)?.[1];
-  const options = ['--reverse', '--topo-order', '--find-renames', '--diff-filter=R', '--name-status', '-z'];
-  const log = git(['log', ...options, '--format=', range, '--', 'exercises', 'test/exercises']);
-  const renames = [...log.matchAll(/R\d+\0([^\0]+)\0([^\0]+)/g)].map(([, ...pair]) => pair.map(idOf));
-  return new Map(
-    removed.map((old) => {
-      const id = renames.reduce((name, [from, to]) => (from && to && from === name ? to : name), idOf(old));
-      const moved = added.find((path) => basename(path) === basename(old));
-      return [old, added.find((path) => id && idOf(path) === id) ?? moved];
-    }),
-  );
-}
+/** The version in a commit's package.json, or `unknown`. */
+const versionAt = (commit) =>
+  /"version": *"(.+?)"/.exec(readBlob(commit, 'package.json') ?? '')?.[1] ?? 'unknown';
 
 function installDependencies() {
   if (!fs.existsSync(installMarker())) return;

@@ -27,8 +27,7 @@ jobs:
           key: lockstep-${{ github.sha }}
           restore-keys: lockstep-
       - run: npm ci
-      - run: npm test
-      - run: npm run check -- --skip-unit-tests
+      - run: npm run check
 
   browse:
     runs-on: ubuntu-latest

@@ -14,7 +14,7 @@ export function expandChapterSummaryTag(text: string, path: string): string {
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
       .flatMap(({ file, title }) => {
         const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${repoRoot}/${file}`))?.[1];
-        return recap ? [`### [${title}](./${basename(dirname(file))}/index.mdx)`, recap.trim()] : [];
+        return recap ? [`### [${title}](./${file.split('/').slice(2).join('/')})`, recap.trim()] : [];
       });
     return [
       '## Chapter summary',

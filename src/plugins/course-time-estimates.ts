@@ -1,4 +1,4 @@
-import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
+import { exercisesInPage, isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';
@@ -53,7 +53,7 @@ export function describeDays(minutes: number): string {
 const sum = (values: readonly number[]) => values.reduce((all, each) => all + each, 0);
 
 const minutesWithExercises = (file: string): number =>
-  [...readText(`${repoRoot}/${file}`).matchAll(/^<Exercise\s+id="([^"]+)"/gm)].reduce(
-    (all, [, id]) => all + minutesOfExercise(id!),
+  exercisesInPage(readText(`${repoRoot}/${file}`)).reduce(
+    (all, id) => all + minutesOfExercise(id),
     minutesOfLesson(file),
   );

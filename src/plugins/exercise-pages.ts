@@ -1,6 +1,9 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
 import { readCatalogue } from '../grading/cli/catalogue.ts';
+import { describeExercisesWithoutLesson, findBrokenExercises } from '../grading/cli/exercise-problems.ts';
+import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
+import { printWarning } from '../lib/node/terminal.ts';
 import {
   exercisePath,
   lessonPath,
@@ -54,6 +57,9 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
 type ExercisesContent = ReturnType<typeof readContent>;
 
 function readContent() {
+  const problems = [...findBrokenExercises(repoRoot, { thorough: true }).values()];
+  if (problems.length > 0) throw new ContentError(problems.join('\n'));
+  for (const problem of describeExercisesWithoutLesson(repoRoot)) printWarning(problem);
   return {
     exercises: readExercisePageData(),
     chapters: summaries(),

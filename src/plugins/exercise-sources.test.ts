@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
-import { readExercisePageData } from './exercise-sources.ts';
+import { readExercisePageData, whereToResume } from './exercise-sources.ts';
 
 describe('the Next link of an exercise', () => {
   const pages = readExercisePageData();
@@ -26,7 +26,8 @@ describe('the Next link of an exercise', () => {
 });
 
 it('resumes a lesson without skipping the text below an exercise', () => {
-  const readOn = (id: string) => readExercisePageData().find((page) => page.id === id)!.readOn;
-  expect(readOn('events/ship-paid-order')?.anchor).toBe(exerciseAnchor('events/ship-paid-order'));
-  expect(readOn('state-machines/bank-account')?.anchor).toBe('in-your-own-system');
+  const tag = '<Exercise id="raft/vote" />';
+  const readOn = (after: string) => whereToResume(`## Votes\n\n${tag}\n\n${after}`, 'raft/vote').readOn;
+  expect(readOn('More text.\n\n## Terms')?.anchor).toBe(exerciseAnchor('raft/vote'));
+  expect(readOn('## Terms')?.anchor).toBe('terms');
 });

@@ -109,15 +109,15 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
-      ...whereToResume(lesson, id),
+      ...whereToResume(readText(`${repoRoot}/${lesson}`), id),
       ...(next && { next: { title: next.title, to: next.path } }),
     };
   });
 }
 
 /** Where the reader resumes the lesson: at the next heading, or at the exercise if its section continues below it. */
-function whereToResume(lesson: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
-  const [before, after = ''] = readText(`${repoRoot}/${lesson}`).split(`<Exercise id="${id}" />`);
+export function whereToResume(page: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
+  const [before, after = ''] = page.split(new RegExp(`<Exercise\\s+id=["']${id}["']\\s*/>`));
   const headings = (text: string) => [...text.matchAll(/^#{2,3} (.+)$/gm)].map(([, heading]) => heading!);
   const current = headings(before!).at(-1);
   if (current !== undefined && !/^\s*(#|<Recap>|<Sources>|$)/.test(after))

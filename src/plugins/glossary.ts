@@ -1,7 +1,6 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { parseFrontMatter, isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
+import { isChapterLesson, lessonFiles, readFrontMatter } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
-import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 
 /** An occurrence of a glossary term in a text. `word` is its spelling there, and `at` its offset. */
@@ -49,7 +48,7 @@ export const readLessonFiles = (): readonly LessonFile[] =>
   lessonFiles(repoRoot)
     .filter(isChapterLesson)
     .map((file) => {
-      const { title, term } = parseFrontMatter(readText(`${repoRoot}/${file}`));
+      const { title, term } = readFrontMatter(`${repoRoot}/${file}`);
       return { name: lessonPath(file).slice(1, -1), file, title, term };
     });
 

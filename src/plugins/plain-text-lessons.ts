@@ -1,11 +1,11 @@
 import GithubSlugger from 'github-slugger';
 import {
-  parseFrontMatter,
+  exercisesInPage,
   lessonFiles,
   readExerciseMetadata,
   type ExerciseMetadata,
-  type FrontMatter,
 } from '../grading/cli/catalogue.ts';
+import { parseFrontMatter, type FrontMatter } from '../grading/cli/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
@@ -29,8 +29,10 @@ export interface LessonSection {
 export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
   lessonFiles(repoRoot).map((file) => ({
     path: lessonPath(file),
-    ...toPlainLesson(expandFactTags(expandGlossaryTag(readText(`${repoRoot}/${file}`))), (exercise) =>
-      readExerciseMetadata(exercise, repoRoot),
+    ...toPlainLesson(
+      expandFactTags(expandGlossaryTag(readText(`${repoRoot}/${file}`))),
+      (exercise) => readExerciseMetadata(exercise, repoRoot),
+      file,
     ),
   }));
 
@@ -39,8 +41,9 @@ const inTag = String.raw`(?:"[^"]*"|[^">])*`;
 export function toPlainLesson(
   mdx: string,
   metadataOf: (exercise: string) => Pick<ExerciseMetadata, 'title' | 'summary'>,
+  file = 'The page',
 ): PlainLesson {
-  const frontMatter = parseFrontMatter(mdx);
+  const frontMatter = parseFrontMatter(mdx, file);
   const slugger = new GithubSlugger();
   const parts = [{ anchor: '', title: frontMatter.title, text: '' }];
   const exercises: LessonSection[] = [];
@@ -48,7 +51,7 @@ export function toPlainLesson(
     void parts.push({ anchor: `#${anchor}`, title, text: '' });
   const blocks = mdx
     .replace(/^---[\s\S]*?\n---\n/, '')
-    .replace(/^import .*$/gm, '')
+    .replace(/^(import|#) .*$/gm, '')
     .replace(/^```[\s\S]*?^```/gm, '')
     // The explanation of a choice would reveal the answer.
     .replace(new RegExp(`(<Choice${inTag}>)[\\s\\S]*?</Choice>`, 'g'), '$1')
@@ -56,7 +59,7 @@ export function toPlainLesson(
     .map((block) => block.trim());
   for (const block of blocks) {
     const [, heading] = /^##+ (.+)$/.exec(block) ?? [];
-    const [, exercise] = /^<Exercise\s+id="([^"]+)"/.exec(block) ?? [];
+    const [exercise] = exercisesInPage(block);
     if (heading !== undefined) startSection(stripMarkup(heading));
     else if (exercise !== undefined) {
       const { title, summary } = metadataOf(exercise);

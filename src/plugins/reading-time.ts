@@ -1,6 +1,8 @@
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exerciseIds, lessonFiles, readExerciseMetadata } from '../grading/cli/catalogue.ts';
+import { exercisesInPage, lessonFiles, readExerciseMetadata } from '../grading/cli/catalogue.ts';
+import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
@@ -36,10 +38,12 @@ export function readingMinutesOfLesson(file: string): number {
   );
   const text = expandListingTags(source, file);
   const fences = text.match(/^```[\s\S]*?^```/gm) ?? [];
-  const programs = [...text.matchAll(/<LiveExample\s[^>]*?files="([^\s,"]+)/g)].map(([, entry]) =>
-    readText(`${repoRoot}/${dirname(file)}/${entry}`),
-  );
-  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, repoRoot));
+  // remark-lesson-files.ts reports a missing file, with the line of its tag.
+  const programs = [...text.matchAll(/<LiveExample\s[^>]*?files="([^\s,"]+)/g)]
+    .map(([, entry]) => `${repoRoot}/${dirname(file)}/${entry}`)
+    .filter(existsSync)
+    .map(readText);
+  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, repoRoot), file);
   return minutes({
     words: countWords(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
     linesToRead: [...fences, ...programs].reduce((lines, code) => lines + visibleLineCount(code), 0),
@@ -54,18 +58,20 @@ const handsOnFactor = 1.7;
 export const minutesOfLesson = (file: string): number =>
   Math.round(handsOnFactor * readingMinutesOfLesson(file));
 
-/** The estimate in the exercise's `about.json`, or 0 if it has none. */
-export const minutesOfExercise = (id: ExerciseId): number => readExerciseMetadata(id, repoRoot).minutes ?? 0;
+/** The estimate in the exercise's `about.json`, or else a typical one. */
+export const minutesOfExercise = (id: ExerciseId): number => readExerciseMetadata(id, repoRoot).minutes ?? 15;
 
 /** The estimated minutes for a chapter's lessons, keyed by path, and its exercises, keyed by ID. */
 export const chapterMinutesByItem = (chapter: string): Readonly<Record<string, number>> =>
   Object.fromEntries(
-    [
-      ...lessonFiles(repoRoot)
-        .filter((file) => !file.includes('-hunts/'))
-        .map((file) => [lessonPath(file), () => minutesOfLesson(file)] as const),
-      ...exerciseIds(repoRoot).map((id) => [id, () => minutesOfExercise(id)] as const),
-    ].flatMap(([name, minutes]) => (name.replace(/^\//, '').startsWith(chapter) ? [[name, minutes()]] : [])),
+    lessonFiles(repoRoot)
+      .filter((file) => lessonPath(file).startsWith(`/${chapter}`))
+      .flatMap((file) => {
+        const exercises = exercisesInPage(readText(`${repoRoot}/${file}`));
+        // A bug hunt's page is only the briefing for its exercise.
+        const own = exercises.some(isScenarioExercise) ? [] : [[lessonPath(file), minutesOfLesson(file)]];
+        return [...own, ...exercises.map((id) => [id, minutesOfExercise(id)])];
+      }),
   );
 
 /** The core module's page and lessons, by their paths, and its exercises, by their IDs. */

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
-import { exerciseFilePaths, type FrontMatter } from '../grading/cli/catalogue.ts';
+import type { FrontMatter } from '../grading/cli/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { runRegisteredScenario, errorMessages } from '../systems/registry.ts';
@@ -168,7 +168,7 @@ function lessonByline(page: string, exercises: readonly { id: string; minutes: n
     ? `${timeFor(exercises, 'exercise')} · Optional`
     : timeFor(required, required.length < exercises.length ? 'required exercise' : 'exercise');
   return element('p', 'data-about', [
-    text(`Lesson ${sectionNumberOf(page)} · About ${minutesOfLesson(page)} minutes`),
+    text(`${`Lesson ${sectionNumberOf(page)}`.trim()} · About ${minutesOfLesson(page)} minutes`),
     element('span', 'data-not-core', [text(timeFor(exercises, 'exercise'))]),
     element('span', 'data-core-only', [text(inCore)]),
   ]);
@@ -185,10 +185,7 @@ function describePreset(id: string, fail: (message: string) => never) {
 }
 
 function readCheckedCard(id: string, fail: (message: string) => never): ExerciseCardData {
-  const { solution, about } = exerciseFilePaths(id, repoRoot);
-  for (const path of [solution, about]) {
-    if (!existsSync(path))
-      fail(`There is no exercise "${id}": ${path.slice(repoRoot.length + 1)} does not exist.`);
-  }
+  if (!existsSync(`${repoRoot}/test/exercises/${id}`))
+    fail(`There is no exercise "${id}". Correct the ID, or create it: npm run new -- exercise ${id}`);
   return readExerciseCard(id);
 }

@@ -14,7 +14,7 @@ export const readSearchEntries = (): readonly SearchEntry[] => [
     asked: keywords,
     text: meaning.replaceAll('`', ''),
   })),
-  ...readPlainLessons().flatMap(({ path, title, term, description, keywords = [], parts }) => {
+  ...readPlainLessons().flatMap(({ path, title, term, description = '', keywords = [], parts }) => {
     const [top, ...others] = path === '/glossary/' ? parts.slice(0, 1) : parts;
     const page = [term, ...parts.map((part) => `${part.title} ${part.text}`)].join(' ').toLowerCase();
     const appearsOnPage = (keyword: string) => page.includes(keyword.toLowerCase());

@@ -4,17 +4,19 @@ import { explainFailure } from '../../src/grading/verdict/explain-failure.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { badSubmissions, correctSolution, type BadSubmission } from './bad-submissions.ts';
+import { sampleOf } from './cached.ts';
 
 const exercise = 'fixture/calculator';
+const inputs = sampleOf(badSubmissions);
 const verdicts = new Map<BadSubmission, Verdict>();
 
 beforeAll(async () => {
-  const submissions = badSubmissions.map(({ answer }) => ({ exercise, text: answer }));
+  const submissions = inputs.map(({ answer }) => ({ exercise, text: answer }));
   const graded = await gradeSubmissions(submissions, `${repoRoot}/test/course/fixture`);
-  badSubmissions.forEach((input, index) => verdicts.set(input, graded[index]!.verdict));
+  inputs.forEach((input, index) => verdicts.set(input, graded[index]!.verdict));
 }, 600_000);
 
-it.each(badSubmissions)('given $name, the grader says what is wrong and continues', (input) => {
+it.each(inputs)('given $name, the grader says what is wrong and continues', (input) => {
   const verdict = verdicts.get(input)!;
   const [typeWarning] = verdict.typeWarnings ?? [];
   const failure = verdict.tests.find((test) => test.failure)?.failure ?? verdict.failure;

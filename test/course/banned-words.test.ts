@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { ownPages } from './house-style.ts';
 
 /** Words that the style guide bans from lessons, and what to write instead. */
 const bannedWords: readonly (readonly [words: string, instead: string])[] = [
@@ -31,12 +31,9 @@ function findings(file: string, page: string): string[] {
   );
 }
 
-it.each(lessonFiles(repoRoot).filter((file) => /^docs\/0[1-9]-/.test(file)))(
-  '%s uses standard words',
-  (file) => {
-    expect(findings(file, readText(`${repoRoot}/${file}`))).toEqual([]);
-  },
-);
+it.each(ownPages.filter((file) => /^docs\/0[1-9]-/.test(file)))('%s uses standard words', (file) => {
+  expect(findings(file, readText(`${repoRoot}/${file}`))).toEqual([]);
+});
 
 describe('the check', () => {
   it('names the line, and skips front matter and code', () => {

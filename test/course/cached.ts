@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { relative } from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { beforeEach, expect, onTestFinished } from 'vitest';
 import { openBuildCache } from '../../src/grading/cli/build-cache.ts';
 import { hashSources } from '../../src/grading/cli/hash-sources.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -97,6 +97,13 @@ export function sampleOf<T>(items: readonly T[]): readonly T[] {
     throw new Error(`LOCKSTEP_SAMPLE must be an integer, such as 3, not “${sample}”.`);
   const offset = Number(sample) % Math.min(5, items.length);
   return items.filter((_, index) => index % 5 === offset);
+}
+
+/** Applies `sampleOf` to the tests of the calling file or `describe` block, for tests that each start processes. */
+export function sampleTests(): void {
+  const chosen = sampleOf([0, 1, 2, 3, 4]);
+  let index = 0;
+  beforeEach(({ skip }) => skip(!chosen.includes(index++ % 5), 'not in this commit’s sample'));
 }
 
 /** The range of seeds for this run. @throws Error if `LOCKSTEP_SEEDS` is invalid */

@@ -33,7 +33,7 @@ it.each([
 });
 
 describe.concurrent('npm run', () => {
-  it.each(['grade', 'reset', 'progress', 'lab', 'maintain', 'serve'] as const)(
+  it.each(['grade', 'reset', 'progress', 'lab', 'maintain', 'new', 'serve'] as const)(
     '%s --help explains itself in a few short lines',
     async (command) => {
       const { code, said: output } = await run(command, '--help');

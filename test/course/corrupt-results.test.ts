@@ -29,7 +29,7 @@ const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> =
   'generates a random number': [() => Math.random(), / called Math\.random\. /],
 };
 
-describe.each(systems.map((system) => [system.exercise, system] as const))(
+describe.each(sampleOf(systems).map((system) => [system.exercise, system] as const))(
   'a solution to %s',
   (exercise, system) => {
     const cachedCheck = (name: string, check: () => Promise<void>) => {

@@ -6,6 +6,7 @@ import { createTaskLineFinder } from '../../src/features/course/find-task-line.t
 import { visibleLineCount } from '../../src/features/course/example-folding.ts';
 import { readExamples } from './examples.ts';
 import { cachedTest } from './cached.ts';
+import { ownPages } from './house-style.ts';
 import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -67,7 +68,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     ),
   );
 
-  it('fits its editor', () => {
+  it.runIf(ownPages.includes(lesson))('fits its editor', () => {
     for (const [path, source] of Object.entries(files)) {
       const long = source.split('\n').filter((line) => line.length > 80);
       expect(long, `${path} has lines of more than 80 characters`).toEqual([]);

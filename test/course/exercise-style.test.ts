@@ -1,19 +1,23 @@
 /** The rules of AUTHORING.md for writing an exercise, as far as a program can check them. */
+import { readdirSync } from 'node:fs';
 import { getLineInfo, type AnyNode } from 'acorn';
 import { describe, expect, it } from 'vitest';
 import { splitTaskAtRequirements } from '../../src/features/course/task-requirements.ts';
 import {
   exerciseFilePaths,
-  exerciseIds,
   readExerciseMetadata,
   readStub,
+  readTests,
 } from '../../src/grading/cli/catalogue.ts';
 import { renderTaskHtml } from '../../src/grading/cli/render-task.ts';
 import { childNodes } from '../../src/grading/compiler/ast.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
+import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { ownExercises } from './house-style.ts';
 
 /** Each is one indivisible rule of a paper, so it can have a fifth requirement. */
 const rulesFromPapers = ['raft/request-vote', 'raft/append-entries'];
@@ -33,7 +37,39 @@ function linesOfAssertionsWithoutMessage(source: string, path: string): number[]
   return visit(parseModule(code, path, source));
 }
 
-describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))('%s', (id) => {
+describe.each(ownExercises)('%s', (id) => {
+  const folder = `test/exercises/${id}`;
+
+  it('has a title and a summary', () => {
+    expect(Object.keys(JSON.parse(readText(`${repoRoot}/${folder}/about.json`)))).toEqual(
+      expect.arrayContaining(['title', 'summary']),
+    );
+  });
+
+  it('has hints that are sentences', () => {
+    for (const { name, meta } of readTests(id, repoRoot))
+      for (const hint of hintLevelsOf(meta.hint ?? []))
+        expect(
+          hint,
+          `${folder}/suite.test.ts: end the hint for “${name}” with a period or a question mark`,
+        ).toMatch(/\S{3}.*[.?]$/);
+  });
+
+  it('has at least three buggy solutions', () => {
+    expect(
+      readBuggySolutions(id, repoRoot).length,
+      `Write what learners get wrong into ${folder}/mistakes.diff`,
+    ).toBeGreaterThanOrEqual(3);
+  });
+
+  it('has only the files that the course reads', () => {
+    const known =
+      /^(solution\.(ts|scenario)|(suite\.test|system|model-check)\.ts|(about|system|decisions)\.json|(mistakes|variants)\.diff|\..*)$/;
+    expect(readdirSync(`${repoRoot}/${folder}`).filter((name) => !known.test(name))).toEqual([]);
+  });
+});
+
+describe.each(ownExercises.filter((id) => !isScenarioExercise(id)))('%s', (id) => {
   const stub = readStub(id, repoRoot);
   const task = renderTaskHtml(stub);
   const { suite } = exerciseFilePaths(id, repoRoot);
@@ -50,6 +86,13 @@ describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))('%s
       splitTaskAtRequirements(task).points.length,
       'Teach one idea. Move the others to a later exercise',
     ).toBeLessThanOrEqual(rulesFromPapers.includes(id) ? 5 : 4);
+  });
+
+  it('has tests that refer to its requirements', () => {
+    expect(
+      readTests(id, repoRoot).some(({ meta }) => meta.requirement !== undefined),
+      `${suite}: give each test that checks one requirement its number, as in { meta: { requirement: 1 } }`,
+    ).toBe(true);
   });
 
   it('has an example in its task', () => {
@@ -75,4 +118,8 @@ describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))('%s
       /['"`](constructor|__proto__|toString)['"`]/,
     );
   });
+});
+
+it('finds an assertion without a message', () => {
+  expect(linesOfAssertionsWithoutMessage("assert(a, 'Why.');\nexpect(b).toBe(1);", 'a.ts')).toEqual([2]);
 });

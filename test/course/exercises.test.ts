@@ -4,27 +4,22 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import {
   exerciseIds,
   exerciseFilePaths,
-  filesUnder,
+  exercisesInPage,
   lessonFiles,
   transitiveExerciseDependencies,
   readExerciseMetadata,
-  readCatalogue,
   readReferenceSolution,
   readStarterBug,
   readStub,
   readTests,
 } from '../../src/grading/cli/catalogue.ts';
+import { findBrokenExercises } from '../../src/grading/cli/exercise-problems.ts';
 import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { dependencySourcesByPath } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { exportedNames } from '../../src/grading/verdict/static-checks.ts';
-import {
-  solutionPathInEditor,
-  isScenarioExercise,
-  referenceSolutionFile,
-} from '../../src/grading/verdict/solution-paths.ts';
-import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
+import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
@@ -34,10 +29,12 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
 import { clusterTestCases } from '../../src/systems/raft/index.ts';
 import { sampleOf } from './cached.ts';
+import { ownExercises } from './house-style.ts';
 
 /** Checks the requirements that every exercise must meet. Each failure message says how to fix it. */
-const ids = exerciseIds(repoRoot);
-const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+const broken = findBrokenExercises(repoRoot, { thorough: true }); // content.test.ts reports these.
+const ids = exerciseIds(repoRoot).filter((id) => !broken.has(id));
+const tags = lessonFiles(repoRoot).flatMap((file) => exercisesInPage(readText(`${repoRoot}/${file}`)));
 
 /** The reference solutions of the exercises that this one may import. */
 const dependencySolutions = (id: string) =>
@@ -54,11 +51,10 @@ const testsNotInState = (verdict: Verdict, state: string) => [
 ];
 
 describe.each(ids)('%s', (id) => {
-  const about = `test/exercises/${id}/about.json`;
-  const exercise = exercises.find((each) => each.id === id)!;
   const solution = readReferenceSolution(id, repoRoot);
   const starterBug = readStarterBug(id, repoRoot);
-  const bugs = readBuggySolutions(id, repoRoot);
+  const allBugs = readBuggySolutions(id, repoRoot);
+  const bugs = sampleOf(allBugs);
   // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
   const variants = sampleOf(
     readVariants(id, repoRoot).map((variant, index) => ({ ...variant, seed: index + 1 })),
@@ -74,7 +70,7 @@ describe.each(ids)('%s', (id) => {
       { ...answer, text: readStub(id, repoRoot) },
       { ...answer, text: solution },
       // test/e2e/grading-parity.spec.ts reuses the first bug's verdict, with its type warnings.
-      ...bugs.map(({ text }, index) => ({ ...answer, text, checkTypes: index === 0 })),
+      ...bugs.map(({ text }) => ({ ...answer, text, checkTypes: text === allBugs[0]!.text })),
       ...variants.map(({ text, seed }) => ({ ...answer, text, seed })),
     ];
     const [stub, reference, ...others] = await gradeSubmissions(submissions, repoRoot, { reuse: true });
@@ -83,15 +79,10 @@ describe.each(ids)('%s', (id) => {
     gradedVariants = others.slice(bugs.length);
   });
 
-  it('has a title, a summary and exactly one lesson', () => {
-    expect(exercise.title, `Write "title" in ${about}`).toBeTruthy();
-    expect(exercise.summary, `Write "summary" in ${about}`).toBeTruthy();
-    const containingLessons = lessonFiles(repoRoot).flatMap((file) =>
-      [...readText(`${repoRoot}/${file}`).matchAll(new RegExp(`<Exercise\\s+id="${id}"`, 'g'))].map(
-        () => file,
-      ),
+  it('is in at most one lesson', () => {
+    expect(tags.filter((tag) => tag === id).length, `Write <Exercise id="${id}" /> only once`).toBeLessThan(
+      2,
     );
-    expect(containingLessons, `Write <Exercise id="${id}" /> in exactly one lesson`).toHaveLength(1);
   });
 
   const suite = `test/exercises/${id}/suite.test.ts`;
@@ -104,23 +95,8 @@ describe.each(ids)('%s', (id) => {
     ).toEqual(solutionVerdict.tests.map(({ name }) => name));
   });
 
-  it('has hints that are sentences', () => {
-    for (const { name, meta } of tests)
-      for (const hint of hintLevelsOf(meta.hint ?? []))
-        expect(hint, `${suite}: end the hint for “${name}” with a period or a question mark`).toMatch(
-          /\S{3}.*[.?]$/,
-        );
-  });
-
-  it.skipIf(isScenarioExercise(id))('has a list of requirements, to which its tests refer', () => {
+  it('has tests that refer only to requirements that its task lists', () => {
     const { length } = splitTaskAtRequirements(renderTaskHtml(readStub(id, repoRoot))).points;
-    const advice = 'Write a list of one to seven requirements in the task';
-    expect(length, advice).toBeGreaterThanOrEqual(1);
-    expect(length, advice).toBeLessThanOrEqual(7);
-    expect(
-      tests.some(({ meta }) => meta.requirement !== undefined),
-      `${suite}: give each test that checks one requirement its number, as in { meta: { requirement: 1 } }`,
-    ).toBe(true);
     for (const { name, meta } of tests)
       expect(
         meta.requirement ?? 0,
@@ -139,7 +115,7 @@ describe.each(ids)('%s', (id) => {
   });
 
   it.runIf(starterBug)('has a stub that fails only the test that catches its bug', () => {
-    const { caughtBy } = bugs.find(({ name }) => name === starterBug!.name)!;
+    const { caughtBy } = allBugs.find(({ name }) => name === starterBug!.name)!;
     const failed = stubVerdict.tests.filter(({ failure }) => failure).map(({ name }) => name);
     // A part that is left to do can keep that test from reaching the bug.
     const isToDo = stubVerdict.tests.some(({ name, state }) => name === caughtBy && state === 'todo');
@@ -147,7 +123,14 @@ describe.each(ids)('%s', (id) => {
     expect(failed).toEqual(isToDo ? [] : [caughtBy]);
   });
 
-  it.skipIf(starterBug)('has a stub in which every test is still to do', () => {
+  it('has a stub that doesn’t pass', () => {
+    expect(stubVerdict.outcome, `${suite} must call the code between the SOLUTION markers`).not.toBe(
+      'solved',
+    );
+    expect(stubVerdict.failure).toBeUndefined();
+  });
+
+  it.runIf(ownExercises.includes(id) && !starterBug)('has a stub in which every test is still to do', () => {
     expect(
       testsNotInState(stubVerdict, 'todo'),
       'a test passes or fails with the stub: let it call an unfinished part',
@@ -160,14 +143,9 @@ describe.each(ids)('%s', (id) => {
     expect(solutionVerdict.outcome).toBe('solved');
   });
 
-  it('has at least three buggy solutions, each caught by exactly the test that it names', () => {
-    expect(
-      bugs.length,
-      `Write what learners get wrong into test/exercises/${id}/mistakes.diff`,
-    ).toBeGreaterThanOrEqual(3);
-    expect(new Set(bugs.map(({ name }) => name)).size, 'Two buggy solutions have the same name').toBe(
-      bugs.length,
-    );
+  it('has buggy solutions that are each caught by exactly the test that they name', () => {
+    const names = allBugs.map(({ name }) => name);
+    expect(names, 'Two buggy solutions have the same name').toEqual([...new Set(names)]);
     const caught = gradedBugs.map(({ verdict }, index) => ({
       mistake: bugs[index]!.name,
       failure: verdict.failure?.message,
@@ -190,10 +168,6 @@ describe.each(ids)('%s', (id) => {
   it('may not import a module that exports what the learner should write', async () => {
     for (const module of readExerciseMetadata(id, repoRoot).imports ?? []) {
       const path = (packageJson.imports as unknown as Record<string, string>)[module];
-      expect(
-        path,
-        `"imports" in ${about} names ${module}, which is not a module of the course`,
-      ).toBeDefined();
       const requiredExports = exportedNames(parseModule(stripTypes(solution, id), id));
       const moduleExports = Object.keys(
         (await import(/* @vite-ignore */ pathToFileURL(`${repoRoot}/${path}`).href)) as object,
@@ -210,17 +184,12 @@ describe.each(ids)('%s', (id) => {
     'has the stub in exercises/ that is generated from its solution',
     () => {
       const { answer } = exerciseFilePaths(id, repoRoot);
-      expect(existsSync(answer) && readText(answer), 'Run: npm run maintain -- stubs').toBe(
-        readStub(id, repoRoot),
-      );
+      expect(
+        existsSync(answer) && readText(answer),
+        `The solution or its lesson has changed. Run: npm run reset -- ${id}`,
+      ).toBe(readStub(id, repoRoot));
     },
   );
-});
-
-it('a solution may import only solutions to exercises that exist', () => {
-  for (const id of ids)
-    for (const dependency of readExerciseMetadata(id, repoRoot).dependencies ?? [])
-      expect(ids, `"dependencies" in test/exercises/${id}/about.json`).toContain(dependency);
 });
 
 it('no solution runs the bug in another exercise’s starter code', () => {
@@ -238,23 +207,4 @@ it('raft/raft-node has a test for each cluster test case', () => {
   expect(names.filter((name) => name.startsWith('a cluster › '))).toEqual(
     clusterTestCases.map(({ title }) => `a cluster › ${title}`),
   );
-});
-
-it('every file belongs to an exercise', () => {
-  const names = [
-    'suite.test.ts',
-    'about.json',
-    'mistakes.diff',
-    'variants.diff',
-    'system.ts',
-    'system.json',
-    'model-check.ts',
-    'decisions.json',
-  ];
-  const known = new Set(
-    ids.flatMap((id) => [referenceSolutionFile(id), ...names].map((name) => `${id}/${name}`)),
-  );
-  expect(
-    filesUnder(`${repoRoot}/test/exercises`, '').filter((file) => /\.\w+$/.test(file) && !known.has(file)),
-  ).toEqual([]);
 });

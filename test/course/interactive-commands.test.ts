@@ -25,6 +25,8 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { coreReviewCards } from '../../src/features/course/core-review.ts';
 import { guaranteeChoices } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
+import { sampleTests } from './cached.ts';
+import { isUnadapted } from './house-style.ts';
 import { runInTerminal, type PseudoTerminal } from './pseudo-terminal.ts';
 
 const course = realpathSync(mkdtempSync(`${tmpdir()}/lockstep-terminal-`));
@@ -66,6 +68,8 @@ function expectRestored(terminal: PseudoTerminal): void {
   );
 }
 
+sampleTests();
+beforeEach(({ skip }) => skip(!isUnadapted, 'depends on the order of the course’s own exercises'));
 beforeAll(() => {
   // The scripts find the course from their own location, so they have to be copies.
   const filter = (path: string) => !/node_modules$|\.test\.ts$/.test(path);

@@ -9,6 +9,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { starterProject } from '../../src/lib/node/starter-project.ts';
 import { expandListingTags } from '../../src/plugins/listings.ts';
 import { zipStarterProject } from '../../src/plugins/starter-download.ts';
+import { ownPages } from './house-style.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pom = readText(`${starterProject.folder}/pom.xml`);
@@ -29,7 +30,7 @@ it.each(lessonFiles(repoRoot))('%s quotes only lines that exist', (file) => {
   expect(expandListingTags(read(file), file)).not.toContain('<Listing');
 });
 
-it.each(lessonFiles(repoRoot).filter((file) => file.includes('-aeron-cluster/')))(
+it.each(ownPages.filter((file) => file.includes('-aeron-cluster/')))(
   '%s takes its Java from files that are compiled',
   (file) => {
     expect(read(file), 'Put the code in a file beside the page, and quote it with <Listing>').not.toContain(

@@ -1,22 +1,25 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import {
-  parseFrontMatter,
+  readFrontMatter,
   isChapterLesson,
   lessonFiles,
   readExerciseMetadata,
   readStub,
 } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
+import { readingMinutesOfLesson } from '../../src/plugins/reading-time.ts';
+import { ownPages } from './house-style.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pages = lessonFiles(repoRoot);
 const isHunt = (file: string) => file.startsWith('docs/10-hunts/');
-const chapterPages = pages.filter(isChapterLesson);
+const chapterPages = ownPages.filter(isChapterLesson);
 const lessons = chapterPages.filter((file) => !isHunt(file));
 const withoutCode = (text: string) =>
   text
@@ -41,7 +44,7 @@ const bulletsIn = (tag: string, text: string) =>
 
 describe.each(lessons)('the structure of %s', (file) => {
   const text = read(file);
-  const terms = parseFrontMatter(text).term!.split(', ');
+  const terms = (readFrontMatter(`${repoRoot}/${file}`).term ?? '').split(', ');
   const prose = withoutCode(text).replace(/^import .*$|<Sources>[\s\S]*|\]\([^)]*\)/gm, '');
 
   it('has the parts of a lesson, in order', () => {
@@ -102,6 +105,10 @@ describe.each(lessons)('%s', (file) => {
     }
   });
 
+  it('takes at most 20 minutes to read, without its exercises', () => {
+    expect(readingMinutesOfLesson(file)).toBeLessThanOrEqual(20);
+  });
+
   it('has a description and names at least two sources', () => {
     expect(text).toMatch(/^description: \S.{20,}/m);
     const sources = /<Sources>([\s\S]*?)<\/Sources>/.exec(text)?.[1] ?? '';
@@ -109,7 +116,7 @@ describe.each(lessons)('%s', (file) => {
   });
 });
 
-describe('the hunts', () => {
+describe.runIf(chapterPages.some(isHunt))('the hunts', () => {
   it('have a page each, in order of difficulty', () => {
     const names = hunts.map(
       ({ name }, index) => `docs/10-hunts/${String(index + 1).padStart(2, '0')}-${name}`,
@@ -161,12 +168,30 @@ describe('internal links', () => {
     );
   };
 
+  const sectionOf = (url: string) => url.split('/')[1];
+  const sections = new Set(pages.map(lessonPath).map(sectionOf));
+
+  /** A link names a file or a URL. The site's build checks the URLs that aren't those of pages, such as `/lab/`. */
+  function fileOfLink(path: string, from: string): string | undefined {
+    if (path === '') return from;
+    if (/\.\w+$/.test(path)) return path.startsWith('/') ? undefined : join(dirname(from), decodeURI(path));
+    const url = posix.resolve(lessonPath(from), path).replace(/\/?$/, '/');
+    if (!sections.has(sectionOf(url))) return undefined;
+    return pages.find((page) => lessonPath(page) === url) ?? url;
+  }
+
   it.each(pages)('of %s lead somewhere', (file) => {
-    for (const [, target] of withoutCode(read(file)).matchAll(/\]\((\.[^)\s]*|#[^)\s]*)\)/g)) {
+    for (const [, target] of withoutCode(read(file)).matchAll(/\]\(([^)\s:?]+)\)/g)) {
       const [path, anchor] = target!.split('#') as [string, string | undefined];
-      const destination = path === '' ? file : join(dirname(file), path);
-      expect(existsSync(`${repoRoot}/${destination}`), `${target} in ${file}`).toBe(true);
-      if (anchor !== undefined) expect([...anchorsOf(destination)], `${target} in ${file}`).toContain(anchor);
+      const destination = fileOfLink(path, file);
+      if (destination === undefined) continue;
+      expect(
+        existsSync(`${repoRoot}/${destination}`),
+        `${file} links to ${target}, which doesn’t exist`,
+      ).toBe(true);
+      // Components and the glossary add anchors, so the build checks those of a URL.
+      if (anchor !== undefined && /^$|\.mdx?$/.test(path))
+        expect([...anchorsOf(destination)], `${target} in ${file}`).toContain(anchor);
     }
   });
 });

@@ -6,12 +6,13 @@ import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import remarkAnswers from '../../src/plugins/remark-answers.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { ownPages } from './house-style.ts';
 
 /**
  * Finds MDX errors, and returns one message with a line number for each. The site build would only report
  * them minutes later, without the line.
  */
-async function findMdxErrors(path: string, text: string): Promise<string[]> {
+async function findMdxErrors(path: string, text: string, allowsExpressions = false): Promise<string[]> {
   const errors: string[] = [];
   const report = (line: number | string | undefined, problem: string) =>
     errors.push(`${path}:${line ?? '?'} ${problem}`);
@@ -25,7 +26,7 @@ async function findMdxErrors(path: string, text: string): Promise<string[]> {
       );
     });
   try {
-    await compile(preprocess(text), { remarkPlugins: [rejectExpressions] });
+    await compile(preprocess(text), { remarkPlugins: allowsExpressions ? [] : [rejectExpressions] });
   } catch (error) {
     const { line, reason, message } = error as Error & { line?: number; reason?: string };
     report(line ?? /\((\d+):/.exec(message)?.[1], reason ?? message);
@@ -40,10 +41,10 @@ const preprocess = (text: string) =>
     .replace(/^(#{1,6} .*?)\s*\{#[\w-]+\}$/gm, '$1');
 
 it.each(lessonFiles(repoRoot))('%s is MDX that the site can build', async (file) => {
-  expect(await findMdxErrors(file, readText(`${repoRoot}/${file}`))).toEqual([]);
+  expect(await findMdxErrors(file, readText(`${repoRoot}/${file}`), !ownPages.includes(file))).toEqual([]);
 });
 
-it.each(lessonFiles(repoRoot))('%s hides the answer to each prediction', async (file) => {
+it.each(ownPages)('%s hides the answer to each prediction', async (file) => {
   const predictionIds: unknown[] = [];
   const covered: unknown[] = [];
   const collect = () => (tree: Node) =>

@@ -10,6 +10,7 @@ import { stateOf } from '../../src/sim/trace/node-states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { cachedTest, sampleOf } from './cached.ts';
+import { ownExercises } from './house-style.ts';
 import misses from './model-check-misses.json' with { type: 'json' };
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
@@ -30,7 +31,7 @@ const expectedStates: Readonly<Record<string, number>> = {
 /** The buggy solutions that cause no violation within the model's bounds. Only the exercise's suite catches them. */
 const expectedMisses: Readonly<Record<string, readonly string[]>> = misses;
 
-describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
+describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as const))(
   'model checking %s',
   (exercise, spec) => {
     const prove = (name: string, prove: () => Promise<void>) =>
@@ -39,24 +40,26 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
         [`test/exercises/${exercise}`, 'test/course/model-check-misses.json'],
         prove,
       );
-    const stateCount = expectedStates[exercise]!;
+    const isOwn = ownExercises.includes(exercise);
 
-    it(`finds no violation in correct solutions, in ${stateCount} states`, () =>
+    it('finds no violation in correct solutions', () =>
       prove('right', async () => {
         const solution = await evaluateSolution(readReferenceSolution(exercise, repoRoot));
-        expect(modelCheck(exercise, solution)).toMatchObject({ stateCount, isComplete: true, fallbacks: [] });
-        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot))) {
+        const report = modelCheck(exercise, solution);
+        expect(report).toMatchObject({ isComplete: true, fallbacks: [] });
+        if (isOwn) expect(report.stateCount).toBe(expectedStates[exercise]);
+        for (const { name, text } of readVariants(exercise, repoRoot)) {
           const report = modelCheck(exercise, await evaluateSolution(text));
           expect(report, name).toMatchObject({ isComplete: true });
           expect(report.broken?.sentence, name).toBeUndefined();
         }
       }));
 
-    it('catches every buggy solution, except those in model-check-misses.json', () =>
+    it.runIf(isOwn)('catches every buggy solution, except those in model-check-misses.json', () =>
       prove('mistakes', async () => {
         const all = readBuggySolutions(exercise, repoRoot);
         expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining([...expectedMisses[exercise]!]));
-        for (const { name, text } of sampleOf(all)) {
+        for (const { name, text } of all) {
           const { broken } = modelCheck(exercise, await evaluateSolution(text));
           const advice = broken
             ? 'is caught. Remove it from'
@@ -71,7 +74,8 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
             expect(narrateTrace(broken.trace), name).not.toEqual([]);
           for (const cause of narrateTrace(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
-      }));
+      }),
+    );
 
     it('falls back to the reference for unfinished functions', async () => {
       expect(

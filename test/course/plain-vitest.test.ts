@@ -12,6 +12,7 @@ import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { cachedTest, sampleOf } from './cached.ts';
+import { ownExercises } from './house-style.ts';
 
 const ids = exerciseIds(repoRoot);
 const solution = (id: string) => readReferenceSolution(id, repoRoot);
@@ -87,13 +88,17 @@ describe('npx vitest run', () => {
 
   it('skips every test on a fresh clone, and runs none of the course’s own', () =>
     cachedTest('stubs', sources, async () => {
-      const { code, output, ran, collected, statuses } = await runVitest(stub);
+      const sample = sampleOf(ids);
+      const suites = sample === ids ? [] : sample.map((id) => `test/exercises/${id}/suite.test.ts`);
+      const { code, output, ran, collected, statuses } = await runVitest(stub, ...suites);
+      expect(ran).toEqual(sample.toSorted());
+      for (const id of sample) {
+        const declared = readTests(id, repoRoot).map(({ name, meta }) => ({ name, meta }));
+        expect(declared, `The catalogue and Vitest disagree on ${id}`).toEqual(collected(id));
+        // A company's suite can have a test that passes without the learner's code.
+        if (ownExercises.includes(id)) expect(statuses(id), id).toEqual(['skipped']);
+      }
       expect(code, output).toBe(0);
-      expect(ran).toEqual(ids.toSorted());
-      const declared = (id: string) => readTests(id, repoRoot).map(({ name, meta }) => ({ name, meta }));
-      for (const id of ids)
-        expect(declared(id), `The catalogue and Vitest disagree on ${id}`).toEqual(collected(id));
-      for (const id of ids) expect(statuses(id), id).toEqual(['skipped']);
     }));
 
   it('reports wrong and partial solutions, and replaces unsolved dependencies as the grader does', async () => {

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { importDemos } from './figure-definitions.ts';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { ownPages } from './house-style.ts';
 
 const demos = await importDemos();
 
@@ -10,7 +10,7 @@ const inDemos = Object.entries(demos).flatMap(([name, { prediction }]) =>
   prediction ? [{ name: `the demo ${name}`, ids: prediction.answers.map(({ id }) => id) }] : [],
 );
 
-const inLessons = lessonFiles(repoRoot).flatMap((file) =>
+const inLessons = ownPages.flatMap((file) =>
   [...readText(`${repoRoot}/${file}`).matchAll(/<Predict\s+id="([^"]+)"(.*?)<\/Predict>/gs)].map(
     ([, id, body]) => ({
       name: `${file}#${id}`,

@@ -3,9 +3,12 @@ import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessonFiles } from '../../src/plugins/glossary.ts';
 import { readSearchEntries } from '../../src/plugins/search-index.ts';
 import { createSearch } from '../../src/features/course/search.ts';
+import { isUnadapted, ownPages } from './house-style.ts';
 import searches from './searches.json' with { type: 'json' };
 
-const lessons = readLessonFiles().filter(({ name }) => !name.startsWith('hunts/'));
+const lessons = readLessonFiles().filter(
+  ({ name, file }) => ownPages.includes(file) && !name.startsWith('hunts/'),
+);
 
 describe('the terms of the lessons', () => {
   it.each(lessons)('$name has one', ({ term = '' }) => {
@@ -22,7 +25,7 @@ describe('the terms of the lessons', () => {
  * `searches.json` maps realistic queries to the lessons that answer them. They were chosen without looking at
  * the search results. A glossary entry for a term from one of those lessons also counts as correct.
  */
-describe('a search', () => {
+describe.runIf(isUnadapted)('a search', () => {
   const { add, find } = createSearch();
   beforeAll(() => add(readSearchEntries()));
 

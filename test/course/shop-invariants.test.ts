@@ -9,6 +9,9 @@ import {
   shortWorkload,
   randomFaultScript,
 } from '../../src/systems/shop/testing.ts';
+import { sampleTests } from './cached.ts';
+
+sampleTests();
 
 const seeds = [1, 2, 3, 4, 5, 6];
 

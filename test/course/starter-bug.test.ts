@@ -37,7 +37,7 @@ describe('npm test', () => {
 
   it('says so if "start" names no mistake', async () => {
     writeFileSync(`${course}/test/exercises/${id}/about.json`, '{ "start": "a-typo" }');
-    await expect(grade({}, course)).rejects.toThrow('is a-typo, which isn’t in mistakes.diff');
+    expect((await grade({}, course)).problems[0]).toContain('is a-typo, which isn’t in mistakes.diff');
   });
 
   it('succeeds on a fresh clone', async () => {

@@ -67,7 +67,7 @@ it.each([...badSubmissions, { name: 'a suite in a live example', answer: suiteIn
   ({ answer }) => expectSameResponse('diagnose', { files: { '/calculator.ts': answer } }),
 );
 
-describe.each(programs)('$name', ({ name, files, sources }) => {
+describe.each(sampleOf(programs))('$name', ({ name, files, sources }) => {
   it('has the same problems in the page and in Node', () => expectSameResponse('diagnose', { files }));
 
   it('has the same types, definitions and completions at many positions', () =>
@@ -76,7 +76,7 @@ describe.each(programs)('$name', ({ name, files, sources }) => {
         const words = [...text.matchAll(/(?<![\w$])[A-Za-z_$][\w$]*/g)].filter(
           (_, index) => index % 300 === 0,
         );
-        for (const { index: offset } of sampleOf(words)) {
+        for (const { index: offset } of words) {
           await expectSameResponse('hover', { files, path, offset });
           await expectSameResponse('definition', { files, path, offset });
         }

@@ -14,10 +14,14 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { exerciseFilePaths, exerciseIds, readStub } from '../../src/grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../../src/grading/cli/catalogue.ts';
 import { generateScenarioStub, generateStub } from '../../src/grading/verdict/generate-stub.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { sampleTests } from './cached.ts';
+import { ownExercises } from './house-style.ts';
+
+sampleTests();
 
 /** Path → content, or null to delete the file. */
 type Files = Readonly<Record<string, string | null>>;
@@ -52,7 +56,8 @@ const exercises = (task: string): Files =>
       exercise(id, task),
     ),
   );
-const manifest = (more: object) => JSON.stringify({ name: 'course', type: 'module', ...more });
+const manifest = (more: object) =>
+  JSON.stringify({ name: 'course', version: '1.0.0', type: 'module', ...more });
 const command = { scripts: { update: packageJson.scripts.update } };
 
 const oldRelease: Files = {
@@ -84,7 +89,7 @@ const solutions = {
 const upToDate = {
   status: 0,
   output: expect.stringMatching(
-    /^The course is up to date with origin\/main .*\n.*git remote add upstream.*\n$/,
+    /^The course is up to date with origin\/main .*\nVersion: 1\.0\.0\.\n.*git remote add upstream.*\n$/,
   ),
 };
 
@@ -306,7 +311,6 @@ describe('telling stubs from solutions', () => {
 
   // A learner's copy of the script has to recognize these, or it makes a needless backup of each.
   it('recognizes the stubs of this course', () => {
-    const ids = exerciseIds(repoRoot);
     const filesOf = (id: string, root: string) => {
       const { solution, about, mistakes } = exerciseFilePaths(id, root);
       return [
@@ -317,7 +321,7 @@ describe('telling stubs from solutions', () => {
       ];
     };
     const files = [
-      ...ids.flatMap((id) => filesOf(id, repoRoot)),
+      ...ownExercises.flatMap((id) => filesOf(id, repoRoot)),
       ...filesOf('fixture/ship', `${repoRoot}/test/course/fixture`),
     ];
     const after = Object.fromEntries(files.map(([name]) => [name, null]));
@@ -386,51 +390,28 @@ const f = x =>
   });
 });
 
-it.each(['write', 'commit'] as const)('says where renamed exercises went (%s)', (save) => {
-  const long = (word: string) => `${word}\n`.repeat(200);
-  const { course, learner } = setUp({
-    before: {
-      ...exercise('old/moved', long('moved')),
-      ...exercise('old/rewritten', long('rewritten')),
-      'test/exercises/old/rewritten/suite.test.ts': long('tests'),
-      ...exercise('old/twice', long('twice')),
-      ...exercise('old/untouched-too', long('untouched')),
-    },
-    after: {
-      ...exercise('old/moved', null),
-      ...exercise('new/moved', long('another task')),
-      ...exercise('old/rewritten', null),
-      ...exercise('new/better-name', long('new words')),
-      'test/exercises/old/rewritten/suite.test.ts': null,
-      'test/exercises/new/better-name/suite.test.ts': long('tests'),
-      ...exercise('old/twice', null),
-      ...exercise('new/once', long('twice')),
-      ...exercise('old/untouched-too', null),
-    },
-  });
-  course.commit(exercise('new/once', long('reworded')));
-  course.commit({
-    ...exercise('new/once', null),
-    ...exercise('new/final', long('reworded')),
-    ...exercise('new/split-off', long('part')),
-  });
-  const mine = Object.fromEntries(
-    ['moved', 'rewritten', 'twice'].map((name) => [`exercises/old/${name}.ts`, `my ${name}\n`]),
-  );
-  learner[save](mine);
-  const { status, output } = learner.update();
-  expect(status, output).toBe(0);
-  expect(output.match(/\S+ is now exercises\S+/g)).toEqual([
-    'exercises/old/moved.ts is now exercises/new/moved.ts',
-    'exercises/old/rewritten.ts is now exercises/new/better-name.ts',
-    'exercises/old/twice.ts is now exercises/new/final.ts',
-  ]);
-  expect(output).toContain('are new:\n  exercises/new/split-off.ts\n');
-  learner.expectFiles({
-    ...mine,
-    ...exercise('new/final', long('reworded')),
-    ...exercise('old/untouched-too', null),
-  });
+it.each(['write', 'commit'] as const)(
+  'keeps the solution to a renamed exercise, and lists the new file (%s)',
+  (save) => {
+    const task = 'A long task. '.repeat(50);
+    const after = { ...exercise('old/moved', null), ...exercise('new/moved', task) };
+    const { learner } = setUp({ before: exercise('old/moved', task), after });
+    const mine = { 'exercises/old/moved.ts': `${stub(task)}// mine\n` };
+    learner[save](mine);
+    expect(learner.update()).toEqual({
+      status: 0,
+      output: expect.stringMatching(
+        /renamed.*\n {2}exercises\/old\/moved.ts\n[^]*are new:\n {2}exercises\/new\/moved.ts/,
+      ),
+    });
+    learner.expectFiles({ ...after, ...mine });
+  },
+);
+
+it('prints the old and the new version', () => {
+  const { learner } = setUp({ after: { 'package.json': manifest({ ...command, version: '1.1.0' }) } });
+  expect(learner.update().output).toContain('Old version: 1.0.0. New version: 1.1.0.');
+  expect(learner.update().output).toContain('\nVersion: 1.1.0.');
 });
 
 it('updates the course’s own files in exercises/, and doesn’t call them exercises', () => {

@@ -6,6 +6,7 @@ import {
   transitiveExerciseDependencies,
   readStub,
 } from '../../grading/cli/catalogue.ts';
+import { ContentError } from '../../lib/node/content-error.ts';
 import { describeFsError } from '../../lib/node/fs-error.ts';
 import { printWarning } from '../../lib/node/terminal.ts';
 import { readText } from '../../lib/node/read-text.ts';
@@ -247,15 +248,26 @@ function withFiles(progress: ProgressData, root: string, removed: readonly Exerc
   for (const id of [...exerciseIds(root), ...removed]) {
     const path = exerciseFilePaths(id, root).answer;
     if (!existsSync(path)) continue;
+    const stub = removed.includes(id) ? undefined : stubIfValid(id, root);
     const work = withFile(
       exercises[id],
       { [solutionPathInEditor(id)]: readText(path) },
-      removed.includes(id) ? undefined : { [solutionPathInEditor(id)]: readStub(id, root) },
+      stub === undefined ? undefined : { [solutionPathInEditor(id)]: stub },
       Math.floor(statSync(path).mtimeMs),
     );
     if (work) exercises[id] = work;
   }
   return { ...progress, exercises };
+}
+
+/** An author's mistake in one exercise must not prevent the learner's work from being recorded or exported. */
+function stubIfValid(id: ExerciseId, root: string): string | undefined {
+  try {
+    return readStub(id, root);
+  } catch (error) {
+    if (error instanceof ContentError) return undefined;
+    throw error;
+  }
 }
 
 /** Adds the file on disk to the history as the current version, regardless of its modification time. */
@@ -283,7 +295,7 @@ function withFile(
 function changeOf(root: string, id: ExerciseId, work: SavedWork | undefined) {
   const current = work?.versions.at(-1);
   const path = exerciseFilePaths(id, root).answer;
-  const stub = readStub(id, root);
+  const stub = stubIfValid(id, root);
   const before = existsSync(path) ? readText(path) : undefined;
   const text = current?.label === 'original' ? stub : current?.files[solutionPathInEditor(id)];
   return text === undefined || before === text ? [] : [{ id, path, text, stub, before }];

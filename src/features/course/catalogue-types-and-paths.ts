@@ -1,4 +1,5 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { numberPrefix, withoutPageFileName } from '../../lib/text/page-file-names.ts';
 
 export interface ChapterSummary {
   readonly id: string;
@@ -25,12 +26,11 @@ export interface CourseHours {
   readonly coreParts: readonly number[];
 }
 
-/** `docs/01-state-machines/02-slug/index.mdx` → `/state-machines/slug/`. */
+/** `docs/01-state-machines/02-slug/index.mdx` or `docs/01-state-machines/slug.md` → `/state-machines/slug/`. */
 export const lessonPath = (lesson: string): string =>
-  `/${lesson
-    .replace(/^docs\//, '')
-    .replace(/index\.mdx$/, '')
-    .replace(/(^|\/)\d+-/g, '$1')}`;
+  `${withoutPageFileName(lesson)
+    .replace(/^docs/, '')
+    .replace(/[^/]+/g, (name) => name.replace(numberPrefix, ''))}/`;
 
 /** The path of an exercise's page, relative to the base URL. */
 export const exercisePath = (id: ExerciseId): string => `/exercises/${id}/`;

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../grading/cli/catalogue.ts';
+import { findBrokenExercises } from '../../grading/cli/exercise-problems.ts';
 import { readBuggySolutions } from '../../grading/cli/solution-patches.ts';
 import { renderTaskHtml } from '../../grading/cli/render-task.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
@@ -12,7 +13,7 @@ import chosen from './chosen.json' with { type: 'json' };
 
 /** The exercises in lesson order, except bug hunts, which have no code to review. */
 const exercisesOf = (root: string) =>
-  readCatalogue(root)
+  readCatalogue(root, findBrokenExercises(root))
     .flatMap((chapter) => chapter.exercises)
     .filter(({ id, lesson }) => lesson !== undefined && !isScenarioExercise(id));
 

@@ -1,7 +1,6 @@
 /** Reads the list of chapters and exercises, and each exercise's files, from disk. */
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
-import { load } from 'js-yaml';
 import { learnerSolutionPath, isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
 import { dependencySpecifier, type AllowedImports } from '../verdict/exercise-dependencies.ts';
@@ -13,9 +12,12 @@ import {
 } from '../verdict/generate-stub.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { DeclaredTest } from '../verdict/test-meta.ts';
+import { parseAboutFile, parseFrontMatter, type AboutFile, type FrontMatter } from './metadata.ts';
 import { parseTests } from './parse-tests.ts';
 import { readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
+import { ContentError } from '../../lib/node/content-error.ts';
+import { numberPrefix, withoutPageFileName } from '../../lib/text/page-file-names.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 
@@ -56,10 +58,16 @@ export interface CatalogueChapter {
 export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string> {
   const found = new Map<ExerciseId, string>();
   for (const lesson of lessonFiles(root))
-    for (const [, id] of readText(`${root}/${lesson}`).matchAll(/<Exercise\s+id="([^"]+)"/g))
-      if (!found.has(id!)) found.set(id!, lesson);
+    for (const id of exercisesInPage(readText(`${root}/${lesson}`)))
+      if (!found.has(id)) found.set(id, lesson);
   return found;
 }
+
+/** The IDs in a page's `<Exercise>` tags. A tag in code or in a comment doesn't count. */
+export const exercisesInPage = (page: string): ExerciseId[] =>
+  [...page.matchAll(/```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<Exercise\s+id=["']([^"']+)/g)].flatMap(
+    ([, id]) => id ?? [],
+  );
 
 /** Cached per root directory, because `npm test` looks up the lesson of every stub. */
 const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
@@ -69,9 +77,14 @@ function lessonOf(exercise: ExerciseId, root: string): string | undefined {
   return lessons.get(exercise);
 }
 
-/** Reads the course from its files: chapters and exercises in the order of the lessons. */
-export function readCatalogue(root: string): CatalogueChapter[] {
-  const ids = exerciseIds(root);
+/**
+ * Reads the course from its files: chapters and exercises in the order of the lessons.
+ *
+ * @param broken the exercises to leave out, from `findBrokenExercises`
+ * @throws ContentError if another exercise is invalid
+ */
+export function readCatalogue(root: string, broken?: ReadonlyMap<ExerciseId, string>): CatalogueChapter[] {
+  const ids = exerciseIds(root).filter((id) => !broken?.has(id));
   const order = lessonsOfExercises(root);
   const sorted = [...ids].sort((a, b) => rank(a) - rank(b) || a.localeCompare(b));
   function rank(id: ExerciseId) {
@@ -109,26 +122,41 @@ export function transitiveExerciseDependencies(exercise: ExerciseId, root: strin
   return [...found].slice(1);
 }
 
-/** The content of an exercise's `about.json`. */
-export interface ExerciseMetadata extends Pick<CatalogueExercise, 'title' | 'summary'> {
-  /** How long it takes a developer who is new to the subject, as estimated in a trial. */
-  readonly minutes?: number;
-  /** A sample call that the page offers to run against the solution. */
-  readonly try?: string;
-  /** The course modules that a solution can import. */
-  readonly imports?: readonly string[];
-  /** The exercises whose solutions it can import. */
-  readonly dependencies?: readonly ExerciseId[];
-  /** The entry of `mistakes.diff` that the starter code contains, for the learner to fix. */
-  readonly start?: string;
-  /** Whether an unsolved dependency falls back to its reference solution. */
-  readonly fallsBackToReference?: boolean;
-  /** Whether the page shows the simulation only after the learner asks for it. By default it runs immediately. */
-  readonly runsOnRequest?: boolean;
+export type ExerciseMetadata = AboutFile & Pick<CatalogueExercise, 'title' | 'summary'>;
+
+/**
+ * Reads `about.json`, which is optional, and adds the default title and summary.
+ *
+ * @throws ContentError with the file and the field
+ */
+export function readExerciseMetadata(exercise: ExerciseId, root: string): ExerciseMetadata {
+  const { about, solution } = exerciseFilePaths(exercise, root);
+  const file = `test/exercises/${exercise}/about.json`;
+  const fields = existsSync(about) ? parseAboutFile(readText(about), file) : {};
+  const unknown = fields.dependencies?.find((id) => !existsSync(`${root}/test/exercises/${id}`));
+  if (unknown !== undefined)
+    throw new ContentError(
+      `${file}: "dependencies" names ${unknown}, which isn’t an exercise. Write its ID, such as raft/request-vote.`,
+    );
+  return {
+    ...fields,
+    title: fields.title ?? titleFromName(exercise.split('/')[1]!),
+    summary: fields.summary ?? (existsSync(solution) ? firstParagraphOfTask(readText(solution)) : ''),
+  };
 }
 
-export const readExerciseMetadata = (exercise: ExerciseId, root: string): ExerciseMetadata =>
-  JSON.parse(readText(exerciseFilePaths(exercise, root).about)) as ExerciseMetadata;
+/** `daily-limit` → `Daily limit`. */
+export const titleFromName = (name: string): string =>
+  name.replace(/^./, (letter) => letter.toUpperCase()).replaceAll('-', ' ');
+
+function firstParagraphOfTask(solution: string): string {
+  const task = /\/\*\*([\s\S]*?)\*\//.exec(solution)?.[1] ?? '';
+  const [paragraph] = task
+    .replace(/^ *\* ?/gm, '')
+    .trim()
+    .split(/\n(?:\n|- |```)/);
+  return paragraph!.replace(/\s+/g, ' ');
+}
 
 /** The code that a cached list of tests depends on. */
 const testParserFiles = ['src/grading/cli/parse-tests.ts', 'src/grading/verdict/test-meta.ts'];
@@ -157,9 +185,17 @@ export const readHints = (exercise: ExerciseId, root: string): Readonly<Record<s
 /**
  * Reads the reference solution. Its `#solution/` imports become `#exercise/`, so that it works as a learner's
  * file.
+ *
+ * @throws ContentError if there is none
  */
-export const readReferenceSolution = (exercise: ExerciseId, root: string): string =>
-  readText(exerciseFilePaths(exercise, root).solution).replaceAll(" from '#solution/", " from '#exercise/");
+export function readReferenceSolution(exercise: ExerciseId, root: string): string {
+  const { solution } = exerciseFilePaths(exercise, root);
+  if (!existsSync(solution))
+    throw new ContentError(
+      `${solution.slice(root.length + 1)} is missing. Write the exercise’s solution there.`,
+    );
+  return readText(solution).replaceAll(" from '#solution/", " from '#exercise/");
+}
 
 /** The mistake that the learner has to fix, if `start` in `about.json` names one. */
 export function readStarterBug(exercise: ExerciseId, root: string): PatchedSolution | undefined {
@@ -169,7 +205,7 @@ export function readStarterBug(exercise: ExerciseId, root: string): PatchedSolut
   const mistakes = readPatchedSolutions(exercise, root, 'mistakes.diff', 'caught by', solution);
   const found = mistakes.find(({ name }) => name === start);
   if (found) return found;
-  throw new Error(
+  throw new ContentError(
     `"start" in test/exercises/${exercise}/about.json is ${start}, which isn’t in mistakes.diff. Name one of its entries.`,
   );
 }
@@ -180,14 +216,22 @@ export const readBlankStub = (exercise: ExerciseId, root: string): string =>
     ? generateScenarioStub(readReferenceSolution(exercise, root))
     : generateStub(readReferenceSolution(exercise, root));
 
-/** Generates the starter code. It names its lesson, for learners who work in their own editor. */
+/**
+ * Generates the starter code. It names its lesson, for learners who work in their own editor.
+ *
+ * @throws ContentError if the exercise's files are invalid
+ */
 export function readStub(exercise: ExerciseId, root: string): string {
   const lesson = lessonOf(exercise, root);
   const bug = readStarterBug(exercise, root);
-  const stub = bug
-    ? generateBuggyStub(readReferenceSolution(exercise, root), bug.text)
-    : readBlankStub(exercise, root);
-  return lesson === undefined ? stub : addLessonCommentToStub(stub, lesson);
+  const solution = readReferenceSolution(exercise, root);
+  try {
+    const stub = bug ? generateBuggyStub(solution, bug.text) : readBlankStub(exercise, root);
+    return lesson === undefined ? stub : addLessonCommentToStub(stub, lesson);
+  } catch (error) {
+    const file = `test/exercises/${exercise}/${referenceSolutionFile(exercise)}`;
+    throw new ContentError(`${file}: ${(error as Error).message}`, { cause: error });
+  }
 }
 
 /** Whether a learner's file exists and is still the starter code. */
@@ -197,10 +241,14 @@ export const isUntouchedStub = (
   path = exerciseFilePaths(exercise, root).answer,
 ): boolean => existsSync(path) && readText(path) === readStub(exercise, root);
 
-export function exerciseIds(root: string): ExerciseId[] {
-  const ending = '/suite.test.ts';
-  return filesUnder(`${root}/test/exercises`, ending).map((path) => path.slice(0, -ending.length));
+/** The ID of every folder `test/exercises/<chapter>/<name>` that isn't empty, even if it lacks its suite. */
+export function exerciseFolders(root: string): ExerciseId[] {
+  const files = filesUnder(`${root}/test/exercises`, '');
+  return [...new Set(files.flatMap((path) => /^[^/]+\/[^/]+(?=\/[^.])/.exec(path) ?? []))];
 }
+
+export const exerciseIds = (root: string): ExerciseId[] =>
+  exerciseFolders(root).filter((id) => existsSync(exerciseFilePaths(id, root).suite));
 
 /**
  * Generates the registry of the exercises' simulated systems and model-checking specs, because the bundler
@@ -241,14 +289,26 @@ ${specs.items}];
 }
 
 /**
- * The paths of all lessons relative to the root, in reading order, which their numeric prefixes determine.
+ * The paths of all pages relative to the root, in the sidebar's order: by number prefix, and then those without one
+ * by name. As in Docusaurus, a name that begins with `_` or `.` isn't a page.
  */
 export function lessonFiles(root: string): string[] {
-  return filesUnder(`${root}/docs`, 'index.mdx').map((path) => `docs/${path}`);
+  const sortKey = (file: string) =>
+    withoutPageFileName(file)
+      .split('/')
+      .map((name) => `${numberPrefix.exec(name)?.[1]!.padStart(9, '0') ?? 'last'} ${name}`)
+      .join('\0');
+  return filesUnder(`${root}/docs`, '')
+    .map((path) => `docs/${path}`)
+    .filter((file) => /\.mdx?$/.test(file) && !/\/[_.]/.test(file))
+    .map((file) => ({ file, key: sortKey(file) }))
+    .sort((a, b) => (a.key < b.key ? -1 : 1))
+    .map(({ file }) => file);
 }
 
-/** Whether a page is `docs/NN-chapter/NN-lesson/index.mdx`, as opposed to a chapter's own page or an unnumbered one. */
-export const isChapterLesson = (file: string): boolean => /^docs\/\d+-[^/]+\/[^/]+\/index\.mdx$/.test(file);
+/** Whether a page is a file or a folder in a numbered chapter, as opposed to a chapter's own page or one outside the chapters. */
+export const isChapterLesson = (file: string): boolean =>
+  /^docs\/\d+-[^/]+\/[^/]+$/.test(withoutPageFileName(file));
 
 /** Paths below `directory`, sorted, that end in `ending`. */
 export function filesUnder(directory: string, ending: string): string[] {
@@ -265,34 +325,12 @@ function chapterTitle(root: string, chapter: string): string {
   return page && existsSync(page) ? readPageTitle(page) : chapter;
 }
 
-/** A live example's task: change one line. It's complete when a run prints a certain line. */
-export interface LiveExampleTask {
-  /** The name of the file, without a folder. */
-  readonly file: string;
-  /** The line to change, or a part of it. It must occur once. */
-  readonly change: string;
-  readonly goal: string;
-  /**
-   * A prefix of the output line that completes the task. Keep it short, because a learner's saved files can
-   * print an earlier version's wording.
-   */
-  readonly prints: string;
-}
-
-/** A lesson's YAML front matter. */
-export interface FrontMatter {
-  readonly title: string;
-  /** The standard terms for the lesson's subject, separated by commas. Used by the search and the checks, not displayed. */
-  readonly term?: string;
-  readonly description?: string;
-  /** Additional search terms. */
-  readonly keywords?: readonly string[];
-  /** The live example's task, with a correct replacement for `change` and some wrong ones. */
-  readonly task?: LiveExampleTask & { readonly answer: string; readonly wrong: readonly string[] };
-}
-
-export const parseFrontMatter = (text: string) =>
-  load(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '{}') as FrontMatter;
+/**
+ * @param page an absolute path
+ * @throws ContentError with the file and the field
+ */
+export const readFrontMatter = (page: string): FrontMatter =>
+  parseFrontMatter(readText(page), page.slice(page.lastIndexOf('/docs/') + 1));
 
 /** The title of a lesson, or of a chapter's page. */
-export const readPageTitle = (page: string): string => parseFrontMatter(readText(page)).title;
+export const readPageTitle = (page: string): string => readFrontMatter(page).title;

@@ -1,6 +1,7 @@
 /** Finds a suite's tests in its source. Running it instead would load the learner's solution and the simulator. */
 import { format } from 'node:util';
 import { getLineInfo, type AnyNode, type CallExpression } from 'acorn';
+import { ContentError } from '../../lib/node/content-error.ts';
 import { childNodes } from '../compiler/ast.ts';
 import { CompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import {
@@ -26,17 +27,17 @@ const example = "{ meta: { requirement: 1, hint: 'A sentence.' } }";
  * Lists a suite's tests in Vitest's order. Besides the functions above, any helper that's called like `it`, with a
  * name first and a function last, counts as one test.
  *
- * @throws Error with the file, the line and the test, if a name or `meta` is invalid or isn't a literal
+ * @throws ContentError with the file, the line and the test, if a name or `meta` is invalid or isn't a literal
  */
 export function parseTests(source: string, path: string): readonly DeclaredTest[] {
-  const { code, program } = parseSuite(source, path);
+  const { code, program } = parseSource(source, path);
   const tests: DeclaredTest[] = [];
   visitBlock(program.body, undefined);
   return tests;
 
   function fail(node: AnyNode, test: string | undefined, problem: string): never {
     const { line } = getLineInfo(code, node.start);
-    throw new Error(`${path}:${line}: ${test === undefined ? '' : `in “${test}”: `}${problem}`);
+    throw new ContentError(`${path}:${line}: ${test === undefined ? '' : `in “${test}”: `}${problem}`);
   }
 
   function visitBlock(statements: readonly AnyNode[], group: DeclaredTest | undefined): void {
@@ -136,13 +137,14 @@ export function parseTests(source: string, path: string): readonly DeclaredTest[
   }
 }
 
-function parseSuite(source: string, path: string) {
+/** @throws ContentError with the file and the line of a syntax error */
+export function parseSource(source: string, path: string) {
   try {
     const code = stripTypes(source, path);
     return { code, program: parseModule(code, path, source) };
   } catch (error) {
     if (!(error instanceof CompileError)) throw error;
-    throw new Error(`${path}:${error.line}: ${error.message}`, { cause: error });
+    throw new ContentError(`${path}:${error.line}: ${error.message}`, { cause: error });
   }
 }
 

@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import type { ExerciseId } from '../verdict/verdict.ts';
+import { ContentError } from '../../lib/node/content-error.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /** A solution that is stored as a patch to the reference solution. */
@@ -17,7 +18,7 @@ export interface PatchedSolution {
  * Reads a patch file. Each entry is a `## name` line, a `label: note` line and a patch. Returns an empty list
  * if there's no file.
  *
- * @throws Error with the file, the entry, and the lines that no longer match the reference solution
+ * @throws ContentError with the file, the entry, and the lines that no longer match the reference solution
  */
 export function readPatchedSolutions(
   exercise: ExerciseId,
@@ -34,7 +35,7 @@ export function readPatchedSolutions(
     .map((block) => {
       const [name, second = '', ...lines] = block.trimEnd().split('\n');
       const fail = (problem: string): never => {
-        throw new Error(`${path}, ## ${name}: ${problem}`);
+        throw new ContentError(`${path}, ## ${name}: ${problem}`);
       };
       if (!second.startsWith(`${label}: `)) return fail(`its second line must begin with “${label}: ”.`);
       const note = second.slice(label.length + 2);

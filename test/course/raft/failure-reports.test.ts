@@ -11,6 +11,7 @@ import { readBuggySolutions } from '../../../src/grading/cli/solution-patches.ts
 import { maxClusterTestEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 import { withLaterStages } from '../../../src/systems/harness/raft/staged-server.ts';
 import type { Handlers } from '../../../src/systems/raft/staged-server/index.ts';
+import { sampleOf } from '../cached.ts';
 import { evaluateSolution } from '../simulate-solution.ts';
 
 /** These bugs violate no invariant under the tested seeds. Other tests of their exercises catch them. */
@@ -97,7 +98,7 @@ const load = async ({ text, handlers }: (typeof bugs)[number]): Promise<AnyServe
   withLaterStages((await evaluateSolution(text))[handlers] as Handlers);
 
 describe('the failure report for the bug', () => {
-  it.each(bugs)('$name is produced within the step limits', async (bug) => {
+  it.each(sampleOf(bugs))('$name is produced within the step limits', async (bug) => {
     const { told } = firstFailure(await load(bug));
     expect(told.story).toMatch(
       /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
@@ -106,7 +107,7 @@ describe('the failure report for the bug', () => {
     expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
   });
 
-  it.each(bugs.slice(0, 3))('$name is deterministic', async (bug) => {
+  it.each(sampleOf(bugs.slice(0, 3)))('$name is deterministic', async (bug) => {
     const { told, again } = firstFailure(await load(bug));
     expect(again()).toEqual(told);
   });

@@ -1,0 +1,78 @@
+/** Finds an author's mistakes in the exercises, so that a command can report them and continue with the others. */
+import { existsSync } from 'node:fs';
+import { ContentError } from '../../lib/node/content-error.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
+import type { ExerciseId } from '../verdict/verdict.ts';
+import {
+  exerciseFilePaths,
+  exerciseFolders,
+  exerciseIds,
+  isUntouchedStub,
+  lessonsOfExercises,
+  readReferenceSolution,
+  readStub,
+  readTests,
+  transitiveExerciseDependencies,
+} from './catalogue.ts';
+import { parseSource } from './parse-tests.ts';
+import { readBuggySolutions, readVariants } from './solution-patches.ts';
+
+/**
+ * A message for each folder in `test/exercises` that can't be graded. It names the file, and says what to do.
+ *
+ * @param thorough whether to check the files that only grading reads even if the exercise isn't started. That takes a second.
+ */
+export function findBrokenExercises(
+  root: string,
+  { thorough = false } = {},
+): ReadonlyMap<ExerciseId, string> {
+  const broken = new Map<ExerciseId, string>();
+  for (const id of exerciseFolders(root)) {
+    try {
+      if (thorough || !isUntouchedStub(id, root)) checkExercise(id, root);
+      else checkSuite(id, root);
+    } catch (error) {
+      if (!(error instanceof ContentError)) throw error;
+      broken.set(id, error.message);
+    }
+  }
+  return broken;
+}
+
+/** A message for each exercise that no lesson contains. The terminal can grade it, but it has no page. */
+export function describeExercisesWithoutLesson(root: string): string[] {
+  const lessons = lessonsOfExercises(root);
+  return exerciseIds(root)
+    .filter((id) => !lessons.has(id))
+    .map(
+      (id) =>
+        `test/exercises/${id} isn’t in any lesson, so it has no page. Write <Exercise id="${id}" /> in a lesson, and run npm run reset -- ${id}`,
+    );
+}
+
+/** @throws ContentError for the first mistake in any of the exercise's files */
+export function checkExercise(id: ExerciseId, root: string): void {
+  checkSuite(id, root);
+  const file = `test/exercises/${id}/${referenceSolutionFile(id)}`;
+  const solution = readReferenceSolution(id, root);
+  if (!isScenarioExercise(id)) parseSource(solution, file);
+  if (!solution.includes('BEGIN SOLUTION'))
+    throw new ContentError(
+      `${file} leaves nothing to do. Put the learner’s part between the lines “// BEGIN SOLUTION: what to do” and “// END SOLUTION”.`,
+    );
+  for (const each of [id, ...transitiveExerciseDependencies(id, root)]) readStub(each, root);
+  readBuggySolutions(id, root);
+  readVariants(id, root);
+}
+
+function checkSuite(id: ExerciseId, root: string): void {
+  const { suite } = exerciseFilePaths(id, root);
+  const fail = (problem: string) => {
+    throw new ContentError(`test/exercises/${id}/suite.test.ts ${problem}`);
+  };
+  if (!existsSync(suite)) fail('is missing. Write the exercise’s tests there, or delete its folder.');
+  if (readTests(id, root).length === 0) fail('has no tests. Add one with `it`.');
+  if (!readText(suite).replaceAll('"', "'").includes(`'#exercise/${id}'`))
+    fail(`doesn’t test the learner’s code. Import it from '#exercise/${id}'.`);
+}

@@ -1,0 +1,146 @@
+/** Parses and validates what authors write about their content: `about.json` and a page's front matter. */
+import { load } from 'js-yaml';
+import * as v from 'valibot';
+import { ContentError } from '../../lib/node/content-error.ts';
+import { courseModules } from '../compiler/course-modules.ts';
+
+// Each message completes the sentence “"field" must be …”.
+const text = v.pipe(v.string('text'), v.regex(/\S/, 'text that isn’t empty'));
+const texts = v.array(text, 'a list, such as ["one", "two"]');
+const flag = v.boolean('true or false');
+
+const aboutSchema = v.partial(
+  v.strictObject({
+    /** By default, the exercise's name in words. */
+    title: text,
+    /** By default, the first paragraph of the task. */
+    summary: text,
+    /** How long it takes a developer who is new to the subject. */
+    minutes: v.pipe(v.number('a number, such as 15'), v.minValue(1, 'at least 1')),
+    /** A sample call that the page offers to run against the solution. */
+    try: text,
+    /** The course modules that a solution can import. */
+    imports: v.array(v.picklist(courseModules, `one of ${courseModules.join(', ')}`), 'a list of modules'),
+    /** The exercises whose solutions it can import. */
+    dependencies: v.array(text, 'a list of exercises, such as ["raft/request-vote"]'),
+    /** The entry of `mistakes.diff` that the starter code contains, for the learner to fix. */
+    start: text,
+    /** Whether an unsolved dependency falls back to its reference solution. */
+    fallsBackToReference: flag,
+    /** Whether the page shows the simulation only after the learner asks for it. By default it runs immediately. */
+    runsOnRequest: flag,
+    /** Marks one of the course's own exercises. See test/course/house-style.ts. */
+    houseStyle: flag,
+  }),
+);
+
+/** A live example's task: change one line. It's complete when a run prints a certain line. */
+const taskSchema = v.strictObject(
+  {
+    /** The name of the file, without a folder. */
+    file: text,
+    /** The line to change, or a part of it. It must occur once. */
+    change: text,
+    goal: text,
+    /**
+     * A prefix of the output line that completes the task. Keep it short, because a learner's saved files can
+     * print an earlier version's wording.
+     */
+    prints: text,
+    /** A correct replacement for `change`. */
+    answer: text,
+    /** Replacements that must not complete the task. */
+    wrong: texts,
+  },
+  'a group of fields',
+);
+
+const frontMatterSchema = v.partial(
+  v.strictObject({
+    title: text,
+    description: text,
+    /** The standard terms for the lesson's subject, separated by commas. Used by the search and the checks. */
+    term: text,
+    /** Additional search terms. */
+    keywords: texts,
+    task: taskSchema,
+    /** Marks one of the course's own pages. See test/course/house-style.ts. */
+    houseStyle: flag,
+    // Docusaurus reads and validates these. Its `id`, `slug` and `draft` would break the links that we derive from a path.
+    sidebar_label: v.unknown(),
+    sidebar_position: v.unknown(),
+    pagination_prev: v.unknown(),
+    pagination_next: v.unknown(),
+    hide_table_of_contents: v.unknown(),
+    toc_max_heading_level: v.unknown(),
+    image: v.unknown(),
+    tags: v.unknown(),
+  }),
+);
+
+/** The content of an exercise's `about.json`. */
+export type AboutFile = v.InferOutput<typeof aboutSchema>;
+export type LiveExampleTask = Omit<v.InferOutput<typeof taskSchema>, 'answer' | 'wrong'>;
+/** A page's YAML front matter. */
+export type FrontMatter = v.InferOutput<typeof frontMatterSchema> & { readonly title: string };
+
+/** @throws ContentError with the file and the field */
+export function parseAboutFile(json: string, file: string): AboutFile {
+  let value: unknown;
+  try {
+    value = JSON.parse(json.replace(/^\uFEFF/, ''));
+  } catch (error) {
+    throw new ContentError(
+      `${file} isn’t valid JSON: ${(error as Error).message}. Check its quotes and commas.`,
+    );
+  }
+  return validate(aboutSchema, value, file);
+}
+
+/**
+ * The title is the `title` field, or else the `# heading` with which the page begins.
+ *
+ * @throws ContentError with the file and the field
+ */
+export function parseFrontMatter(page: string, file: string): FrontMatter {
+  const [, yaml = '', heading] = /^\uFEFF?(?:---\n([\s\S]*?)^--- *$)?\s*(?:# (.+))?/m.exec(page)!;
+  let value: unknown;
+  try {
+    value = load(yaml) ?? {};
+  } catch (error) {
+    const { reason, mark } = error as { reason: string; mark: { line: number } };
+    throw new ContentError(
+      `${file}:${mark.line + 2}: the front matter isn’t valid YAML: ${reason}. Put text that contains a colon in quotes.`,
+    );
+  }
+  const { title = heading?.trim(), ...fields } = validate(frontMatterSchema, value, file);
+  if (title === undefined)
+    throw new ContentError(`${file}: "title" is missing. Begin the file with:\n---\ntitle: Your title\n---`);
+  if (fields.sidebar_position !== undefined && /^docs\/\d/.test(file))
+    throw new ContentError(
+      `${file}: "sidebar_position" would change only the sidebar. Remove it, and begin the page’s name with a number, such as 03-.`,
+    );
+  return { title, ...fields };
+}
+
+function validate<Schema extends typeof aboutSchema | typeof frontMatterSchema>(
+  schema: Schema,
+  value: unknown,
+  file: string,
+): v.InferOutput<Schema> {
+  const known = Object.keys(schema.entries).join(', ');
+  if (typeof value !== 'object' || value === null || Array.isArray(value))
+    throw new ContentError(`${file}: the metadata must be a group of fields. The fields are: ${known}.`);
+  const { success, output, issues } = v.safeParse(schema, value);
+  if (success) return output;
+  const problems = issues.map((issue) => {
+    const field = `"${v.getDotPath(issue)}"`;
+    if (issue.expected === 'never') {
+      const fields = issue.path!.length > 1 ? Object.keys(taskSchema.entries).join(', ') : known;
+      return `there is no field ${field}. Remove it, or use one of: ${fields}.`;
+    }
+    if (issue.input === undefined) return `${field} is missing. Add it.`;
+    return `${field} must be ${issue.message}, not ${JSON.stringify(issue.input)}.`;
+  });
+  throw new ContentError(problems.map((problem) => `${file}: ${problem}`).join('\n'));
+}

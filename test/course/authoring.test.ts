@@ -1,0 +1,177 @@
+/** Adds pages and exercises to a tiny course, as a company would. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { grade } from '../../scripts/grade.ts';
+import { createExercise, createLesson } from '../../src/features/cli/create-content.ts';
+import { exportProgressFromDisk } from '../../src/features/cli/disk-progress.ts';
+import { replaceFilesAtomically } from '../../src/features/cli/replace-files-atomically.ts';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
+import {
+  filesUnder,
+  isChapterLesson,
+  lessonFiles,
+  readCatalogue,
+  readFrontMatter,
+  readReferenceSolution,
+  readStub,
+} from '../../src/grading/cli/catalogue.ts';
+import {
+  describeExercisesWithoutLesson,
+  findBrokenExercises,
+} from '../../src/grading/cli/exercise-problems.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+
+let root: string;
+const write = (path: string, text: string) => replaceFilesAtomically([{ path: `${root}/${path}`, text }]);
+const read = (path: string) => readText(`${root}/${path}`);
+const page = (title: string, body = '') => `---\ntitle: ${title}\n---\n${body}`;
+const lesson = 'docs/03-raft/01-basics/index.mdx';
+
+beforeEach(() => {
+  root = mkdtempSync(`${tmpdir()}/lockstep-authoring-`);
+  write('docs/03-raft/index.mdx', page('Raft'));
+  write(lesson, page('Basics', '\nText.\n\n<Recap>\n\n- One.\n\n</Recap>\n'));
+  return () => rmSync(root, { recursive: true });
+});
+
+describe('a page', () => {
+  it('can be a file or a folder, with or without a number', () => {
+    const names = [
+      'a.md',
+      'b/index.mdx',
+      '10-c.mdx',
+      '2-d/README.md',
+      'e/e.md',
+      '_part.mdx',
+      '_x/y.md',
+      'f.ts',
+    ];
+    for (const name of names) write(`docs/03-raft/${name}`, page('Ours'));
+    expect(lessonFiles(root).filter(isChapterLesson).map(lessonPath)).toEqual(
+      ['basics', 'd', 'c', 'a', 'b', 'e'].map((name) => `/raft/${name}/`),
+    );
+  });
+
+  it.each([
+    '# Our ledger\n\nText.\n',
+    '---\nterm: ledger\n---\n\n# Our ledger\n',
+    '---\ntitle: Our ledger\n---',
+  ])('has its title in %j', (text) => {
+    write(lesson, text);
+    expect(readFrontMatter(`${root}/${lesson}`).title).toBe('Our ledger');
+  });
+
+  it.each([
+    ['Only text.\n', ': "title" is missing'],
+    [page('2024'), ': "title" must be text, not 2024.'],
+    [page('Raft: the basics'), ':2: the front matter isn’t valid YAML'],
+    [page('A\nkeywords: raft'), ': "keywords" must be a list'],
+    [page('A\nslug: /b'), ': there is no field "slug"'],
+    [page('A\ntask:\n  file: a.ts'), ': "task.change" is missing'],
+    [page('A\nsidebar_position: 2'), ': "sidebar_position" would change only the sidebar'],
+  ])('is rejected for %j', (text, message) => {
+    write(lesson, text);
+    expect(() => readFrontMatter(`${root}/${lesson}`)).toThrow(lesson + message);
+  });
+});
+
+describe('npm run new', () => {
+  it('adds a lesson to the end of its chapter', () => {
+    expect(createLesson('raft/our-cluster', root)).toBe('docs/03-raft/02-our-cluster/index.mdx');
+    expect(readFrontMatter(`${root}/${lessonFiles(root).at(-1)}`).title).toBe('Our cluster');
+  });
+
+  it('creates an exercise and its lesson, whose solution passes and whose stub doesn’t', async () => {
+    const { id } = createExercise('03-raft/our-rule', root);
+    expect(readCatalogue(root)[0]!.exercises).toMatchObject([
+      {
+        id: 'raft/our-rule',
+        title: 'Our rule',
+        summary: 'Write `deposit`, which returns the balance after a deposit, in cents.',
+        lesson: 'docs/03-raft/02-our-rule/index.mdx',
+      },
+    ]);
+    expect(read(`exercises/${id}.ts`)).toBe(readStub(id, root));
+    const texts = [readStub(id, root), readReferenceSolution(id, root)];
+    const graded = await gradeSubmissions(
+      texts.map((text) => ({ exercise: id, text })),
+      root,
+    );
+    expect(graded.map(({ verdict }) => verdict.outcome)).toEqual(['not-started', 'solved']);
+    expect(graded.flatMap(({ verdict }) => verdict.typeWarnings ?? [])).toEqual([]);
+  });
+
+  it('adds the tag to a named lesson, before its recap', () => {
+    expect(createExercise('raft/our-rule', root, 'basics').changed).toBe(lesson);
+    expect(read(lesson)).toContain('Text.\n\n<Exercise id="raft/our-rule" />\n\n<Recap>\n\n- One.');
+  });
+
+  it.each([
+    [() => createLesson('raft/basics', root), `${lesson} already exists`],
+    [() => createExercise('raft/mine', root), 'exercises/raft/mine.ts already exists'],
+    [() => createExercise('raft/ours', root, 'missing'), 'has no lesson “missing”. Choose one of: basics.'],
+    [() => createExercise('paxos/ours', root), 'There is no chapter “paxos”. Choose one of: raft.'],
+    [() => createExercise('raft/../ours', root), 'isn’t a valid name'],
+    [() => createLesson('raft/Our Page', root), 'isn’t a valid name'],
+    [() => createLesson('ours', root), 'isn’t a valid name'],
+  ])('changes nothing, and says why (%#)', (create, message) => {
+    write('exercises/raft/mine.ts', '// My code\n');
+    const files = () => filesUnder(root, '').map((path) => [path, path.includes('.') && read(path)]);
+    const before = files();
+    expect(create).toThrow(message);
+    expect(files()).toEqual(before);
+  });
+});
+
+describe('a mistake in an exercise', () => {
+  const folder = 'test/exercises/raft/bad';
+  beforeEach(() => void createExercise('raft/bad', root));
+
+  it.each([
+    ['about.json', '{ "title": "A", }', 'isn’t valid JSON'],
+    ['about.json', 'null', 'must be a group of fields'],
+    ['about.json', '{ "hints": {} }', 'there is no field "hints"'],
+    ['about.json', '{ "minutes": "5" }', '"minutes" must be a number, such as 15, not "5".'],
+    ['about.json', '{ "imports": ["lodash"] }', '"imports.0" must be one of #course/sim'],
+    ['about.json', '{ "dependencies": ["raft/gone"] }', '"dependencies" names raft/gone'],
+    ['about.json', '{ "start": "typo" }', 'isn’t in mistakes.diff'],
+    ['solution.ts', null, 'is missing'],
+    ['solution.ts', 'export const a = 1;\n', 'leaves nothing to do'],
+    ['solution.ts', '// BEGIN SOLUTION: a\n', 'Line 1: BEGIN SOLUTION is never closed'],
+    ['solution.ts', '// BEGIN SOLUTION: a\nexport const = ;\n// END SOLUTION\n', ':2: '],
+    ['suite.test.ts', null, 'is missing'],
+    ['suite.test.ts', '', 'has no tests'],
+    ['suite.test.ts', "it('a', { meta: { hint: 1 } }, () => {});", 'Write `hint` as a string'],
+    ['suite.test.ts', "import './solution.ts';\nit('a', () => {});", "Import it from '#exercise/raft/bad'"],
+    ['mistakes.diff', '## a\n+b\n', 'must begin with “caught by: ”'],
+  ])('is reported with its file: %s, %j', (file, text, message) => {
+    if (text === null) rmSync(`${root}/${folder}/${file}`);
+    else write(`${folder}/${file}`, text);
+    const problem = findBrokenExercises(root, { thorough: true }).get('raft/bad');
+    expect(problem).toContain(`${folder}/${file}`);
+    expect(problem).toContain(message);
+  });
+
+  it('can be a tag that is missing, or that is only quoted', () => {
+    write('docs/03-raft/02-bad/index.mdx', page('Bad', 'Write `<Exercise id="raft/bad" />`.'));
+    expect(describeExercisesWithoutLesson(root)).toEqual([
+      expect.stringContaining(`${folder} isn’t in any lesson`),
+    ]);
+  });
+
+  it('doesn’t stop the learner from grading the others, or from exporting their code', async () => {
+    const { id } = createExercise('raft/good', root);
+    write(`exercises/${id}.ts`, readReferenceSolution(id, root));
+    write('exercises/raft/bad.ts', '// My code\n');
+    write(`${folder}/about.json`, '{');
+    expect(await grade({}, root)).toMatchObject({
+      code: 0,
+      verdicts: [{ exercise: id, outcome: 'solved' }],
+      problems: [expect.stringContaining(`raft/bad can’t be graded. ${folder}/about.json`)],
+    });
+    expect((await grade({ strict: true }, root)).code).toBe(1);
+    expect(JSON.stringify(exportProgressFromDisk(root))).toContain('// My code');
+  });
+});

@@ -1,0 +1,30 @@
+/** What every page and exercise needs, including a company's. */
+import { expect, it } from 'vitest';
+import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
+import { lessonFiles, readFrontMatter } from '../../src/grading/cli/catalogue.ts';
+import {
+  describeExercisesWithoutLesson,
+  findBrokenExercises,
+} from '../../src/grading/cli/exercise-problems.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { otherContent } from './house-style.ts';
+
+const pages = lessonFiles(repoRoot);
+
+it.each(pages)('%s has valid front matter, and its own URL', (file) => {
+  expect(readFrontMatter(`${repoRoot}/${file}`).title).toBeTruthy();
+  const sharing = pages.filter((other) => lessonPath(other) === lessonPath(file));
+  expect(sharing, `These pages have the URL ${lessonPath(file)}. Rename one`).toEqual([file]);
+});
+
+it('every exercise has valid files, and is in a lesson', () => {
+  const problems = [
+    ...findBrokenExercises(repoRoot, { thorough: true }).values(),
+    ...describeExercisesWithoutLesson(repoRoot),
+  ];
+  expect(problems.length, problems.join('\n')).toBe(0);
+});
+
+it.runIf(process.env['LOCKSTEP_UPSTREAM'])('house style applies to all of the course’s own content', () => {
+  expect(otherContent, 'Set houseStyle to true in the front matter or about.json of these').toEqual([]);
+});

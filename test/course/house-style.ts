@@ -1,0 +1,36 @@
+/**
+ * Tells the course's own content from a company's. Ours has `houseStyle: true` in its front matter or `about.json`, and
+ * must follow STYLE.md and AUTHORING.md. Other content only has to work.
+ */
+import {
+  exerciseIds,
+  lessonFiles,
+  readExerciseMetadata,
+  readFrontMatter,
+} from '../../src/grading/cli/catalogue.ts';
+import { ContentError } from '../../src/lib/node/content-error.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+
+/** Invalid metadata fails content.test.ts, and shouldn't fail every test that imports this module. */
+function isMarked(read: () => { readonly houseStyle?: boolean }): boolean {
+  try {
+    return read().houseStyle === true;
+  } catch (error) {
+    if (error instanceof ContentError) return false;
+    throw error;
+  }
+}
+
+const [pages, exercises] = [lessonFiles(repoRoot), exerciseIds(repoRoot)];
+
+export const ownPages = pages.filter((file) => isMarked(() => readFrontMatter(`${repoRoot}/${file}`)));
+export const ownExercises = exercises.filter((id) => isMarked(() => readExerciseMetadata(id, repoRoot)));
+
+/** The pages and exercises that house style doesn't apply to. */
+export const otherContent = [
+  ...pages.filter((file) => !ownPages.includes(file)),
+  ...exercises.filter((id) => !ownExercises.includes(id)),
+];
+
+/** Whether a test can rely on the course's exact content, such as which page a search finds first. */
+export const isUnadapted = otherContent.length === 0;
