@@ -30,13 +30,13 @@ export interface Demo {
 
 /** Replaces the legend's general wording with what the marks mean in one demo. */
 export interface DemoLegendLabels {
-  /** Pale, dashed bands (`isUnsure`). By default "pending". */
+  /** Dashed bands (`isUnsure`). By default "pending". */
   readonly pending?: string;
   /** A check mark (`isNewlyDurable`). By default "committed". */
   readonly safe?: string;
-  /** A dotted outline (`downtime`). By default "down", or "paused" if the lane says so. */
+  /** A gray period (`downtime`). By default "down", or "paused" if the lane says so. */
   readonly off?: string;
-  /** Arrows. By default "message". */
+  /** Arrows. By default, they aren't in the legend. */
   readonly message?: string;
 }
 
@@ -67,7 +67,7 @@ export interface PredictionPrompt {
   /** Stored in the learner's progress, so it never changes. */
   readonly id: string;
   readonly question: string;
-  /** The run is paused at this time until the reader answers. */
+  /** The run is paused at this time until the reader answers: after the fault, and just before the outcome. */
   readonly at: Time;
   readonly answers: readonly PredictionOption[];
 }

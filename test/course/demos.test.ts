@@ -111,10 +111,8 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
     }
   });
 
-  it('has a title, and a name in the legend for each level', () => {
+  it('has a title', () => {
     expect(demo.title).toBeTruthy();
-    for (const { name, level } of firstRun(start).draw().lanes)
-      if (level) expect(level.name, `the level of ${name}`).toBeTruthy();
   });
 
   it.each([356, 756])('has room for every label, %i px wide', (width) => {
@@ -130,6 +128,8 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
           truncateLanes(part, now),
           geometryOf(part, visibleTimeRange(time, now), width),
           now,
+          undefined,
+          demo.legend?.off,
         );
         expect(footnotes, 'These labels have no room. Shorten them').toEqual([]);
         const misplaced = labels.filter(

@@ -74,12 +74,9 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   }
   if (choice) await button(view, choice.actions[0]).click();
   await expectText(demo.play({ at: fault?.start ?? 0, isFixed: false, seed: 0 }).headline);
-  if (demo.seedVariation !== undefined) {
-    await expectText('Select a square to see that run.');
-    const otherRuns = view.getByRole('slider', { name: 'other runs fail' });
-    await otherRuns.press('ArrowRight');
-    await button(view, 'Back to the first run').press('Enter');
-    await expect(otherRuns).toBeFocused();
+  if (fault) {
+    await expect(button(view, 'Apply the fix')).toHaveCount(0);
+    await expect(view).not.toContainText('100 other runs');
   }
 
   const figureOffset = () =>
@@ -114,6 +111,13 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
       return seen;
     }, faultHandlePositions(demo).length);
     expect(positions).toEqual(faultHandlePositions(demo).map((value) => ({ value, offset: initialOffset })));
+  }
+  if (demo.seedVariation !== undefined) {
+    await expectText('Select a square to see that run.');
+    const otherRuns = view.getByRole('slider', { name: 'other runs fail' });
+    await otherRuns.press('ArrowRight');
+    await button(view, 'Back to the first run').press('Enter');
+    await expect(otherRuns).toBeFocused();
   }
   if (demo.precomputed.code !== '') {
     await button(view, 'Apply the fix').click();

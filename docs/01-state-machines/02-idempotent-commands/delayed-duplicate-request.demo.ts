@@ -92,7 +92,7 @@ function lanesOf(history: readonly BankStep[]): Lanes {
   ];
   /** One band for each change of the value. */
   const bands = (
-    bandOf: (history: BankStep) => Pick<LaneStateBand, 'words' | 'hue'>,
+    bandOf: (history: BankStep) => Pick<LaneStateBand, 'words' | 'tone'>,
   ): readonly LaneStateBand[] =>
     all
       .filter(
@@ -117,9 +117,7 @@ function lanesOf(history: readonly BankStep[]): Lanes {
         bands: inputs.map(({ from, to, says }): LaneStateBand => ({
           from,
           to,
-          ...(says === 'salary'
-            ? { words: 'salary', hue: 'soft' }
-            : { words: 'payment 7', hue: 3 }),
+          ...(says === 'salary' ? { words: 'salary' } : { words: 'payment 7' }),
         })),
       },
       {
@@ -130,28 +128,28 @@ function lanesOf(history: readonly BankStep[]): Lanes {
             from,
             to,
             words: says,
-            hue: says === 'Done' ? 'wrong' : 3,
+            tone: says === 'Done' ? 'wrong' : undefined,
           })),
       },
       {
         name: 'Ana’s balance',
-        bands: bands(({ balance }) => ({ words: `€${balance}`, hue: 1 })),
+        bands: bands(({ balance }) => ({ words: `€${balance}` })),
       },
       {
         name: 'Paid IDs',
         bands: bands(({ isPaid }) => ({
           words: isPaid ? '7' : 'none',
-          hue: isPaid ? 2 : 'soft',
+          tone: isPaid ? 'filled' : undefined,
         })),
       },
       {
         name: 'Paid to Ben',
         bands: bands(({ at, isPaid }) =>
           at === startAt
-            ? { words: '€0', hue: 'soft' }
+            ? { words: '€0' }
             : {
                 words: isPaid ? '€100 in total' : '€50 cash',
-                hue: isPaid ? 'wrong' : 'good',
+                tone: isPaid ? 'wrong' : 'good',
               },
         ),
       },

@@ -1,8 +1,4 @@
-import type {
-  LaneStateBand,
-  Hue,
-  Lanes,
-} from '../../../src/figures/lanes/lanes.ts';
+import type { LaneStateBand, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -139,13 +135,6 @@ interface StateAfterCommand {
   readonly stateB: string;
 }
 
-const hues: Readonly<Record<string, Hue>> = {
-  ordered: 'soft',
-  paid: 1,
-  packed: 2,
-  shipped: 3,
-};
-
 function lanesOf(
   history: readonly StateAfterCommand[],
   isStopped: boolean,
@@ -161,7 +150,6 @@ function lanesOf(
       from: each.at,
       to: changes[index + 1]?.at ?? end,
       words: stateIn(each),
-      hue: hues[stateIn(each)]!,
     }));
   };
   const commands = history
@@ -170,16 +158,15 @@ function lanesOf(
       from: at,
       to: history[index + 2]?.at ?? at + 3,
       words: name,
-      hue: 'soft',
     }));
   const check: LaneStateBand = isStopped
     ? {
         from: history.at(-1)!.at,
         to: end,
         words: 'diverged: halt',
-        hue: 'good',
+        tone: 'good',
       }
-    : { from: midnight, to: end, words: 'equal', hue: 'soft' };
+    : { from: midnight, to: end, words: 'equal' };
   return {
     messages: [],
     lanes: [

@@ -134,7 +134,7 @@ function lanesOf(
           from: at,
           to: Math.min(at + 7, requests[index + 1]?.at ?? end),
           words,
-          hue: who === 'Ana' ? 1 : 3,
+          tone: who === 'Ana' ? undefined : 'filled',
         })),
       },
       {
@@ -143,9 +143,13 @@ function lanesOf(
         bands: history.flatMap(({ at, hold }, index): LaneStateBand[] => {
           const to = Math.min(hold?.until ?? at, history[index + 1]?.at ?? end);
           if (!hold || at >= to) return [];
-          const hue =
-            isLost && at >= restart ? 'wrong' : hold.who === 'Ana' ? 1 : 3;
-          return [{ from: at, to, words: `held for ${hold.who}`, hue }];
+          const tone =
+            isLost && at >= restart
+              ? 'wrong'
+              : hold.who === 'Ana'
+                ? undefined
+                : 'filled';
+          return [{ from: at, to, words: `held for ${hold.who}`, tone }];
         }),
       },
     ],

@@ -121,7 +121,7 @@ function lanesOf(
           from: at,
           to: changes[change + 1] ?? until,
           words: isWrong ? `€${balance}, corrupted` : `€${balance}`,
-          hue: isWrong ? 'wrong' : position === 0 ? 'soft' : position,
+          tone: isWrong ? 'wrong' : position % 2 ? 'filled' : undefined,
         };
       }),
     };
@@ -133,7 +133,7 @@ function lanesOf(
     lanes: [
       {
         name: 'Monitor',
-        bands: [{ from: comparedAt, to: end, words: says, hue: 'soft' }],
+        bands: [{ from: comparedAt, to: end, words: says }],
       },
       ...replicas.map(laneOf),
     ],

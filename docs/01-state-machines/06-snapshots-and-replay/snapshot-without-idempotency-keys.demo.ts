@@ -118,7 +118,7 @@ function lanesOf(
   restart: Time,
 ): Lanes {
   const bands = (
-    bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'hue'>,
+    bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'tone'>,
   ) =>
     payments.map(({ at }, index): LaneStateBand => ({
       from: at,
@@ -139,7 +139,7 @@ function lanesOf(
             payments.findIndex((payment) => payment.id === id) < index;
           return {
             words: isRetry ? `${amount} retry` : amount,
-            hue: id === 2 ? 3 : 'soft',
+            tone: id === 2 ? 'filled' : undefined,
           };
         }),
       },
@@ -148,7 +148,7 @@ function lanesOf(
         ...(index === 2 && { downtime: off }),
         bands: bands((index) => ({
           words: `€${balances[index]}`,
-          hue: balances[index] === expected[index] ? 1 : 'wrong',
+          tone: balances[index] === expected[index] ? undefined : 'wrong',
         })),
       })),
     ],

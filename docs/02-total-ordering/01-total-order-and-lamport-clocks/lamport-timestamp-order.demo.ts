@@ -1,5 +1,5 @@
 import type {
-  LaneStateBand,
+  LaneCell,
   Lane,
   Lanes,
   LaneMessage,
@@ -15,9 +15,9 @@ import {
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './lamport-timestamp-order.demo.json' with { type: 'json' };
 
-const end = 7_000;
+const [startAt, end] = [500, 6_750];
 const atms = ['ATM 1', 'ATM 2'] as const;
-const replicas = ['replica 1', 'replica 2'] as const;
+const replicas = ['Replica 1', 'Replica 2'] as const;
 const [depositedAt, withdrawnAt, heartbeatAt] = [1_000, 2_500, 5_000];
 /** The latency of a message that isn't delayed, in ms. */
 const normalLatency = 200;
@@ -34,15 +34,12 @@ interface Delivery {
 export default {
   title: 'Applying commands in timestamp order',
   description:
-    'Ana deposits €100 at ATM 1 (Lamport timestamp 1), then withdraws €80 at ATM 2 (timestamp 3). Each replica applies the lowest timestamp that it has received. The ATM rows show their logical clocks, which the gray messages advance.',
-  time: [0, end],
+    'Ana deposits €100 at ATM 1 (Lamport timestamp 1), then withdraws €80 at ATM 2 (timestamp 3). Each replica applies the lowest timestamp that it has received.',
+  time: [startAt, end],
   timeOf: (at) => `${at / 1_000} s`,
-  legend: {
-    pending: 'holding a command',
-    message: 'message (t is its timestamp)',
-  },
+  legend: { pending: 'holding a command' },
   fault: {
-    label: 'Deposit reaches replica 2',
+    label: 'Deposit arrives',
     instruction:
       'Drag the handle to change when the deposit arrives, until both replicas agree.',
     sign: 'event',
@@ -161,103 +158,60 @@ function lanesOf(
   states: readonly (readonly ReplicaState[])[],
   isFixed: boolean,
 ): Lanes {
-  const laneOf = (index: number): Lane => ({
-    name: replicas[index]!,
-    bands: bands(
-      [
-        { at: 0, balance: 0, isRejected: false, isWaiting: false },
-        ...states[index]!,
-      ],
-      bandOf,
-    ),
-  });
-  const atm = (
-    index: number,
-    numbers: readonly (readonly [at: Time, number: number])[],
-  ): Lane => ({
-    name: atms[index]!,
-    bands: bands(
-      numbers.map(([at, number]) => ({ at, number })),
-      ({ number }) => ({ words: `clock ${number}`, hue: 'soft' }),
-    ),
-  });
-  const deliveries = sent.flatMap((deliveries, index) =>
+  const laneOf = (index: number): Lane => {
+    const changes = [
+      { at: startAt, balance: 0, isRejected: false, isWaiting: false },
+      ...states[index]!,
+    ]
+      .map((state) => ({ from: state.at, ...cellOf(state, states[index]!) }))
+      .filter(({ words }, nth, all) => words !== all[nth - 1]?.words);
+    return {
+      name: replicas[index]!,
+      bands: changes
+        .map((band, nth) => ({ ...band, to: changes[nth + 1]?.from ?? end }))
+        .filter(({ from, to }) => from < to),
+    };
+  };
+  const commands = sent[0]!
+    .filter(({ euros }) => euros !== 0)
+    .map(({ stamp, euros, sentAt }) => ({
+      from: sentAt,
+      to: euros > 0 ? withdrawnAt : heartbeatAt,
+      words: `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}, timestamp ${stamp.time}`,
+    }));
+  const messages = sent.flatMap((deliveries, index) =>
     deliveries
-      .filter(({ euros }) => euros !== 0 || isFixed)
-      .map(({ stamp, euros, sentAt, at }): LaneMessage => ({
-        from: stamp.process,
+      // The last heartbeat to arrive is the one that makes both commands stable.
+      .filter(
+        ({ euros }, nth) =>
+          euros !== 0 || (isFixed && nth === deliveries.length - 1),
+      )
+      .map(({ euros, sentAt, at }): LaneMessage => ({
+        from: 'ATMs',
         to: replicas[index]!,
         at: [sentAt, at],
         words:
-          euros === 0 ? `t=${stamp.time}` : `${signed(euros)}, t=${stamp.time}`,
-        hue: euros === 0 ? 'soft' : euros > 0 ? 1 : 3,
+          euros === 0 ? 'heartbeats' : euros > 0 ? 'deposit' : 'withdrawal',
       })),
   );
-  const betweenAtms: readonly LaneMessage[] = [
-    {
-      from: atms[0],
-      to: atms[1],
-      at: [depositedAt, depositedAt + normalLatency],
-      words: 't=1',
-    },
-    {
-      from: atms[1],
-      to: atms[0],
-      at: [withdrawnAt, withdrawnAt + normalLatency],
-      words: '',
-    },
-  ];
   return {
-    lanes: [
-      laneOf(0),
-      atm(0, [
-        [0, 0],
-        [depositedAt, 1],
-        [withdrawnAt + normalLatency, 4],
-        [heartbeatAt, 5],
-      ]),
-      atm(1, [
-        [0, 0],
-        [depositedAt + normalLatency, 2],
-        [withdrawnAt, 3],
-        [heartbeatAt, 4],
-      ]),
-      laneOf(1),
-    ],
-    messages: [...deliveries, ...betweenAtms],
+    lanes: [laneOf(0), { name: 'ATMs', bands: commands }, laneOf(1)],
+    messages,
   };
 }
 
-/** One band per change, merging consecutive changes with the same label. */
-function bands<Change extends { readonly at: Time }>(
-  changes: readonly Change[],
-  styleOf: (change: Change) => Omit<LaneStateBand, 'from' | 'to'>,
-): readonly LaneStateBand[] {
-  return changes
-    .filter(
-      (each, index) =>
-        index === 0 ||
-        styleOf(each).words !== styleOf(changes[index - 1]!).words,
-    )
-    .map((each, index, all) => ({
-      from: each.at,
-      to: all[index + 1]?.at ?? end,
-      ...styleOf(each),
-    }));
+/** @param history all states of the same replica */
+function cellOf(
+  { at, balance, isRejected, isWaiting }: ReplicaState,
+  history: readonly ReplicaState[],
+): LaneCell {
+  if (isRejected) return { words: 'rejects −€80', tone: 'wrong' };
+  if (isWaiting) return { words: `€${balance}, waiting`, isUnsure: true };
+  const hasRejected = history.some(
+    (state) => state.isRejected && state.at < at,
+  );
+  return {
+    words: `€${balance}`,
+    tone: hasRejected ? 'wrong' : balance === 20 ? 'good' : undefined,
+  };
 }
-
-const bandOf = ({
-  balance,
-  isRejected,
-  isWaiting,
-}: ReplicaState): Omit<LaneStateBand, 'from' | 'to'> =>
-  isRejected
-    ? { words: '−80 rejected', hue: 'wrong' }
-    : isWaiting
-      ? { words: `€${balance}, waiting`, hue: 'soft', isUnsure: true }
-      : {
-          words: `€${balance}`,
-          hue: balance === 0 ? 'soft' : balance === 20 ? 'good' : 1,
-        };
-
-const signed = (euros: number) => (euros < 0 ? `−${-euros}` : `+${euros}`);

@@ -120,7 +120,7 @@ export default {
         lanesFromTrace(trace, {
           names: { atm: 'ATM', b1: 'b1', b2: 'b2', b3: 'b3' },
           time: [startAt, end],
-          messageLabels: { fetched: '' },
+          roles: 'bands',
           cellOfReply: () => 'pays €80',
         }),
     };

@@ -11,6 +11,13 @@ import precomputed from './commit-without-quorum.demo.json' with { type: 'json' 
 const replicas = ['n1', 'n2', 'n3'];
 const [startAt, end] = [90, 255];
 const withdrawal = '−80';
+/** When the withdrawal reaches n1. */
+const arrivesAt = 120;
+
+const hasWithdrawal = (state: unknown) =>
+  (state as QuorumMemberState<unknown, string, unknown>).log.some(
+    ({ command }) => command === withdrawal,
+  );
 
 type Leader = Parameters<typeof quorumSolution.append>[0];
 
@@ -18,11 +25,10 @@ type Leader = Parameters<typeof quorumSolution.append>[0];
 export default {
   title: 'Responding before an entry is replicated',
   description:
-    'Three replicas keep a bank’s log, and n3 is down. The leader, n1, receives an €80 withdrawal from an ATM and is then destroyed. n3 restarts and takes over. Each replica’s row shows its log.',
+    'Three replicas keep a bank’s log, and n3 is down. The leader, n1, receives an €80 withdrawal from an ATM and is then destroyed. n3 restarts and takes over.',
   simplification:
     'Without the fix, the leader responds as soon as it has stored an entry itself. With it, the leader waits for a majority.',
   time: [startAt, end],
-  legend: { pending: 'not yet committed' },
   fault: {
     label: 'n1 crashes',
     instruction:
@@ -79,7 +85,7 @@ export default {
         at 10ms client payroll sends +100 to n1
         at 80ms crash n3
         latency ${seed === 0 ? '30ms' : '5ms to 100ms'} on n1 -> n2
-        at 110ms client atm sends ${withdrawal} to n1
+        at ${arrivesAt - 10}ms client atm sends ${withdrawal} to n1
         at ${at}ms crash n1
         cut n1 -> n2
         cut n1 -> n3
@@ -94,12 +100,7 @@ export default {
     const isPaid = trace.events.some(
       (event) => event.kind === 'return' && event.node === 'atm',
     );
-    const { log } = world.state('n3') as QuorumMemberState<
-      unknown,
-      string,
-      unknown
-    >;
-    const isStored = log.some(({ command }) => command === withdrawal);
+    const isStored = hasWithdrawal(world.state('n3'));
     return {
       isBroken: isPaid && !isStored,
       ...(isStored
@@ -120,12 +121,28 @@ export default {
         const drawn = lanesFromTrace(trace, {
           names: { atm: 'ATM', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
-          messageLabels: {
-            store: withdrawal,
-            promise: 'n2’s log',
-            position: 'response',
+          roles: 'bands',
+          labelMessage(message, { role, from, to, sentAt, changesLane }) {
+            if (role !== 'message')
+              return role === 'request' ? 'withdraw' : 'OK';
+            const { kind } = message as { readonly kind: string };
+            if (
+              kind === 'store' &&
+              from === 'n1' &&
+              to === 'n2' &&
+              sentAt === arrivesAt
+            )
+              return 'copy';
+            return kind === 'promise' && changesLane
+              ? { words: 'my log', isReply: true }
+              : undefined;
           },
-          cellOfReply: () => 'pays €80',
+          cellsOfState: (state) =>
+            hasWithdrawal(state) ? 'has the withdrawal' : '',
+          cellOfReply: () => ({
+            words: 'pays out €80',
+            tone: isStored ? 'good' : 'wrong',
+          }),
         });
         // The links are cut only to drop what n1 had in flight when it crashed, so they aren't drawn as a partition.
         return {

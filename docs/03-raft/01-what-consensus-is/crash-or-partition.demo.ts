@@ -8,7 +8,7 @@ import {
   startScenario,
   type Program,
 } from '../../../src/sim/index.ts';
-import type { SummaryCell } from '../../../src/sim/trace/node-summary.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './crash-or-partition.demo.json' with { type: 'json' };
 
@@ -31,6 +31,7 @@ export default {
   description:
     'Servers A and B sell seats for the same show. A’s heartbeats have stopped, and Tom asks B for seat C14. You are B, and you can’t tell which of these two scenarios you’re in.',
   time,
+  legend: { message: 'heartbeat', pending: 'waiting' },
   choice: {
     question: 'A isn’t responding. What should B do?',
     at: decideAt,
@@ -95,8 +96,6 @@ export default {
           lanesFromTrace(trace, {
             names: { A: 'A', B: 'B (you)' },
             time,
-            usesAllMessages: true,
-            hues: ['A', 'Mia', 'Tom'],
             cellsOfState: labelOf,
             labelMessage: (message) => (message === 'alive' ? '' : undefined),
           }),
@@ -179,12 +178,11 @@ const server = (
 };
 
 /** The sale that a server has made, or else what it knows about A. */
-const labelOf = (state: unknown): SummaryCell | string => {
+const labelOf = (state: unknown): LaneCell | string => {
   const { self, soldTo, votes, isAUp } = state as Server;
-  if (soldTo !== undefined) return { words: `sold to ${soldTo}`, hue: soldTo };
-  if (self === 'A') return { words: 'running', hue: 'A' };
+  if (soldTo !== undefined)
+    return { words: `sold to ${soldTo}`, tone: 'filled' };
+  if (self === 'A') return 'running';
   if (votes > 0) return { words: '1 of 3 votes', isUnsure: true };
-  return isAUp
-    ? { words: 'A is up', hue: 'A' }
-    : { words: 'no heartbeat', isUnsure: true };
+  return isAUp ? 'A is up' : { words: 'no heartbeat', isUnsure: true };
 };

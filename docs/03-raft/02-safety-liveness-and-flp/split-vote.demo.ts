@@ -1,14 +1,11 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  leaderBands,
-  sampleTimerRemaining,
-} from '../../../src/figures/lanes/election-timer-and-leader.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './split-vote.demo.json' with { type: 'json' };
 
-const time = [120, 700] as const;
+const time = [110, 500] as const;
 /** Without randomization, every election timer expires at this time. */
 const timeout = 200;
 
@@ -20,6 +17,7 @@ export default {
   description:
     'Three servers have no leader. When its election timer expires, a server votes for itself and requests the others’ votes. It needs two of the three to win.',
   time,
+  legend: { message: 'n2’s request for votes (the others’ aren’t drawn)' },
   fault: {
     label: 'n2 times out',
     instruction: 'Drag n2’s first timeout earlier, until n2 wins.',
@@ -68,37 +66,48 @@ export default {
         : isFixed
           ? 'Each timeout is now random, so sooner or later one request arrives before the other timers expire.'
           : `n2 times out ${timeout - at} ms before the others, and its request takes ${delay} ms.`,
-      draw: () => {
-        const { lanes, messages } = lanesFromTrace(trace, {
+      draw: () =>
+        lanesFromTrace(trace, {
           names: Object.fromEntries(system.nodes.map((name) => [name, name])),
           time,
-          messageLabels: {
-            voteGranted: 'yes',
-            voteDenied: 'no',
-            heartbeat: null,
-            ack: null,
-            nack: null,
-            entries: null,
+          roles: 'none',
+          cellsOfState: (state) => cellsOf(state as Server<unknown, unknown>),
+          // Only n2's first election is drawn in full.
+          labelMessage(message, { from, to }) {
+            const { kind, term, voteGranted } = message as {
+              kind: string;
+              term: number;
+              voteGranted?: boolean;
+            };
+            if (kind === 'RequestVote')
+              return from === 'n2' && term === 1 ? 'request' : undefined;
+            if (
+              kind !== 'RequestVoteReply' ||
+              !(voteGranted || (to === 'n2' && term === 1))
+            )
+              return undefined;
+            return { words: voteGranted ? 'yes' : 'no', isReply: true };
           },
-          cellsOfState: () => '',
-        });
-        return {
-          messages,
-          lanes: lanes.map((lane) => ({
-            ...lane,
-            bands: leaderBands(lane, time),
-            level: {
-              name: 'time left on the election timer',
-              hue: 1,
-              at: sampleTimerRemaining(
-                trace.events,
-                { node: lane.name, timer: 'election', maxMs: 300 },
-                time,
-              ),
-            },
-          })),
-        };
-      },
+        }),
     };
   },
 } satisfies Demo;
+
+/** A server's vote, and above it its role. */
+const cellsOf = ({
+  self,
+  role: { kind },
+  votedFor,
+  currentTerm,
+}: Server<unknown, unknown>): readonly LaneCell[] => [
+  {
+    words:
+      votedFor === null
+        ? 'no vote'
+        : `votes for ${votedFor === self ? 'itself' : votedFor}`,
+  },
+  {
+    words: currentTerm > 0 ? `${kind}, term ${currentTerm}` : kind,
+    tone: kind === 'pre-candidate' ? 'candidate' : kind,
+  },
+];

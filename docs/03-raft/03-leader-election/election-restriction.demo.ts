@@ -1,9 +1,4 @@
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  leaderBands,
-  sampleTimerRemaining,
-} from '../../../src/figures/lanes/election-timer-and-leader.ts';
 import {
   parseScenario,
   startScenario,
@@ -117,62 +112,19 @@ export default {
         : first === leader
           ? `${leader} times out first and wins, and it has the deposit.`
           : `${first} times out first but doesn’t get three votes. ${leader} wins, and it has the deposit.`,
-      draw: () => {
-        const { lanes, messages } = lanesFromTrace(trace, {
+      draw: () =>
+        lanesFromTrace(trace, {
           names: Object.fromEntries(servers.map((name) => [name, name])),
           time,
-          messageLabels: {
-            entries: '+€50',
-            voteGranted: '',
-            heartbeat: '',
-            ack: null,
-            nack: null,
-          },
-          cellsOfState: (state) => (hasDeposit(state as Member) ? '€50' : ''),
-        });
-        return { lanes: lanes.map((lane) => withTimer(lane)), messages };
-
-        function withTimer(lane: Lane): Lane {
-          const { name, bands } = lane;
-          const roles = leaderBands(lane, time).map((band) => ({
-            ...band,
-            layer: lower,
-          }));
-          const timerSamples = sampleTimerRemaining(
-            trace.events,
-            { node: name, timer: 'election', maxMs: 300 },
-            time,
-          );
-          return {
-            ...lane,
-            bands: [
-              ...bands.map((band) => ({
-                ...band,
-                hue: 'good' as const,
-                layer: upper,
-              })),
-              ...roles,
-            ],
-            level: {
-              name: 'time left on the election timer',
-              hue: 1,
-              at: timerSamples.map(([at, share]) => [
-                at,
-                share * (1 - 1 / upper.of),
-              ]),
-            },
-          };
-        }
-      },
+          roles: 'bands',
+          cellsOfState: (state) =>
+            hasDeposit(state as Member) ? 'has the deposit' : '',
+        }),
     };
   },
 } satisfies Demo;
 
 type Member = Server<unknown, unknown>;
-
-/** A lane shows the deposit on top, and below it the election timer or the server's term as leader. */
-const upper = { nth: 2, of: 3 };
-const lower = { nth: 0, of: 1.5 };
 
 const hasDeposit = ({ log }: Member): boolean =>
   log.entries.some(({ kind }) => kind === 'command');

@@ -1,4 +1,3 @@
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -18,7 +17,7 @@ import precomputed from './log-consistency-check.demo.json' with { type: 'json' 
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const healAt = 216;
-const time = [45, 290] as const;
+const time = [95, 370] as const;
 
 /** Without the term comparison of the consistency check, a follower appends an entry to a log that has diverged from the leader's. */
 export default {
@@ -86,30 +85,43 @@ export default {
           : 'The two logs are equal.',
       why:
         differs > 0
-          ? 'n4 sends Mia’s payment as entry 4. n1 has three entries, so it appends it.'
+          ? 'n4 sends Mia’s payment as entry 4. n1 only checks that it has three entries, so it appends it, and keeps its own entry 3.'
           : own === undefined
             ? 'n1 had no entry 3 of its own when the network recovered.'
             : own === sent
               ? 'Ben’s payment reached n4 before the partition.'
               : 'n1’s entry 3 isn’t from term 2, so n1 rejects the request. n4 retries with entries 3 and 4.',
-      draw: () => {
-        const { lanes, messages } = lanesFromTrace(world.trace(), {
+      draw: () =>
+        lanesFromTrace(world.trace(), {
           names: { n1: 'n1', n4: 'n4' },
           time,
-          messageLabels: {
-            entries: '',
-            RequestVote: null,
-            heartbeat: null,
-            voteGranted: null,
-            ack: null,
-            staleTerm: null,
-            nack: 'rejected',
+          roles: 'bands',
+          labelMessage(message, { sentAt, from }) {
+            const { entries, success } = message as {
+              entries?: readonly Entry<unknown>[];
+              success?: boolean;
+            };
+            if (success === false && from === 'n1' && sentAt > healAt)
+              return { words: 'rejected', isReply: true };
+            const names = entries?.map(nameOf) ?? [];
+            if (names.at(-1) !== 'Mia')
+              return names.at(-1) === 'Ben' && sentAt < 140
+                ? 'entry 3'
+                : undefined;
+            return names.length > 1
+              ? `last ${names.length} entries`
+              : 'append Mia';
           },
-          logs: true,
-          cellsOfState: (state) => (state as Member).log.entries.map(labelOf),
-        });
-        return { lanes: lanes.map(inTermColors), messages };
-      },
+          // Only entries 3 and 4 matter: the first two are the same everywhere.
+          cellsOfState: (state) =>
+            (state as Member).log.entries.slice(2, 4).map((entry, nth) => ({
+              words: `entry ${nth + 3}: ${nameOf(entry)}, term ${entry.term}`,
+              tone:
+                (state as Member).self === 'n1' && nth + 3 === differs
+                  ? 'wrong'
+                  : undefined,
+            })),
+        }),
     };
   },
 } satisfies Demo;
@@ -118,17 +130,6 @@ type Member = Server<unknown, unknown>;
 
 const nameOf = (entry: Entry<unknown> | undefined): string | undefined =>
   entry?.kind === 'command' ? entry.client : entry?.kind;
-
-const labelOf = (entry: Entry<unknown>): string =>
-  `term ${entry.term}${entry.kind === 'command' ? `: ${entry.client[0]!.toUpperCase()}${entry.client.slice(1)}` : ': no-op'}`;
-
-const inTermColors = (lane: Lane): Lane => ({
-  ...lane,
-  bands: lane.bands.map((band) => ({
-    ...band,
-    hue: Number(/\d+/.exec(band.words)![0]),
-  })),
-});
 
 /** n3 and n5 don't receive Ben's payment, so they vote for n4. */
 const scriptOf = (cut: Time, seed: number): string => `
@@ -140,7 +141,7 @@ const scriptOf = (cut: Time, seed: number): string => `
   at 99ms latency 60ms on n1 -> n3
   at 99ms latency 60ms on n1 -> n5
   at ${cut}ms partition n1 n2 | n3 n4 n5
-  at 120ms client ben sends add ben 20 to n1
+  at 120ms client Ben sends add ben 20 to n1
   at 165ms fire election of n4
   at ${healAt}ms heal everything
-  at 217ms client mia sends add mia 20 to n4`;
+  at 217ms client Mia sends add mia 20 to n4`;

@@ -1,4 +1,3 @@
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -108,23 +107,12 @@ export default {
             headline: 'Ana’s booking survives.',
             why: 'n5 doesn’t get three votes, because n2 and n3 both have n1’s entry from term 3.',
           }),
-      draw: () => {
-        const drawn = lanesFromTrace(world.trace(), {
+      draw: () =>
+        lanesFromTrace(world.trace(), {
           names: Object.fromEntries(servers.map((name) => [name, name])),
           time: [startAt, end],
-          messageLabels: {
-            voteGranted: '',
-            voteDenied: 'rejected',
-            entries: '',
-            heartbeat: '',
-            ack: null,
-            nack: null,
-          },
-          logs: true,
           cellsOfState: (state) => summaryOf(state as Server<unknown, unknown>),
-        });
-        return { ...drawn, lanes: drawn.lanes.map(inTermColors) };
-      },
+        }),
     };
   },
 } satisfies Demo;
@@ -134,15 +122,6 @@ const summaryOf = ({ log }: Server<unknown, unknown>): readonly string[] => [
   `last term ${log.entries.at(-1)?.term ?? 0}`,
   termAt(log, booking) === 1 ? 'has the booking' : '',
 ];
-
-/** Gives each term the color that it has in the log grid. */
-const inTermColors = (lane: Lane): Lane => ({
-  ...lane,
-  bands: lane.bands.map((band) => ({
-    ...band,
-    hue: Number(/\d+/.exec(band.words)?.[0]) || 'good',
-  })),
-});
 
 /** The script of the lesson's own example (docs/03-raft/05-safety/figure-8.ts). */
 const scriptOf = (crashAt: Time, seed: number): string => `

@@ -21,6 +21,10 @@ export default {
   description:
     'The leader, n1, sells theater seats. Each sale is appended to its log, and added to the count of sold seats once it’s committed. To free disk space, n1 saves that count as a snapshot.',
   time,
+  legend: {
+    pending: 'appended, not yet applied',
+    safe: 'committed and applied',
+  },
   fault: {
     label: 'n1 compacts its log',
     instruction: 'Drag the compaction to a time at which no sale is lost.',
@@ -74,7 +78,7 @@ export default {
           time: until,
           cellsOfState: (state) =>
             formatSold((state as Server<KeyValues, unknown>).machine.seat),
-          usesAllMessages: true,
+          roles: 'none',
         }).lanes;
         const rest = waiting.map((name, index): LaneStateBand => {
           const layer = { nth: sold + index, of: customers.length };
@@ -83,30 +87,15 @@ export default {
             ? {
                 ...after,
                 words: `${name}’s sale is lost`,
-                hue: 'wrong',
-                isUnsure: true,
+                tone: 'wrong',
               }
-            : { ...after, words: name, hue: 1, isUnsure: true };
+            : { ...after, words: name, isUnsure: true };
         });
         const saved: LaneStateBand = {
           from: at,
           to: time[1],
           words: `snapshot: ${sold} sold`,
-          hue: 'good',
-        };
-        const compacted = {
-          at,
-          terms: entries
-            .slice(0, lastApplied + entriesToKeep().length)
-            .map(({ term }) => term),
-          labels: entries.map((entry, index) =>
-            isBroken && index >= lastApplied
-              ? 'lost'
-              : nameOf(entry) || entry.kind,
-          ),
-          committed: lastApplied,
-          snapshot: lastApplied,
-          highlight: waiting.map((_, index) => lastApplied + index + 1),
+          tone: 'filled',
         };
         return {
           messages: [],
@@ -114,7 +103,6 @@ export default {
             {
               ...stored!,
               statuses: [],
-              log: [compacted],
               bands: [...stored!.bands.flatMap(withName), ...rest],
             },
             { ...count!, bands: [...count!.bands, saved] },

@@ -1,8 +1,7 @@
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
+import type { Lane, LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
-import type { SummaryCell } from '../../../src/sim/trace/node-summary.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './client-sessions.demo.json' with { type: 'json' };
@@ -10,7 +9,7 @@ import precomputed from './client-sessions.demo.json' with { type: 'json' };
 const phone = 'Ana’s phone';
 const sendAt = 50;
 const decideAt = 200;
-const time = [40, 290] as const;
+const time = [20, 310] as const;
 
 const scenarios = [
   {
@@ -31,7 +30,7 @@ export default {
   simplification:
     'These servers have no client sessions: they execute every committed command.',
   description:
-    'Ana’s phone sends a €10 payment to the leader, n1 (not shown), which crashes. n2 takes over. The phone gets no response, and can’t tell which of these two scenarios it’s in.',
+    'Ana’s phone sends a €10 payment to the leader, n1, which crashes. n2 takes over. The phone gets no response, and can’t tell which of these two scenarios it’s in.',
   time,
   choice: {
     question: 'The request times out. What should the phone do?',
@@ -124,13 +123,22 @@ export default {
       draw: () =>
         stackScenarios(decideAt, [requestLost, responseLost], ({ trace }) => {
           const { lanes, messages } = lanesFromTrace(trace, {
-            names: { n2: 'n2', ana: phone },
+            names: { n2: 'n2', n1: 'n1', ana: phone },
             time,
-            hues: ['10', '20'],
-            cellsOfState: labelOf,
-            messageLabels: { 'ana+10': '', 10: '', 20: '' },
+            cellsOfState: (state) =>
+              (state as Server<unknown, unknown>).self === 'n1'
+                ? ''
+                : labelOf(state),
+            roles: 'none',
+            labelMessage(_, { role, from, to, changesLane, sentAt }) {
+              if (role === 'request') return to === 'n1' ? 'pay' : 'retry';
+              if (role === 'reply') return 'OK';
+              return from === 'n1' && changesLane && sentAt > sendAt
+                ? 'replicate'
+                : undefined;
+            },
             cellOfReply: (reply) =>
-              `paid ${(reply as { readonly output: number }).output}`,
+              `paid €${(reply as { readonly output: number }).output}`,
           });
           return { lanes: retries ? lanes : lanes.map(withGiveUp), messages };
         }),
@@ -144,13 +152,13 @@ const paidIn = (state: unknown): number =>
   ] ?? 0;
 
 /** What Ana has paid, or her payment before it is committed. */
-function labelOf(state: unknown): SummaryCell | string {
+function labelOf(state: unknown): LaneCell | string {
   const paid = paidIn(state);
   if (paid > 0)
-    return { words: `paid ${paid}`, hue: paid > 10 ? 'wrong' : String(paid) };
+    return { words: `paid €${paid}`, tone: paid > 10 ? 'wrong' : 'filled' };
   const { log } = state as Server<unknown, unknown>;
   return log.entries.some(({ kind }) => kind === 'command')
-    ? { words: 'pay 10', hue: '10', isUnsure: true }
+    ? { words: 'logged', isUnsure: true }
     : '';
 }
 

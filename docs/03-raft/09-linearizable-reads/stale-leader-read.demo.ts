@@ -1,4 +1,3 @@
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -9,6 +8,7 @@ import { seededRandom } from '../../../src/sim/random.ts';
 import {
   raftSystem,
   type KeyValues,
+  type Reply,
   type Server,
 } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -23,7 +23,7 @@ export default {
   simplification:
     'This leader serves reads from its own state, without confirming that it’s still the leader.',
   description:
-    'A partition cuts off the leader, n1. The other two servers elect n3 (n2 isn’t shown). Ana lowers her stolen card’s limit from €500 to 0 through n3. Then a shop reads the limit from n1.',
+    'A partition cuts off the leader, n1. The other two servers elect n3 (n2 isn’t shown). Ana lowers her stolen card’s limit from €500 to €0 through n3. Then a shop reads the limit from n1.',
   time: [startAt, end],
   fault: {
     label: 'The shop reads from n1',
@@ -72,57 +72,51 @@ export default {
     const response = trace.events.find(
       (event) => event.kind === 'return' && event.node === 'shop',
     );
-    const limit =
-      response && 'reply' in response ? limitIn(response.reply) : undefined;
+    const shopReply =
+      response && 'reply' in response ? response.reply : undefined;
+    const limit = limitIn(shopReply);
     const isBroken = limit !== '0';
     return {
       isBroken,
       headline: isBroken
         ? `Stale read: the thief can spend €${limit}.`
-        : 'The shop reads 0 and declines the card.',
+        : 'The shop reads €0 and declines the card.',
       why: isBroken
         ? 'n1 doesn’t know that n3 has replaced it, and responds from its outdated state.'
         : hasSteppedDown
           ? 'The partition has healed and n1 has stepped down, so it redirects the shop to n3.'
           : 'n1 can’t get a majority to confirm its leadership, so it doesn’t serve the read. The shop gets the limit from n3.',
-      draw: () => {
-        const { lanes, messages } = lanesFromTrace(trace, {
+      draw: () =>
+        lanesFromTrace(trace, {
           names: { ana: 'Ana', n3: 'n3', n1: 'n1', shop: 'Shop' },
           time: [startAt, end],
-          messageLabels: {
-            ...{
-              'limit=0': 'set 0',
-              0: '',
-              500: '',
-              heartbeat: '',
-              entries: '',
-            },
-            ...{ RequestVote: null, ack: null, nack: null, staleTerm: '' },
+          roles: 'bands',
+          labelMessage(message, { role, from, to }) {
+            if (role === 'request') return from === 'ana' ? 'set €0' : 'read';
+            if (role !== 'reply') return undefined;
+            return (message as Reply).kind === 'not-leader'
+              ? 'redirect'
+              : to === 'ana'
+                ? 'OK'
+                : '';
           },
-          cellOfReply: (reply) => `limit ${limitIn(reply)}`,
-          cellsOfState: (state) => {
+          cellOfReply: (reply) =>
+            reply === shopReply
+              ? { words: `reads €${limit}`, tone: isBroken ? 'wrong' : 'good' }
+              : limitIn(reply) === '0'
+                ? 'limit €0 confirmed'
+                : undefined,
+          cellsOfState(state) {
             const { limit } = (state as Server<KeyValues, unknown>).machine;
-            return limit === undefined ? '' : `limit ${limit}`;
+            return {
+              words: `limit €${limit}`,
+              tone: limit === 0 ? 'filled' : undefined,
+            };
           },
-        });
-        return {
-          messages,
-          lanes: lanes.map((lane) =>
-            lane.name === 'Shop' ? withOutcome(lane, isBroken) : lane,
-          ),
-        };
-      },
+        }),
     };
   },
 } satisfies Demo;
-
-/** Colors the response that a client receives by whether it's stale. */
-const withOutcome = (lane: Lane, isStale: boolean): Lane => ({
-  ...lane,
-  bands: lane.bands.map((band) =>
-    band.isUnsure ? band : { ...band, hue: isStale ? 'wrong' : 'good' },
-  ),
-});
 
 const limitIn = (reply: unknown): string =>
   String((reply as { readonly output?: number }).output);

@@ -21,8 +21,7 @@ export default {
   title: 'A stale read from a follower',
   description:
     'Ana spends €30 of her €100, and the leader, n1, confirms a balance of €70. Her browser then reads the balance from n3, a follower that is farther away.',
-  time: [395, end],
-  legend: { pending: 'waiting for a response' },
+  time: [400, end],
   fault: {
     label: 'Ana reads from n3',
     instruction: 'Drag the read to a time at which n3 returns €70.',
@@ -85,21 +84,18 @@ export default {
           : `The read was sent ${at - confirmedAt} ms after the confirmation, and n3 happened to have applied the payment when it arrived.`,
       draw: () =>
         lanesFromTrace(world.trace(), {
-          names: { ana: page, n1: 'leader n1', n3: 'follower n3' },
-          time: [395, end],
-          messageLabels: {
-            'ana=70': 'pay €30',
-            70: '€70',
-            100: '€100',
-            'ana?': 'read',
-            heartbeat: 'committed',
-            ack: null,
+          names: { n1: 'n1', n3: 'n3', ana: page },
+          time: [400, end],
+          labelMessage(message, { role, to, changesLane }) {
+            if (role === 'request') return to === 'n1' ? 'pay €30' : 'read';
+            if (role === 'reply') return '';
+            return to === 'n3' && changesLane ? 'it’s committed' : undefined;
           },
           cellOfReply: (reply) =>
             isStale && reply === lastReply
-              ? { words: balance, hue: 'wrong' }
+              ? { words: balance, tone: 'wrong' }
               : balanceIn(reply),
-          usesAllMessages: true,
+          roles: 'bands',
           cellsOfState: (state) => [euros((state as State).machine['ana'])],
         }),
     };

@@ -14,7 +14,7 @@ import {
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './membership-change.demo.json' with { type: 'json' };
 
-const time = [0, 50_000] as const;
+const time = [0, 60_000] as const;
 const before = ['n1', 'n2', 'n3'];
 /** When each server starts with the new configuration. n3 is shut down last. */
 const restarts: Readonly<Record<NodeId, Time>> = {
@@ -30,8 +30,9 @@ export default {
   simplification:
     'These servers read their member list from a file, and n4 replaces n3 in a single step.',
   description:
-    'To replace n3 with n4, the servers restart one by one with a new member list, shown in their bars. Partway through, a partition separates n1 and n4 from n2 and n3. Mia asks n1 for the next free seat, and Tom asks n2.',
+    'To replace n3 with n4, the servers restart one by one with a new member list. Partway through, a partition separates n1 and n4 from n2 and n3. Mia asks n1 for the next free seat, and Tom asks n2.',
   time,
+  legend: { off: 'removed' },
   fault: {
     label: 'The network partitions',
     instruction: 'Drag the partition to a time at which no seat is sold twice.',
@@ -60,26 +61,24 @@ export default {
       const old = {
         from: time[0],
         to: started,
-        words: before.join(' '),
-        hue: 1,
+        words: `old: ${before.join(', ')}`,
       };
       const next = {
         from: started,
         to: time[1],
-        words: newMembers().toSorted().join(' '),
-        hue: 2,
+        words: `new: ${newMembers().toSorted().join(', ')}`,
+        tone: 'filled' as const,
       };
       if (name === 'n4') return [next];
       return name === 'n3' && !isFixed ? [old] : [old, next];
     };
     const customer = (name: string): Lane => {
       const seat = seats.get(name);
-      const words = seat === undefined ? 'waits' : `seat ${seat}`;
-      const hue = isTwice ? 'wrong' : seat === undefined ? 'soft' : 'good';
+      const words = seat === undefined ? 'waits' : `gets seat ${seat}`;
+      const tone = isTwice ? 'wrong' : seat === undefined ? undefined : 'good';
       return {
         name,
-        bands: [{ from: at, to: time[1], words, hue }],
-        statuses: [{ at, words }],
+        bands: [{ from: at, to: time[1], words, tone }],
       };
     };
     return {

@@ -1,3 +1,4 @@
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -32,7 +33,7 @@ const acceptableWait = 100;
 export default {
   title: 'A rejoining server deposes a healthy leader',
   description:
-    'The leader, n1, sells seats with n2 (not shown). n3 is cut off, so it keeps starting elections, and each one raises its term (the election number, drawn as steps). Right after n3 reconnects, Tom tries to buy a seat.',
+    'The leader, n1, sells seats with n2 (not shown). n3 is cut off, so it keeps starting elections, and each one raises its term, the election number. Right after n3 reconnects, Tom tries to buy a seat.',
   time: [startAt, end],
   fault: {
     label: 'n3 reconnects',
@@ -103,33 +104,32 @@ export default {
         lanesFromTrace(trace, {
           names: { tom: 'Tom', n1: 'n1', n3: 'n3' },
           time: [startAt, end],
-          messageLabels: {
-            ...{
-              'seat+1': 'buy',
-              2: '',
-              RequestVote: null,
-              voteGranted: null,
-              voteDenied: null,
-            },
-            ...{
-              redirect: null,
-              entries: null,
-              ack: null,
-              nack: null,
-              staleTerm: 'higher term',
-            },
-          },
-          cellOfReply: () => 'has a seat',
-          level: {
-            name: 'term',
-            legend: 'current term',
-            of: (state) => (state as Member).currentTerm,
-            max: 8,
-          },
+          roles: 'none',
+          labelMessage: (_, { from, role, changesLane, sentAt }) =>
+            from === 'n3' &&
+            role === 'message' &&
+            changesLane &&
+            sentAt < at + pause
+              ? 'higher term'
+              : undefined,
+          cellOfReply: () => ({
+            words: 'has a seat',
+            tone: isBroken ? undefined : 'good',
+          }),
+          cellsOfState: (state) => cellOf(state as Member),
         }),
     };
   },
 } satisfies Demo;
+
+/** Whether n1 is the leader, and n3's term. */
+function cellOf({ self, currentTerm, role: { kind } }: Member): LaneCell {
+  if (self === 'n1')
+    return kind === 'leader'
+      ? { words: `leader, term ${currentTerm}`, tone: kind }
+      : { words: 'steps down' };
+  return { words: `term ${currentTerm}` };
+}
 
 /** Whether a majority has granted its pre-vote. */
 const couldWin = ({ role, members }: Member): boolean =>

@@ -125,19 +125,17 @@ export default {
         lanesFromTrace(trace, {
           names: { ana: 'Ana', client: 'client', m0: 'm0', m2: 'm2' },
           time: [startAt, end],
-          messageLabels: {
-            ...{ bid: '€110', entries: '', 'refused,': '', 'accepted,': '' },
-            ...{
-              RequestVote: null,
-              voteGranted: null,
-              voteDenied: null,
-              ack: null,
-            },
+          labelMessage(message, { role, changesLane }) {
+            const { kind } = message as ClusterMessage;
+            if (role === 'request' || kind === 'SessionMessage') return '€110';
+            if (role === 'reply' || kind === 'SessionEgress')
+              return { words: '', isReply: true };
+            return kind === 'Log' && changesLane ? '' : undefined;
           },
           cellsOfState: (state) => bidsOf(state as AeronNodeState),
           cellOfReply: (reply) => {
             const words = String(reply).split(',')[0]!;
-            return { words, hue: words === 'accepted' ? 'good' : 'wrong' };
+            return { words, tone: words === 'accepted' ? 'good' : 'wrong' };
           },
         }),
     };

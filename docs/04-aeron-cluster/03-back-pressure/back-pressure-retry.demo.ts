@@ -115,7 +115,6 @@ function draw(
             from: 0,
             to: hasRoom ? readsAt : end,
             words: 'buffer is full',
-            hue: 3,
           },
           ...(hasRoom
             ? [
@@ -123,7 +122,6 @@ function draw(
                   from: readsAt,
                   to: end,
                   words: 'has room',
-                  hue: 'soft' as const,
                 },
               ]
             : []),
@@ -137,7 +135,7 @@ function draw(
             from: bensBid,
             to: retriesUntil,
             words: 'retries',
-            hue: Ana ? 'soft' : 'wrong',
+            tone: Ana ? undefined : 'wrong',
           },
           ...(Ana
             ? [
@@ -145,7 +143,7 @@ function draw(
                   from: retriesUntil,
                   to: end,
                   words: 'available',
-                  hue: 'good' as const,
+                  tone: 'good' as const,
                 },
               ]
             : []),
@@ -166,7 +164,7 @@ function draw(
                   from: Ana + delay,
                   to: end,
                   words: 'accepted',
-                  hue: 'good' as const,
+                  tone: 'good' as const,
                 },
               ]
             : []),

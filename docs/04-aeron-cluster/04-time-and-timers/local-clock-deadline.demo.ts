@@ -100,11 +100,11 @@ export default {
           labelMessage: (message) =>
             labelOf(message as ClusterMessage, committed),
           cellsOfState: (state) => bestIn(state as AeronNodeState),
-          usesAllMessages: true,
+          roles: 'none',
         });
         const clocks = [
-          { from: startAt, to: noon, words: '11:59', hue: 'soft' as const },
-          { from: noon, to: end, words: '12:00', hue: 4 },
+          { from: startAt, to: noon, words: '11:59' },
+          { from: noon, to: end, words: '12:00' },
         ];
         return {
           lanes: lanes.map((lane) =>

@@ -1,5 +1,5 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
-import type { Hue } from '../../../src/figures/lanes/lanes.ts';
+import type { Tone } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -89,7 +89,7 @@ export default {
             ...{
               names,
               time: [startAt, end],
-              usesAllMessages: true,
+              roles: 'none',
               labelMessage: () => undefined,
             },
             cellsOfState: (state) => holds(state as AeronMemberState),
@@ -105,7 +105,7 @@ export default {
             ...lane,
             bands: lane.bands.map((band) => ({
               ...band,
-              ...hueOf(band.words),
+              tone: tones[band.words],
             })),
           })),
           messages: [
@@ -128,13 +128,11 @@ export default {
   },
 } satisfies Demo;
 
-const hues: Readonly<Record<string, Hue>> = {
+const tones: Readonly<Record<string, Tone>> = {
   taken: 'wrong',
   [soldOut]: 'wrong',
-  free: 'soft',
   reserved: 'good',
 };
-const hueOf = (words: string) => (words in hues ? { hue: hues[words]! } : {});
 
 /** The status of the only seat, according to the service. */
 function seatIn({ service }: AeronMemberState): string {

@@ -193,5 +193,5 @@ const bandsOf = (
     .filter(({ words }, index) => words !== statuses[index - 1]?.words)
     .map(({ at, words }, index, all) => ({
       ...{ from: at, to: all[index + 1]?.at ?? time[1], words },
-      ...(words === 'elected' ? { hue: 'good' } : { isUnsure: true }),
+      ...(words === 'elected' ? { tone: 'good' } : { isUnsure: true }),
     }));

@@ -56,7 +56,7 @@ export default {
     const parcel = {
       layer: { nth: 1, of: 2 },
       words: `to ${address}`,
-      hue: address === after.address ? ('good' as const) : ('wrong' as const),
+      tone: address === after.address ? ('good' as const) : ('wrong' as const),
     };
     return {
       isBroken: address !== after.address,
@@ -84,7 +84,6 @@ export default {
                       from: orderArrives,
                       to: at,
                       words: 'waits',
-                      hue: 'soft' as const,
                     },
                   ]
                 : []),
@@ -93,7 +92,7 @@ export default {
           },
           {
             name: 'orders',
-            bands: [{ from: payAt, to: end, words: 'paid', hue: 3 }],
+            bands: [{ from: payAt, to: end, words: 'paid' }],
           },
         ],
         messages: [
@@ -102,7 +101,7 @@ export default {
             to: 'shipping',
             at: [moveAt, at],
             words: labelOf(after),
-            hue: hueOf(after.address),
+            tone: toneOf(after.address),
           },
           {
             from: 'orders',
@@ -116,7 +115,8 @@ export default {
   },
 } satisfies Demo;
 
-const hueOf = (address: string): number => (address === before.address ? 1 : 2);
+const toneOf = (address: string) =>
+  address === before.address ? undefined : ('filled' as const);
 
 /** Ana’s address before and after the given time. */
 const bandsOf = (changes: Time) => [
@@ -124,7 +124,12 @@ const bandsOf = (changes: Time) => [
     from: time[0],
     to: changes,
     words: labelOf(before),
-    hue: hueOf(before.address),
+    tone: toneOf(before.address),
   },
-  { from: changes, to: end, words: labelOf(after), hue: hueOf(after.address) },
+  {
+    from: changes,
+    to: end,
+    words: labelOf(after),
+    tone: toneOf(after.address),
+  },
 ];

@@ -64,12 +64,12 @@ export default {
       : {
           name: 'replay result',
           bands: [
-            { from: time[0], to: move.recordedOn, words: known, hue: 'wrong' },
+            { from: time[0], to: move.recordedOn, words: known, tone: 'wrong' },
             {
               from: move.recordedOn,
               to: time[1],
               words: known,
-              hue: hueOf(known),
+              tone: toneOf(known),
             },
           ],
         };
@@ -91,14 +91,14 @@ export default {
             to: 'Ana lived in',
             at: [lampLeaves, lampLeaves + 4],
             words: 'lamp',
-            hue: hueOf(recordedBy(lampLeaves)),
+            tone: toneOf(recordedBy(lampLeaves)),
           },
           {
             from: 'Ana lived in',
             to: 'replay result',
             at: [move.recordedOn - 4, move.recordedOn],
             words: 'new address',
-            hue: hueOf(move.city),
+            tone: toneOf(move.city),
           },
         ],
       }),
@@ -106,8 +106,8 @@ export default {
   },
 } satisfies Demo;
 
-const hueOf = (city: string): number =>
-  events.findIndex((each) => each.city === city) + 1;
+const toneOf = (city: string) =>
+  city === move.city ? ('filled' as const) : undefined;
 
 const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
   name,
@@ -119,7 +119,7 @@ const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
         from,
         to: starts[index + 1] ?? time[1],
         words: city,
-        hue: hueOf(city),
+        tone: toneOf(city),
       };
     }),
 });

@@ -163,7 +163,6 @@ function draw(sales: readonly Sale[]): Lanes {
                 from: reads + delay,
                 to: respondedAt,
                 words: 'read 1',
-                hue: 'soft' as const,
               },
             ]
           : []),
@@ -172,7 +171,7 @@ function draw(sales: readonly Sale[]): Lanes {
               from: respondedAt,
               to: end,
               words: 'sold',
-              hue: isOversold ? 'wrong' : 'good',
+              tone: isOversold ? 'wrong' : 'good',
             }
           : { from: respondedAt, to: end, words: 'rejected', isUnsure: true },
       ],
@@ -189,7 +188,7 @@ function draw(sales: readonly Sale[]): Lanes {
             to: left[sold + 1] ?? end,
             words: ['1 lamp', '0 lamps', '−1 lamps'][sold]!,
           },
-          hue: ([1, 'soft', 'wrong'] as const)[sold]!,
+          tone: ([undefined, 'filled', 'wrong'] as const)[sold],
         })),
       },
       laneOf('Bob'),
@@ -213,7 +212,7 @@ function draw(sales: readonly Sale[]): Lanes {
             to: lane,
             at: [arrives, arrives + delay],
             words: result === 'no' ? 'conflict' : '',
-            ...(result === 'no' && { hue: 'wrong' }),
+            ...(result === 'no' && { tone: 'wrong' }),
           },
         ];
       },

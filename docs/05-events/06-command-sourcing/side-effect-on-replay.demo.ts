@@ -9,7 +9,7 @@ import {
   type Program,
   type System,
 } from '../../../src/sim/index.ts';
-import type { SummaryCell } from '../../../src/sim/trace/node-summary.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import {
   emptyJournal,
   appendCommand,
@@ -96,8 +96,7 @@ export default {
           lanesFromTrace(trace, {
             names: { bank: 'bank', shop: 'shop' },
             time,
-            usesAllMessages: true,
-            hues: ['116', 'Bob'],
+            roles: 'none',
             cellsOfState: labelOf,
             labelMessage: () => '',
           }),
@@ -200,13 +199,11 @@ const bank: Program<Bank, Charge, number> = {
 };
 
 /** What Bob has paid, or what the shop has logged. */
-function labelOf(state: unknown): SummaryCell | string {
+function labelOf(state: unknown): LaneCell | string {
   const { paid, journal } = state as Partial<Shop & Bank>;
   if (paid !== undefined)
     return paid === 0
       ? ''
-      : { words: `€${paid}`, hue: paid > 116 ? 'wrong' : String(paid) };
-  return journal!.entries.length === 0
-    ? ''
-    : { words: 'order logged', hue: 'Bob' };
+      : { words: `€${paid}`, tone: paid > 116 ? 'wrong' : undefined };
+  return journal!.entries.length === 0 ? '' : 'order logged';
 }

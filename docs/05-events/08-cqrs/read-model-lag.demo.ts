@@ -113,17 +113,18 @@ export default {
         lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'write model', 'user-list': 'read model' },
           time: [90, Math.max(end, shownAt + 10)],
-          messageLabels: {
-            'move-user': 'Bonn',
-            'list-users': isFixed ? `query ≥ ${done.position}` : 'query',
-            done: isFixed ? `saved: ${done.position}` : 'saved',
-            facts: 'event',
-            taken: null,
-            answer: '',
+          labelMessage(_, { role, from, to }) {
+            if (role === 'message')
+              return from === 'users' ? 'event' : undefined;
+            if (to === 'users') return 'Bonn';
+            if (role === 'request')
+              return isFixed ? `query ≥ ${done.position}` : 'query';
+            if (from !== 'users') return '';
+            return isFixed ? `saved: ${done.position}` : 'saved';
           },
           cellOfReply: (reply) => {
             const words = cityIn(reply);
-            return words === 'Berlin' ? { words, hue: 'wrong' } : words;
+            return words === 'Berlin' ? { words, tone: 'wrong' } : words;
           },
         }),
     };

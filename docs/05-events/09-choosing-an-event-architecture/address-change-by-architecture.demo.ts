@@ -69,8 +69,8 @@ export default {
           {
             name: 'Ana',
             bands: [
-              { from: begin, to: at, words: 'Berlin', hue: 1 },
-              { from: at, to: end, words: 'Bonn', hue: 2 },
+              { from: begin, to: at, words: 'Berlin' },
+              { from: at, to: end, words: 'Bonn' },
             ],
           },
           ...lamps.map(({ shop, to, at }): Lane => ({
@@ -81,7 +81,7 @@ export default {
                 from: at,
                 to: end,
                 words: to,
-                hue: to === 'Bonn' ? 2 : 'wrong',
+                tone: to === 'Bonn' ? 'good' : 'wrong',
               },
             ],
           })),

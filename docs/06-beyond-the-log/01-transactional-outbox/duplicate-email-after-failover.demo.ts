@@ -95,16 +95,12 @@ export default {
         lanesFromTrace(trace, {
           names: { mail: 'inbox', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
-          messageLabels: {
-            ...{ id: 'email', entries: '' },
-            ...{
-              ack: null,
-              PreVote: null,
-              RequestVote: null,
-              voteGranted: null,
-              voteDenied: null,
-            },
-          },
+          labelMessage: (_, { to, changesLane, sentAt }) =>
+            to === 'mail'
+              ? 'email'
+              : changesLane && sentAt < at
+                ? ''
+                : undefined,
           cellsOfState: (state) =>
             isMember(state)
               ? stageOf(state)
@@ -143,8 +139,8 @@ const mailsIn = ({ length }: readonly Email[]) =>
   length === 0
     ? ''
     : length === 1
-      ? { words: '1 email', hue: 'good' }
-      : { words: `${length} emails`, hue: 'wrong' };
+      ? { words: '1 email', tone: 'good' as const }
+      : { words: `${length} emails`, tone: 'wrong' as const };
 
 const scriptOf = (crashAt: Time, seed: number): string => `
   seed ${seed + 1}

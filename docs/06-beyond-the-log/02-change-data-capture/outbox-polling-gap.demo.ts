@@ -187,7 +187,7 @@ export default {
           time: [0, end],
           labelMessage: labelOf,
           cellsOfState: cellsOf,
-          usesAllMessages: true,
+          roles: 'none',
         }),
     };
   },
@@ -206,7 +206,7 @@ function cellsOf(state: unknown) {
   if (sent !== undefined) return `last ID ${sent}`;
   return Object.entries(state as Rows).map(([id, customer]) =>
     customer === 'open'
-      ? { words: `${id}: uncommitted`, hue: 'soft' as const }
+      ? { words: `${id}: uncommitted` }
       : `${id}: ${customer} paid`,
   );
 }

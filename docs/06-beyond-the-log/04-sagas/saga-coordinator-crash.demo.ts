@@ -137,7 +137,7 @@ export default {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { berlin: 'Berlin', program: 'coordinator', paris: 'Paris' },
           time: [30, end],
-          usesAllMessages: true,
+          roles: 'none',
           cellsOfState: moneyLabelOf,
           labelMessage: (message) => labelOf(message as Message | string),
         });

@@ -197,8 +197,8 @@ const shopOf = (orderAt: Time, cut: Time): Lane => ({
   ],
   downtime: [[cut, cut + outage]],
   bands: [
-    { from: orderAt, to: killAt, words: 'confirmed', hue: 'good' },
-    { from: killAt, to: killAt + 5_000, words: 'kill -9', hue: 'soft' },
+    { from: orderAt, to: killAt, words: 'confirmed', tone: 'good' },
+    { from: killAt, to: killAt + 5_000, words: 'kill -9' },
   ],
 });
 
@@ -219,7 +219,7 @@ function layersOf(
     delete since[layer];
     if (from === undefined || from >= end) return;
     holds.push({
-      ...{ from, to: Math.min(to, end), words: layer, hue: 1 },
+      ...{ from, to: Math.min(to, end), words: layer },
       layer: { nth: layers.indexOf(layer), of: layers.length },
       isUnsure: layer !== 'disk',
     });
@@ -246,7 +246,6 @@ function layersOf(
         from: 0,
         to: onDisk,
         words: 'empty disk',
-        hue: 'soft',
         isUnsure: true,
       },
       layer: { nth: 0, of: layers.length },

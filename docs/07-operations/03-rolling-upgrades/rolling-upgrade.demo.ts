@@ -130,7 +130,7 @@ export default {
         const { lanes } = lanesFromTrace(trace, {
           names: { n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
-          usesAllMessages: true,
+          roles: 'none',
           cellsOfState: (state) =>
             formatCents((state as Server<Ledger, string>).machine.fees),
         });
@@ -145,14 +145,14 @@ export default {
               bands: receipts.map((receipt, index) => ({
                 ...receipt,
                 to: receipts[index + 1]?.from ?? end,
-                hue: 'good' as const,
+                tone: 'good' as const,
               })),
             },
             ...lanes.map((lane) => ({
               ...lane,
               bands: lane.bands.map((band) => ({
                 ...band,
-                hue: isRight(band) ? ('good' as const) : ('wrong' as const),
+                tone: isRight(band) ? ('good' as const) : ('wrong' as const),
               })),
             })),
           ],

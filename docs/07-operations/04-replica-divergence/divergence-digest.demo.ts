@@ -108,7 +108,7 @@ export default {
               {
                 ...{ from: close, to: close + 1 },
                 words: isFound ? 'differ' : 'equal',
-                hue: isFound ? 'wrong' : 'good',
+                tone: isFound ? 'wrong' : 'good',
               },
             ],
           },
@@ -215,11 +215,11 @@ const laneOf = (
       const { who, cancels } = log[index]!;
       const at = { from: index + 1, to: index + 2 };
       return cancels
-        ? { ...at, words: 'cancel', hue: 'soft' }
-        : { ...at, words: `${who} ${seat}`, hue: seat };
+        ? { ...at, words: 'cancel' }
+        : { ...at, words: `${who} ${seat}` };
     }),
     ...(answers.length < log.length
       ? []
-      : [{ from: close, to: close + 1, words: 'free', hue: 'soft' as const }]),
+      : [{ from: close, to: close + 1, words: 'free' }]),
   ],
 });

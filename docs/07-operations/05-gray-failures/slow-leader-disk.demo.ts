@@ -180,10 +180,10 @@ function outcomesOf(payments: readonly Payment[]): readonly LaneStateBand[] {
     const areLate = sent.filter(isLate).length > sent.length / 2;
     // The first timeout comes a second after the first late payment was sent.
     const outcome: Omit<LaneStateBand, 'from' | 'to'> = !areLate
-      ? { words: 'paid', hue: 'good' }
+      ? { words: 'paid', tone: 'good' }
       : wasLate
-        ? { words: 'timeouts', hue: 'wrong' }
-        : { words: 'waiting', hue: 'soft', isUnsure: true };
+        ? { words: 'timeouts', tone: 'wrong' }
+        : { words: 'waiting', isUnsure: true };
     const start =
       bands.at(-1)?.words === outcome.words ? bands.pop()!.from : from;
     bands.push({ ...outcome, from: start, to });
@@ -214,7 +214,7 @@ function lanesOf(
   return {
     messages: timers.flatMap(({ node, from, hue }): LaneMessage[] =>
       hue === 'term 1' && from.time > slowFrom
-        ? [{ from: 'n1', to: node, at: [from.time - 2, from.time], hue: 4 }]
+        ? [{ from: 'n1', to: node, at: [from.time - 2, from.time] }]
         : [],
     ),
     lanes: [
@@ -230,7 +230,6 @@ function lanesOf(
                     from: timeOf(from),
                     to: timeOf(until),
                     words: 'fsync',
-                    hue: 2,
                   },
                 ]
               : [],
@@ -242,7 +241,6 @@ function lanesOf(
         bands: [],
         level: {
           name: 'time left on the election timer',
-          hue: 4,
           at: timers
             .filter(({ node }) => node === name)
             .flatMap(({ from, until, due }) =>

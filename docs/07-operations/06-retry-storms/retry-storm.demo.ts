@@ -156,7 +156,6 @@ function lanesOf(
         bands: [],
         level: {
           name: 'request rate',
-          hue: 1,
           at: visible.flatMap(({ asked }, index) =>
             [index, index + 1].map(
               (part) => [part * 500, asked / axisMax.asked] as const,
@@ -174,7 +173,7 @@ function lanesOf(
         downtime: [[pauseAt, resume]],
         level: {
           name: 'queue length',
-          hue: queueLengths.at(-1)! > 100 ? 'wrong' : 'soft',
+          tone: queueLengths.at(-1)! > 100 ? 'wrong' : undefined,
           at: queueLengths
             .slice(0, axisEnd / step)
             .map(
@@ -200,7 +199,7 @@ function lanesOf(
               from: index * 500,
               to: index * 500 + 1_000,
               words: `${count} sold`,
-              hue: count < 20 ? 'wrong' : 'good',
+              tone: count < 20 ? 'wrong' : 'good',
               isUnsure: count < 20,
             } as const,
           ];

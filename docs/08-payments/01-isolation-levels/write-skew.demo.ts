@@ -164,7 +164,11 @@ export default {
         lanesFromTrace(world.trace(), {
           names: { machine: 'ATM', accounts: 'database', rent: 'rent' },
           time: [0, end],
-          messageLabels: { rows: '', write: `−${costs}`, paid: '' },
+          labelMessage(message) {
+            const { kind } = message as Message;
+            if (kind === 'write') return `−${costs}`;
+            return kind === 'read' ? undefined : { words: '', isReply: true };
+          },
         }),
     };
   },

@@ -114,11 +114,11 @@ const labelBand =
             {
               ...band,
               from: due,
-              hue: band.words === 'paid' ? 'good' : 'wrong',
+              tone: band.words === 'paid' ? 'good' : 'wrong',
             },
           ];
     return band.isUnsure && band.to - band.from > day
-      ? [{ ...band, words: `€${authorized - bought} in transit`, hue: 'soft' }]
+      ? [{ ...band, words: `€${authorized - bought} in transit` }]
       : [];
   };
 

@@ -172,7 +172,8 @@ const logBands = (
       entry.kind === 'paid'
         ? `${ana} pays Ben 30`
         : `open ${entry.name ?? ana}`,
-    hue: entry.kind === 'opened' && entry.account === 'ben' ? 2 : 1,
+    tone:
+      entry.kind === 'opened' && entry.account === 'ben' ? 'filled' : undefined,
     layer: { nth: index, of: log.length },
   }));
 };
@@ -186,7 +187,7 @@ const balanceBands = (bank: Bank, part: Interval): readonly LaneStateBand[] =>
       {
         ...part,
         words: `${owned.name ?? 'erased'}: ${euros}`.replace('-', '−'),
-        hue: account === 'ana' ? 1 : euros === 30 ? 'good' : 'wrong',
+        tone: account === 'ana' ? undefined : euros === 30 ? 'good' : 'wrong',
         layer: { nth: 1 - index, of: 2 },
       },
     ];

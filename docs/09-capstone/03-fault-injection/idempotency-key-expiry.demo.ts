@@ -115,7 +115,7 @@ export default {
                 from: at + 2 * latency,
                 to: time[1],
                 words: 'done',
-                hue: 'good',
+                tone: 'good',
               },
             ],
           },
@@ -155,9 +155,9 @@ function bandsOf(
     const words = label(bank);
     const to = changes[each + 1]?.at ?? time[1];
     const isWrong = index === 0 ? each > 1 : words.endsWith('deleted');
-    const hue = isWrong ? 'wrong' : index === 0 ? each + 1 : 'soft';
+    const tone = isWrong ? 'wrong' : undefined;
     return words === '' || from === to
       ? []
-      : [{ from, to, words, hue, layer: { nth: index, of: 2 } }];
+      : [{ from, to, words, tone, layer: { nth: index, of: 2 } }];
   });
 }

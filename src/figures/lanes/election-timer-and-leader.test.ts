@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../sim/index.ts';
-import { leaderBands, sampleTimerRemaining } from './election-timer-and-leader.ts';
+import { sampleTimerRemaining } from './election-timer-and-leader.ts';
 
 it('the level falls until the timer is reset, and is zero after a crash', () => {
   const events: TraceEvent[] = [
@@ -22,15 +22,5 @@ it('the level falls until the timer is reset, and is zero after a crash', () => 
       [150, 0],
       [180, 0],
     ],
-  ]);
-});
-
-it('a leader band lasts until the server’s next status', () => {
-  const statuses = [
-    { at: 10, words: 'in charge', leaderTerm: 2 },
-    { at: 40, words: '' },
-  ];
-  expect(leaderBands({ name: 'n1', bands: [], statuses }, [20, 90])).toEqual([
-    { from: 20, to: 40, words: 'in charge', hue: 2 },
   ]);
 });

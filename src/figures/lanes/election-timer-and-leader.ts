@@ -1,5 +1,5 @@
 import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
-import type { LaneStateBand, Lane, TimeRange } from './lanes.ts';
+import type { Lane, TimeRange } from './lanes.ts';
 
 /** The time left on a node's timer, as a fraction of `maxMs`, sampled for drawing as a level. */
 export function sampleTimerRemaining(
@@ -24,10 +24,3 @@ export function sampleTimerRemaining(
   sampleUntil(last);
   return points;
 }
-
-/** The periods in which a server was the leader, as bands in the color of its term. */
-export const leaderBands = ({ statuses = [] }: Lane, [first, last]: TimeRange): readonly LaneStateBand[] =>
-  statuses.flatMap(({ at, words, leaderTerm: term }, index) => {
-    const [from, to] = [Math.max(at, first), Math.min(statuses[index + 1]?.at ?? Infinity, last)];
-    return term && from < to ? [{ from, to, words, hue: term }] : [];
-  });

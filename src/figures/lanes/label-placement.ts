@@ -1,12 +1,13 @@
 import type { Time } from '../../sim/index.ts';
 import { estimateTextWidthPx, wrapText } from '../timeline/text-metrics.ts';
-import { isDownAt, bandLabel, laneStatusAt, type LaneStateBand, type Lanes } from './lanes.ts';
+import { bandLabel, laneStatusAt, type LaneStateBand, type Lanes, type Role } from './lanes.ts';
 import type { Box, Point } from '../geometry.ts';
 import {
   messageArrowsAt,
   interpolatePoint,
   bandBox,
   cutLinkLines,
+  nameSize,
   type LaneArrow,
   type CutLinkLine,
   type LanesLayout,
@@ -16,7 +17,9 @@ import {
 export interface LaneLabel extends Box {
   readonly words: string;
   readonly size: number;
-  readonly kind: 'name' | 'status' | 'fault' | 'cut' | 'band' | 'note';
+  readonly kind: 'name' | 'status' | 'cut' | 'band' | 'note';
+  /** The role that a status names. */
+  readonly role?: Role | undefined;
   /** The band that it's drawn on. */
   readonly band?: LaneStateBand;
   /** A point of the band that it names, if it doesn't fit on the band. */
@@ -39,8 +42,15 @@ const lineHeight = 14;
  *
  * @param figure the lanes up to `now` (see `truncateLanes`)
  * @param marker the center of the handle's marker, which labels avoid
+ * @param downtimeLabel what a lane's downtime is called, unless its status says "paused"
  */
-export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marker?: Point) {
+export function placeLabels(
+  figure: Lanes,
+  layout: LanesLayout,
+  now: Time,
+  marker?: Point,
+  downtimeLabel = 'down',
+) {
   const { lanes } = figure;
   const labels: LaneLabel[] = [];
   const footnotes: LaneFootnote[] = [];
@@ -56,7 +66,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
   ].map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
   /** The line that marks `now` while the run is paused or playing. */
   const cursor = { x: layout.along(now) - 1, y: 0, width: now < layout.time[1] ? 2 : 0, height: layout.axis };
-  const [left, right] = [layout.isNarrow ? 2 : layout.lanes[0]!.x - 8, layout.width - 2];
+  const [left, right] = [layout.lanes[0]!.x - 8, layout.width - 2];
   const isFree = (box: Box, obstacles: readonly Box[]) =>
     box.x >= left &&
     box.x + box.width <= right + 0.1 &&
@@ -69,6 +79,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     label: Omit<LaneLabel, keyof Box | 'size'>,
     centers: (width: number) => readonly Point[],
     near = 0,
+    owner?: LaneArrow,
   ) {
     const width = estimateTextWidthPx(label.words, size) + 4;
     const boxes = centers(width).map(({ x, y }): Box => ({
@@ -81,12 +92,16 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     const isOnCut = (box: Box) =>
       label.kind !== 'cut' &&
       cuts.some(({ from, to, y }) => boxesOverlap(box, { x: from, y, width: to - from, height: 1 }));
+    const isClear = (box: Box) => !isOnCut(box) && !arrows.some((arrow) => crosses(arrow, box));
+    // A label that is closer to another arrow would seem to belong to that one.
+    const isUnambiguous = (box: Box) =>
+      !owner || arrows.every((arrow) => distance(arrow, box) >= distance(owner, box));
+    const free = boxes.filter(fits);
     const box =
-      boxes
-        .slice(0, near)
-        .find((box) => fits(box) && !isOnCut(box) && !arrows.some((arrow) => crosses(arrow, box))) ??
-      boxes.find((box) => fits(box) && !isOnCut(box)) ??
-      boxes.find(fits);
+      boxes.slice(0, near).find((box) => free.includes(box) && isClear(box) && isUnambiguous(box)) ??
+      free.find((box) => !isOnCut(box) && isUnambiguous(box)) ??
+      free.find((box) => !isOnCut(box)) ??
+      free[0];
     if (box) labels.push({ ...label, ...box, size });
     return box !== undefined;
   }
@@ -95,7 +110,7 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
   };
 
   lanes.forEach((lane, index) =>
-    labels.push(...headerLabels(lane, layout.lanes[index]!, layout.isNarrow, now)),
+    labels.push(...headerLabels(lane, layout.lanes[index]!, layout.hasNamesAbove, now)),
   );
 
   const crowded = bands.filter(({ band, box }) => {
@@ -110,13 +125,17 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
         : 5;
     const room = box.width - inset;
     // On the band, then wrapped or in smaller type, then running over its end into empty space.
-    const layouts = [size, 11].flatMap((size) => {
-      const lines = wrapText(words, room, size);
-      const fits =
-        lines.length * lineHeight <= box.height + 1 &&
-        lines.every((each) => estimateTextWidthPx(each, size) <= room);
-      return fits ? [{ lines, size }] : [];
-    });
+    // A role can also do without its term.
+    const wordings = band.tone && words.startsWith(`${band.tone},`) ? [words, band.tone] : [words];
+    const layouts = wordings.flatMap((text) =>
+      [size, 11].flatMap((size) => {
+        const lines = wrapText(text, room, size);
+        const fits =
+          lines.length * lineHeight <= box.height + 1 &&
+          lines.every((each) => estimateTextWidthPx(each, size) <= room);
+        return fits ? [{ lines, size }] : [];
+      }),
+    );
     for (const { lines, size: chosen } of [...layouts, { lines: [words], size }]) {
       const top = box.y + (box.height - lines.length * lineHeight) / 2;
       const isCut =
@@ -136,34 +155,37 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     return true;
   });
 
-  const labeled = new Set(labels.map(({ band }) => band));
-  for (const { lane, nth: index, band, box } of crowded) {
-    const words = bandLabel(band);
-    // A lane that repeats a label, such as "waits", needs it only once.
-    const isRepeat = bands.some(
-      (each) =>
-        each.lane === lane &&
-        labeled.has(each.band) &&
-        bandLabel(each.band) === words &&
-        each.band.hue === band.hue,
-    );
-    if (isRepeat) continue;
-    labeled.add(band);
-    const { y, height } = layout.lanes[index]!;
-    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
-    const rows = middle.y > y + height / 2 ? [y + height + 11, y - 11] : [y - 11, y + height + 11];
-    const centers = (width: number) => [
-      { x: box.x - width / 2 - 6, y: middle.y },
-      ...[0, 0.3, -0.3, 0.5, -0.5, 0.8, -0.8].flatMap((by) =>
-        rows.map((y) => ({ x: middle.x + by * width, y })),
-      ),
-      ...[0, 0.5, -0.5].flatMap((by) =>
-        [y - 25, y + height + 25].map((y) => ({ x: middle.x + by * width, y })),
-      ),
-    ];
-    if (!place({ words, kind: 'note', pointsTo: middle }, centers, 11))
-      footnote({ of: lane.title ?? lane.name, at: band.from, words });
-  }
+  lanes.forEach(({ downtime = [], statuses, level }, index) => {
+    const lane = layout.lanes[index]!;
+    const words = statuses?.some(({ words }) => words === 'paused') ? 'paused' : downtimeLabel;
+    const width = estimateTextWidthPx(words, size);
+    for (const [from, to] of downtime) {
+      const period = bandBox(layout, index, { from, to });
+      const boxes = [0.5, 1, 0]
+        .flatMap((fraction) =>
+          [(lane.height - lineHeight) / 2, 3].map((top) => ({
+            x: period.x + 4 + fraction * (period.width - width - 8),
+            y: lane.y + top,
+            width,
+            height: lineHeight,
+          })),
+        )
+        .filter((box) => width + 8 <= period.width && isFree(box, marks));
+      const box = boxes.find((box) => isFree(box, shapes)) ?? boxes[0];
+      if (box) labels.push({ ...box, words, size, kind: 'band' });
+    }
+    // Lanes that plot the same quantity share one label.
+    if (level && level.name !== lanes[index - 1]?.level?.name) {
+      const centers = (width: number) =>
+        [1, 0, 0.5].map((fraction) => ({
+          x: lane.x + width / 2 + fraction * (lane.width - width),
+          y: lane.y - 9,
+        }));
+      const label = { words: `height: ${level.name}`, kind: 'status' } as const;
+      if (!place(label, centers, 3))
+        footnote({ of: lanes[index]!.name, at: layout.time[0], words: label.words });
+    }
+  });
 
   const labelCut = ({ from, to, y, words }: CutLinkLine) => {
     const centers = (width: number) => [
@@ -181,7 +203,8 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
     if (!cut.isAdjacent && !labelCut(cut))
       footnote({ of: 'Network', at: Math.round(layout.timeAt(cut.from)), words: cut.words });
 
-  for (const { message, start, end } of arrows) {
+  for (const arrow of arrows) {
+    const { message, start, end } = arrow;
     const { words, from, to, at } = message;
     if (!words) continue;
     // The middle of the gap next to the sender comes first, then the one next to the receiver.
@@ -205,8 +228,40 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
       [0, 24, -24].flatMap((dx) =>
         [-7, 7, 0].flatMap((dy) => centers(width).map(({ x, y }) => ({ x: x + dx, y: y + dy }))),
       );
-    if (!place({ words, kind: 'note' }, centers, 28) && !place({ words, kind: 'note' }, shifted))
+    if (
+      !place({ words, kind: 'note' }, centers, 28, arrow) &&
+      !place({ words, kind: 'note' }, shifted, 0, arrow)
+    )
       footnote({ of: `${from} → ${to}`, at: at[0], words });
+  }
+
+  const labeled = new Set(labels.map(({ band }) => band));
+  for (const { lane, nth: index, band, box } of crowded) {
+    const words = bandLabel(band);
+    // A lane that repeats a label, such as "waits", needs it only once.
+    const isRepeat = bands.some(
+      (each) =>
+        each.lane === lane &&
+        labeled.has(each.band) &&
+        bandLabel(each.band) === words &&
+        each.band.tone === band.tone,
+    );
+    if (isRepeat) continue;
+    labeled.add(band);
+    const { y, height } = layout.lanes[index]!;
+    const middle = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+    const rows = middle.y > y + height / 2 ? [y + height + 11, y - 11] : [y - 11, y + height + 11];
+    const centers = (width: number) => [
+      { x: box.x - width / 2 - 6, y: middle.y },
+      ...[0, 0.3, -0.3, 0.5, -0.5, 0.8, -0.8].flatMap((by) =>
+        rows.map((y) => ({ x: middle.x + by * width, y })),
+      ),
+      ...[0, 0.5, -0.5].flatMap((by) =>
+        [y - 25, y + height + 25].map((y) => ({ x: middle.x + by * width, y })),
+      ),
+    ];
+    if (!place({ words, kind: 'note', pointsTo: middle }, centers, 11))
+      footnote({ of: lane.title ?? lane.name, at: band.from, words });
   }
 
   // The legend explains these lines, so they get whatever room is left.
@@ -214,28 +269,28 @@ export function placeLabels(figure: Lanes, layout: LanesLayout, now: Time, marke
   return { labels, footnotes };
 }
 
-/** The name of a lane and its current status: in one line above the lane on a narrow page, otherwise wrapped beside it. */
+/** The name of a lane and its current status: in one line above the lane, or wrapped beside it. */
 function headerLabels(
   lane: Lanes['lanes'][number],
   box: Box,
-  isNarrow: boolean,
+  isAbove: boolean,
   now: Time,
 ): readonly LaneLabel[] {
   const status = laneStatusAt(lane, now);
   const parts = [
-    { words: lane.title ?? lane.name, size: 13.5, kind: 'name' },
-    { words: status, size, kind: isDownAt(lane, now) ? 'fault' : 'status' },
+    { words: lane.title ?? lane.name, size: nameSize, kind: 'name' },
+    { words: status?.words ?? '', size, kind: 'status', role: status?.role },
   ] as const;
   const lines = parts
     .filter(({ words }) => words !== '')
     .flatMap((part) =>
-      isNarrow ? [part] : wrapText(part.words, box.x - 22, part.size).map((words) => ({ ...part, words })),
+      isAbove ? [part] : wrapText(part.words, box.x - 18, part.size).map((words) => ({ ...part, words })),
     )
     .map((part) => ({ ...part, width: estimateTextWidthPx(part.words, part.size), height: 16 }));
   return lines.map((part, index) => ({
     ...part,
-    x: isNarrow ? box.x + index * (lines[0]!.width + 8) : 12,
-    y: isNarrow ? box.y - 19 : box.y + box.height / 2 + (index - lines.length / 2) * 16,
+    x: isAbove ? box.x + index * (lines[0]!.width + 8) : 12,
+    y: isAbove ? box.y - 19 : box.y + box.height / 2 + (index - lines.length / 2) * 16,
   }));
 }
 
@@ -250,6 +305,14 @@ function crosses({ start, end }: LaneArrow, box: Box): boolean {
   ) as [number, number];
   const xs = [one, other].map((fraction) => interpolatePoint(start, end, fraction).x);
   return one !== other && Math.min(...xs) < box.x + box.width && box.x < Math.max(...xs);
+}
+
+/** The horizontal gap between a box and an arrow at the height of the box's middle; Infinity if it isn't there. */
+function distance({ start, end }: LaneArrow, box: Box): number {
+  const fraction = (box.y + box.height / 2 - start.y) / (end.y - start.y);
+  if (fraction < 0 || fraction > 1) return Infinity;
+  const { x } = interpolatePoint(start, end, fraction);
+  return Math.max(0, box.x - x, x - box.x - box.width);
 }
 
 /** Round times for the axis, with their labels. A label that would touch the one before it is left out. */

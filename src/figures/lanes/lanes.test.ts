@@ -1,14 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/index.ts';
-import {
-  differingBands,
-  logRowsAt,
-  describeLane,
-  timeFormatter,
-  truncateLanes,
-  type LaneStateBand,
-} from './lanes.ts';
+import { logRowsAt, describeLane, timeFormatter, truncateLanes } from './lanes.ts';
 import { placeLabels } from './label-placement.ts';
 import { lanesFromTrace } from './from-trace.ts';
 import { cutLinkLines, layOutLanes, visibleTimeRange } from './layout.ts';
@@ -30,6 +23,9 @@ const { lanes, messages } = lanesFromTrace(trace, {
   names: { ana: 'Ana’s phone', n1: 'n1', n3: 'n3' },
   time: [40, 200],
   cellOfReply: () => 'done',
+  logs: true,
+  labelMessage: (_, { role, to, changesLane }) =>
+    role !== 'message' || (to === 'n3' && changesLane) ? '' : undefined,
 });
 const [ana, n1, n3] = lanes;
 
@@ -43,7 +39,7 @@ describe('the lanes of a run', () => {
     const [lane] = lanesFromTrace(trace, { names: { n1: 'n1' }, time: [0, 200], level }).lanes;
     expect(lane!.bands).toEqual([]);
     expect(lane!.level!.at.at(-1)).toEqual([200, 0.25]);
-    expect(lane!.statuses!.at(-1)).toMatchObject({ words: 'leader, term 1', leaderTerm: 1 });
+    expect(lane!.statuses!.at(-1)).toMatchObject({ words: 'term 1' });
   });
 
   it('show log entries as layers, and mark when they’re committed', () => {
@@ -69,13 +65,20 @@ describe('the lanes of a run', () => {
     expect(n3!.bands.some(({ words, to }) => words === 'x=1' && to === 200)).toBe(true);
   });
 
-  it('show only requests, replies and state-changing messages between these lanes', () => {
-    expect(messages.map(({ from, to, at }) => [from, to, ...at])).toEqual([
-      ['Ana’s phone', 'n1', 50, 60],
-      ['n1', 'n3', 60, 70],
-      ['n3', 'n1', 70, 80],
-      ['n1', 'Ana’s phone', 80, 90],
+  it('show the messages that a demo labels, and which of them are replies', () => {
+    expect(messages.map(({ from, to, at, isReply }) => [from, to, ...at, isReply])).toEqual([
+      ['Ana’s phone', 'n1', 50, 60, false],
+      ['n1', 'n3', 60, 70, false],
+      ['n1', 'Ana’s phone', 80, 90, true],
     ]);
+  });
+
+  it('can show roles as a row of bands, which ends when the server crashes', () => {
+    const options = { names: { n1: 'n1', n3: 'n3' }, cellsOfState: () => '', roles: 'bands' } as const;
+    const roles = lanesFromTrace(trace, { ...options, time: [0, 200] }).lanes.map(({ bands }) =>
+      bands.map(({ from, to, words, tone }) => [from, to, words, tone]),
+    );
+    expect(roles).toEqual([[[20, 200, 'leader, term 1', 'leader']], [[0, 120, 'follower', 'follower']]]);
   });
 
   it('give the log of each Raft server at any time', () => {
@@ -98,9 +101,9 @@ describe('the lanes of a run', () => {
   });
 
   it('use the colors of outcomes where a demo asks for them', () => {
-    const cellOfReply = () => ({ words: 'rejected', hue: 'wrong' });
+    const cellOfReply = () => ({ words: 'rejected', tone: 'wrong' as const });
     const [client] = lanesFromTrace(trace, { names: { ana: 'Ana' }, time: [40, 200], cellOfReply }).lanes;
-    expect(client!.bands.at(-1)).toMatchObject({ words: 'rejected', hue: 'wrong' });
+    expect(client!.bands.at(-1)).toMatchObject({ words: 'rejected', tone: 'wrong' });
   });
 
   it('have a text alternative', () => {
@@ -108,15 +111,6 @@ describe('the lanes of a run', () => {
       'Ana’s phone: waits from 50 ms; done from 90 ms.',
     );
   });
-});
-
-it('finds only the periods in which another run’s bands differ', () => {
-  const band = (from: number, to: number, words: string): LaneStateBand => ({ from, to, words });
-  const own = [band(0, 40, 'Berlin'), band(40, 100, 'Bonn')];
-  expect(differingBands(own, own)).toEqual([]);
-  expect(differingBands(own, [band(0, 70, 'Berlin'), band(70, 100, 'Bonn')])).toEqual([
-    band(40, 70, 'Berlin'),
-  ]);
 });
 
 it('draws one line for a partition, and names a cut link between lanes that are not adjacent', () => {

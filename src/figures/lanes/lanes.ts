@@ -36,9 +36,9 @@ export interface Lane {
    * lane's height, from 0 to 1.
    */
   readonly level?: {
-    /** What the legend calls it: "time left on the election timer". */
-    readonly name?: string;
-    readonly hue: Hue;
+    /** Written above the lane: "queue length". */
+    readonly name: string;
+    readonly tone?: Tone | undefined;
     readonly at: readonly (readonly [at: Time, share: number])[];
   };
   /** The actor's status text from each time on: `leader, term 2`. */
@@ -73,26 +73,36 @@ export type TimeRange = readonly [from: Time, to: Time];
 interface LaneStatus {
   readonly at: Time;
   readonly words: string;
-  /** The actor's term, if it's the leader from this time on. */
-  readonly leaderTerm?: number;
+  /** Colors the words, which have to name the role. */
+  readonly role?: Role | undefined;
 }
 
-/** A piece of an actor's state during a period: a value, a row or a log entry. */
-export interface LaneStateBand {
+/** A piece of an actor's state: a value, a row or a log entry. */
+export interface LaneCell {
+  readonly words: string;
+  /** Without a tone, it's outlined. */
+  readonly tone?: Tone | undefined;
+  /** Whether it's still pending: not yet committed, durable or received. */
+  readonly isUnsure?: boolean | undefined;
+}
+
+/** A cell during a period. */
+export interface LaneStateBand extends LaneCell {
   readonly from: Time;
   readonly to: Time;
-  readonly words: string;
-  readonly hue?: Hue;
   /** Its place in a log or table, from the bottom, if the lane has several. */
   readonly layer?: { readonly nth: number; readonly of: number };
-  /** Whether it's still pending: not yet committed, durable or received. */
-  readonly isUnsure?: boolean;
   /** Whether it continues a pending band and has just become committed or durable. */
   readonly isNewlyDurable?: boolean;
 }
 
-/** A neutral color from 1 to 6 (`data-hue`), gray, or an outcome: `good` is green and `wrong` is red. */
-export type Hue = number | 'good' | 'wrong' | 'soft';
+export type Role = 'leader' | 'follower' | 'candidate';
+
+/**
+ * An outcome (`good` is green with ✓, `wrong` is red with ✗), a role that the words name, or `filled`: gray, to
+ * tell one value from another.
+ */
+export type Tone = 'good' | 'wrong' | 'filled' | Role;
 
 export interface LaneMessage {
   /** The names of two lanes. */
@@ -100,7 +110,8 @@ export interface LaneMessage {
   readonly to: string;
   readonly at: TimeRange;
   readonly words?: string;
-  readonly hue?: Hue;
+  /** A reply is dashed. */
+  readonly isReply?: boolean;
   readonly isLost?: boolean;
 }
 
@@ -108,11 +119,8 @@ export interface LaneMessage {
 export const isObserverLane = (index: number, { length }: readonly Lane[]): boolean =>
   index === length / 2 - 1 || index === length - 1;
 
-export const isDownAt = ({ downtime = [] }: Lane, at: Time): boolean =>
-  downtime.some(([from, to]) => from <= at && at <= to);
-
-export const laneStatusAt = ({ statuses = [] }: Lane, at: Time): string =>
-  statuses.findLast((status) => status.at <= at)?.words ?? '';
+export const laneStatusAt = ({ statuses = [] }: Lane, at: Time): LaneStatus | undefined =>
+  statuses.findLast((status) => status.at <= at);
 
 /** Returns a formatter for times on an axis: `125 ms`, or `1.5 s` if the axis spans more than two seconds. */
 export const timeFormatter =
@@ -120,29 +128,10 @@ export const timeFormatter =
   (at: Time): string =>
     to - from > 2_000 ? `${at / 1_000} s` : `${at} ms`;
 
-/** A band that has just been committed shows a check mark, because the band before it has the label. */
-export const bandLabel = ({ words, isNewlyDurable }: LaneStateBand): string => (isNewlyDurable ? '✓' : words);
-
-/** The parts of the bands in `other` that have no matching band in `reference`. */
-export function differingBands(
-  reference: readonly LaneStateBand[],
-  other: readonly LaneStateBand[],
-): readonly LaneStateBand[] {
-  const isSameBand = (one: LaneStateBand, two: LaneStateBand) =>
-    one.words === two.words && one.isUnsure === two.isUnsure && one.layer?.nth === two.layer?.nth;
-  return other.flatMap((band) => {
-    let rest: readonly TimeRange[] = [[band.from, band.to]];
-    for (const { from, to } of reference.filter((each) => isSameBand(each, band)))
-      rest = rest.flatMap(([start, end]): TimeRange[] =>
-        (
-          [
-            [start, Math.min(end, from)],
-            [Math.max(start, to), end],
-          ] as const
-        ).filter(([start, end]) => start < end),
-      );
-    return rest.map(([from, to]) => ({ ...band, from, to }));
-  });
+/** A band that has just been committed shows only a check mark, because the band before it has the label. */
+export function bandLabel({ words, tone, isNewlyDurable }: LaneStateBand): string {
+  if (isNewlyDurable) return '✓';
+  return tone === 'good' ? `✓ ${words}` : tone === 'wrong' ? `✗ ${words}` : words;
 }
 
 /** The text alternative of a lane: “Ana’s page: Berlin from 145 ms.” */
@@ -193,7 +182,7 @@ export const logRowsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
       ? [
           {
             name: lane.name,
-            note: laneStatusAt(lane, now),
+            note: laneStatusAt(lane, now)?.words ?? '',
             terms: [],
             ...lane.log.findLast(({ at }) => at <= now),
           },

@@ -1,11 +1,12 @@
 import type { Box, Point } from '../geometry.ts';
+import { estimateTextWidthPx, wrapText } from '../timeline/text-metrics.ts';
 import type { Time } from '../../sim/index.ts';
 import type { LaneStateBand, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
 
 /** The geometry of a figure, in pixels. Time runs to the right at every width. */
 export interface LanesLayout {
-  /** On a narrow page, each lane's name is above the lane instead of beside it. */
-  readonly isNarrow: boolean;
+  /** On a narrow page, long names are above their lanes instead of beside them. */
+  readonly hasNamesAbove: boolean;
   readonly width: number;
   readonly height: number;
   /** The times at both ends of the axis. */
@@ -19,6 +20,9 @@ export interface LanesLayout {
 }
 
 const narrowWidth = 560;
+/** The font size of a lane's name, and the most room that it gets beside its lane. */
+export const nameSize = 13;
+const [narrowNameWidth, wideNameWidth] = [62, 120];
 const layerHeight = 19;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
@@ -27,19 +31,24 @@ const gap = 36;
 export function layOutLanes({ lanes }: Pick<Lanes, 'lanes'>, time: TimeRange, width: number): LanesLayout {
   const [from, to] = time;
   const isNarrow = width < narrowWidth;
-  const left = isNarrow ? 12 : 140;
+  const room = isNarrow ? narrowNameWidth : wideNameWidth;
+  const nameLines = lanes.flatMap(({ name, title = name }) => wrapText(title, room, nameSize));
+  const nameWidth = Math.max(...nameLines.map((line) => estimateTextWidthPx(line, nameSize)));
+  const hasStatuses = lanes.some(({ statuses }) => statuses?.length);
+  const hasNamesAbove = isNarrow && (nameWidth > room || hasStatuses);
+  const left = hasNamesAbove ? 12 : 20 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
   const laneWidth = width - left - (isNarrow ? 12 : 16);
-  let y = isNarrow ? 28 : 20;
+  let y = hasNamesAbove ? 28 : 20;
   const boxes = lanes.map(({ bands, level }): Box => {
     const layers = Math.max(1, ...bands.map(({ layer }) => layer?.of ?? 1));
     const box = { x: left, y, width: laneWidth, height: Math.max(level ? 40 : 32, layers * layerHeight) };
-    y += box.height + gap + (isNarrow ? 10 : 0);
+    y += box.height + gap + (hasNamesAbove ? 10 : 0);
     return box;
   });
   const axis = boxes.at(-1)!.y + boxes.at(-1)!.height + 22;
   return {
-    ...{ isNarrow, width, time, axis },
-    height: axis + (isNarrow ? 38 : 26),
+    ...{ hasNamesAbove, width, time, axis },
+    height: axis + (hasNamesAbove ? 38 : 26),
     lanes: boxes,
     along: (at) => left + ((at - from) / (to - from)) * laneWidth,
     timeAt: (x) => from + ((x - left) / laneWidth) * (to - from),

@@ -52,25 +52,26 @@ export const OptionButtons = ({
 
 interface FaultSliderProps {
   readonly fault: DraggableFault;
-  /** The index of its lane. */
-  readonly lane: number;
-  readonly places: LanesLayout;
+  /** The distance from the track down to its marker on a lane, in pixels, if it has one. */
+  readonly markerY?: number | undefined;
+  readonly places: Pick<LanesLayout, 'width' | 'along' | 'timeAt'>;
   readonly at: Time;
   readonly timeOf: (at: Time) => string;
   /** Whether it pulses to attract attention. */
   readonly isPulsing: boolean;
-  readonly onMove: (at: Time) => void;
+  /** Without it, the handle only marks the time of the fault. */
+  readonly onMove: ((at: Time) => void) | undefined;
 }
 
 /** The labeled slider above the lanes that sets the time of the fault. Its marker on the lane can be dragged too. */
-export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove }: FaultSliderProps) {
+export function FaultSlider({ fault, markerY, places, at, timeOf, isPulsing, onMove }: FaultSliderProps) {
   const { from, to, step, label } = fault;
   const { along, width } = places;
   /** The distance from the handle's center to where the drag started, in pixels. */
   const grabOffset = useRef(0);
   const moveTo = (target: Time) => {
     const next = Math.min(to, Math.max(from, from + Math.round((target - from) / step) * step));
-    if (next !== at) onMove(next);
+    if (next !== at) onMove?.(next);
   };
   const xOf = ({ currentTarget, clientX }: PointerEvent) =>
     clientX - currentTarget.parentElement!.getBoundingClientRect().left;
@@ -78,6 +79,12 @@ export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove
   // Near an edge, the label shifts so that it stays inside the frame.
   const half = estimateTextWidthPx(label, 13) / 2 + 28;
   const shift = Math.max(half, Math.min(width - half, along(at))) - along(at);
+  if (!onMove)
+    return (
+      <div className={styles.handle} style={{ left: percent(along(at)) }}>
+        <span style={{ marginLeft: shift }}>{label}</span>
+      </div>
+    );
   return (
     <>
       <div
@@ -109,7 +116,7 @@ export function FaultSlider({ fault, lane, places, at, timeOf, isPulsing, onMove
         }}
       >
         <span style={{ marginLeft: shift }}>{label}</span>
-        <i style={{ marginTop: places.lanes[lane]?.y }} />
+        {markerY !== undefined && <i style={{ marginTop: markerY }} />}
       </div>
     </>
   );

@@ -40,8 +40,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
   const otherRuns = useRef<HTMLDivElement>(null);
-  const size = useElementSize(frame);
-  const width = size?.width ?? assumedWidth;
+  const width = useElementSize(frame)?.width ?? assumedWidth;
   // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
   // <Answer> (src/plugins/remark-answers.ts).
   const { chosen, choose, storageWarning } = usePrediction(lesson, prediction?.id ?? (choice && 'fork'));
@@ -58,18 +57,12 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
     : isMoved
       ? undefined
       : choice;
-  /** Once the reader has tried the fix, the lanes compare the runs with and without it. */
-  const [isCompared, setCompared] = useState(false);
   const { now, isPlaying, play, stop } = usePlayback(time);
   const isOver = !openQuestion && !isPlaying;
   const isPrinting = useIsPrinting();
   const { at, isFixed, seed } = input;
   const run = useMemo(() => demo.play(input), [demo, input]);
   const picture = useMemo(() => run.draw(), [run]);
-  const other = useMemo(
-    () => (isCompared ? demo.play({ ...input, isFixed: !isFixed }).draw() : undefined),
-    [demo, input, isCompared, isFixed],
-  );
   const failingSeeds = useMemo(() => seedFailureFlagsAt(demo, at, isFixed), [demo, at, isFixed]);
   const failureCount = failingSeeds.reduce((sum, each) => sum + each, 0);
   const outcome = describeRun(demo, run, isFixed, failureCount);
@@ -91,22 +84,26 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
         )}
       </header>
       <div className={styles.live} onPointerEnter={preloadProgressStore}>
-        <div ref={frame} className={styles.frame}>
+        <div ref={frame} className={styles.frame} data-over={isOver || undefined}>
           {isOver ? (
             <Outcome {...run} />
           ) : (
             <p className={styles.outcome}>
-              {openQuestion ? 'Paused until you answer the question below' : 'Running…'}
+              {openQuestion ? 'The run so far. What happens next?' : 'Running…'}
             </p>
           )}
-          <Timeline
-            {...{ demo, picture, other, width, isFixed }}
+          <RunLanes
+            {...{ demo, picture, width }}
             now={openQuestion?.at ?? now}
             highlight={openQuestion && highlight}
             hidesTruth={prediction !== undefined && !isOver}
-            handle={isOver ? { at, isPulsing: !isMoved, onMove: (at) => change({ at }) } : undefined}
-            hasTrack={fault !== undefined && !openQuestion}
+            handle={{ at, isPulsing: !isMoved, onMove: isOver ? (at) => change({ at }) : undefined }}
           />
+          {!openQuestion && (
+            <p className={styles.why} data-waits={isPlaying || undefined}>
+              {outcome.sentence} <b>{outcome.next}</b>
+            </p>
+          )}
         </div>
         {prediction && openQuestion && (
           <OptionButtons
@@ -154,60 +151,49 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             }}
           />
         )}
-        {!openQuestion && (
-          <div data-waits={isPlaying || undefined}>
-            <p className={styles.why}>
-              {outcome.sentence} <b>{outcome.next}</b>
-            </p>
-            <div className={styles.below}>
-              {precomputed.code !== '' && (
-                <DemoCode
-                  {...{ precomputed, isFixed }}
-                  onToggleFix={() => {
-                    setCompared(true);
-                    change({ isFixed: !isFixed });
-                  }}
+        {/* First the reader tries to avoid the failure by hand. */}
+        {isOver && (isMoved || !fault) && (
+          <div className={styles.below}>
+            {precomputed.code !== '' && (
+              <DemoCode {...{ precomputed, isFixed }} onToggleFix={() => change({ isFixed: !isFixed })} />
+            )}
+            {demo.seedVariation !== undefined && (
+              <div ref={otherRuns} className={styles.otherRuns}>
+                <p className={styles.count} data-fails={failureCount > 0}>
+                  {failureCount === 0
+                    ? 'All 100 other runs pass'
+                    : `${failureCount} of 100 other runs ${failureCount === 1 ? 'fails' : 'fail'}`}
+                </p>
+                <PassFailGrid
+                  failures={failingSeeds}
+                  label={`${failureCount} of 100 other runs fail`}
+                  maxHeight={96}
+                  transitionMs={0}
+                  picked={seed === 0 ? undefined : seed - 1}
+                  onPick={(index) => change({ seed: index + 1 })}
                 />
-              )}
-              {demo.seedVariation !== undefined && (
-                // The server can't draw the squares, so it only reserves their space.
-                <div ref={otherRuns} className={styles.otherRuns} data-waits={size ? undefined : true}>
-                  <p className={styles.count} data-fails={failureCount > 0}>
-                    {failureCount === 0
-                      ? 'All 100 other runs pass'
-                      : `${failureCount} of 100 other runs ${failureCount === 1 ? 'fails' : 'fail'}`}
-                  </p>
-                  <PassFailGrid
-                    failures={failingSeeds}
-                    label={`${failureCount} of 100 other runs fail`}
-                    maxHeight={96}
-                    transitionMs={0}
-                    picked={seed === 0 ? undefined : seed - 1}
-                    onPick={(index) => change({ seed: index + 1 })}
-                  />
-                  <p>
-                    {demo.seedVariation}{' '}
-                    {seed === 0 ? (
-                      'Select a square to see that run.'
-                    ) : (
-                      <>
-                        This is run {seed}.{' '}
-                        <Button
-                          look="link"
-                          onClick={() => {
-                            change({ seed: 0 });
-                            // This button is about to disappear.
-                            otherRuns.current?.querySelector('canvas')?.focus({ preventScroll: true });
-                          }}
-                        >
-                          Back to the first run
-                        </Button>
-                      </>
-                    )}
-                  </p>
-                </div>
-              )}
-            </div>
+                <p>
+                  {demo.seedVariation}{' '}
+                  {seed === 0 ? (
+                    'Select a square to see that run.'
+                  ) : (
+                    <>
+                      This is run {seed}.{' '}
+                      <Button
+                        look="link"
+                        onClick={() => {
+                          change({ seed: 0 });
+                          // This button is about to disappear.
+                          otherRuns.current?.querySelector('canvas')?.focus({ preventScroll: true });
+                        }}
+                      >
+                        Back to the first run
+                      </Button>
+                    </>
+                  )}
+                </p>
+              </div>
+            )}
           </div>
         )}
         <Announcer sentence={isOver ? `${outcome.headline} ${outcome.sentence}` : ''} />
@@ -224,32 +210,27 @@ const Outcome = ({ headline, isBroken }: DemoResult) => (
   </p>
 );
 
-interface TimelineProps {
+interface RunLanesProps {
   readonly demo: Demo;
   readonly picture: Lanes;
-  /** The same run with the opposite of `isFixed`. */
-  readonly other?: Lanes | undefined;
-  readonly isFixed?: boolean;
   readonly width: number;
   readonly now: Time;
   readonly highlight?: string | undefined;
   /** Whether to hide what really happens in each of the two scenarios, because it would answer the prediction. */
   readonly hidesTruth?: boolean;
-  /** Whether to keep room for the handle. */
-  readonly hasTrack?: boolean;
-  readonly handle?: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'> | undefined;
+  readonly handle: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'>;
 }
 
 /** A run up to `now`: its lanes (of both scenarios, if there are two), their legend, and the logs. */
-function Timeline(props: TimelineProps) {
-  const { demo, picture, other, isFixed, width, now, highlight, hidesTruth, hasTrack, handle } = props;
+function RunLanes(props: RunLanesProps) {
+  const { demo, picture, width, now, highlight, hidesTruth, handle } = props;
   const { fault, time, timeOf = timeFormatter(time), legend } = demo;
   const { branches } = picture;
   const logs = logRowsAt(picture, now);
   return (
     <>
       {splitComparedScenarios(picture).map((part, index) => {
-        const places = layOutLanes(part, visibleTimeRange(time, now), width);
+        const places = layOutLanes(part, visibleTimeRange(time, Math.max(now, fault?.start ?? now)), width);
         const scenario = branches?.both[index];
         return (
           <Fragment key={index}>
@@ -261,21 +242,18 @@ function Timeline(props: TimelineProps) {
                 {now >= time[1] && <b data-fails={scenario.isBroken}>{scenario.outcome}</b>}
               </p>
             )}
-            {hasTrack && (
+            {fault && (
               <div className={styles.track}>
-                {fault && handle && (
-                  <FaultSlider
-                    {...{ fault, places, timeOf, ...handle }}
-                    lane={part.lanes.findIndex(({ name }) => name === fault.on)}
-                  />
-                )}
+                <FaultSlider
+                  {...{ fault, places, timeOf, ...handle }}
+                  markerY={places.lanes[part.lanes.findIndex(({ name }) => name === fault.on)]?.y}
+                />
               </div>
             )}
             <LanesDiagram
-              {...{ places, now, timeOf, highlight }}
+              {...{ places, now, timeOf, highlight, legend }}
               picture={part}
-              other={other && splitComparedScenarios(other)[index]}
-              held={fault && handle && { ...fault, at: handle.at }}
+              held={fault && { ...fault, at: handle.at }}
               alikeUntil={branches?.indistinguishableUntil}
             />
             <VisuallyHidden>
@@ -286,10 +264,7 @@ function Timeline(props: TimelineProps) {
           </Fragment>
         );
       })}
-      <LanesLegend
-        {...{ picture, now, legend }}
-        otherName={other && `what differs ${isFixed ? 'without' : 'with'} the fix`}
-      />
+      <LanesLegend {...{ picture, now, legend }} />
       {logs.length > 0 && (
         <div className={styles.logs}>
           <LogGrid
@@ -308,6 +283,7 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
   const correct = prediction?.answers.find(({ isRight }) => isRight);
   const run = demo.play(initialInput(demo));
   const fixed = precomputed.code === '' ? undefined : demo.play({ ...initialInput(demo), isFixed: true });
+  const frameWidth = Math.min(width, printWidth);
   return (
     <div className={styles.paper}>
       {correct && (
@@ -315,7 +291,15 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
           <b>{prediction!.question}</b> {withFinalPeriod(correct.answer)} {correct.reason}
         </p>
       )}
-      <StaticDemo {...{ demo }} width={Math.min(width, printWidth)} other={fixed?.draw()} />
+      <div className={styles.frame} style={{ width: frameWidth }}>
+        <RunLanes
+          demo={demo}
+          picture={run.draw()}
+          width={frameWidth - 2}
+          now={demo.time[1]}
+          handle={{ at: initialInput(demo).at, isPulsing: false, onMove: undefined }}
+        />
+      </div>
       <p>
         <b>{run.headline}</b> {run.why}
       </p>
@@ -335,15 +319,3 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
 const printWidth = 670;
 
 const initialInput = ({ fault }: Demo): DemoInput => ({ at: fault?.start ?? 0, isFixed: false, seed: 0 });
-
-/** The failing run that a demo starts with, without controls. */
-const StaticDemo = ({ demo, width, other }: Pick<TimelineProps, 'demo' | 'width' | 'other'>) => (
-  <div className={styles.frame} style={{ width }}>
-    <Timeline
-      {...{ demo, other }}
-      picture={demo.play(initialInput(demo)).draw()}
-      width={width - 2}
-      now={demo.time[1]}
-    />
-  </div>
-);
