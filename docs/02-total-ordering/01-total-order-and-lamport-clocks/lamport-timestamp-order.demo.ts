@@ -174,10 +174,10 @@ function lanesOf(
   };
   const commands = sent[0]!
     .filter(({ euros }) => euros !== 0)
-    .map(({ stamp, euros, sentAt }) => ({
+    .map(({ euros, sentAt }) => ({
       from: sentAt,
       to: euros > 0 ? withdrawnAt : heartbeatAt,
-      words: `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}, timestamp ${stamp.time}`,
+      words: `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}`,
     }));
   const messages = sent.flatMap((deliveries, index) =>
     deliveries
@@ -186,12 +186,11 @@ function lanesOf(
         ({ euros }, nth) =>
           euros !== 0 || (isFixed && nth === deliveries.length - 1),
       )
-      .map(({ euros, sentAt, at }): LaneMessage => ({
+      .map(({ stamp, euros, sentAt, at }): LaneMessage => ({
         from: 'ATMs',
         to: replicas[index]!,
         at: [sentAt, at],
-        words:
-          euros === 0 ? 'heartbeats' : euros > 0 ? 'deposit' : 'withdrawal',
+        words: euros === 0 ? 'heartbeats' : `timestamp ${stamp.time}`,
       })),
   );
   return {

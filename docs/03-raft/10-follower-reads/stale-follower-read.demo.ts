@@ -21,7 +21,7 @@ export default {
   title: 'A stale read from a follower',
   description:
     'Ana spends €30 of her €100, and the leader, n1, confirms a balance of €70. Her browser then reads the balance from n3, a follower that is farther away.',
-  time: [400, end],
+  time: [412, end],
   fault: {
     label: 'Ana reads from n3',
     instruction: 'Drag the read to a time at which n3 returns €70.',
@@ -85,10 +85,10 @@ export default {
       draw: () =>
         lanesFromTrace(world.trace(), {
           names: { n1: 'n1', n3: 'n3', ana: page },
-          time: [400, end],
-          labelMessage(message, { role, to, changesLane }) {
-            if (role === 'request') return to === 'n1' ? 'pay €30' : 'read';
-            if (role === 'reply') return '';
+          time: [412, end],
+          labelMessage(_, { role, from, to, changesLane }) {
+            if (role === 'request') return 'read';
+            if (role === 'reply') return from === 'n1' ? 'paid' : '';
             return to === 'n3' && changesLane ? 'it’s committed' : undefined;
           },
           cellOfReply: (reply) =>

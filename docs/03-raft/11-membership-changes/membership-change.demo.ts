@@ -102,7 +102,10 @@ export default {
             bands: bands(name),
             cuts:
               name === 'n4'
-                ? [{ to: 'n2', during: [at, time[1]] as const }]
+                ? ['n2', 'n3'].map((to) => ({
+                    to,
+                    during: [at, time[1]] as const,
+                  }))
                 : [],
             downtime:
               name === 'n3' && !isFixed

@@ -77,8 +77,7 @@ export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
     const rows = Array.from({ length: isClient(node) ? 1 : cellCount }, (_, row) =>
       bandsOf(states, ({ cells }) => cells[row], time),
     );
-    if (hasRoleRow)
-      rows.push(bandsOf(states, ({ role, status }) => role && { words: status || role, tone: role }, time));
+    if (hasRoleRow) rows.push(roleBands(states, time));
     return {
       name: names[node]!,
       bands: rows.flatMap((bands, nth) =>
@@ -124,7 +123,7 @@ const roleOfSummary = { leads: 'leader', stands: 'candidate', follows: 'follower
 /** @param events those of one node */
 function nodeStates(
   events: readonly TraceEvent[],
-  { cellsOfState, level, roles = 'status' }: LanesOptions,
+  { cellsOfState, level, roles }: LanesOptions,
 ): readonly LaneState[] {
   const states: LaneState[] = [{ at: 0, cells: [] }];
   let whileUp = states[0]!;
@@ -134,7 +133,7 @@ function nodeStates(
       states.push({
         ...whileUp,
         at,
-        status: kind === 'pause' ? 'paused' : roles === 'status' ? 'down' : undefined,
+        status: kind === 'pause' ? 'paused' : undefined,
         role: undefined,
       });
     if (kind === 'resume') states.push({ ...whileUp, at });

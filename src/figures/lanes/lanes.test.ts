@@ -61,7 +61,7 @@ describe('the lanes of a run', () => {
 
   it('keep showing the log of a node that is down', () => {
     expect(n3!.downtime).toEqual([[120, 200]]);
-    expect(n3!.statuses!.at(-1)).toEqual({ at: 120, words: 'down' });
+    expect(n3!.statuses!.at(-1)).toEqual({ at: 120, words: '' });
     expect(n3!.bands.some(({ words, to }) => words === 'x=1' && to === 200)).toBe(true);
   });
 

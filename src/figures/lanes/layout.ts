@@ -27,16 +27,25 @@ const layerHeight = 19;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
 
-/** Lays out the lanes for a time range and a total width in pixels. */
-export function layOutLanes({ lanes }: Pick<Lanes, 'lanes'>, time: TimeRange, width: number): LanesLayout {
+/**
+ * Lays out the lanes for a time range and a total width in pixels.
+ *
+ * @param named the lanes whose names need room. Two scenarios pass the same ones, so that their axes line up.
+ */
+export function layOutLanes(
+  { lanes }: Pick<Lanes, 'lanes'>,
+  time: TimeRange,
+  width: number,
+  named = lanes,
+): LanesLayout {
   const [from, to] = time;
   const isNarrow = width < narrowWidth;
   const room = isNarrow ? narrowNameWidth : wideNameWidth;
-  const nameLines = lanes.flatMap(({ name, title = name }) => wrapText(title, room, nameSize));
+  const nameLines = named.flatMap(({ name, title = name }) => wrapText(title, room, nameSize));
   const nameWidth = Math.max(...nameLines.map((line) => estimateTextWidthPx(line, nameSize)));
-  const hasStatuses = lanes.some(({ statuses }) => statuses?.length);
+  const hasStatuses = named.some(({ statuses }) => statuses?.length);
   const hasNamesAbove = isNarrow && (nameWidth > room || hasStatuses);
-  const left = hasNamesAbove ? 12 : 20 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
+  const left = hasNamesAbove ? 12 : 22 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
   const laneWidth = width - left - (isNarrow ? 12 : 16);
   let y = hasNamesAbove ? 28 : 20;
   const boxes = lanes.map(({ bands, level }): Box => {

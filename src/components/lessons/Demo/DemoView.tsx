@@ -230,7 +230,12 @@ function RunLanes(props: RunLanesProps) {
   return (
     <>
       {splitComparedScenarios(picture).map((part, index) => {
-        const places = layOutLanes(part, visibleTimeRange(time, Math.max(now, fault?.start ?? now)), width);
+        const places = layOutLanes(
+          part,
+          visibleTimeRange(time, Math.max(now, fault?.start ?? now)),
+          width,
+          picture.lanes,
+        );
         const scenario = branches?.both[index];
         return (
           <Fragment key={index}>
