@@ -3,6 +3,7 @@ import { spansOf } from '../../sim/trace/fault-spans.ts';
 import { messagesOf, type TracedMessage } from '../../sim/trace/messages.ts';
 import { readRaftState } from '../raft-state.ts';
 import { summarizeNode } from '../timeline/node-summaries.ts';
+import { bandsFrom, toCells, within } from './bands.ts';
 import type { Lane, LaneCell, LaneMessage, Lanes, LaneStateBand, Role, TimeRange } from './lanes.ts';
 
 interface LanesOptions {
@@ -164,9 +165,6 @@ const clientStates = (
     return event.kind === 'return' ? [{ at, cells: toCells(cellOfReply?.(event.reply)) }] : [];
   });
 
-const toCells = (cell: string | LaneCell | undefined): LaneCell[] =>
-  cell ? [typeof cell === 'string' ? { words: cell } : cell] : [];
-
 const statusesOf = (states: readonly LaneState[]): NonNullable<Lane['statuses']> =>
   states.flatMap(({ at, status = '', role }, position) =>
     status === (states[position - 1]?.status ?? '') ? [] : [{ at, words: status, role }],
@@ -186,44 +184,21 @@ function stepFunction(
   return { name: legend, at: steps };
 }
 
-/** Merges consecutive equal cells into bands. */
-function bandsOf(
+const bandsOf = (
   states: readonly LaneState[],
   cellOf: (state: LaneState) => LaneCell | undefined,
   time: TimeRange,
-): readonly LaneStateBand[] {
-  const changes = states
-    .map((state) => ({ at: state.at, cell: cellOf(state) }))
-    .filter(({ cell }, position, all) => !isSame(cell, all[position - 1]?.cell));
-  return changes.flatMap(({ at, cell }, position) => {
-    if (!cell) return [];
-    const { words, tone, isUnsure = false } = cell;
-    const before = changes[position - 1]?.cell;
-    const isNewlyDurable = at > time[0] && before?.words === words && before.isUnsure === true && !isUnsure;
-    return within(time)([at, changes[position + 1]?.at ?? Infinity]).map(([from, to]) => ({
-      from,
-      to,
-      words,
-      tone,
-      isUnsure,
-      isNewlyDurable,
-    }));
-  });
-}
+): readonly LaneStateBand[] =>
+  bandsFrom(
+    time,
+    states.map((state) => [state.at, cellOf(state)]),
+  );
 
 /** A server's roles. A brief period as follower or candidate is left out, because its word wouldn't fit. */
 const roleBands = (states: readonly LaneState[], time: TimeRange) =>
   bandsOf(states, ({ role, status }) => role && { words: status || role, tone: role }, time).filter(
     ({ from, to, tone }) => tone === 'leader' || to - from > (time[1] - time[0]) / 5,
   );
-
-const isSame = (one: LaneCell | undefined, other: LaneCell | undefined): boolean =>
-  one?.words === other?.words && one?.tone === other?.tone && one?.isUnsure === other?.isUnsure;
-
-const within =
-  ([first, last]: TimeRange) =>
-  ([from, to]: TimeRange): TimeRange[] =>
-    to <= first || from >= last || from === to ? [] : [[Math.max(first, from), Math.min(last, to)]];
 
 /** The messages between the lanes that the caller gives a label. */
 function labeledMessages(

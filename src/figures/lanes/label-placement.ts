@@ -113,6 +113,16 @@ export function placeLabels(
     labels.push(...headerLabels(lane, layout.lanes[index]!, layout.hasNamesAbove, now)),
   );
 
+  for (const { at, words } of lanes.flatMap(({ moments = [] }) => moments)) {
+    const centers = (width: number) =>
+      layout.lanes.flatMap(({ y }) =>
+        [1, -1]
+          .map((side) => ({ x: layout.along(at) + side * (width / 2 + 5), y: y - 10 }))
+          .filter(({ x }) => left <= x - width / 2 && x + width / 2 <= right),
+      );
+    if (!place({ words, kind: 'note' }, centers, 2)) footnote({ of: 'All', at, words });
+  }
+
   const crowded = bands.filter(({ band, box }) => {
     const words = bandLabel(band);
     if (words === '') return false;

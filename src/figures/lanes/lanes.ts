@@ -47,6 +47,8 @@ export interface Lane {
   readonly downtime?: readonly TimeRange[];
   /** When its link to another lane was cut, in either direction. One of the two lanes lists it. */
   readonly cuts?: readonly { readonly to: string; readonly during: TimeRange }[];
+  /** Moments that concern every lane, such as a deadline. Each is a line across the figure. One lane lists them. */
+  readonly moments?: readonly { readonly at: Time; readonly words: string }[];
   /** Its log from each time on. The lanes that have one are also shown as a log grid. */
   readonly log?: readonly (Omit<LogRow, 'name'> & { readonly at: Time })[];
 }
@@ -84,6 +86,8 @@ export interface LaneCell {
   readonly tone?: Tone | undefined;
   /** Whether it's still pending: not yet committed, durable or received. */
   readonly isUnsure?: boolean | undefined;
+  /** Whether it takes no time, like a command. It's drawn as a tick with a label, instead of a box. */
+  readonly isEvent?: boolean | undefined;
 }
 
 /** A cell during a period. */
@@ -136,13 +140,14 @@ export function bandLabel({ words, tone, isNewlyDurable }: LaneStateBand): strin
 
 /** The text alternative of a lane: “Ana’s page: Berlin from 145 ms.” */
 export function describeLane(lane: Lane, formatTime: (at: Time) => string, now = Infinity): string {
-  const { name, bands, statuses = [], downtime = [], cuts = [] } = lane;
+  const { name, bands, statuses = [], downtime = [], cuts = [], moments = [] } = lane;
   const times = [...new Set(bands.map(({ from }) => from))].toSorted((one, other) => one - other);
   const bandPhrases = times.map((at) => {
     const words = bands.flatMap((band) =>
       band.from <= at && at < band.to ? [band.isNewlyDurable ? `${band.words} ✓` : band.words] : [],
     );
-    return `${formatList([...new Set(words)])} from ${formatTime(at)}`;
+    const isEvent = bands.some((band) => band.from === at && band.isEvent);
+    return `${formatList([...new Set(words)])} ${isEvent ? 'at' : 'from'} ${formatTime(at)}`;
   });
   const status = statuses.flatMap(({ at, words }) =>
     words && at <= now ? [`${words} from ${formatTime(at)}`] : [],
@@ -153,7 +158,8 @@ export function describeLane(lane: Lane, formatTime: (at: Time) => string, now =
   const downtimePhrases = downtime.map(
     ([from, to]) => `down or paused from ${formatTime(from)} to ${formatTime(to)}`,
   );
-  return `${name}: ${[...bandPhrases, ...status, ...downtimePhrases, ...cut].join('; ') || 'nothing'}.`;
+  const momentSentences = moments.map(({ at, words }) => `${formatTime(at)}: ${words}. `).join('');
+  return `${momentSentences}${name}: ${[...bandPhrases, ...status, ...downtimePhrases, ...cut].join('; ') || 'nothing'}.`;
 }
 
 /** What has happened up to `now`. Messages are left whole, because an arrow in flight needs its direction. */
@@ -168,6 +174,7 @@ export function truncateLanes(figure: Lanes, now: Time): Lanes {
       ...lane,
       bands: lane.bands.flatMap((band) => cut([band.from, band.to]).map(([, to]) => ({ ...band, to }))),
       downtime: (lane.downtime ?? []).flatMap(cut),
+      moments: (lane.moments ?? []).filter(({ at }) => at < now),
       cuts: (lane.cuts ?? []).flatMap(({ to, during }) => cut(during).map((during) => ({ to, during }))),
       ...(level && { level: { ...level, at: points } }),
     };

@@ -65,6 +65,11 @@ export function LanesDiagram({
         {ticks.map(({ x }) => (
           <path key={x} className={styles.grid} d={`M${x.toFixed(1)} ${places.lanes[0]!.y}V${axis}`} />
         ))}
+        {picture.lanes
+          .flatMap(({ moments = [] }) => moments)
+          .map(({ at, words }) => (
+            <path key={words} className={styles.moment} d={`M${along(at).toFixed(1)} 2V${axis}`} />
+          ))}
         {marker && <path className={styles.stem} d={`M${marker.x} 0V${marker.y + handleBox.height}`} />}
         {alikeUntil !== undefined && (
           <rect
@@ -155,9 +160,13 @@ function LaneShapes({ lane: { bands, level, downtime = [], statuses }, nth, plac
           <path className={styles.line} d={`M${outline}`} />
         </g>
       )}
-      {bands.map((band, index) => (
-        <rect key={index} {...bandAttributes(band)} {...rect(band)} />
-      ))}
+      {bands.map((band, index) =>
+        band.isEvent ? (
+          <rect key={index} className={styles.event} data-tone={band.tone} {...rect(band)} width={2.5} />
+        ) : (
+          <rect key={index} {...bandAttributes(band)} {...rect(band)} />
+        ),
+      )}
       {downtime.map(([from, to]) => (
         <rect key={from} className={`ls-server ${styles.off}`} data-status={status} {...rect({ from, to })} />
       ))}
