@@ -19,8 +19,7 @@ export default {
   timeOf: weekdayFormatter(days),
   fault: {
     label: 'Second copy arrives',
-    instruction:
-      'Drag the handle to find an arrival time at which Ben is paid only once.',
+    instruction: 'Drag the handle to find an arrival time at which Ben is paid only once.',
     sign: 'request',
     on: 'Bank receives',
     start: 1.75,
@@ -28,12 +27,10 @@ export default {
     to: 2.5,
     step: 0.25,
   },
-  seedVariation:
-    'In those runs, Ana’s salary arrives between Monday afternoon and Wednesday morning.',
+  seedVariation: 'In those runs, Ana’s salary arrives between Monday afternoon and Wednesday morning.',
   precomputed,
   play({ at, seed }) {
-    const salary =
-      seed === 0 ? 1.4 : 0.62 + seededRandom(seed).integer(6) * 0.3;
+    const salary = seed === 0 ? 1.4 : 0.62 + seededRandom(seed).integer(6) * 0.3;
     const history = runBank([
       { at: 0.3, isSalary: false },
       { at: salary, isSalary: true },
@@ -86,24 +83,14 @@ function runBank(arrivals: readonly Arrival[]): readonly BankStep[] {
 }
 
 function lanesOf(history: readonly BankStep[]): Lanes {
-  const all: readonly BankStep[] = [
-    { at: startAt, says: '', balance: 30, isPaid: false },
-    ...history,
-  ];
+  const all: readonly BankStep[] = [{ at: startAt, says: '', balance: 30, isPaid: false }, ...history];
   /** One band for each change of the value. */
   const bands = (
     bandOf: (history: BankStep) => Pick<LaneStateBand, 'words' | 'tone'>,
   ): readonly LaneStateBand[] =>
     all
-      .filter(
-        (each, index) =>
-          index === 0 || bandOf(each).words !== bandOf(all[index - 1]!).words,
-      )
-      .map((each, index, changes) => ({
-        from: each.at,
-        to: changes[index + 1]?.at ?? end,
-        ...bandOf(each),
-      }));
+      .filter((each, index) => index === 0 || bandOf(each).words !== bandOf(all[index - 1]!).words)
+      .map((each, index, changes) => ({ from: each.at, to: changes[index + 1]?.at ?? end, ...bandOf(each) }));
   const inputs = history.map((each, index) => ({
     ...each,
     from: each.at,
@@ -131,26 +118,17 @@ function lanesOf(history: readonly BankStep[]): Lanes {
             tone: says === 'Done' ? 'wrong' : undefined,
           })),
       },
-      {
-        name: 'Ana’s balance',
-        bands: bands(({ balance }) => ({ words: `€${balance}` })),
-      },
+      { name: 'Ana’s balance', bands: bands(({ balance }) => ({ words: `€${balance}` })) },
       {
         name: 'Paid IDs',
-        bands: bands(({ isPaid }) => ({
-          words: isPaid ? '7' : 'none',
-          tone: isPaid ? 'filled' : undefined,
-        })),
+        bands: bands(({ isPaid }) => ({ words: isPaid ? '7' : 'none', tone: isPaid ? 'filled' : undefined })),
       },
       {
         name: 'Paid to Ben',
         bands: bands(({ at, isPaid }) =>
           at === startAt
             ? { words: '€0' }
-            : {
-                words: isPaid ? '€100 in total' : '€50 cash',
-                tone: isPaid ? 'wrong' : 'good',
-              },
+            : { words: isPaid ? '€100 in total' : '€50 cash', tone: isPaid ? 'wrong' : 'good' },
         ),
       },
     ],

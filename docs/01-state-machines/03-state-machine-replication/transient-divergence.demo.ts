@@ -6,11 +6,7 @@ import precomputed from './transient-divergence.demo.json' with { type: 'json' }
 
 type Table = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-const tableA: Table = {
-  ordered: { pay: 'paid' },
-  paid: { pack: 'packed' },
-  packed: { ship: 'shipped' },
-};
+const tableA: Table = { ordered: { pay: 'paid' }, paid: { pack: 'packed' }, packed: { ship: 'shipped' } };
 /** Replica B missed an update, and still allows packing an unpaid order. */
 const tableB: Table = { ...tableA, ordered: { pay: 'paid', pack: 'packed' } };
 
@@ -35,8 +31,7 @@ export default {
       {
         id: 'after-the-first',
         answer: 'Only after the first',
-        reason:
-          'They still differ after “pay”: A moves to paid, while B rejects it and stays at packed.',
+        reason: 'They still differ after “pay”: A moves to paid, while B rejects it and stays at packed.',
       },
       {
         id: 'after-the-first-two',
@@ -48,27 +43,23 @@ export default {
       {
         id: 'after-the-first-three',
         answer: 'After the first three',
-        reason:
-          'The third command moves A to the packed state, and B is already in that state.',
+        reason: 'The third command moves A to the packed state, and B is already in that state.',
       },
       {
         id: 'after-all-four',
         answer: 'After all four',
-        reason:
-          'B gets ahead, but it rejects the next two commands, so A catches up.',
+        reason: 'B gets ahead, but it rejects the next two commands, so A catches up.',
       },
       {
         id: 'after-none-the-check-found-nothing',
         answer: 'After none, or the midnight check would have noticed',
-        reason:
-          'The check only sees the final states, and the replicas differed earlier in the day.',
+        reason: 'The check only sees the final states, and the replicas differed earlier in the day.',
       },
     ],
   },
   fault: {
     label: 'Bob pays',
-    instruction:
-      'Drag the handle to find a time at which both replicas accept Bob’s payment.',
+    instruction: 'Drag the handle to find a time at which both replicas accept Bob’s payment.',
     sign: 'event',
     on: 'Commands',
     start: 13,
@@ -76,8 +67,7 @@ export default {
     to: 15,
     step: 1,
   },
-  seedVariation:
-    'In those runs, the first “pack” arrives between 7:30 and 13:30.',
+  seedVariation: 'In those runs, the first “pack” arrives between 7:30 and 13:30.',
   precomputed,
   play({ at, isFixed, seed }) {
     const packAt = seed === 0 ? 10.5 : 7.5 + seededRandom(seed).integer(7);
@@ -96,9 +86,7 @@ export default {
       if (isFixed && stateA !== stateB) halt();
     }
     // END DISPLAYED CODE
-    const history: StateAfterCommand[] = [
-      { at: startAt, name: '', stateA, stateB },
-    ];
+    const history: StateAfterCommand[] = [{ at: startAt, name: '', stateA, stateB }];
     for (const { name, at } of commands) {
       if (isStopped) break;
       apply(name);
@@ -135,16 +123,10 @@ interface StateAfterCommand {
   readonly stateB: string;
 }
 
-function lanesOf(
-  history: readonly StateAfterCommand[],
-  isStopped: boolean,
-): Lanes {
-  const states = (
-    stateIn: (history: StateAfterCommand) => string,
-  ): readonly LaneStateBand[] => {
+function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lanes {
+  const states = (stateIn: (history: StateAfterCommand) => string): readonly LaneStateBand[] => {
     const changes = history.filter(
-      (each, index) =>
-        index === 0 || stateIn(each) !== stateIn(history[index - 1]!),
+      (each, index) => index === 0 || stateIn(each) !== stateIn(history[index - 1]!),
     );
     return changes.map((each, index) => ({
       from: each.at,
@@ -152,20 +134,13 @@ function lanesOf(
       words: stateIn(each),
     }));
   };
-  const commands = history
-    .slice(1)
-    .map(({ at, name }, index): LaneStateBand => ({
-      from: at,
-      to: history[index + 2]?.at ?? at + 3,
-      words: name,
-    }));
+  const commands = history.slice(1).map(({ at, name }, index): LaneStateBand => ({
+    from: at,
+    to: history[index + 2]?.at ?? at + 3,
+    words: name,
+  }));
   const check: LaneStateBand = isStopped
-    ? {
-        from: history.at(-1)!.at,
-        to: end,
-        words: 'diverged: halt',
-        tone: 'good',
-      }
+    ? { from: history.at(-1)!.at, to: end, words: 'diverged: halt', tone: 'good' }
     : { from: midnight, to: end, words: 'equal' };
   return {
     messages: [],

@@ -23,8 +23,7 @@ interface Hold {
   readonly until: Time;
 }
 
-const clockTime = (at: Time) =>
-  at < 0 ? `19:${60 + at}` : `20:${String(at).padStart(2, '0')}`;
+const clockTime = (at: Time) => (at < 0 ? `19:${60 + at}` : `20:${String(at).padStart(2, '0')}`);
 
 /** A booking service that reads the clock, even while it replays its log. */
 export default {
@@ -36,8 +35,7 @@ export default {
   timeOf: clockTime,
   fault: {
     label: 'Server restarts',
-    instruction:
-      'Drag the handle to find a restart time at which Ben keeps his seat.',
+    instruction: 'Drag the handle to find a restart time at which Ben keeps his seat.',
     sign: 'event',
     on: 'Seat A1',
     start: 13,
@@ -45,8 +43,7 @@ export default {
     to: 16,
     step: 1,
   },
-  seedVariation:
-    'In those runs, Ana reserves between 19:57 and 20:01, and Ben 11 minutes after her.',
+  seedVariation: 'In those runs, Ana reserves between 19:57 and 20:01, and Ben 11 minutes after her.',
   precomputed,
   play({ at, isFixed, seed }) {
     const first = seed === 0 ? 0 : seededRandom(seed).integer(5) - 3;
@@ -64,9 +61,7 @@ export default {
     const isTaken = history.at(-1)!.hold?.who !== 'Ben';
     return {
       isBroken: isTaken,
-      headline: isTaken
-        ? 'Ben loses his seat to Ana’s expired hold.'
-        : 'Ben keeps his seat.',
+      headline: isTaken ? 'Ben loses his seat to Ana’s expired hold.' : 'Ben keeps his seat.',
       why: isTaken
         ? `The server replayed Ana’s command at ${clockTime(at)} and read the clock, so her ten minutes started again.`
         : isFixed
@@ -90,16 +85,11 @@ function runWithRestart(
 ): readonly SeatState[] {
   const apply = (hold: Hold | undefined, command: Command, at: Time): Hold => {
     const now = timeOf(command, { now: () => at });
-    return hold && now < hold.until
-      ? hold
-      : { who: command.who, until: now + 10 };
+    return hold && now < hold.until ? hold : { who: command.who, until: now + 10 };
   };
   const history: SeatState[] = [{ at: startAt, hold: undefined }];
   const applyLive = (command: Command) =>
-    history.push({
-      at: command.timestamp,
-      hold: apply(history.at(-1)!.hold, command, command.timestamp),
-    });
+    history.push({ at: command.timestamp, hold: apply(history.at(-1)!.hold, command, command.timestamp) });
   const before = log.filter(({ timestamp }) => timestamp <= restart);
   before.forEach(applyLive);
   const replayed = before.reduce<Hold | undefined>(
@@ -111,17 +101,9 @@ function runWithRestart(
   return history;
 }
 
-function lanesOf(
-  log: readonly Command[],
-  history: readonly SeatState[],
-  restart: Time,
-): Lanes {
+function lanesOf(log: readonly Command[], history: readonly SeatState[], restart: Time): Lanes {
   const requests = [
-    ...log.map(({ who, timestamp }) => ({
-      who,
-      words: `${who} reserves`,
-      at: timestamp,
-    })),
+    ...log.map(({ who, timestamp }) => ({ who, words: `${who} reserves`, at: timestamp })),
     { who: 'Ben', words: 'Ben pays', at: payAt },
   ];
   const isLost = history.at(-1)!.hold?.who !== 'Ben';
@@ -143,12 +125,7 @@ function lanesOf(
         bands: history.flatMap(({ at, hold }, index): LaneStateBand[] => {
           const to = Math.min(hold?.until ?? at, history[index + 1]?.at ?? end);
           if (!hold || at >= to) return [];
-          const tone =
-            isLost && at >= restart
-              ? 'wrong'
-              : hold.who === 'Ana'
-                ? undefined
-                : 'filled';
+          const tone = isLost && at >= restart ? 'wrong' : hold.who === 'Ana' ? undefined : 'filled';
           return [{ from: at, to, words: `held for ${hold.who}`, tone }];
         }),
       },

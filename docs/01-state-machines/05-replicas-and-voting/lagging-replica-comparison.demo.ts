@@ -1,8 +1,4 @@
-import type {
-  LaneStateBand,
-  Lane,
-  Lanes,
-} from '../../../src/figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -33,8 +29,7 @@ export default {
   timeOf: (at) => `${at} min`,
   fault: {
     label: 'Monitor compares',
-    instruction:
-      'Drag the handle to find a time for the comparison that leaves two replicas in agreement.',
+    instruction: 'Drag the handle to find a time for the comparison that leaves two replicas in agreement.',
     sign: 'request',
     on: 'Monitor',
     start: 5,
@@ -56,16 +51,13 @@ export default {
     const lag = seed === 0 ? 1.5 : 0.5 + random.integer(10) / 2;
     const corruptedAt = seed === 0 ? 7 : 6 + random.integer(7) / 2;
     const replicas = [0.1, 0.1, lag].map(
-      (delay, index) => (now: Time) =>
-        reportOf(now, delay, index === 0 && now >= corruptedAt),
+      (delay, index) => (now: Time) => reportOf(now, delay, index === 0 && now >= corruptedAt),
     );
     const reports = replicas.map((report) => report(at));
     const stoppedIndex = reports.findIndex((one) =>
       reports.every((two) => one === two || conflict(one, two)),
     );
-    const last = replicas.flatMap((report, index) =>
-      index === stoppedIndex ? [] : [report(end).balance],
-    );
+    const last = replicas.flatMap((report, index) => (index === stoppedIndex ? [] : [report(end).balance]));
     const agreed = last.find((one, index) => last.indexOf(one) !== index);
     return {
       isBroken: agreed === undefined,
@@ -99,17 +91,12 @@ function lanesOf(
   comparedAt: Time,
   corruptedAt: Time,
 ): Lanes {
-  const times = Array.from(
-    { length: (end - startAt) * 10 },
-    (_, index) => startAt + index / 10,
-  );
+  const times = Array.from({ length: (end - startAt) * 10 }, (_, index) => startAt + index / 10);
   const laneOf = (report: (now: Time) => Report, index: number): Lane => {
     const until = index === stoppedIndex ? comparedAt : end;
     const changes = times.filter(
       (at, before) =>
-        at < until &&
-        (before === 0 ||
-          report(at).balance !== report(times[before - 1]!).balance),
+        at < until && (before === 0 || report(at).balance !== report(times[before - 1]!).balance),
     );
     return {
       name: `Replica ${index + 1}`,
@@ -126,15 +113,11 @@ function lanesOf(
       }),
     };
   };
-  const says =
-    stoppedIndex < 0 ? 'no action' : `stops replica ${stoppedIndex + 1}`;
+  const says = stoppedIndex < 0 ? 'no action' : `stops replica ${stoppedIndex + 1}`;
   return {
     messages: [],
     lanes: [
-      {
-        name: 'Monitor',
-        bands: [{ from: comparedAt, to: end, words: says }],
-      },
+      { name: 'Monitor', bands: [{ from: comparedAt, to: end, words: says }] },
       ...replicas.map(laneOf),
     ],
   };

@@ -34,8 +34,7 @@ export default {
   timeOf: weekdayFormatter(days),
   fault: {
     label: 'Replica 3 restarts',
-    instruction:
-      'Drag the handle to find a restart time at which the €30 is paid only once.',
+    instruction: 'Drag the handle to find a restart time at which the €30 is paid only once.',
     sign: 'event',
     on: 'Replica 3',
     start: 1.75,
@@ -49,10 +48,7 @@ export default {
   play({ at, isFixed, seed }) {
     const random = seededRandom(seed);
     const retryAt = seed === 0 ? 3.4 : 0.9 + random.integer(5) * 0.9;
-    const bill = {
-      ...week[1]!,
-      ...(seed > 0 && random.chance(0.5) && { at: 0.35 }),
-    };
+    const bill = { ...week[1]!, ...(seed > 0 && random.chance(0.5) && { at: 0.35 }) };
     const payments = [...week.with(1, bill), { ...bill, at: retryAt }].toSorted(
       (one, other) => one.at - other.at,
     );
@@ -70,9 +66,7 @@ export default {
     const day = days[Math.floor(retryAt)];
     return {
       isBroken: isTwice,
-      headline: isTwice
-        ? 'Replica 3 pays Monday’s bill again.'
-        : 'The bill is paid once.',
+      headline: isTwice ? 'Replica 3 pays Monday’s bill again.' : 'The bill is paid once.',
       why: isTwice
         ? `The snapshot didn’t contain the IDs. Replica 3 agreed with the others until the retry on ${day}, which it took for a new payment.`
         : isFixed
@@ -105,8 +99,7 @@ function balancesOf(
 ): readonly number[] {
   let ledger = new Ledger();
   return payments.map((payment, index) => {
-    if (restart < payment.at && restart > (payments[index - 1]?.at ?? 0))
-      ledger = restore(ledger);
+    if (restart < payment.at && restart > (payments[index - 1]?.at ?? 0)) ledger = restore(ledger);
     ledger.apply(payment);
     return ledger.balance;
   });
@@ -117,9 +110,7 @@ function lanesOf(
   replicas: readonly (readonly number[])[],
   restart: Time,
 ): Lanes {
-  const bands = (
-    bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'tone'>,
-  ) =>
+  const bands = (bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'tone'>) =>
     payments.map(({ at }, index): LaneStateBand => ({
       from: at,
       to: payments[index + 1]?.at ?? end,
@@ -135,12 +126,8 @@ function lanesOf(
         bands: bands((index) => {
           const { id, euros } = payments[index]!;
           const amount = euros > 0 ? `+${euros}` : `−${-euros}`;
-          const isRetry =
-            payments.findIndex((payment) => payment.id === id) < index;
-          return {
-            words: isRetry ? `${amount} retry` : amount,
-            tone: id === 2 ? 'filled' : undefined,
-          };
+          const isRetry = payments.findIndex((payment) => payment.id === id) < index;
+          return { words: isRetry ? `${amount} retry` : amount, tone: id === 2 ? 'filled' : undefined };
         }),
       },
       ...replicas.map((balances, index) => ({

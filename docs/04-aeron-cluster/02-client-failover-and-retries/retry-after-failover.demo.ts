@@ -1,16 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-  type TraceEvent,
-} from '../../../src/sim/index.ts';
-import {
-  bufferOf,
-  bytesOf,
-  byteLengthOf,
-  type Bytes,
-} from '../../../src/systems/aeron/buffer.ts';
+import { parseScenario, startScenario, type Time, type TraceEvent } from '../../../src/sim/index.ts';
+import { bufferOf, bytesOf, byteLengthOf, type Bytes } from '../../../src/systems/aeron/buffer.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import {
   clusterSystem,
@@ -19,10 +9,7 @@ import {
   type ClientSession,
   type ClusterMessage,
 } from '../../../src/systems/aeron/index.ts';
-import {
-  isMember,
-  type AeronNodeState,
-} from '../../../src/systems/aeron/cluster.ts';
+import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './retry-after-failover.demo.json' with { type: 'json' };
 
@@ -45,8 +32,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'm0 crashes',
-    instruction:
-      'Drag the handle to find a crash time at which Ana is told that her bid was accepted.',
+    instruction: 'Drag the handle to find a crash time at which Ana is told that her bid was accepted.',
     sign: 'crash',
     on: 'm0',
     start: 634,
@@ -62,14 +48,7 @@ export default {
         const service = auction.service();
         const attempt = service.onSessionMessage.bind(service);
         const responses = new Map<number, Bytes>();
-        service.onSessionMessage = (
-          session,
-          time,
-          buffer,
-          offset,
-          length,
-          header,
-        ) => {
+        service.onSessionMessage = (session, time, buffer, offset, length, header) => {
           // BEGIN DISPLAYED CODE
           function onBid(id: number) {
             if (isFixed && responses.has(id)) return send(id);
@@ -101,21 +80,15 @@ export default {
       },
     };
     const system = clusterSystem(application, { retries: true, timings });
-    const world = startScenario(system, parseScenario(scriptOf(at), system), {
-      checks: false,
-    });
+    const world = startScenario(system, parseScenario(scriptOf(at), system), { checks: false });
     world.run({ until: 2_000 });
     const trace = world.trace();
-    const replies = trace.events.flatMap((event) =>
-      event.kind === 'return' ? [String(event.reply)] : [],
-    );
+    const replies = trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : []));
     const isBroken = !replies[0]?.startsWith('accepted');
     const isRepeated = trace.events.filter(isOffer).length > 1;
     return {
       isBroken,
-      headline: isBroken
-        ? 'Ana’s bid is rejected: the best bid is already €110.'
-        : 'Ana’s bid is accepted.',
+      headline: isBroken ? 'Ana’s bid is rejected: the best bid is already €110.' : 'Ana’s bid is accepted.',
       why: isBroken
         ? 'That €110 is her own. Her bid was committed, but m0 crashed before responding, and m2 processed the retry as a second bid.'
         : isRepeated
@@ -128,8 +101,7 @@ export default {
           labelMessage(message, { role, changesLane }) {
             const { kind } = message as ClusterMessage;
             if (role === 'request' || kind === 'SessionMessage') return '€110';
-            if (role === 'reply' || kind === 'SessionEgress')
-              return { words: '', isReply: true };
+            if (role === 'reply' || kind === 'SessionEgress') return { words: '', isReply: true };
             return kind === 'Log' && changesLane ? '' : undefined;
           },
           cellsOfState: (state) => bidsOf(state as AeronNodeState),
@@ -144,15 +116,12 @@ export default {
 
 /** Whether the client sends the bid to a member. */
 const isOffer = (event: TraceEvent): boolean =>
-  event.kind === 'send' &&
-  (event.message as ClusterMessage).kind === 'SessionMessage';
+  event.kind === 'send' && (event.message as ClusterMessage).kind === 'SessionMessage';
 
 /** The client’s pending bid, or the bids in a member’s log. */
 function bidsOf(state: AeronNodeState): string {
   if (!isMember(state)) return state.open.length > 0 ? 'bid pending' : '';
-  const count = state.log.filter(
-    ({ kind }) => kind === 'SessionMessage',
-  ).length;
+  const count = state.log.filter(({ kind }) => kind === 'SessionMessage').length;
   return count === 0 ? '' : count === 1 ? 'bid €110' : 'bid twice';
 }
 

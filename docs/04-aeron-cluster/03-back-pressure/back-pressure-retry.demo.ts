@@ -36,8 +36,7 @@ export default {
     to: 160,
     step: 5,
   },
-  seedVariation:
-    'In those runs, Ben’s client frees its buffer up to 70 milliseconds later.',
+  seedVariation: 'In those runs, Ben’s client frees its buffer up to 70 milliseconds later.',
   precomputed,
   play({ at, isFixed, seed }) {
     const readsAt = 90 + (seed === 0 ? 0 : seededRandom(seed).integer(71));
@@ -45,9 +44,7 @@ export default {
     const isBroken = outcome.Ana === undefined;
     return {
       isBroken,
-      headline: isBroken
-        ? 'Ana’s bid gets no response.'
-        : 'Ana gets her response.',
+      headline: isBroken ? 'Ana’s bid gets no response.' : 'Ana gets her response.',
       why: isBroken
         ? 'The leader retries Ben’s response forever, and processes nothing else.'
         : outcome.Ben === undefined
@@ -78,9 +75,7 @@ function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
   const idle = () => void (now = Math.min(now + idleTime, end));
   for (const { by, at } of bids) {
     now = Math.max(now, at + delay);
-    const stream = createPublication(
-      () => by === 'Ben' && (now < readsAt || stopsAt <= readsAt),
-    );
+    const stream = createPublication(() => by === 'Ben' && (now < readsAt || stopsAt <= readsAt));
     // The end of the run is the only way out of the unbounded loop.
     const offer = () => (now >= end ? CLOSED : stream.claim(responseLength));
     // BEGIN DISPLAYED CODE
@@ -99,11 +94,7 @@ function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
   return outcome;
 }
 
-function draw(
-  stopsAt: Time,
-  readsAt: Time,
-  { Ben, Ana, retriesUntil }: ResponseTimes,
-): Lanes {
+function draw(stopsAt: Time, readsAt: Time, { Ben, Ana, retriesUntil }: ResponseTimes): Lanes {
   const [bensBid, anasBid] = bids.map(({ at }) => at + delay) as [Time, Time];
   const hasRoom = readsAt < stopsAt;
   return {
@@ -111,85 +102,31 @@ function draw(
       {
         name: 'Ben',
         bands: [
-          {
-            from: 0,
-            to: hasRoom ? readsAt : end,
-            words: 'buffer is full',
-          },
-          ...(hasRoom
-            ? [
-                {
-                  from: readsAt,
-                  to: end,
-                  words: 'has room',
-                },
-              ]
-            : []),
+          { from: 0, to: hasRoom ? readsAt : end, words: 'buffer is full' },
+          ...(hasRoom ? [{ from: readsAt, to: end, words: 'has room' }] : []),
         ],
         statuses: [{ at: stopsAt, words: 'stops reading' }],
       },
       {
         name: 'leader',
         bands: [
-          {
-            from: bensBid,
-            to: retriesUntil,
-            words: 'retries',
-            tone: Ana ? undefined : 'wrong',
-          },
-          ...(Ana
-            ? [
-                {
-                  from: retriesUntil,
-                  to: end,
-                  words: 'available',
-                  tone: 'good' as const,
-                },
-              ]
-            : []),
+          { from: bensBid, to: retriesUntil, words: 'retries', tone: Ana ? undefined : 'wrong' },
+          ...(Ana ? [{ from: retriesUntil, to: end, words: 'available', tone: 'good' as const }] : []),
         ],
       },
       {
         name: 'Ana',
         bands: [
-          {
-            from: anasBid - delay,
-            to: Ana ? Ana + delay : end,
-            words: 'waits',
-            isUnsure: true,
-          },
-          ...(Ana
-            ? [
-                {
-                  from: Ana + delay,
-                  to: end,
-                  words: 'accepted',
-                  tone: 'good' as const,
-                },
-              ]
-            : []),
+          { from: anasBid - delay, to: Ana ? Ana + delay : end, words: 'waits', isUnsure: true },
+          ...(Ana ? [{ from: Ana + delay, to: end, words: 'accepted', tone: 'good' as const }] : []),
         ],
       },
     ],
     messages: [
-      {
-        from: 'Ben',
-        to: 'leader',
-        at: [bensBid - delay, bensBid],
-        words: 'bid €110',
-      },
-      {
-        from: 'Ana',
-        to: 'leader',
-        at: [anasBid - delay, anasBid],
-        words: 'bid €120',
-      },
-      ...(Ben
-        ? [{ from: 'leader', to: 'Ben', at: [Ben, Ben + delay] as const }]
-        : []),
-      ...(Ana
-        ? [{ from: 'leader', to: 'Ana', at: [Ana, Ana + delay] as const }]
-        : []),
+      { from: 'Ben', to: 'leader', at: [bensBid - delay, bensBid], words: 'bid €110' },
+      { from: 'Ana', to: 'leader', at: [anasBid - delay, anasBid], words: 'bid €120' },
+      ...(Ben ? [{ from: 'leader', to: 'Ben', at: [Ben, Ben + delay] as const }] : []),
+      ...(Ana ? [{ from: 'leader', to: 'Ana', at: [Ana, Ana + delay] as const }] : []),
     ],
   };
 }

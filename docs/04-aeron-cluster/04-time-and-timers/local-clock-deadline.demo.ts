@@ -1,19 +1,8 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import {
-  clusterSystem,
-  type Application,
-  type ClusterMessage,
-} from '../../../src/systems/aeron/index.ts';
-import {
-  isMember,
-  type AeronNodeState,
-} from '../../../src/systems/aeron/cluster.ts';
+import { clusterSystem, type Application, type ClusterMessage } from '../../../src/systems/aeron/index.ts';
+import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
 import { timedAuction } from '../../../src/systems/aeron/services/timed-auction.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './local-clock-deadline.demo.json' with { type: 'json' };
@@ -34,8 +23,7 @@ export default {
   timeOf: (at) => timeOf(at),
   fault: {
     label: 'Ben bids',
-    instruction:
-      'Drag the handle to find a time at which all three members agree on the winner.',
+    instruction: 'Drag the handle to find a time at which all three members agree on the winner.',
     sign: 'request',
     on: 'Ben',
     start: 975,
@@ -72,15 +60,9 @@ export default {
       },
     };
     const system = clusterSystem(application);
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, seed), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     world.run({ until: 1_200 });
-    const winners = new Set(
-      ['m0', 'm1', 'm2'].map((name) => bestIn(world.state(name))),
-    );
+    const winners = new Set(['m0', 'm1', 'm2'].map((name) => bestIn(world.state(name))));
     const [first, last] = [Math.min(...applyTimes), Math.max(...applyTimes)];
     return {
       isBroken: winners.size > 1,
@@ -97,8 +79,7 @@ export default {
           names: { ben: 'Ben', m0: 'leader m0', m1: 'm1', m2: 'm2' },
           time: [startAt, end],
           via: 'client',
-          labelMessage: (message) =>
-            labelOf(message as ClusterMessage, committed),
+          labelMessage: (message) => labelOf(message as ClusterMessage, committed),
           cellsOfState: (state) => bestIn(state as AeronNodeState),
           roles: 'none',
         });
@@ -107,9 +88,7 @@ export default {
           { from: noon, to: end, words: '12:00' },
         ];
         return {
-          lanes: lanes.map((lane) =>
-            lane.name === 'Ben' ? { ...lane, bands: clocks } : lane,
-          ),
+          lanes: lanes.map((lane) => (lane.name === 'Ben' ? { ...lane, bands: clocks } : lane)),
           messages,
         };
       },
@@ -132,22 +111,14 @@ function bestIn(state: AeronNodeState): string {
 }
 
 function positionOfLastBid(state: AeronNodeState): number | undefined {
-  return isMember(state)
-    ? state.log.findLast(({ kind }) => kind === 'SessionMessage')?.position
-    : undefined;
+  return isMember(state) ? state.log.findLast(({ kind }) => kind === 'SessionMessage')?.position : undefined;
 }
 
 /** @param committed the position at which Ben’s bid ends */
-function labelOf(
-  message: ClusterMessage,
-  committed: number | undefined,
-): string | undefined {
+function labelOf(message: ClusterMessage, committed: number | undefined): string | undefined {
   if (message.kind === 'SessionMessage') return 'bid €120';
-  if (message.kind === 'CommitPosition' && message.logPosition === committed)
-    return 'commit';
-  const isBid =
-    message.kind === 'Log' &&
-    message.entries.some(({ kind }) => kind === 'SessionMessage');
+  if (message.kind === 'CommitPosition' && message.logPosition === committed) return 'commit';
+  const isBid = message.kind === 'Log' && message.entries.some(({ kind }) => kind === 'SessionMessage');
   return isBid ? '' : undefined;
 }
 

@@ -1,23 +1,12 @@
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import type { Tone } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
-import {
-  clusterSystem,
-  quick,
-  type Application,
-} from '../../../src/systems/aeron/index.ts';
+import { clusterSystem, quick, type Application } from '../../../src/systems/aeron/index.ts';
 import { nameOf } from '../../../src/systems/aeron/services/bid-protocol.ts';
-import {
-  boxOfficeProtocol,
-  type Reservation,
-} from '../../../src/systems/aeron/services/box-office.ts';
+import { boxOfficeProtocol, type Reservation } from '../../../src/systems/aeron/services/box-office.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './snapshot-without-reservations.demo.json' with { type: 'json' };
 
@@ -40,8 +29,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'All members restart',
-    instruction:
-      'Drag the handle to find a restart time at which Ben gets the seat.',
+    instruction: 'Drag the handle to find a restart time at which Ben gets the seat.',
     sign: 'crash',
     on: 'service',
     start: 2_500,
@@ -60,67 +48,36 @@ export default {
       protocol,
     };
     const system = clusterSystem(application, { retries: true, timings });
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, reserves), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, reserves), system), { checks: false });
     world.run({ until: end });
     const trace = world.trace();
-    const isBroken = trace.events.some(
-      (event) => event.kind === 'return' && event.reply === soldOut,
-    );
+    const isBroken = trace.events.some((event) => event.kind === 'return' && event.reply === soldOut);
     return {
       isBroken,
-      headline: isBroken
-        ? 'Ben is told “sold out”, but nobody has paid.'
-        : 'Ben gets the seat.',
+      headline: isBroken ? 'Ben is told “sold out”, but nobody has paid.' : 'Ben gets the seat.',
       why: isBroken
         ? 'The timer survives the restart, and fires on time. But the service’s snapshot omitted the reservation, so it has nothing to release.'
         : isUnpaid
           ? 'The snapshot includes Ana’s reservation, so the service releases it when the timer fires.'
           : 'Ana’s reservation expired before the snapshot was taken.',
       draw() {
-        const lanes = (
-          names: Readonly<Record<string, string>>,
-          holds: (state: AeronMemberState) => string,
-        ) =>
+        const lanes = (names: Readonly<Record<string, string>>, holds: (state: AeronMemberState) => string) =>
           lanesFromTrace(trace, {
-            ...{
-              names,
-              time: [startAt, end],
-              roles: 'none',
-              labelMessage: () => undefined,
-            },
+            ...{ names, time: [startAt, end], roles: 'none', labelMessage: () => undefined },
             cellsOfState: (state) => holds(state as AeronMemberState),
             cellOfReply: (reply) => String(reply),
           }).lanes;
         const [service, ben] = lanes({ m0: 'service', ben: 'Ben' }, seatIn);
-        const [engine] = lanes({ m0: 'cluster' }, ({ timers }) =>
-          timers.length > 0 ? 'timer' : '',
-        );
+        const [engine] = lanes({ m0: 'cluster' }, ({ timers }) => (timers.length > 0 ? 'timer' : ''));
         const fires = engine!.bands[0]!.to;
         return {
           lanes: [engine!, service!, ben!].map((lane) => ({
             ...lane,
-            bands: lane.bands.map((band) => ({
-              ...band,
-              tone: tones[band.words],
-            })),
+            bands: lane.bands.map((band) => ({ ...band, tone: tones[band.words] })),
           })),
           messages: [
-            {
-              from: 'cluster',
-              to: 'service',
-              at: [fires, fires + delay],
-              words: 'timer fires',
-            },
-            {
-              from: 'Ben',
-              to: 'service',
-              at: [benRequestsAt, benRequestsAt + delay],
-              words: 'request',
-            },
+            { from: 'cluster', to: 'service', at: [fires, fires + delay], words: 'timer fires' },
+            { from: 'Ben', to: 'service', at: [benRequestsAt, benRequestsAt + delay], words: 'request' },
           ],
         };
       },
@@ -128,11 +85,7 @@ export default {
   },
 } satisfies Demo;
 
-const tones: Readonly<Record<string, Tone>> = {
-  taken: 'wrong',
-  [soldOut]: 'wrong',
-  reserved: 'good',
-};
+const tones: Readonly<Record<string, Tone>> = { taken: 'wrong', [soldOut]: 'wrong', reserved: 'good' };
 
 /** The status of the only seat, according to the service. */
 function seatIn({ service }: AeronMemberState): string {
@@ -149,16 +102,12 @@ function seatIn({ service }: AeronMemberState): string {
 }
 
 /** The box office of the exercise, with one seat and a snapshot of its own. */
-function boxOffice(
-  isFixed: boolean,
-  onSnapshot: (isUnpaid: boolean) => void,
-): BoxOfficeService {
+function boxOffice(isFixed: boolean, onSnapshot: (isUnpaid: boolean) => void): BoxOfficeService {
   const service = new BoxOfficeService();
   service.seatsLeft = 1;
   service.onTakeSnapshot = function (publication) {
     const written = new BoxOfficeService();
-    const write = (field: keyof BoxOfficeService) =>
-      Object.assign(written, { [field]: service[field] });
+    const write = (field: keyof BoxOfficeService) => Object.assign(written, { [field]: service[field] });
     // BEGIN DISPLAYED CODE
     function takeSnapshot() {
       write('seatsLeft');
@@ -175,8 +124,7 @@ function boxOffice(
 }
 
 const protocol: Application['protocol'] = {
-  encode: (name, id, buffer) =>
-    boxOfficeProtocol.encode(`reserve 1 for ${name}`, id, buffer),
+  encode: (name, id, buffer) => boxOfficeProtocol.encode(`reserve 1 for ${name}`, id, buffer),
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),
     words: buffer.getLong(8) > 0 ? 'reserved' : soldOut,

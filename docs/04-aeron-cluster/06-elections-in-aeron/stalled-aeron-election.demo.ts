@@ -1,11 +1,7 @@
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
@@ -20,16 +16,8 @@ const time = [500, 5_000] as const;
 const statusCheckTimes: readonly Time[] = [1_350, 2_050, 2_750, 3_450];
 
 const incidents = [
-  {
-    name: 'Incident A',
-    truth: 'm0 and m1 are partitioned.',
-    trouble: 'partition m0 | m1',
-  },
-  {
-    name: 'Incident B',
-    truth: 'The network is slow.',
-    trouble: 'latency 60ms',
-  },
+  { name: 'Incident A', truth: 'm0 and m1 are partitioned.', trouble: 'partition m0 | m1' },
+  { name: 'Incident B', truth: 'The network is slow.', trouble: 'latency 60ms' },
 ] as const;
 
 /** Two stalled elections report the same state. Only `candidateTermId` tells their causes apart. */
@@ -40,8 +28,7 @@ export default {
   time,
   prediction: {
     id: 'which-night',
-    question:
-      'In one of the incidents, no messages get through between m0 and m1. Which one?',
+    question: 'In one of the incidents, no messages get through between m0 and m1. Which one?',
     at: decideAt,
     answers: [
       {
@@ -62,15 +49,11 @@ export default {
       {
         id: 'you-cannot-tell-both-are-without-a-leader',
         answer: 'You can’t tell: neither has a leader',
-        reason:
-          'That’s all that clients can see, but m1’s term tells the two apart.',
+        reason: 'That’s all that clients can see, but m1’s term tells the two apart.',
       },
     ],
   },
-  choice: {
-    at: decideAt,
-    actions: ['Repair the link', 'Raise the timeout'],
-  },
+  choice: { at: decideAt, actions: ['Repair the link', 'Raise the timeout'] },
   precomputed,
   play({ at: action, isFixed }) {
     // BEGIN DISPLAYED CODE
@@ -80,11 +63,7 @@ export default {
       return text;
     }
     // END DISPLAYED CODE
-    const runIncident = ({
-      name,
-      truth,
-      trouble,
-    }: (typeof incidents)[number]) => {
+    const runIncident = ({ name, truth, trouble }: (typeof incidents)[number]) => {
       const timings = { ...quick };
       const system = clusterSystem(auction, { timings });
       const script = `
@@ -92,36 +71,19 @@ export default {
         latency 1ms to 5ms
         at ${crashAt}ms stop m2
         at ${crashAt}ms ${trouble}`;
-      const world = startScenario(system, parseScenario(script, system), {
-        checks: false,
-      });
+      const world = startScenario(system, parseScenario(script, system), { checks: false });
       const statuses = statusCheckTimes.map((at) => {
         world.run({ until: at });
-        const { electionState, candidateTermId } = world.state(
-          'm1',
-        ) as AeronMemberState;
-        return {
-          at,
-          words: status({
-            state: electionState.toLowerCase(),
-            candidateTermId,
-          }),
-        };
+        const { electionState, candidateTermId } = world.state('m1') as AeronMemberState;
+        return { at, words: status({ state: electionState.toLowerCase(), candidateTermId }) };
       });
       world.run({ until: decideAt });
-      const repairsLink = isFixed
-        ? statuses.at(-1)!.words.endsWith(' 0')
-        : action === 0;
+      const repairsLink = isFixed ? statuses.at(-1)!.words.endsWith(' 0') : action === 0;
       if (repairsLink) world.do({ kind: 'heal-all' });
       else timings.electionTimeout = 400;
       const hasLeader = () =>
-        ['m0', 'm1'].some(
-          (name) => (world.state(name) as AeronMemberState).role === 'leader',
-        );
-      world.run({
-        until: time[1],
-        stopIf: () => (hasLeader() ? 'led' : undefined),
-      });
+        ['m0', 'm1'].some((name) => (world.state(name) as AeronMemberState).role === 'leader');
+      world.run({ until: time[1], stopIf: () => (hasLeader() ? 'led' : undefined) });
       if (hasLeader()) statuses.push({ at: world.now, words: 'elected' });
       const isBroken = !hasLeader();
       world.run({ until: time[1] });
@@ -130,10 +92,7 @@ export default {
         outcome: isBroken ? 'Still no leader.' : 'A leader is elected.',
       };
     };
-    const [incidentA, incidentB] = [
-      runIncident(incidents[0]),
-      runIncident(incidents[1]),
-    ];
+    const [incidentA, incidentB] = [runIncident(incidents[0]), runIncident(incidents[1])];
     return {
       isBroken: incidentA.isBroken || incidentB.isBroken,
       ...(incidentB.isBroken
@@ -147,35 +106,23 @@ export default {
               why: 'Waiting longer for votes fixes incident B. Across a network partition, no message ever arrives.',
             }
           : {
-              headline:
-                'With the term in the status, you can fix both incidents.',
+              headline: 'With the term in the status, you can fix both incidents.',
               why: 'If candidateTermId stays at 0, m1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackScenarios(
-          decideAt,
-          [incidentA, incidentB],
-          ({ trace, seen: statuses }) => {
-            const { lanes, messages } = lanesFromTrace(trace, {
-              names: { m1: 'm1' },
-              time,
-              level: {
-                name: 'term',
-                legend: 'm1’s term (candidateTermId)',
-                of: (state) =>
-                  Math.max(0, (state as AeronMemberState).candidateTermId),
-                max: 24,
-              },
-            });
-            return {
-              lanes: [
-                ...lanes,
-                { name: 'm1’s status', bands: bandsOf(statuses) },
-              ],
-              messages,
-            };
-          },
-        ),
+        stackScenarios(decideAt, [incidentA, incidentB], ({ trace, seen: statuses }) => {
+          const { lanes, messages } = lanesFromTrace(trace, {
+            names: { m1: 'm1' },
+            time,
+            level: {
+              name: 'term',
+              legend: 'm1’s term (candidateTermId)',
+              of: (state) => Math.max(0, (state as AeronMemberState).candidateTermId),
+              max: 24,
+            },
+          });
+          return { lanes: [...lanes, { name: 'm1’s status', bands: bandsOf(statuses) }], messages };
+        }),
     };
   },
 } satisfies Demo;

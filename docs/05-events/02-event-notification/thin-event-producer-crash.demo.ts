@@ -24,28 +24,24 @@ export default {
       {
         id: 'immediately',
         answer: 'Immediately, because shipping already has the event',
-        reason:
-          'The event has only an order ID. Shipping doesn’t know yet what to send or to whom.',
+        reason: 'The event has only an order ID. Shipping doesn’t know yet what to send or to whom.',
       },
       {
         id: 'after-the-restart',
         answer: 'After the order service restarts',
-        reason:
-          'Shipping has to query the order service for the details, and retries until it responds.',
+        reason: 'Shipping has to query the order service for the details, and retries until it responds.',
         isRight: true,
       },
       {
         id: 'never',
         answer: 'Never, because the crash loses the order',
-        reason:
-          'The order is on the order service’s disk, and shipping retries its query.',
+        reason: 'The order is on the order service’s disk, and shipping retries its query.',
       },
     ],
   },
   fault: {
     label: 'Order service crashes',
-    instruction:
-      'Drag the crash to a time at which the lamp ships without a delay.',
+    instruction: 'Drag the crash to a time at which the lamp ships without a delay.',
     sign: 'crash',
     on: 'orders',
     start: 160,
@@ -72,17 +68,12 @@ export default {
       ),
     );
     const queries = trace.events.filter(
-      (event) =>
-        event.kind === 'send' &&
-        event.node === 'shipping' &&
-        event.to === 'orders',
+      (event) => event.kind === 'send' && event.node === 'shipping' && event.to === 'orders',
     ).length;
     const isLate = queries > 1;
     return {
       isBroken: isLate,
-      headline: isLate
-        ? 'The lamp ships late.'
-        : 'The lamp ships without a delay.',
+      headline: isLate ? 'The lamp ships late.' : 'The lamp ships without a delay.',
       why: isLate
         ? `Shipping is healthy, but it has to query the order service ${queries === 2 ? 'twice' : `${queries} times`} before it gets a response.`
         : 'The order service responded to the query before it crashed.',
@@ -93,13 +84,8 @@ export default {
           via: 'bus',
           labelMessage: (message) => {
             const { kind, about, event } = message as ShopMessage;
-            if (kind === 'ask')
-              return about!.startsWith('order') ? 'get order' : 'get user';
-            return kind === 'answer'
-              ? ''
-              : event?.type === 'OrderPaid'
-                ? 'OrderPaid'
-                : undefined;
+            if (kind === 'ask') return about!.startsWith('order') ? 'get order' : 'get user';
+            return kind === 'answer' ? '' : event?.type === 'OrderPaid' ? 'OrderPaid' : undefined;
           },
         });
         return { lanes: lanes.map(withWaiting), messages };
@@ -113,22 +99,12 @@ function withWaiting(lane: Lane): Lane {
   const { bands: holds, statuses: says = [] } = lane;
   const waits = says.flatMap(({ at, words }, index): LaneStateBand[] =>
     words === 'has to ask' && at < time[1]
-      ? [
-          {
-            from: at,
-            to: says[index + 1]?.at ?? time[1],
-            words: 'waiting',
-            isUnsure: true,
-          },
-        ]
+      ? [{ from: at, to: says[index + 1]?.at ?? time[1], words: 'waiting', isUnsure: true }]
       : [],
   );
   return {
     ...lane,
-    bands: [...holds, ...waits].map((band) => ({
-      ...band,
-      words: withoutPrefix(band.words),
-    })),
+    bands: [...holds, ...waits].map((band) => ({ ...band, words: withoutPrefix(band.words) })),
   };
 }
 

@@ -25,8 +25,7 @@ export default {
   time,
   fault: {
     label: 'Address update arrives',
-    instruction:
-      'Drag the address update to a time at which the lamp goes to Kiel.',
+    instruction: 'Drag the address update to a time at which the lamp goes to Kiel.',
     sign: 'event',
     on: 'shipping',
     start: 190,
@@ -34,8 +33,7 @@ export default {
     to: 200,
     step: 5,
   },
-  seedVariation:
-    'In those runs, OrderPaid takes 5 to 40 ms, and the address update is up to 40 ms later.',
+  seedVariation: 'In those runs, OrderPaid takes 5 to 40 ms, and the address update is up to 40 ms later.',
   precomputed,
   play({ at: dragged, isFixed, seed }) {
     const random = seededRandom(seed);
@@ -73,27 +71,12 @@ export default {
           {
             name: 'shipping',
             bands: [
-              ...bandsOf(at).map((band) => ({
-                ...band,
-                layer: { nth: 0, of: 2 },
-              })),
-              ...(mustWait
-                ? [
-                    {
-                      ...parcel,
-                      from: orderArrives,
-                      to: at,
-                      words: 'waits',
-                    },
-                  ]
-                : []),
+              ...bandsOf(at).map((band) => ({ ...band, layer: { nth: 0, of: 2 } })),
+              ...(mustWait ? [{ ...parcel, from: orderArrives, to: at, words: 'waits' }] : []),
               { ...parcel, from: shipsAt, to: end },
             ],
           },
-          {
-            name: 'orders',
-            bands: [{ from: payAt, to: end, words: 'paid' }],
-          },
+          { name: 'orders', bands: [{ from: payAt, to: end, words: 'paid' }] },
         ],
         messages: [
           {
@@ -103,33 +86,17 @@ export default {
             words: labelOf(after),
             tone: toneOf(after.address),
           },
-          {
-            from: 'orders',
-            to: 'shipping',
-            at: [payAt, orderArrives],
-            words: 'OrderPaid',
-          },
+          { from: 'orders', to: 'shipping', at: [payAt, orderArrives], words: 'OrderPaid' },
         ],
       }),
     };
   },
 } satisfies Demo;
 
-const toneOf = (address: string) =>
-  address === before.address ? undefined : ('filled' as const);
+const toneOf = (address: string) => (address === before.address ? undefined : ('filled' as const));
 
 /** Ana’s address before and after the given time. */
 const bandsOf = (changes: Time) => [
-  {
-    from: time[0],
-    to: changes,
-    words: labelOf(before),
-    tone: toneOf(before.address),
-  },
-  {
-    from: changes,
-    to: end,
-    words: labelOf(after),
-    tone: toneOf(after.address),
-  },
+  { from: time[0], to: changes, words: labelOf(before), tone: toneOf(before.address) },
+  { from: changes, to: end, words: labelOf(after), tone: toneOf(after.address) },
 ];

@@ -14,17 +14,11 @@ const move = events[1]!;
 
 const time = [-8, 32] as const;
 const lampLeaves = 10;
-const days: readonly Day[] = Array.from(
-  { length: time[1] - time[0] },
-  (_, index) => time[0] + index,
-);
-const dateOf = (day: Day): string =>
-  day > 0 ? `March ${day}` : `February ${day + 28}`;
+const days: readonly Day[] = Array.from({ length: time[1] - time[0] }, (_, index) => time[0] + index);
+const dateOf = (day: Day): string => (day > 0 ? `March ${day}` : `February ${day + 28}`);
 
-const livedIn = (day: Day): string =>
-  events.findLast(({ since }) => since <= day)!.city;
-const recordedBy = (day: Day): string =>
-  events.findLast(({ recordedOn }) => recordedOn <= day)!.city;
+const livedIn = (day: Day): string => events.findLast(({ since }) => since <= day)!.city;
+const recordedBy = (day: Day): string => events.findLast(({ recordedOn }) => recordedOn <= day)!.city;
 
 /** Replaying too much of the log gives the wrong state for a past date. */
 export default {
@@ -35,8 +29,7 @@ export default {
   timeOf: dateOf,
   fault: {
     label: 'Date to query',
-    instruction:
-      'Drag the date to find the days for which the replay is correct.',
+    instruction: 'Drag the date to find the days for which the replay is correct.',
     sign: 'request',
     on: 'replay result',
     start: lampLeaves,
@@ -65,12 +58,7 @@ export default {
           name: 'replay result',
           bands: [
             { from: time[0], to: move.recordedOn, words: known, tone: 'wrong' },
-            {
-              from: move.recordedOn,
-              to: time[1],
-              words: known,
-              tone: toneOf(known),
-            },
+            { from: move.recordedOn, to: time[1], words: known, tone: toneOf(known) },
           ],
         };
     return {
@@ -106,8 +94,7 @@ export default {
   },
 } satisfies Demo;
 
-const toneOf = (city: string) =>
-  city === move.city ? ('filled' as const) : undefined;
+const toneOf = (city: string) => (city === move.city ? ('filled' as const) : undefined);
 
 const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
   name,
@@ -115,11 +102,6 @@ const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
     .filter((day) => day === time[0] || cityOn(day) !== cityOn(day - 1))
     .map((from, index, starts): LaneStateBand => {
       const city = cityOn(from);
-      return {
-        from,
-        to: starts[index + 1] ?? time[1],
-        words: city,
-        tone: toneOf(city),
-      };
+      return { from, to: starts[index + 1] ?? time[1], words: city, tone: toneOf(city) };
     }),
 });

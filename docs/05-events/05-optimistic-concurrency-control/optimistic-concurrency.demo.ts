@@ -1,8 +1,4 @@
-import type {
-  Lane,
-  Lanes,
-  LaneMessage,
-} from '../../../src/figures/lanes/lanes.ts';
+import type { Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import {
@@ -27,9 +23,7 @@ const anaReadsAt = 15;
 /** The time between the read and the append of Bob’s request. */
 const bobDuration = 40;
 
-type Change =
-  | DomainEvent<'LampArrived', Record<string, never>>
-  | DomainEvent<'LampSold', { to: Customer }>;
+type Change = DomainEvent<'LampArrived', Record<string, never>> | DomainEvent<'LampSold', { to: Customer }>;
 type Customer = 'Ana' | 'Bob';
 
 /** The state is the number of lamps that are left. */
@@ -51,8 +45,7 @@ export default {
   time: [0, end],
   fault: {
     label: 'Bob’s request reads',
-    instruction:
-      'Drag Bob’s read to a time at which the lamp is sold only once.',
+    instruction: 'Drag Bob’s read to a time at which the lamp is sold only once.',
     sign: 'request',
     on: 'Bob’s request',
     start: 35,
@@ -60,8 +53,7 @@ export default {
     to: 85,
     step: 5,
   },
-  seedVariation:
-    'In those runs, Ana’s request takes 20 to 80 ms between its read and its append.',
+  seedVariation: 'In those runs, Ana’s request takes 20 to 80 ms between its read and its append.',
   precomputed,
   play({ at, isFixed, seed }) {
     const anaDuration = seed === 0 ? 40 : 20 + seededRandom(seed).integer(61);
@@ -73,9 +65,7 @@ export default {
     const isBroken = sales.filter(({ result }) => result === 'sold').length > 1;
     return {
       isBroken,
-      headline: isBroken
-        ? 'One lamp, sold to two people.'
-        : 'The lamp is sold once.',
+      headline: isBroken ? 'One lamp, sold to two people.' : 'The lamp is sold once.',
       why: isBroken
         ? 'Both requests read a stock of 1. The second append is based on a stale read, and nothing checks it.'
         : sales.some(({ result }) => result === 'no')
@@ -99,23 +89,15 @@ interface Sale extends Purchase {
 }
 
 /** @returns the sales in the order in which the requests append */
-function sell(
-  purchases: readonly Purchase[],
-  isFixed: boolean,
-): readonly Sale[] {
-  const arrived = {
-    event: { type: 'LampArrived', data: {} },
-    metadata: { id: 'lamp' },
-  } as const;
+function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[] {
+  const arrived = { event: { type: 'LampArrived', data: {} }, metadata: { id: 'lamp' } } as const;
   let store: EventStore<Change> = emptyStore;
   write(arrived, 0);
   const storeVersions = [{ from: 0, list: store }];
   return purchases
     .toSorted((one, other) => one.writes - other.writes)
     .map((purchase) => {
-      const { list: then } = storeVersions.findLast(
-        ({ from }) => from <= purchase.reads,
-      )!;
+      const { list: then } = storeVersions.findLast(({ from }) => from <= purchase.reads)!;
       const seen = rehydrate(stock, readStream(then, 'lamps'));
       const decision = tryDecide(stock, seen.state, purchase.customer);
       const sale = { ...purchase, stockRead: seen.state };
@@ -142,37 +124,17 @@ function sell(
 }
 
 function draw(sales: readonly Sale[]): Lanes {
-  const left = [
-    0,
-    ...sales.flatMap(({ result, writes }) =>
-      result === 'sold' ? [writes + delay] : [],
-    ),
-  ];
+  const left = [0, ...sales.flatMap(({ result, writes }) => (result === 'sold' ? [writes + delay] : []))];
   const isOversold = left.length > 2;
   const laneOf = (name: Customer): Lane => {
-    const { reads, writes, result } = sales.find(
-      ({ customer }) => customer === name,
-    )!;
+    const { reads, writes, result } = sales.find(({ customer }) => customer === name)!;
     const respondedAt = result ? writes + 2 * delay : reads + delay;
     return {
       name: `${name}’s request`,
       bands: [
-        ...(result
-          ? [
-              {
-                from: reads + delay,
-                to: respondedAt,
-                words: 'read 1',
-              },
-            ]
-          : []),
+        ...(result ? [{ from: reads + delay, to: respondedAt, words: 'read 1' }] : []),
         result === 'sold'
-          ? {
-              from: respondedAt,
-              to: end,
-              words: 'sold',
-              tone: isOversold ? 'wrong' : 'good',
-            }
+          ? { from: respondedAt, to: end, words: 'sold', tone: isOversold ? 'wrong' : 'good' }
           : { from: respondedAt, to: end, words: 'rejected', isUnsure: true },
       ],
     };
@@ -183,39 +145,28 @@ function draw(sales: readonly Sale[]): Lanes {
       {
         name: 'stock',
         bands: left.map((from, sold) => ({
-          ...{
-            from,
-            to: left[sold + 1] ?? end,
-            words: ['1 lamp', '0 lamps', '−1 lamps'][sold]!,
-          },
+          ...{ from, to: left[sold + 1] ?? end, words: ['1 lamp', '0 lamps', '−1 lamps'][sold]! },
           tone: ([undefined, 'filled', 'wrong'] as const)[sold],
         })),
       },
       laneOf('Bob'),
     ],
-    messages: sales.flatMap(
-      ({ customer, reads, writes, stockRead, result }): LaneMessage[] => {
-        const lane = `${customer}’s request`;
-        const read = {
+    messages: sales.flatMap(({ customer, reads, writes, stockRead, result }): LaneMessage[] => {
+      const lane = `${customer}’s request`;
+      const read = { from: 'stock', to: lane, at: [reads, reads + delay], words: String(stockRead) } as const;
+      if (!result) return [read];
+      const arrives = writes + delay;
+      return [
+        read,
+        { from: lane, to: 'stock', at: [writes, arrives], words: 'append' },
+        {
           from: 'stock',
           to: lane,
-          at: [reads, reads + delay],
-          words: String(stockRead),
-        } as const;
-        if (!result) return [read];
-        const arrives = writes + delay;
-        return [
-          read,
-          { from: lane, to: 'stock', at: [writes, arrives], words: 'append' },
-          {
-            from: 'stock',
-            to: lane,
-            at: [arrives, arrives + delay],
-            words: result === 'no' ? 'conflict' : '',
-            ...(result === 'no' && { tone: 'wrong' }),
-          },
-        ];
-      },
-    ),
+          at: [arrives, arrives + delay],
+          words: result === 'no' ? 'conflict' : '',
+          ...(result === 'no' && { tone: 'wrong' }),
+        },
+      ];
+    }),
   };
 }

@@ -25,16 +25,8 @@ const decideAt = 4_000;
 const time = [500, 6_000] as const;
 
 const scenarios = [
-  {
-    name: 'Scenario 1',
-    truth: 'The shop crashed right before the charge.',
-    crash: 'crash shop before send',
-  },
-  {
-    name: 'Scenario 2',
-    truth: 'The shop crashed right after the charge.',
-    crash: 'crash shop after send',
-  },
+  { name: 'Scenario 1', truth: 'The shop crashed right before the charge.', crash: 'crash shop before send' },
+  { name: 'Scenario 2', truth: 'The shop crashed right after the charge.', crash: 'crash shop after send' },
 ] as const;
 
 /** After a crash, the command log doesn’t say whether a command’s side effect happened. */
@@ -44,8 +36,7 @@ export default {
     'The shop logs Bob’s order for a €116 table, and crashes at about the time it charges his card. After the restart, its log is the same in both scenarios.',
   time,
   choice: {
-    question:
-      'The shop has restarted and replayed Bob’s order. What should it do?',
+    question: 'The shop has restarted and replayed Bob’s order. What should it do?',
     at: decideAt,
     actions: ['Send the charge', 'Skip the charge'],
   },
@@ -54,8 +45,7 @@ export default {
     const sellOn = ({ name, truth, crash }: (typeof scenarios)[number]) => {
       const system: System<Shop | Bank, Charge, number> = {
         nodes: ['shop', 'bank'],
-        program: (node: string) =>
-          node === 'shop' ? shop(isFixed, isFixed || action === 0) : bank,
+        program: (node: string) => (node === 'shop' ? shop(isFixed, isFixed || action === 0) : bank),
       };
       const script = `
         seed 1
@@ -63,9 +53,7 @@ export default {
         at 1s client bob sends 100 to shop
         at 1500ms ${crash}
         at ${restartAt}ms restart shop`;
-      const world = startScenario(system, parseScenario(script, system), {
-        checks: false,
-      });
+      const world = startScenario(system, parseScenario(script, system), { checks: false });
       world.run({ until: time[1] });
       const { paid } = world.state('bank') as Bank;
       return {
@@ -129,19 +117,12 @@ interface Bank {
 const book: RuleVersions<null, number, number> = [
   {
     initialState: () => null,
-    execute: (state, euros) => ({
-      kind: 'done',
-      state,
-      effects: [(euros * 116) / 100],
-    }),
+    execute: (state, euros) => ({ kind: 'done', state, effects: [(euros * 116) / 100] }),
   },
 ];
 
 /** Logs each command, and charges the customer a second later. Only the log survives a restart. */
-const shop = (
-  isFixed: boolean,
-  chargesAgain: boolean,
-): Program<Shop, Charge, number> => ({
+const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, number> => ({
   init: () => ({ journal: emptyJournal }),
   step(state, input) {
     const newKey = () => `made at ${input.clock}`;
@@ -156,28 +137,19 @@ const shop = (
       case 'start': {
         const { journal = emptyJournal } = input.disk as Partial<Shop>;
         const isAgain = journal.entries.length > 0 && chargesAgain;
-        return {
-          state: { journal },
-          effects: isAgain ? [setTimer('charge', decideAt - restartAt)] : [],
-        };
+        return { state: { journal }, effects: isAgain ? [setTimer('charge', decideAt - restartAt)] : [] };
       }
       case 'request': {
         const journal = appendCommand(state.journal, input.command, 1);
-        return {
-          state: { journal },
-          effects: [persist('journal', journal), setTimer('charge', 1_000)],
-        };
+        return { state: { journal }, effects: [persist('journal', journal), setTimer('charge', 1_000)] };
       }
       default:
         return {
           state,
-          effects: replay(book, state.journal).outcomes.flatMap(
-            ({ entry, outcome }) =>
-              outcome.kind === 'done'
-                ? outcome.effects.map((euros) =>
-                    charge({ position: entry.position, euros }),
-                  )
-                : [],
+          effects: replay(book, state.journal).outcomes.flatMap(({ entry, outcome }) =>
+            outcome.kind === 'done'
+              ? outcome.effects.map((euros) => charge({ position: entry.position, euros }))
+              : [],
           ),
         };
     }
@@ -188,13 +160,9 @@ const shop = (
 const bank: Program<Bank, Charge, number> = {
   init: () => ({ paid: 0, known: [] }),
   step(state, input) {
-    if (input.kind !== 'message' || state.known.includes(input.message.key))
-      return { state, effects: [] };
+    if (input.kind !== 'message' || state.known.includes(input.message.key)) return { state, effects: [] };
     const { key, euros } = input.message;
-    return {
-      state: { paid: state.paid + euros, known: [...state.known, key] },
-      effects: [],
-    };
+    return { state: { paid: state.paid + euros, known: [...state.known, key] }, effects: [] };
   },
 };
 
@@ -202,8 +170,6 @@ const bank: Program<Bank, Charge, number> = {
 function labelOf(state: unknown): LaneCell | string {
   const { paid, journal } = state as Partial<Shop & Bank>;
   if (paid !== undefined)
-    return paid === 0
-      ? ''
-      : { words: `€${paid}`, tone: paid > 116 ? 'wrong' : undefined };
+    return paid === 0 ? '' : { words: `€${paid}`, tone: paid > 116 ? 'wrong' : undefined };
   return journal!.entries.length === 0 ? '' : 'order logged';
 }

@@ -26,23 +26,20 @@ export default {
       {
         id: 'yes-even-then',
         answer: 'Yes, even after “saved”',
-        reason:
-          '“Saved” means that the write model has the change. The read model is updated separately.',
+        reason: '“Saved” means that the write model has the change. The read model is updated separately.',
         isRight: true,
         on: 'read model',
       },
       {
         id: 'no-the-new-address-is-in-the-same',
         answer: 'No, because the new address has been saved',
-        reason:
-          'It’s saved in the write model. The query goes to the read model, which has its own copy.',
+        reason: 'It’s saved in the write model. The query goes to the read model, which has its own copy.',
         on: 'write model',
       },
       {
         id: 'only-if-two-requests-overtake-each-other',
         answer: 'Only if the query overtakes the command',
-        reason:
-          'The query is sent after the command has completed, so it can’t overtake it.',
+        reason: 'The query is sent after the command has completed, so it can’t overtake it.',
       },
     ],
   },
@@ -56,8 +53,7 @@ export default {
     to: 200,
     step: 5,
   },
-  seedVariation:
-    'In those runs, the event takes 20 to 115 ms to reach the read model.',
+  seedVariation: 'In those runs, the event takes 20 to 115 ms to reach the read model.',
   precomputed,
   play({ at, isFixed, seed }) {
     const world = startScenario(
@@ -73,9 +69,7 @@ export default {
       { checks: false },
     );
     const lastResponse = () => {
-      const last = world
-        .trace()
-        .events.findLast(({ kind }) => kind === 'return');
+      const last = world.trace().events.findLast(({ kind }) => kind === 'return');
       return last as { readonly at: number; readonly reply: ShopReply };
     };
     // BEGIN DISPLAYED CODE
@@ -87,22 +81,14 @@ export default {
     // END DISPLAYED CODE
     world.run({ until: at });
     const done = lastResponse().reply as Done;
-    world.do({
-      kind: 'request',
-      client: 'ana',
-      to: 'user-list',
-      command: buildQuery(done),
-    });
+    world.do({ kind: 'request', client: 'ana', to: 'user-list', command: buildQuery(done) });
     world.run({ until: 330 });
     const { at: shownAt, reply } = lastResponse();
     const city = cityIn(reply)!;
     const waited = at - savedAt;
     return {
       isBroken: city !== 'Bonn',
-      headline:
-        city === 'Bonn'
-          ? 'The page says Bonn.'
-          : `Stale read: the page still says ${city}.`,
+      headline: city === 'Bonn' ? 'The page says Bonn.' : `Stale read: the page still says ${city}.`,
       why:
         city !== 'Bonn'
           ? 'The read model responded before it had received the event.'
@@ -114,11 +100,9 @@ export default {
           names: { ana: page, users: 'write model', 'user-list': 'read model' },
           time: [90, Math.max(end, shownAt + 10)],
           labelMessage(_, { role, from, to }) {
-            if (role === 'message')
-              return from === 'users' ? 'event' : undefined;
+            if (role === 'message') return from === 'users' ? 'event' : undefined;
             if (to === 'users') return 'Bonn';
-            if (role === 'request')
-              return isFixed ? `query ≥ ${done.position}` : 'query';
+            if (role === 'request') return isFixed ? `query ≥ ${done.position}` : 'query';
             if (from !== 'users') return '';
             return isFixed ? `saved: ${done.position}` : 'saved';
           },
@@ -133,6 +117,4 @@ export default {
 
 /** The address in a list of one user: `ana: Bonn, DE`. */
 const cityIn = (reply: unknown): string | undefined =>
-  /: (\w+)/.exec(
-    (reply as { readonly lines?: readonly string[] }).lines?.[0] ?? '',
-  )?.[1];
+  /: (\w+)/.exec((reply as { readonly lines?: readonly string[] }).lines?.[0] ?? '')?.[1];

@@ -1,10 +1,6 @@
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
-import {
-  allShops,
-  runShop,
-  parseWorkload,
-} from '../../../src/systems/shop/index.ts';
+import { allShops, runShop, parseWorkload } from '../../../src/systems/shop/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './address-change-by-architecture.demo.json' with { type: 'json' };
 
@@ -38,13 +34,8 @@ export default {
       [at, 'ana', 'move ana to Bonn'],
     );
     const lamps = allShops.map((shop) => {
-      const [lamp] = runShop(shop, { workload, seed: 3 }).outcome.orders[0]!
-        .parcels;
-      return {
-        shop: shop.name.replace('-', ' ').replace('cqrs', 'CQRS'),
-        to: lamp!.address,
-        at: lamp!.at,
-      };
+      const [lamp] = runShop(shop, { workload, seed: 3 }).outcome.orders[0]!.parcels;
+      return { shop: shop.name.replace('-', ' ').replace('cqrs', 'CQRS'), to: lamp!.address, at: lamp!.at };
     });
     const late = lamps.filter(({ to }) => to !== 'Bonn');
     const after =
@@ -76,14 +67,7 @@ export default {
           ...lamps.map(({ shop, to, at }): Lane => ({
             // A phone has room for half of the longest word.
             name: shop.replace('notification', 'notifi\u00adcation'),
-            bands: [
-              {
-                from: at,
-                to: end,
-                words: to,
-                tone: to === 'Bonn' ? 'good' : 'wrong',
-              },
-            ],
+            bands: [{ from: at, to: end, words: to, tone: to === 'Bonn' ? 'good' : 'wrong' }],
           })),
         ],
       }),

@@ -8,12 +8,7 @@ import {
   type Time,
 } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import {
-  isRead,
-  keyValueStore,
-  retryingClients,
-  raftServer,
-} from '../../../src/systems/raft/index.ts';
+import { isRead, keyValueStore, retryingClients, raftServer } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './duplicate-email-after-failover.demo.json' with { type: 'json' };
 
@@ -36,8 +31,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'n1 crashes',
-    instruction:
-      'Drag the crash to a time at which Ana gets exactly one email.',
+    instruction: 'Drag the crash to a time at which Ana gets exactly one email.',
     sign: 'crash',
     on: 'n1',
     start: 120,
@@ -69,11 +63,7 @@ export default {
       program: (node: string) => (node === 'mail' ? mailServer : member),
       clients: retryingClients,
     } as unknown as System;
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, seed), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     world.run({ until: 1_500 });
     const trace = world.trace();
     const count = (world.state('mail') as readonly Email[]).length;
@@ -82,8 +72,7 @@ export default {
     );
     return {
       isBroken: count !== 1,
-      headline:
-        count === 1 ? 'Ana gets one email.' : `Ana gets ${count} emails.`,
+      headline: count === 1 ? 'Ana gets one email.' : `Ana gets ${count} emails.`,
       why: second
         ? count > 1
           ? `${second} applies the order after becoming leader, and can’t tell that ${first} already sent the email.`
@@ -96,15 +85,8 @@ export default {
           names: { mail: 'inbox', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           labelMessage: (_, { to, changesLane, sentAt }) =>
-            to === 'mail'
-              ? 'email'
-              : changesLane && sentAt < at
-                ? ''
-                : undefined,
-          cellsOfState: (state) =>
-            isMember(state)
-              ? stageOf(state)
-              : mailsIn(state as readonly Email[]),
+            to === 'mail' ? 'email' : changesLane && sentAt < at ? '' : undefined,
+          cellsOfState: (state) => (isMember(state) ? stageOf(state) : mailsIn(state as readonly Email[])),
         }),
     };
   },
@@ -124,8 +106,7 @@ const member: Program<Member, Email> = {
   },
 };
 
-const isMember = (state: unknown): state is Member =>
-  'log' in (state as object);
+const isMember = (state: unknown): state is Member => 'log' in (state as object);
 
 /** What a member has done with the order. */
 const stageOf = ({ log, machine }: Member): string =>

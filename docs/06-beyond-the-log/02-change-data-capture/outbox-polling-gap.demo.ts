@@ -21,11 +21,7 @@ interface Relay {
 }
 type Message =
   | { readonly kind: 'poll'; readonly after: number }
-  | {
-      readonly kind: 'rows';
-      readonly rows: readonly number[];
-      readonly who: readonly string[];
-    };
+  | { readonly kind: 'rows'; readonly rows: readonly number[]; readonly who: readonly string[] };
 
 const start = 80;
 const end = 180;
@@ -38,22 +34,19 @@ export default {
   time: [0, end],
   prediction: {
     id: 'row-one-comes-late',
-    question:
-      "Ana's row 1 commits after Ben's row 2 was published. When does the shop receive her event?",
+    question: "Ana's row 1 commits after Ben's row 2 was published. When does the shop receive her event?",
     at: 70,
     answers: [
       {
         id: 'when-the-relay-looks-again',
         answer: 'After the next poll',
-        reason:
-          'The next poll selects IDs above 2, because the relay has already published row 2.',
+        reason: 'The next poll selects IDs above 2, because the relay has already published row 2.',
         on: 'relay',
       },
       {
         id: 'never',
         answer: 'Never',
-        reason:
-          'From now on, the relay selects only IDs above 2, and hers is 1.',
+        reason: 'From now on, the relay selects only IDs above 2, and hers is 1.',
         isRight: true,
         on: 'shop',
       },
@@ -61,8 +54,7 @@ export default {
   },
   fault: {
     label: "Ana's transaction commits",
-    instruction:
-      "Drag Ana's commit to a time at which the shop receives her event.",
+    instruction: "Drag Ana's commit to a time at which the shop receives her event.",
     sign: 'event',
     on: 'outbox',
     start,
@@ -70,8 +62,7 @@ export default {
     to: 110,
     step: 5,
   },
-  seedVariation:
-    'In those runs, the relay polls every 15 to 60 ms over a faster connection.',
+  seedVariation: 'In those runs, the relay polls every 15 to 60 ms over a faster connection.',
   precomputed,
   play({ at, isFixed, seed }) {
     const interval = seed === 0 ? 60 : 15 + seededRandom(seed).integer(46);
@@ -89,18 +80,13 @@ export default {
         if (input.kind === 'start')
           return {
             state: rows,
-            effects: [
-              setTimer('1 open', 10),
-              setTimer('2 Ben', 25),
-              setTimer('1 Ana', at),
-            ],
+            effects: [setTimer('1 open', 10), setTimer('2 Ben', 25), setTimer('1 Ana', at)],
           };
         if (input.kind === 'timer') {
           const [number, who = ''] = input.timer.split(' ');
           return { state: { ...rows, [Number(number)]: who }, effects: [] };
         }
-        if (input.kind !== 'message' || input.message.kind !== 'poll')
-          return { state: rows, effects: [] };
+        if (input.kind !== 'message' || input.message.kind !== 'poll') return { state: rows, effects: [] };
         const numbers = Object.keys(rows).map(Number);
         const isOpen = (number: number) => rows[number] === 'open';
         const table = {
@@ -109,38 +95,22 @@ export default {
         };
         const found = newRows(table, input.message.after);
         const who = found.map((number) => rows[number]!);
-        return {
-          state: rows,
-          effects: [
-            send(input.from, { kind: 'rows', rows: found, who } as const),
-          ],
-        };
+        return { state: rows, effects: [send(input.from, { kind: 'rows', rows: found, who } as const)] };
       },
     };
     const relay: Program<Relay, Message> = {
       init: () => ({ sent: 0 }),
       step(state, input) {
-        if (input.kind === 'start')
-          return {
-            state,
-            effects: [setTimer('poll', Math.floor(interval / 2))],
-          };
+        if (input.kind === 'start') return { state, effects: [setTimer('poll', Math.floor(interval / 2))] };
         if (input.kind === 'timer')
           return {
             state,
-            effects: [
-              send('bank', { kind: 'poll', after: state.sent } as const),
-              setTimer('poll', interval),
-            ],
+            effects: [send('bank', { kind: 'poll', after: state.sent } as const), setTimer('poll', interval)],
           };
-        if (input.kind !== 'message' || input.message.kind !== 'rows')
-          return { state, effects: [] };
+        if (input.kind !== 'message' || input.message.kind !== 'rows') return { state, effects: [] };
         const { rows } = input.message;
         if (rows.length === 0) return { state, effects: [] };
-        return {
-          state: { sent: Math.max(state.sent, ...rows) },
-          effects: [send('shop', input.message)],
-        };
+        return { state: { sent: Math.max(state.sent, ...rows) }, effects: [send('shop', input.message)] };
       },
     };
     const shop: Program<readonly string[], Message> = {
@@ -154,10 +124,7 @@ export default {
       }),
     };
     const programs: Readonly<Record<string, unknown>> = { bank, relay, shop };
-    const system = {
-      nodes: Object.keys(programs),
-      program: (node: string) => programs[node],
-    } as System;
+    const system = { nodes: Object.keys(programs), program: (node: string) => programs[node] } as System;
     const world = startScenario(
       system,
       parseScenario(
@@ -173,9 +140,7 @@ export default {
     const isBroken = !received.includes('Ana');
     return {
       isBroken,
-      headline: isBroken
-        ? "The shop never receives Ana's event."
-        : 'The shop receives both events.',
+      headline: isBroken ? "The shop never receives Ana's event." : 'The shop receives both events.',
       why: isBroken
         ? 'The relay published row 2 before row 1 committed, and now polls only for higher IDs.'
         : isFixed
@@ -205,8 +170,6 @@ function cellsOf(state: unknown) {
   const { sent } = state as Partial<Relay>;
   if (sent !== undefined) return `last ID ${sent}`;
   return Object.entries(state as Rows).map(([id, customer]) =>
-    customer === 'open'
-      ? { words: `${id}: uncommitted` }
-      : `${id}: ${customer} paid`,
+    customer === 'open' ? { words: `${id}: uncommitted` } : `${id}: ${customer} paid`,
   );
 }

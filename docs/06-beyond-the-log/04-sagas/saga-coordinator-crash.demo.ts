@@ -61,21 +61,13 @@ export default {
     const program: Program<Coordinator, Message> = {
       init: () => ({ transfer: null, hasAsked: false }),
       step(state, input) {
-        if (input.kind === 'start')
-          return work((input.disk['transfer'] as Transfer | undefined) ?? null);
+        if (input.kind === 'start') return work((input.disk['transfer'] as Transfer | undefined) ?? null);
         if (input.kind === 'timer') return work(state.transfer);
         if (input.kind === 'request')
-          return {
-            state: { transfer: { phase: 'debit' }, hasAsked: false },
-            effects: [],
-          };
-        if (!state.transfer || !('outcome' in input.message))
-          return { state, effects: [] };
+          return { state: { transfer: { phase: 'debit' }, hasAsked: false }, effects: [] };
+        if (!state.transfer || !('outcome' in input.message)) return { state, effects: [] };
         const transfer = afterResponse(state.transfer, input.message.id);
-        return {
-          state: { transfer, hasAsked: transfer === state.transfer },
-          effects: [],
-        };
+        return { state: { transfer, hasAsked: transfer === state.transfer }, effects: [] };
       },
     };
     function work(transfer: Transfer | null) {
@@ -93,8 +85,7 @@ export default {
         effects.push(persist('transfer', transfer));
       }
       function sendStep(step: Step | null) {
-        if (step)
-          effects.push(send(step.account === 'ana' ? 'berlin' : 'paris', step));
+        if (step) effects.push(send(step.account === 'ana' ? 'berlin' : 'paris', step));
       }
     }
     const programs: Readonly<Record<string, unknown>> = {
@@ -102,10 +93,7 @@ export default {
       program,
       paris: shardWith('ben'),
     };
-    const system = {
-      nodes: Object.keys(programs),
-      program: (node: string) => programs[node],
-    } as System;
+    const system = { nodes: Object.keys(programs), program: (node: string) => programs[node] } as System;
     const world = startScenario(
       system,
       parseScenario(
@@ -120,14 +108,11 @@ export default {
       { checks: false },
     );
     world.run({ until: 600 });
-    const euros = (city: string, name: string) =>
-      (world.state(city) as Shard).balances[name]!;
+    const euros = (city: string, name: string) => (world.state(city) as Shard).balances[name]!;
     const isBroken = euros('berlin', 'ana') + euros('paris', 'ben') !== 200;
     return {
       isBroken,
-      headline: isBroken
-        ? 'Ana was debited €30, and Ben was never credited.'
-        : 'Ben has received the €30.',
+      headline: isBroken ? 'Ana was debited €30, and Ben was never credited.' : 'Ben has received the €30.',
       why: isBroken
         ? 'The transfer existed only in the coordinator’s memory, so nothing resumes it after the restart.'
         : isFixed
@@ -164,24 +149,19 @@ function afterResponse(transfer: Transfer, stepId: string): Transfer {
 const shardWith = (account: string): Program<Shard, Message> => ({
   init: () => ({ balances: { [account]: 100 }, appliedIds: [] }),
   step(state, input) {
-    if (input.kind !== 'message' || 'outcome' in input.message)
-      return { state, effects: [] };
+    if (input.kind !== 'message' || 'outcome' in input.message) return { state, effects: [] };
     const { id, euros } = input.message;
     const effects = [send(input.from, { id, outcome: 'done' } as const)];
     if (state.appliedIds.includes(id)) return { state, effects };
     const balances = { [account]: state.balances[account]! + euros };
-    return {
-      state: { balances, appliedIds: [...state.appliedIds, id] },
-      effects,
-    };
+    return { state: { balances, appliedIds: [...state.appliedIds, id] }, effects };
   },
 });
 
 /** Where the 30 euros are. */
 function moneyLabelOf(state: unknown): string {
   const { balances, transfer, hasAsked } = state as Shard & Coordinator;
-  if (balances)
-    return balances['ana'] === 100 || balances['ben'] === 130 ? coin : '';
+  if (balances) return balances['ana'] === 100 || balances['ben'] === 130 ? coin : '';
   return transfer?.phase === 'credit' && !hasAsked ? coin : '';
 }
 
@@ -197,16 +177,12 @@ function withBalance(lane: Lane): Lane {
   if (lane.name === 'coordinator') return endBandsAtCrash(lane);
   const [held] = lane.bands;
   const [who, before, after, changes] =
-    lane.name === 'Berlin'
-      ? ['Ana', 100, 70, held?.to]
-      : ['Ben', 100, 130, held?.from];
+    lane.name === 'Berlin' ? ['Ana', 100, 70, held?.to] : ['Ben', 100, 130, held?.from];
   return {
     ...lane,
     statuses: [
       { at: 0, words: `${who}: €${before}` },
-      ...(changes && changes < end
-        ? [{ at: changes, words: `${who}: €${after}` }]
-        : []),
+      ...(changes && changes < end ? [{ at: changes, words: `${who}: €${after}` }] : []),
     ],
   };
 }
@@ -215,8 +191,7 @@ function withBalance(lane: Lane): Lane {
 const endBandsAtCrash = (lane: Lane): Lane => ({
   ...lane,
   bands: lane.bands.map((band) => {
-    const [crash] =
-      lane.downtime?.find(([from]) => band.from < from && from < band.to) ?? [];
+    const [crash] = lane.downtime?.find(([from]) => band.from < from && from < band.to) ?? [];
     return { ...band, to: crash ?? band.to };
   }),
 });

@@ -23,11 +23,7 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './unsynced-writes.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3'];
-const raft = raftServer(keyValueStore, {
-  isRead,
-  heartbeatEvery: 1_000,
-  electionTimeout: [3_000, 6_000],
-});
+const raft = raftServer(keyValueStore, { isRead, heartbeatEvery: 1_000, electionTimeout: [3_000, 6_000] });
 type Member = Parameters<typeof raft.step>[0];
 type Write = Persist | Append;
 
@@ -42,8 +38,7 @@ export default {
   title: 'A process crash and a power failure',
   description:
     'A shop acknowledges Ana’s order once two of its three servers have written it to their log files. Each server’s lane shows where the order is: in process memory, in the operating system’s page cache, or on disk.',
-  simplification:
-    'The Raft servers reply without waiting for their writes to reach the disk.',
+  simplification: 'The Raft servers reply without waiting for their writes to reach the disk.',
   time: [0, end],
   legend: { pending: 'not on disk' },
   prediction: {
@@ -62,24 +57,21 @@ export default {
       {
         id: 'the-power-cut',
         answer: 'The power failure',
-        reason:
-          'The order was only in three page caches, and all three lost power at the same moment.',
+        reason: 'The order was only in three page caches, and all three lost power at the same moment.',
         isRight: true,
         on: 'shop',
       },
       {
         id: 'neither-three-servers-have-stored-it',
         answer: 'Neither, because three servers have written it',
-        reason:
-          'Their writes had only reached the page caches, and all three lost power at the same moment.',
+        reason: 'Their writes had only reached the page caches, and all three lost power at the same moment.',
         on: 'n2',
       },
     ],
   },
   fault: {
     label: 'Power fails',
-    instruction:
-      'Drag the power failure to a time at which Ana’s order survives.',
+    instruction: 'Drag the power failure to a time at which Ana’s order survives.',
     sign: 'crash',
     on: 'shop',
     start: 24_000,
@@ -90,8 +82,7 @@ export default {
   seedVariation: 'In those runs, Ana orders up to 8 seconds later.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const orderAt =
-      2_000 + (seed === 0 ? 0 : seededRandom(seed).integer(8_001));
+    const orderAt = 2_000 + (seed === 0 ? 0 : seededRandom(seed).integer(8_001));
     // BEGIN DISPLAYED CODE
     function persist(write: Write) {
       const effects = [writeToCache(write)];
@@ -115,9 +106,7 @@ export default {
             state,
             effects: [
               ...writesBack,
-              ...effects.flatMap<Effect<unknown>>((each) =>
-                isWrite(each) ? persist(each) : [each],
-              ),
+              ...effects.flatMap<Effect<unknown>>((each) => (isWrite(each) ? persist(each) : [each])),
             ],
           };
         },
@@ -125,33 +114,22 @@ export default {
       clients: retryingClients,
       readCommand,
     } as unknown as System;
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(orderAt, at, seed), system),
-      {
-        checks: false,
-      },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(orderAt, at, seed), system), {
+      checks: false,
+    });
     world.run({ until: at + outage + 100 });
     const { events } = world.trace();
-    const isBroken = !servers.some((name) =>
-      hasOrder(world.state(name) as Member),
-    );
+    const isBroken = !servers.some((name) => hasOrder(world.state(name) as Member));
     return {
       isBroken,
-      headline: isBroken
-        ? 'The acknowledged order is lost on all three servers.'
-        : 'Ana’s order survives.',
+      headline: isBroken ? 'The acknowledged order is lost on all three servers.' : 'Ana’s order survives.',
       why: isBroken
         ? 'It was only in the page caches, and the power failure erased all three.'
         : isFixed
           ? 'Each server synced the order to disk before acknowledging it.'
           : 'Linux happened to write it to disk in time, 30 seconds after she ordered.',
       draw: () => ({
-        lanes: [
-          shopOf(orderAt, at),
-          ...servers.map((name) => layersOf(name, events, at)),
-        ],
+        lanes: [shopOf(orderAt, at), ...servers.map((name) => layersOf(name, events, at))],
         messages: [],
       }),
     };
@@ -161,13 +139,9 @@ export default {
 const isWrite = (effect: Effect<unknown>): effect is Write =>
   effect.kind === 'persist' || effect.kind === 'append';
 
-const writeToCache = (write: Write): Effect<unknown> => ({
-  ...write,
-  sync: false,
-});
+const writeToCache = (write: Write): Effect<unknown> => ({ ...write, sync: false });
 
-const hasOrder = ({ log }: Member): boolean =>
-  log.entries.some(({ kind }) => kind === 'command');
+const hasOrder = ({ log }: Member): boolean => log.entries.some(({ kind }) => kind === 'command');
 
 const scriptOf = (orderAt: Time, cut: Time, seed: number): string => `
   seed ${seed + 1}
@@ -205,15 +179,10 @@ const shopOf = (orderAt: Time, cut: Time): Lane => ({
 const layers = ['disk', 'cache', 'memory'] as const;
 
 /** When a server has the order in memory, in the page cache and on disk. */
-function layersOf(
-  name: string,
-  events: readonly TraceEvent[],
-  cut: Time,
-): Lane {
+function layersOf(name: string, events: readonly TraceEvent[], cut: Time): Lane {
   const since: Partial<Record<(typeof layers)[number], Time>> = {};
   const holds: LaneStateBand[] = [];
-  const put = (layer: (typeof layers)[number], at: Time) =>
-    void (since[layer] ??= at);
+  const put = (layer: (typeof layers)[number], at: Time) => void (since[layer] ??= at);
   const take = (layer: (typeof layers)[number], to: Time) => {
     const from = since[layer];
     delete since[layer];
@@ -242,12 +211,7 @@ function layersOf(
   for (const layer of layers) take(layer, end);
   if (onDisk > 0)
     holds.push({
-      ...{
-        from: 0,
-        to: onDisk,
-        words: 'empty disk',
-        isUnsure: true,
-      },
+      ...{ from: 0, to: onDisk, words: 'empty disk', isUnsure: true },
       layer: { nth: 0, of: layers.length },
     });
   return {

@@ -1,16 +1,7 @@
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type NodeId,
-  type System,
-} from '../../../src/sim/index.ts';
-import {
-  retryingClients,
-  raftServer,
-  type Server,
-} from '../../../src/systems/raft/index.ts';
+import { parseScenario, startScenario, type NodeId, type System } from '../../../src/sim/index.ts';
+import { retryingClients, raftServer, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './rolling-upgrade.demo.json' with { type: 'json' };
 
@@ -59,8 +50,7 @@ export default {
       {
         id: '4-cents-the-2-that-it-had-and',
         answer: '4 cents: the 2 that it had, plus 2 more',
-        reason:
-          'Its total was in memory, so after the restart it has to rebuild it from the log.',
+        reason: 'Its total was in memory, so after the restart it has to rebuild it from the log.',
         on: 'n3',
       },
       {
@@ -84,8 +74,7 @@ export default {
           apply(ledger: Ledger, command: string) {
             const release = installed[node]!;
             // Release 1 doesn’t recognize this command, and ignores it.
-            if (command === 'use version 2')
-              return { state: { ...ledger, version: release }, output: 0 };
+            if (command === 'use version 2') return { state: { ...ledger, version: release }, output: 0 };
             const output = feeOf(1.95, ledger);
             return { state: { ...ledger, fees: ledger.fees + output }, output };
             // BEGIN DISPLAYED CODE
@@ -100,9 +89,7 @@ export default {
       clients: retryingClients,
       readCommand: (words: string) => words,
     } as unknown as System;
-    const world = startScenario(system, parseScenario(script, system), {
-      checks: false,
-    });
+    const world = startScenario(system, parseScenario(script, system), { checks: false });
     for (const [node, at] of upgrades) {
       world.run({ until: at });
       installed[node] = 2;
@@ -131,13 +118,10 @@ export default {
           names: { n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           roles: 'none',
-          cellsOfState: (state) =>
-            formatCents((state as Server<Ledger, string>).machine.fees),
+          cellsOfState: (state) => formatCents((state as Server<Ledger, string>).machine.fees),
         });
-        const paidAt = (at: number) =>
-          receipts.findLast(({ from }) => from <= at)?.words;
-        const isRight = ({ from, to, words }: LaneStateBand) =>
-          words === paidAt((from + to) / 2);
+        const paidAt = (at: number) => receipts.findLast(({ from }) => from <= at)?.words;
+        const isRight = ({ from, to, words }: LaneStateBand) => words === paidAt((from + to) / 2);
         return {
           lanes: [
             {
@@ -163,8 +147,7 @@ export default {
   },
 } satisfies Demo;
 
-const formatCents = (sum: number): string =>
-  sum === 0 ? '' : sum === 1 ? '1 cent' : `${sum} cents`;
+const formatCents = (sum: number): string => (sum === 0 ? '' : sum === 1 ? '1 cent' : `${sum} cents`);
 
 /** Each server stops for five minutes, and comes back with the new release. */
 const script = `

@@ -35,8 +35,7 @@ export default {
       {
         id: 'n3-differs-because-it-has-sold-other-seats',
         answer: 'n3 differs, because it sold different seats',
-        reason:
-          'It did, but entry 12 frees every seat, so its state no longer shows that.',
+        reason: 'It did, but entry 12 frees every seat, so its state no longer shows that.',
         on: 'n3',
       },
       {
@@ -66,8 +65,7 @@ export default {
     to: 8,
     step: 1,
   },
-  seedVariation:
-    'In those runs, the cancellations and n1’s crash come at other times.',
+  seedVariation: 'In those runs, the cancellations and n1’s crash come at other times.',
   precomputed,
   play({ at, isFixed, seed }) {
     const log = generateLog(seed);
@@ -94,14 +92,8 @@ export default {
             }),
       draw: () => ({
         lanes: [
-          {
-            ...laneOf('n1', log, n1.answers.slice(0, n1Fails - 1)),
-            downtime: [[n1Fails, close + 1]],
-          },
-          {
-            ...laneOf('n3', log, n3.answers),
-            downtime: [[at - 0.15, at + 0.15]],
-          },
+          { ...laneOf('n1', log, n1.answers.slice(0, n1Fails - 1)), downtime: [[n1Fails, close + 1]] },
+          { ...laneOf('n3', log, n3.answers), downtime: [[at - 0.15, at + 0.15]] },
           {
             name: 'check',
             bands: [
@@ -119,33 +111,17 @@ export default {
   },
 } satisfies Demo;
 
-const people = [
-  'Ana',
-  'Ben',
-  'Cem',
-  'Dan',
-  'Eve',
-  'Fay',
-  'Gus',
-  'Hal',
-  'Ida',
-  'Jan',
-  'Kim',
-];
+const people = ['Ana', 'Ben', 'Cem', 'Dan', 'Eve', 'Fay', 'Gus', 'Hal', 'Ida', 'Jan', 'Kim'];
 const seats = [1, 2, 3, 4, 5, 6];
 
 /** The entries before the last one. Customers cancel in the order in which they booked. */
 function generateLog(seed: number): readonly Entry[] {
   const random = seededRandom(seed);
   const cancels = (index: number, has: number) =>
-    has > 0 &&
-    (seed === 0
-      ? [4, 6, 10].includes(index)
-      : has === seats.length || random.chance(0.3));
+    has > 0 && (seed === 0 ? [4, 6, 10].includes(index) : has === seats.length || random.chance(0.3));
   let [booked, cancelled] = [0, 0];
   return Array.from({ length: close - 1 }, (_, index): Entry => {
-    if (cancels(index + 1, booked - cancelled))
-      return { who: people[cancelled++]!, cancels: true };
+    if (cancels(index + 1, booked - cancelled)) return { who: people[cancelled++]!, cancels: true };
     return { who: people[booked++]!, cancels: false };
   });
 }
@@ -159,10 +135,7 @@ function applyLog(log: readonly Entry[], restart: number, isFixed: boolean) {
   function apply({ who, cancels }: Entry): number {
     if (cancels) {
       const { seat } = sold.find((ticket) => ticket.who === who)!;
-      [free, sold] = [
-        [...free, seat],
-        sold.filter((ticket) => ticket.who !== who),
-      ];
+      [free, sold] = [[...free, seat], sold.filter((ticket) => ticket.who !== who)];
       return seat;
     }
     const [seat, ...others] = free;
@@ -197,29 +170,19 @@ function findDoubleBooking(
     const seat = (index + 1 < n1Fails ? n1 : n3)[index]!;
     const other = tickets.find((ticket) => ticket.seat === seat);
     if (!cancels && other) return [other.who, who];
-    tickets = cancels
-      ? tickets.filter((ticket) => ticket.who !== who)
-      : [...tickets, { who, seat }];
+    tickets = cancels ? tickets.filter((ticket) => ticket.who !== who) : [...tickets, { who, seat }];
   }
   return undefined;
 }
 
-const laneOf = (
-  name: string,
-  log: readonly Entry[],
-  answers: readonly number[],
-): Lane => ({
+const laneOf = (name: string, log: readonly Entry[], answers: readonly number[]): Lane => ({
   name,
   bands: [
     ...answers.map((seat, index): LaneStateBand => {
       const { who, cancels } = log[index]!;
       const at = { from: index + 1, to: index + 2 };
-      return cancels
-        ? { ...at, words: 'cancel' }
-        : { ...at, words: `${who} ${seat}` };
+      return cancels ? { ...at, words: 'cancel' } : { ...at, words: `${who} ${seat}` };
     }),
-    ...(answers.length < log.length
-      ? []
-      : [{ from: close, to: close + 1, words: 'free' }]),
+    ...(answers.length < log.length ? [] : [{ from: close, to: close + 1, words: 'free' }]),
   ],
 });

@@ -1,18 +1,7 @@
-import type {
-  LaneStateBand,
-  Lane,
-  Lanes,
-  LaneMessage,
-} from '../../../src/figures/lanes/lanes.ts';
+import type { LaneStateBand, Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
 import { nodeActivityOf } from '../../../src/figures/timeline/node-activity.ts';
 import { indexTrace } from '../../../src/figures/trace-index.ts';
-import {
-  historyOf,
-  parseScenario,
-  startScenario,
-  type Time,
-  type Trace,
-} from '../../../src/sim/index.ts';
+import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './slow-leader-disk.demo.json' with { type: 'json' };
@@ -35,10 +24,7 @@ export default {
   description:
     'Clients send payments to the leader, n1, and give up after a second. At 1 s, n1’s disk slows down: every fsync (a flush to disk) now blocks n1 for 500 ms. n2 and n3 are healthy.',
   time: [0, end],
-  legend: {
-    pending: 'no response yet',
-    message: 'message from n1, which resets the timer',
-  },
+  legend: { pending: 'no response yet', message: 'message from n1, which resets the timer' },
   prediction: {
     id: 'slow-leader',
     question:
@@ -71,8 +57,7 @@ export default {
   },
   fault: {
     label: 'First slow fsync ends',
-    instruction:
-      'Drag the handle to the right to make every fsync even slower, until payments recover.',
+    instruction: 'Drag the handle to the right to make every fsync even slower, until payments recover.',
     sign: 'event',
     on: 'n1',
     start: slowFrom + 500,
@@ -80,24 +65,16 @@ export default {
     to: slowFrom + 1_300,
     step: 200,
   },
-  seedVariation:
-    'In those runs, the shortest election timeout is set to between 1 and 1.8 seconds.',
+  seedVariation: 'In those runs, the shortest election timeout is set to between 1 and 1.8 seconds.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const electionTimeout = [
-      electionTimeoutIn(seed),
-      2 * electionTimeoutIn(seed),
-    ] as const;
+    const electionTimeout = [electionTimeoutIn(seed), 2 * electionTimeoutIn(seed)] as const;
     const cluster = raftSystem({ heartbeatEvery: 100, electionTimeout });
     const run = (trace: true | 'clients') => {
-      const world = startScenario(
-        cluster,
-        parseScenario(scriptOf(at - slowFrom, seed), cluster),
-        {
-          trace,
-          checks: false,
-        },
-      );
+      const world = startScenario(cluster, parseScenario(scriptOf(at - slowFrom, seed), cluster), {
+        trace,
+        checks: false,
+      });
       // BEGIN DISPLAYED CODE
       function onPaymentsTimingOut() {
         alertOnCall();
@@ -106,18 +83,11 @@ export default {
       // END DISPLAYED CODE
       function alertOnCall() {}
       function transferLeadership(leader: string, successor: string) {
-        world.do({
-          kind: 'request',
-          client: 'admin',
-          to: leader,
-          command: `transfer to ${successor}`,
-        });
+        world.do({ kind: 'request', client: 'admin', to: leader, command: `transfer to ${successor}` });
       }
       for (let now = slowFrom + clientTimeout; now < end; now += second) {
         world.run({ until: now });
-        const latest = paymentsIn(world.trace()).findLast(
-          ({ at }) => at <= now - clientTimeout,
-        )!;
+        const latest = paymentsIn(world.trace()).findLast(({ at }) => at <= now - clientTimeout)!;
         if (isLate(latest)) onPaymentsTimingOut();
       }
       world.run({ until: end + clientTimeout });
@@ -125,15 +95,12 @@ export default {
     };
     const world = run('clients');
     const payments = paymentsIn(world.trace());
-    const isReplaced =
-      (world.state('n2') as Server<unknown, unknown>).currentTerm > 1;
+    const isReplaced = (world.state('n2') as Server<unknown, unknown>).currentTerm > 1;
     const last = payments.filter(({ at }) => at >= end - second);
     const isBroken = last.filter(isLate).length > last.length / 2;
     return {
       isBroken,
-      headline: isBroken
-        ? 'All three servers are up, and payments time out.'
-        : 'Payments succeed again.',
+      headline: isBroken ? 'All three servers are up, and payments time out.' : 'Payments succeed again.',
       why: isBroken
         ? isReplaced
           ? 'An election timer did expire in the end, but too late for most payments.'
@@ -157,10 +124,7 @@ const isLate = ({ took }: Payment): boolean => took > clientTimeout;
 const paymentsIn = (trace: Trace): readonly Payment[] =>
   historyOf(trace)
     .filter(({ client }) => client !== 'admin')
-    .map(({ asked, answered }) => ({
-      at: asked.at,
-      took: (answered?.at ?? Infinity) - asked.at,
-    }));
+    .map(({ asked, answered }) => ({ at: asked.at, took: (answered?.at ?? Infinity) - asked.at }));
 
 /** Five payments per second. Every client tries n1 first. */
 const scriptOf = (fsyncDuration: Time, seed: number): string => `
@@ -184,24 +148,18 @@ function outcomesOf(payments: readonly Payment[]): readonly LaneStateBand[] {
       : wasLate
         ? { words: 'timeouts', tone: 'wrong' }
         : { words: 'waiting', isUnsure: true };
-    const start =
-      bands.at(-1)?.words === outcome.words ? bands.pop()!.from : from;
+    const start = bands.at(-1)?.words === outcome.words ? bands.pop()!.from : from;
     bands.push({ ...outcome, from: start, to });
     wasLate = areLate;
   }
   return bands;
 }
 
-function lanesOf(
-  trace: Trace,
-  payments: readonly Payment[],
-  longestTimeout: Time,
-): Lanes {
+function lanesOf(trace: Trace, payments: readonly Payment[], longestTimeout: Time): Lanes {
   const frames = indexTrace(trace, undefined, end);
   const activity = nodeActivityOf(frames);
   /** Rounded to 20 ms, because anything shorter is invisible at this scale. */
-  const timeOf = (step: number): Time =>
-    Math.min(end, Math.round((frames.steps[step]?.at ?? end) / 20) * 20);
+  const timeOf = (step: number): Time => Math.min(end, Math.round((frames.steps[step]?.at ?? end) / 20) * 20);
   const statusesOf = (node: string) =>
     activity.statusIntervals.flatMap(({ head, from, ...interval }) =>
       interval.node === node && head.says && timeOf(from) < end
@@ -222,17 +180,10 @@ function lanesOf(
       {
         name: 'n1',
         statuses: statusesOf('n1'),
-        bands: activity.syncs.flatMap(
-          ({ node, from, until }): LaneStateBand[] =>
-            node === 'n1' && timeOf(from) < timeOf(until)
-              ? [
-                  {
-                    from: timeOf(from),
-                    to: timeOf(until),
-                    words: 'fsync',
-                  },
-                ]
-              : [],
+        bands: activity.syncs.flatMap(({ node, from, until }): LaneStateBand[] =>
+          node === 'n1' && timeOf(from) < timeOf(until)
+            ? [{ from: timeOf(from), to: timeOf(until), words: 'fsync' }]
+            : [],
         ),
       },
       ...['n2', 'n3'].map((name): Lane => ({

@@ -20,8 +20,7 @@ export default {
   legend: { off: 'paused', pending: 'few or no tickets sold' },
   prediction: {
     id: 'longest-pause',
-    question:
-      'Which of these is the longest pause that the server can recover from by itself?',
+    question: 'Which of these is the longest pause that the server can recover from by itself?',
     at: pauseAt,
     answers: [
       {
@@ -35,16 +34,14 @@ export default {
       ...[1, 2].map((seconds) => ({
         id: seconds === 1 ? '1-second' : `${seconds}-seconds`,
         answer: `${seconds} ${seconds === 1 ? 'second' : 'seconds'}`,
-        reason:
-          'It would recover if clients didn’t retry. With retries, even half a second is too long.',
+        reason: 'It would recover if clients didn’t retry. With retries, even half a second is too long.',
         on: 'server',
       })),
     ],
   },
   fault: {
     label: 'Server resumes',
-    instruction:
-      'Drag the end of the pause to a time from which the server recovers.',
+    instruction: 'Drag the end of the pause to a time from which the server recovers.',
     sign: 'event',
     on: 'server',
     start: 1_500,
@@ -52,8 +49,7 @@ export default {
     to: 1_700,
     step: 50,
   },
-  seedVariation:
-    'In those runs, customers arrive at the same average rate, but at random times.',
+  seedVariation: 'In those runs, customers arrive at the same average rate, but at random times.',
   precomputed,
   play({ at, isFixed, seed }) {
     const { parts: intervals, waits: queueLengths } = sell(at, isFixed, seed);
@@ -61,9 +57,7 @@ export default {
     const pause = `a pause of ${at - pauseAt} ms`;
     return {
       isBroken,
-      headline: isBroken
-        ? 'The server never recovers, and sells no more tickets.'
-        : 'The server recovers.',
+      headline: isBroken ? 'The server never recovers, and sells no more tickets.' : 'The server recovers.',
       why: isBroken
         ? `After ${pause}, the server is as fast as before, but spends all its time on requests that have already timed out.`
         : isFixed
@@ -88,8 +82,7 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
     isAnswered: boolean;
   }
   const random = seededRandom(seed);
-  const next = () =>
-    seed === 0 ? 14 : Math.max(1, Math.round(14 * sampleExponential(random)));
+  const next = () => (seed === 0 ? 14 : Math.max(1, Math.round(14 * sampleExponential(random))));
   const queue: Request[] = [];
   const pending: Request[] = [];
   const intervals: Interval[] = [];
@@ -102,8 +95,7 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
     pending.push(request);
     asked++;
   };
-  const isExpired = (request: Request | undefined) =>
-    request !== undefined && request.deadline <= now;
+  const isExpired = (request: Request | undefined) => request !== undefined && request.deadline <= now;
   // BEGIN DISPLAYED CODE
   function nextRequest() {
     while (isFixed && isExpired(queue[0])) queue.shift();
@@ -112,18 +104,11 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
   // END DISPLAYED CODE
   for (; now <= end; now++) {
     for (; nextArrival <= now; nextArrival += next()) sendRequest(1);
-    for (
-      ;
-      pending[timedOutCount] && pending[timedOutCount]!.deadline <= now;
-      timedOutCount++
-    ) {
+    for (; pending[timedOutCount] && pending[timedOutCount]!.deadline <= now; timedOutCount++) {
       const { isAnswered, attempt } = pending[timedOutCount]!;
       if (!isAnswered && attempt < 5) sendRequest(attempt + 1);
     }
-    const request =
-      now % 10 === 0 && (now <= pauseAt || now > resume)
-        ? nextRequest()
-        : undefined;
+    const request = now % 10 === 0 && (now <= pauseAt || now > resume) ? nextRequest() : undefined;
     if (request && request.deadline > now) {
       request.isAnswered = true;
       inTime++;
@@ -137,16 +122,11 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
 }
 
 /** An interval’s rates are shown once it has ended. */
-const labelTimeOf = (index: number): Time =>
-  index === 0 ? 0 : (index + 1) * 500;
+const labelTimeOf = (index: number): Time => (index === 0 ? 0 : (index + 1) * 500);
 
 const axisMax = { asked: 200, waits: 750 };
 
-function lanesOf(
-  resume: Time,
-  intervals: readonly Interval[],
-  queueLengths: readonly number[],
-): Lanes {
+function lanesOf(resume: Time, intervals: readonly Interval[], queueLengths: readonly number[]): Lanes {
   const visible = intervals.slice(0, axisEnd / 500);
   return {
     messages: [],
@@ -157,9 +137,7 @@ function lanesOf(
         level: {
           name: 'request rate',
           at: visible.flatMap(({ asked }, index) =>
-            [index, index + 1].map(
-              (part) => [part * 500, asked / axisMax.asked] as const,
-            ),
+            [index, index + 1].map((part) => [part * 500, asked / axisMax.asked] as const),
           ),
         },
         statuses: visible.map(({ asked }, index) => ({
@@ -176,18 +154,11 @@ function lanesOf(
           tone: queueLengths.at(-1)! > 100 ? 'wrong' : undefined,
           at: queueLengths
             .slice(0, axisEnd / step)
-            .map(
-              (count, index) =>
-                [
-                  (index + 1) * step,
-                  Math.min(1, count / axisMax.waits),
-                ] as const,
-            ),
+            .map((count, index) => [(index + 1) * step, Math.min(1, count / axisMax.waits)] as const),
         },
-        statuses: queueLengths.slice(0, axisEnd / step).map((count, index) => ({
-          at: (index + 1) * step,
-          words: `${count.toLocaleString('en')} queued`,
-        })),
+        statuses: queueLengths
+          .slice(0, axisEnd / step)
+          .map((count, index) => ({ at: (index + 1) * step, words: `${count.toLocaleString('en')} queued` })),
       },
       {
         name: 'tickets',

@@ -1,10 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type System,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type System, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -35,8 +30,7 @@ export default {
   timeOf: (at) => `Mar ${Math.floor(at / day) + 8}`,
   prediction: {
     id: 'the-dead-come-back',
-    question:
-      'On March 19, n2 and n3 restart with their disks intact. What balance does n1 end up with?',
+    question: 'On March 19, n2 and n3 restart with their disks intact. What balance does n1 end up with?',
     at: march(18) + 800,
     answers: [
       {
@@ -57,8 +51,7 @@ export default {
       {
         id: 'nothing-there-are-two-leaders-and-neither-can',
         answer: 'None, because two leaders block each other',
-        reason:
-          'Leaders don’t block each other. The one with the lower term steps down.',
+        reason: 'Leaders don’t block each other. The one with the lower term steps down.',
         on: 'n1',
       },
     ],
@@ -77,16 +70,11 @@ export default {
   precomputed,
   play({ at, isFixed, seed }) {
     const program = {
-      init: (self: string, nodes: readonly string[]) => ({
-        ...server.init(self, nodes),
-        cluster: 'A',
-      }),
+      init: (self: string, nodes: readonly string[]) => ({ ...server.init(self, nodes), cluster: 'A' }),
       step(member: Member, input: Input) {
         if (input.kind === 'timer' && (input.timer as string) === 'rebuild')
           return { state: alone(member), effects: [] };
-        return input.kind === 'message'
-          ? receive(input.message as unknown as Message)
-          : handle();
+        return input.kind === 'message' ? receive(input.message as unknown as Message) : handle();
         // BEGIN DISPLAYED CODE
         function receive({ cluster }: Message) {
           if (isFixed && cluster !== member.cluster) return ignore();
@@ -102,31 +90,20 @@ export default {
           return {
             state: { ...state, cluster },
             effects: effects.map((effect) =>
-              effect.kind === 'send'
-                ? { ...effect, message: { ...effect.message, cluster } }
-                : effect,
+              effect.kind === 'send' ? { ...effect, message: { ...effect.message, cluster } } : effect,
             ),
           };
         }
       },
     };
     const system = { ...raft, program: () => program } as unknown as System;
-    const pays =
-      seed === 0
-        ? paymentTime
-        : march(12) + seededRandom(seed).integer(7 * day + 1);
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(pays, at, seed), system),
-      { checks: false },
-    );
+    const pays = seed === 0 ? paymentTime : march(12) + seededRandom(seed).integer(7 * day + 1);
+    const world = startScenario(system, parseScenario(scriptOf(pays, at, seed), system), { checks: false });
     world.run({ until: end });
     const isBroken = balanceIn(world.state('n1') as Member) !== '€70';
     return {
       isBroken,
-      headline: isBroken
-        ? 'Ana’s payment is lost.'
-        : 'n1 still has Ana’s payment.',
+      headline: isBroken ? 'Ana’s payment is lost.' : 'n1 still has Ana’s payment.',
       why: isBroken
         ? 'n2 and n3 are a majority of the old configuration and elect a leader, which overwrites n1’s log.'
         : isFixed
@@ -145,28 +122,15 @@ export default {
 
 /** Ana’s balance according to the log, which can be overwritten after it was applied. */
 function balanceIn({ log }: Member): string {
-  const sets = log.entries.flatMap((entry) =>
-    entry.kind === 'command' ? [String(entry.command)] : [],
-  );
+  const sets = log.entries.flatMap((entry) => (entry.kind === 'command' ? [String(entry.command)] : []));
   return sets.at(-1)?.replace('set ana ', '€') ?? '';
 }
 
 /** Keeps the whole log, and appends a configuration with this server alone (docs/07-operations/07-quorum-loss/cluster-id.ts). */
 function alone(member: Member): Member {
   const { self, currentTerm: term, log } = member;
-  const entry = {
-    kind: 'configuration',
-    term,
-    members: [self],
-    client: 'operator',
-    request: 1,
-  } as const;
-  return {
-    ...member,
-    cluster: 'B',
-    members: [self],
-    log: { ...log, entries: [...log.entries, entry] },
-  };
+  const entry = { kind: 'configuration', term, members: [self], client: 'operator', request: 1 } as const;
+  return { ...member, cluster: 'B', members: [self], log: { ...log, entries: [...log.entries, entry] } };
 }
 
 const scriptOf = (pays: Time, back: Time, seed: number): string => `

@@ -1,11 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  send,
-  startScenario,
-  type Program,
-  type System,
-} from '../../../src/sim/index.ts';
+import { parseScenario, send, startScenario, type Program, type System } from '../../../src/sim/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './write-skew.demo.json' with { type: 'json' };
 
@@ -30,8 +24,7 @@ export default {
   time: [0, end],
   prediction: {
     id: 'with-a-version',
-    question:
-      'A write is rejected if its account has changed since it was read. Which withdrawal fails?',
+    question: 'A write is rejected if its account has changed since it was read. Which withdrawal fails?',
     at: 50,
     answers: [
       {
@@ -43,15 +36,13 @@ export default {
       {
         id: 'the-rent',
         answer: 'The rent payment',
-        reason:
-          "The ATM changed one account. The rent comes from the other, which hasn't changed.",
+        reason: "The ATM changed one account. The rent comes from the other, which hasn't changed.",
         on: 'rent',
       },
       {
         id: 'neither-both-are-paid',
         answer: 'Neither: both succeed',
-        reason:
-          'Each writes a row that the other only read, so neither detects a conflict.',
+        reason: 'Each writes a row that the other only read, so neither detects a conflict.',
         isRight: true,
         on: 'database',
       },
@@ -59,8 +50,7 @@ export default {
   },
   fault: {
     label: 'Rent reads the balances',
-    instruction:
-      "Drag the rent's read to a time at which it sees the ATM withdrawal.",
+    instruction: "Drag the rent's read to a time at which it sees the ATM withdrawal.",
     sign: 'request',
     on: 'rent',
     start,
@@ -84,50 +74,33 @@ export default {
         if (input.kind !== 'message') return { state: rows, effects: [] };
         const { message, from: client } = input;
         if (message.kind !== 'write')
-          return {
-            state: rows,
-            effects: [send(client, { kind: 'rows', rows } as const)],
-          };
+          return { state: rows, effects: [send(client, { kind: 'rows', rows } as const)] };
         const { from, seen } = message;
         return canCommit(from, seen, rows)
           ? {
               state: { ...rows, [from]: rows[from] - costs },
               effects: [send(client, { kind: 'paid' } as const)],
             }
-          : {
-              state: rows,
-              effects: [send(client, { kind: 'conflict' } as const)],
-            };
+          : { state: rows, effects: [send(client, { kind: 'conflict' } as const)] };
       },
     };
     const withdrawal = (from: Name): Program<string | null, Message> => ({
       init: () => null,
       step(state, input) {
-        if (
-          input.kind === 'timer' ||
-          (input.kind === 'message' && input.message.kind === 'conflict')
-        )
-          return {
-            state,
-            effects: [send('accounts', { kind: 'read' } as const)],
-          };
+        if (input.kind === 'timer' || (input.kind === 'message' && input.message.kind === 'conflict'))
+          return { state, effects: [send('accounts', { kind: 'read' } as const)] };
         if (input.kind !== 'message') return { state, effects: [] };
-        if (input.message.kind !== 'rows')
-          return { state: input.message.kind, effects: [] };
+        if (input.message.kind !== 'rows') return { state: input.message.kind, effects: [] };
         const { rows } = input.message;
         const effects =
-          sumOf(rows) < costs
-            ? []
-            : [send('accounts', { kind: 'write', from, seen: rows } as const)];
+          sumOf(rows) < costs ? [] : [send('accounts', { kind: 'write', from, seen: rows } as const)];
         return { state: `read €${sumOf(rows)}`, effects };
       },
     });
     const system = {
       nodes: ['machine', 'accounts', 'rent'],
       program: (node: string) =>
-        node === 'accounts'
-          ? accounts
-          : withdrawal(node === 'machine' ? 'checking' : 'savings'),
+        node === 'accounts' ? accounts : withdrawal(node === 'machine' ? 'checking' : 'savings'),
     } as unknown as System;
     const world = startScenario(
       system,
@@ -145,11 +118,7 @@ export default {
     const isBroken = total < 0;
     const hasRetried = world
       .trace()
-      .events.some(
-        (event) =>
-          event.kind === 'send' &&
-          (event.message as Message).kind === 'conflict',
-      );
+      .events.some((event) => event.kind === 'send' && (event.message as Message).kind === 'conflict');
     return {
       isBroken,
       headline: isBroken

@@ -45,9 +45,7 @@ export default {
       return command;
     }
     // END DISPLAYED CODE
-    const afterFueling = isFixed
-      ? `capture ${bought}`
-      : `refund ${authorized - bought}`;
+    const afterFueling = isFixed ? `capture ${bought}` : `refund ${authorized - bought}`;
     const days = seed === 0 ? 7 : 5 + seededRandom(seed).integer(10);
     const world = startScenario(
       bank,
@@ -63,15 +61,11 @@ export default {
     );
     world.run({ until: end });
     const { events } = world.trace();
-    const response = events.find(
-      (event) => event.kind === 'return' && event.node === 'landlord',
-    );
+    const response = events.find((event) => event.kind === 'return' && event.node === 'landlord');
     const isBroken = response?.kind === 'return' && response.reply !== 'paid';
     return {
       isBroken,
-      headline: isBroken
-        ? 'The rent is rejected for insufficient funds.'
-        : 'The rent is paid.',
+      headline: isBroken ? 'The rent is rejected for insufficient funds.' : 'The rent is paid.',
       why: isBroken
         ? "Ana has spent only €60 of her €200, but the €90 refund hasn't arrived yet."
         : isFixed
@@ -81,8 +75,7 @@ export default {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { pump: 'pump', account: 'account', landlord: 'rent' },
           time: [0, end],
-          labelMessage: (message) =>
-            /^(?:charge|pay|hold|capture|refund) .+/.exec(String(message))?.[0],
+          labelMessage: (message) => /^(?:charge|pay|hold|capture|refund) .+/.exec(String(message))?.[0],
           cellOfReply: (outcome) => (outcome === 'paid' ? 'paid' : 'rejected'),
           level: {
             name: 'available',
@@ -93,10 +86,7 @@ export default {
         });
         return {
           messages,
-          lanes: lanes.map((lane) => ({
-            ...lane,
-            bands: lane.bands.flatMap(labelBand(lane.name, at)),
-          })),
+          lanes: lanes.map((lane) => ({ ...lane, bands: lane.bands.flatMap(labelBand(lane.name, at)) })),
         };
       },
     };
@@ -108,15 +98,7 @@ const labelBand =
   (lane: string, due: Time) =>
   (band: LaneStateBand): LaneStateBand[] => {
     if (lane === 'rent')
-      return band.isUnsure
-        ? []
-        : [
-            {
-              ...band,
-              from: due,
-              tone: band.words === 'paid' ? 'good' : 'wrong',
-            },
-          ];
+      return band.isUnsure ? [] : [{ ...band, from: due, tone: band.words === 'paid' ? 'good' : 'wrong' }];
     return band.isUnsure && band.to - band.from > day
       ? [{ ...band, words: `€${authorized - bought} in transit` }]
       : [];
@@ -140,23 +122,12 @@ const account: Program<Account, never> = {
   },
 };
 
-function execute(
-  before: Account,
-  verb: string,
-  euros: number,
-): [Account, outcome: string] {
+function execute(before: Account, verb: string, euros: number): [Account, outcome: string] {
   const { balance, held } = before;
-  if (verb === 'refund')
-    return [{ balance: balance + euros, held }, 'refunded'];
-  if (verb === 'capture')
-    return [{ balance: balance - euros, held: 0 }, 'captured'];
+  if (verb === 'refund') return [{ balance: balance + euros, held }, 'refunded'];
+  if (verb === 'capture') return [{ balance: balance - euros, held: 0 }, 'captured'];
   if (euros > available(before)) return [before, 'insufficient-funds'];
-  return verb === 'hold'
-    ? [{ balance, held: euros }, 'open']
-    : [{ balance: balance - euros, held }, 'paid'];
+  return verb === 'hold' ? [{ balance, held: euros }, 'open'] : [{ balance: balance - euros, held }, 'paid'];
 }
 
-const bank = {
-  nodes: ['account'],
-  program: () => account,
-} as unknown as System;
+const bank = { nodes: ['account'], program: () => account } as unknown as System;

@@ -1,8 +1,5 @@
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
-import {
-  balanceOf,
-  referenceBank,
-} from '../../../src/systems/bank/reference.ts';
+import { balanceOf, referenceBank } from '../../../src/systems/bank/reference.ts';
 import { toBankMachine } from '../../../src/systems/bank/components.ts';
 import { feeRules } from '../../../src/systems/bank/fees.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -34,12 +31,10 @@ export default {
     to: 120,
     step: 5,
   },
-  seedVariation:
-    'In those runs, the new day starts 10 to 90 ms after the first request.',
+  seedVariation: 'In those runs, the new day starts 10 to 90 ms after the first request.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const newDayAt =
-      paidAt + (seed === 0 ? 40 : 10 + seededRandom(seed).integer(81));
+    const newDayAt = paidAt + (seed === 0 ? 40 : 10 + seededRandom(seed).integer(81));
     // BEGIN DISPLAYED CODE
     function newDay(bank: Bank) {
       let records = {};
@@ -51,11 +46,7 @@ export default {
       const { state } = machine.apply(bank, line);
       return line.startsWith('day') ? newDay(state) : state;
     };
-    const opened = [
-      'a1 on day 1: open Ana',
-      'b1 on day 1: open Ben',
-      'a2 on day 1: deposit 100.00 to Ana',
-    ];
+    const opened = ['a1 on day 1: open Ana', 'b1 on day 1: open Ben', 'a2 on day 1: deposit 100.00 to Ana'];
     let bank = opened.reduce(apply, machine.initial);
     const states = [{ at: time[0] as Time, bank }];
     const log = [
@@ -63,9 +54,7 @@ export default {
       { at: newDayAt, line: 'day 2' },
       { at: at + latency, line: payment },
     ];
-    for (const { at, line } of log.toSorted(
-      (one, other) => one.at - other.at,
-    )) {
+    for (const { at, line } of log.toSorted((one, other) => one.at - other.at)) {
       bank = apply(bank, line);
       states.push({ at, bank });
     }
@@ -81,14 +70,7 @@ export default {
         lanes: [
           {
             name: 'phone',
-            bands: [
-              {
-                from: paidAt - latency,
-                to: time[1],
-                words: 'waiting',
-                isUnsure: true,
-              },
-            ],
+            bands: [{ from: paidAt - latency, to: time[1], words: 'waiting', isUnsure: true }],
           },
           {
             name: 'bank',
@@ -96,8 +78,7 @@ export default {
               ...bandsOf(states, (each) => `€${euros(each)}`, 0),
               ...bandsOf(
                 states,
-                ({ records, today }) =>
-                  'a3' in records ? 'a3 stored' : today > 1 ? 'a3 deleted' : '',
+                ({ records, today }) => ('a3' in records ? 'a3 stored' : today > 1 ? 'a3 deleted' : ''),
                 1,
               ),
             ],
@@ -105,34 +86,14 @@ export default {
           {
             name: 'laptop',
             bands: [
-              {
-                from: at,
-                to: at + 2 * latency,
-                words: 'waiting',
-                isUnsure: true,
-              },
-              {
-                from: at + 2 * latency,
-                to: time[1],
-                words: 'done',
-                tone: 'good',
-              },
+              { from: at, to: at + 2 * latency, words: 'waiting', isUnsure: true },
+              { from: at + 2 * latency, to: time[1], words: 'done', tone: 'good' },
             ],
           },
         ],
         messages: [
-          {
-            from: 'phone',
-            to: 'bank',
-            at: [paidAt - latency, paidAt],
-            words: 'a3',
-          },
-          {
-            from: 'bank',
-            to: 'phone',
-            at: [paidAt, paidAt + latency],
-            isLost: true,
-          },
+          { from: 'phone', to: 'bank', at: [paidAt - latency, paidAt], words: 'a3' },
+          { from: 'bank', to: 'phone', at: [paidAt, paidAt + latency], isLost: true },
           { from: 'laptop', to: 'bank', at: [at, at + latency], words: 'a3' },
           { from: 'bank', to: 'laptop', at: [at + latency, at + 2 * latency] },
         ],
@@ -148,16 +109,13 @@ function bandsOf(
   index: number,
 ): readonly LaneStateBand[] {
   const changes = states.filter(
-    ({ bank }, each) =>
-      each === 0 || label(bank) !== label(states[each - 1]!.bank),
+    ({ bank }, each) => each === 0 || label(bank) !== label(states[each - 1]!.bank),
   );
   return changes.flatMap(({ at: from, bank }, each): LaneStateBand[] => {
     const words = label(bank);
     const to = changes[each + 1]?.at ?? time[1];
     const isWrong = index === 0 ? each > 1 : words.endsWith('deleted');
     const tone = isWrong ? 'wrong' : undefined;
-    return words === '' || from === to
-      ? []
-      : [{ from, to, words, tone, layer: { nth: index, of: 2 } }];
+    return words === '' || from === to ? [] : [{ from, to, words, tone, layer: { nth: index, of: 2 } }];
   });
 }
