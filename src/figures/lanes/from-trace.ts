@@ -2,7 +2,7 @@ import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { spansOf } from '../../sim/trace/fault-spans.ts';
 import { messagesOf, type TracedMessage } from '../../sim/trace/messages.ts';
 import { readRaftState } from '../raft-state.ts';
-import { summarizeNode } from '../timeline/node-summaries.ts';
+import { summarizeNode } from '../node-summaries.ts';
 import { bandsFrom, toCells, within } from './bands.ts';
 import type { Lane, LaneCell, LaneMessage, Lanes, LaneStateBand, Role, TimeRange } from './lanes.ts';
 

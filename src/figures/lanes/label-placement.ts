@@ -1,5 +1,5 @@
 import type { Time } from '../../sim/index.ts';
-import { estimateTextWidthPx, wrapText } from '../timeline/text-metrics.ts';
+import { estimateTextWidthPx, wrapText } from '../text-metrics.ts';
 import { bandLabel, laneStatusAt, type LaneStateBand, type Lanes, type Role } from './lanes.ts';
 import type { Box, Point } from '../geometry.ts';
 import {

@@ -1,5 +1,5 @@
 import type { Box, Point } from '../geometry.ts';
-import { estimateTextWidthPx, wrapText } from '../timeline/text-metrics.ts';
+import { estimateTextWidthPx, wrapText } from '../text-metrics.ts';
 import type { Time } from '../../sim/index.ts';
 import type { LaneStateBand, Lane, Lanes, LaneMessage, TimeRange } from './lanes.ts';
 

@@ -3,8 +3,8 @@ import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import { describeEvent } from '../describe-event.ts';
 import { readRaftState, type RaftServerState } from '../raft-state.ts';
 import { clusterStateAfterEvents } from '../trace-index.ts';
-import { summarizeNode, type NodeSummaryWithDigest } from './node-summaries.ts';
-import { messageLabel } from './message-labels.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from '../node-summaries.ts';
+import { messageLabel } from '../message-labels.ts';
 import type { TimelineModel } from './segments.ts';
 
 const numberWords = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];

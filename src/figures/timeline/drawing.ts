@@ -4,7 +4,7 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { NodeSummary } from '../../sim/trace/node-summary.ts';
 import { lostMessageRouteFraction } from '../cluster-state.ts';
 import type { RequestInterval, StatusInterval, FaultMark } from './node-activity.ts';
-import { estimateTextWidthPx, wrapText } from './text-metrics.ts';
+import { estimateTextWidthPx, wrapText } from '../text-metrics.ts';
 import { axisPosition, type PlacedSegment, type TimelineLayout } from './layout.ts';
 import type { Box, Point } from '../geometry.ts';
 import { createLabelPlacer, containsPoint, type LabelPlacer } from './label-placement.ts';

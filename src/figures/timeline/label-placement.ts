@@ -1,5 +1,5 @@
 import type { Box, Point } from '../geometry.ts';
-import { estimateTextWidthPx } from './text-metrics.ts';
+import { estimateTextWidthPx } from '../text-metrics.ts';
 
 /** The font size of each kind of label, in pixels. */
 const fontSizes = {

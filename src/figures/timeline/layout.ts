@@ -5,7 +5,7 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { isAtEndOfRun, playheadAt, type Playhead } from '../playhead.ts';
-import { wrapText } from './text-metrics.ts';
+import { wrapText } from '../text-metrics.ts';
 import { axisLengthBetweenPoints, axisSpacingBetweenTimes, type TimelineSegment } from './segments.ts';
 import type { TimelineLane, TimelineModel } from './segments.ts';
 

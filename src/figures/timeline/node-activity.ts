@@ -2,7 +2,7 @@ import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { abbreviateCommand, type SummaryCell } from '../../sim/trace/node-summary.ts';
 import { playheadAfterEvents, type Playhead } from '../playhead.ts';
 import { stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
-import { summarizeNode, type NodeSummaryWithDigest } from './node-summaries.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from '../node-summaries.ts';
 
 /** What happened on each node's and client's row, collected in one pass through the trace. */
 export interface NodeActivity {

@@ -1,7 +1,7 @@
 import type { IndexedTrace } from '../trace-index.ts';
 import { stepIndexOfEvent } from '../trace-index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
-import { isStaleTermRejection, isRejection, isVoteReply, messageLabel } from './message-labels.ts';
+import { isStaleTermRejection, isRejection, isVoteReply, messageLabel } from '../message-labels.ts';
 
 /**
  * Selects the messages that explain a run. The timeline hides the rest, such as routine heartbeats.

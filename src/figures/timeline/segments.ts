@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import type { NodeActivity } from './node-activity.ts';
-import type { MessageLabel } from './message-labels.ts';
+import type { MessageLabel } from '../message-labels.ts';
 
 /**
  * The view model of a timeline: the participants of a run, its relevant messages, and the segments that they

@@ -2,11 +2,11 @@ import type { NodeId } from '../../sim/index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import { messageFlightOfEvent, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
 import { timePointIndex, timePointsOf, mergeTimePoints } from './time-points.ts';
-import { summarizeNode } from './node-summaries.ts';
+import { summarizeNode } from '../node-summaries.ts';
 import { distinctCommands } from './colors.ts';
 import { nodeActivityOf } from './node-activity.ts';
 import { relevantMessages } from './relevant-messages.ts';
-import { isStaleTermRejection, messageLabel, type MessageLabel } from './message-labels.ts';
+import { isStaleTermRejection, messageLabel, type MessageLabel } from '../message-labels.ts';
 import {
   splitIntoSegments,
   type TimelineMessage,

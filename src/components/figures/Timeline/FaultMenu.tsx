@@ -5,7 +5,7 @@ import {
   messageFaultActions,
   type LabAction,
 } from '../../../features/cluster-lab/actions.ts';
-import { summarizeNode } from '../../../figures/timeline/node-summaries.ts';
+import { summarizeNode } from '../../../figures/node-summaries.ts';
 import type { TimelineModel } from '../../../figures/timeline/segments.ts';
 import { clusterStateAfterEvents } from '../../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../../sim/index.ts';

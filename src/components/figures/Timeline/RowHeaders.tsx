@@ -1,9 +1,9 @@
 import clsx from 'clsx';
 import { memo, type CSSProperties } from 'react';
 import type { NodeState } from '../../../figures/cluster-state.ts';
-import { summarizeNode, type NodeSummaryWithDigest } from '../../../figures/timeline/node-summaries.ts';
+import { summarizeNode, type NodeSummaryWithDigest } from '../../../figures/node-summaries.ts';
 import { hueOfTermOrCommand } from '../../../figures/timeline/colors.ts';
-import { estimateTextWidthPx, wrapText } from '../../../figures/timeline/text-metrics.ts';
+import { estimateTextWidthPx, wrapText } from '../../../figures/text-metrics.ts';
 import type { TimelineLayout } from '../../../figures/timeline/layout.ts';
 import type { TimelineLane, TimelineModel } from '../../../figures/timeline/segments.ts';
 import { latestStepIndex, clusterStateAfterEvents } from '../../../figures/trace-index.ts';

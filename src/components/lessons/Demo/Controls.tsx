@@ -2,7 +2,7 @@ import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import type { PrecomputedDemoData, DraggableFault } from '../../../demos/demo.ts';
 import { fixAsDiff } from '../../../demos/describe-run.ts';
 import type { LanesLayout } from '../../../figures/lanes/layout.ts';
-import { estimateTextWidthPx } from '../../../figures/timeline/text-metrics.ts';
+import { estimateTextWidthPx } from '../../../figures/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './Demo.module.css';

@@ -1,6 +1,6 @@
-import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
-import type { MessageFlight } from '../cluster-state.ts';
-import { abbreviateMessage } from '../message-summary.ts';
+import { abbreviateCommand } from '../sim/trace/node-summary.ts';
+import type { MessageFlight } from './cluster-state.ts';
+import { abbreviateMessage } from './message-summary.ts';
 
 /** The label of a message on a timeline. */
 export interface MessageLabel {

@@ -1,9 +1,9 @@
-import { summarizeAeronNode } from '../../systems/aeron/node-summary.ts';
-import { summarizeOrderingNode } from '../../systems/ordering/node-summary.ts';
-import { summarizeShopNode } from '../../systems/shop/node-summary.ts';
-import { abbreviateCommand, type SummaryCell, type NodeSummary } from '../../sim/trace/node-summary.ts';
-import type { Entry } from '../../systems/raft/types.ts';
-import { nodeRole, readRaftState, type RaftServerState } from '../raft-state.ts';
+import { summarizeAeronNode } from '../systems/aeron/node-summary.ts';
+import { summarizeOrderingNode } from '../systems/ordering/node-summary.ts';
+import { summarizeShopNode } from '../systems/shop/node-summary.ts';
+import { abbreviateCommand, type SummaryCell, type NodeSummary } from '../sim/trace/node-summary.ts';
+import type { Entry } from '../systems/raft/types.ts';
+import { nodeRole, readRaftState, type RaftServerState } from './raft-state.ts';
 
 /** A node summary with a digest for comparisons: summaries with equal digests look the same. */
 export interface NodeSummaryWithDigest extends NodeSummary {
