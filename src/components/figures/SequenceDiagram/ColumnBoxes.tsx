@@ -1,0 +1,83 @@
+import clsx from 'clsx';
+import type { ColumnState, ColumnStates, VisibleCell } from '../../../figures/sequence/types.ts';
+import { cellChanges } from '../../../figures/sequence/visible-state.ts';
+import { capitalize } from '../../../lib/text/capitalize.ts';
+import styles from './SequenceDiagram.module.css';
+
+interface ColumnBoxesProps {
+  readonly columns: readonly string[];
+  readonly states: ColumnStates;
+  readonly isTop?: boolean;
+  readonly problems?: ReadonlyMap<number | undefined, string>;
+}
+
+/** The whole state of every column, above the first row or below the last. */
+export const ColumnBoxes = ({ columns, states, isTop = false, problems }: ColumnBoxesProps) => (
+  <div className={clsx(styles.boxes, isTop && styles.top)}>
+    <span className={styles.gutter}>{isTop && 'ms'}</span>
+    <div className={styles.columns}>
+      {states.map((state, column) => (
+        <div key={column} className="ls-server" data-role={state.role} data-status={state.status}>
+          <b>{columns[column]}</b>
+          <span className={styles.role}>{state.status ? capitalize(state.status) : roleName(state)}</span>
+          {state.term !== undefined && <span>term {state.term}</span>}
+          {state.text && <span>{state.text}</span>}
+          <Cells cells={state.cells ?? []} />
+          {problems?.has(column) && <mark>✗ {problems.get(column)}</mark>}
+        </div>
+      ))}
+    </div>
+  </div>
+);
+
+const roleName = (state: ColumnState) => state.roleName ?? (state.role && capitalize(state.role));
+
+/** What a row changes in one column. */
+export function StateChange({
+  before,
+  after,
+}: {
+  readonly before: ColumnState;
+  readonly after: ColumnState;
+}) {
+  if (before === after) return <div />;
+  const isRestart = before.status === 'down';
+  const role = (isRestart || roleName(before) !== roleName(after)) && roleName(after);
+  const term = (role || before.term !== after.term) && after.term !== undefined;
+  const { added, committed, deleted } = cellChanges(before, after);
+  return (
+    <div className={styles.change}>
+      {(role || term) && (
+        <span className="ls-server" data-role={after.role}>
+          {role && <span className={styles.role}>{role}</span>}
+          {term && <span>term {after.term}</span>}
+        </span>
+      )}
+      {after.text && after.text !== before.text && <span className={styles.text}>{after.text}</span>}
+      <Cells cells={deleted} isDeleted />
+      <Cells cells={[...committed, ...added]} />
+    </div>
+  );
+}
+
+const maxCells = 4;
+
+function Cells({ cells, isDeleted }: { readonly cells: readonly VisibleCell[]; readonly isDeleted?: true }) {
+  const shown = cells.length > maxCells ? cells.slice(1 - maxCells) : cells;
+  if (cells.length === 0) return null;
+  return (
+    <span className={styles.cells}>
+      {shown !== cells && <span className={styles.text}>{cells.length - shown.length} more</span>}
+      {shown.map(({ label, isCommitted }, at) => (
+        <span
+          key={at}
+          className="ls-cell"
+          data-state={isDeleted ? 'deleted' : isCommitted ? 'committed' : undefined}
+        >
+          {label}
+          {isCommitted && !isDeleted && '\u00a0✓'}
+        </span>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,142 @@
+/* oxlint-disable jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- The drawing is hidden from assistive technology. The captions and message buttons do the same. */
+import clsx from 'clsx';
+import { memo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import { linksOf } from '../../../figures/sequence/captions.ts';
+import type { ColumnStates, Sequence, SequenceArrow } from '../../../figures/sequence/types.ts';
+import type { RowProps } from './Caption.tsx';
+import { StateChange } from './ColumnBoxes.tsx';
+import styles from './SequenceDiagram.module.css';
+
+interface RowDrawingProps extends RowProps {
+  readonly columnOf: Sequence['columnOf'];
+  readonly selectedMessage: number | undefined;
+  readonly onSelectMessage: ((arrow: SequenceArrow, index: number) => void) | undefined;
+  readonly handle: ComponentProps<'span'> | undefined;
+}
+
+/** One row: its arrows or its label, and below them what it changes. */
+export const RowDrawing = memo(function RowDrawing(props: RowDrawingProps) {
+  const { row, index, time, handle, onSelectRow } = props;
+  const [start, end] = [Math.round(row.at), Math.round(row.endsAt)];
+  return (
+    <div
+      className={styles.row}
+      data-time={handle ? 'current' : time}
+      data-selectable={onSelectRow && ''}
+      onClick={onSelectRow && (() => onSelectRow(row, index))}
+    >
+      <span className={styles.gutter}>
+        <b className={styles.number}>{index + 1}</b>
+        <span>{start}</span>
+        {end > start && <span>–{end}</span>}
+      </span>
+      <div className={styles.bands}>
+        <Band states={row.before}>
+          {row.kind === 'message' ? <Arrows {...props} /> : <Labels {...props} />}
+        </Band>
+        <Band states={row.after}>
+          <div className={styles.columns}>
+            {row.after.map((after, column) => (
+              <StateChange key={column} before={row.before[column]!} after={after} />
+            ))}
+          </div>
+        </Band>
+      </div>
+    </div>
+  );
+});
+
+/** A horizontal slice of all lifelines, with something drawn over it. */
+const Band = ({ states, children }: { readonly states: ColumnStates; readonly children: ReactNode }) => (
+  <div className={styles.band}>
+    {states.map(({ role, status }, column) => (
+      <i
+        key={column}
+        className={styles.lifeline}
+        style={between(column, column)}
+        data-role={role}
+        data-status={status}
+      />
+    ))}
+    {children}
+  </div>
+);
+
+/** The CSS places an element between the lifelines of these two columns. */
+const between = (...columns: readonly number[]) =>
+  ({ '--left': Math.min(...columns), '--right': Math.max(...columns) }) as CSSProperties;
+
+/** Each message has a line of its own from its sender, so that a broadcast doesn't look like a relay. */
+function Arrows({ row, index, selectedMessage, onSelectMessage }: RowDrawingProps) {
+  const length = ({ from, to }: SequenceArrow) => Math.abs(to - from);
+  const center = row.arrows.every(({ from }) => from === row.arrows[0]!.from) ? 'from' : 'to';
+  const isLeft = (arrow: SequenceArrow) => Math.max(arrow.from, arrow.to) === arrow[center];
+  const arrows = row.arrows.toSorted((one, other) => length(other) - length(one));
+  const lineOf = (arrow: SequenceArrow) =>
+    arrows.filter((other) => isLeft(other) === isLeft(arrow)).indexOf(arrow) + 1;
+  return (
+    <>
+      <div className={styles.centered} style={between(...arrows.flatMap(({ from, to }) => [from, to]))}>
+        <span className={styles.label}>
+          {row.label}
+          {row.sentAt !== undefined && <small> sent at {Math.round(row.sentAt)} ms</small>}
+        </span>
+      </div>
+      <div className={styles.arrows}>
+        {arrows.map((arrow) => (
+          <span
+            key={arrow.message.number}
+            className={styles.arrow}
+            style={{ ...between(arrow.from, arrow.to), gridRow: lineOf(arrow) }}
+            data-leftward={arrow.to < arrow.from || undefined}
+            data-reply={arrow.isReply || undefined}
+            data-end={arrow.end}
+            data-selected={arrow.message.number === selectedMessage || undefined}
+            onClick={
+              onSelectMessage &&
+              ((event) => {
+                event.stopPropagation();
+                onSelectMessage(arrow, index);
+              })
+            }
+          />
+        ))}
+      </div>
+    </>
+  );
+}
+
+/** The label of a fault or a timeout: on the lifeline of each node, or across the links that it affects. */
+function Labels({ row, columnOf, handle }: RowDrawingProps) {
+  const { kind, label, steps } = row;
+  const columnsOf = (nodes: readonly string[]) => [
+    ...new Set(nodes.flatMap((node) => columnOf.get(node) ?? [])),
+  ];
+  const pill = (text: string) => (
+    <span {...handle} className={clsx(styles.pill, handle && styles.handle)} data-kind={kind}>
+      {text}
+    </span>
+  );
+  if (kind === 'cut' || kind === 'heal') {
+    const ends = columnsOf(linksOf(row).flat());
+    const many = kind === 'cut' ? 'network partition' : 'links healed';
+    return (
+      <div className={styles.labels}>
+        <i className={styles.link} style={between(...ends)} />
+        <div className={styles.centered} style={between(...ends)}>
+          {pill(ends.length > 2 ? many : label)}
+        </div>
+      </div>
+    );
+  }
+  if (label === '') return null;
+  return (
+    <div className={styles.labels}>
+      {columnsOf(steps.map(({ node }) => node)).map((column) => (
+        <div key={column} className={styles.centered} style={between(column)}>
+          {pill(label)}
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,181 @@
+import clsx from 'clsx';
+import { useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import { withDisplayNames } from '../../../figures/sequence/columns.ts';
+import type { Sequence, SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
+import type { NodeId } from '../../../sim/index.ts';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
+import { Caption } from './Caption.tsx';
+import { ColumnBoxes } from './ColumnBoxes.tsx';
+import { Key } from './Key.tsx';
+import { RowDrawing } from './RowDrawing.tsx';
+import styles from './SequenceDiagram.module.css';
+
+export interface SequenceDiagramProps {
+  /** From `buildSequence`. Memoize it: a row is rendered again only if it's a new object, or its highlight changes. */
+  readonly sequence: Sequence;
+  /** Names the diagram for screen readers. */
+  readonly title: string;
+  /** How many rows to show at a time. The default is 12, and `Infinity` shows all. */
+  readonly pageSize?: number | undefined;
+  /** The index of the first row to show at first. By default, the diagram opens at its last rows. */
+  readonly initialRow?: number | undefined;
+  /**
+   * The index of the row to highlight, or -1 for none yet: see `rowIndexAfterEvents`. When it changes, the diagram
+   * moves just far enough to show it. Later rows are faint.
+   */
+  readonly currentRow?: number | undefined;
+  /** Shows only this many rows of the run, and none of its future. */
+  readonly rowCount?: number | undefined;
+  /** Makes the rows selectable, by a click on the drawing or with the caption's button. */
+  readonly onSelectRow?: ((row: SequenceRow, index: number) => void) | undefined;
+  /**
+   * Makes the messages selectable: by a click on an arrow, or with the buttons that appear below the diagram for each
+   * message of the current row. Keep both callbacks stable, or every row is rendered again.
+   */
+  readonly onSelectMessage?: ((arrow: SequenceArrow, index: number) => void) | undefined;
+  /** The `number` of the selected message's flight. */
+  readonly selectedMessage?: number | undefined;
+  /**
+   * Draws the label of a fault's row as a handle, with these props. The element can be replaced during a drag, so listen
+   * for the pointer on `window`. It's hidden from screen readers and the keyboard, which need a slider.
+   */
+  readonly handle?: { readonly row: number; readonly props: ComponentProps<'span'> } | undefined;
+  /** Ends the diagram, after its last row. */
+  readonly outcome?: SequenceOutcome | undefined;
+  /** Controls for the selection. They appear below the diagram, and stay in view. */
+  readonly children?: ReactNode;
+}
+
+export interface SequenceOutcome {
+  readonly isGood: boolean;
+  readonly text: string;
+  /** A few words about what is wrong with a node in the end, shown in its box: `{ n2: 'no deposit' }`. */
+  readonly problems?: Readonly<Record<NodeId, string>>;
+}
+
+/**
+ * A run as a sequence diagram, with time running down and a numbered caption for each row. It's plain HTML that
+ * measures nothing, so the server can render it. Screen readers get the captions, as an ordered list.
+ *
+ * The column names stick below the navigation bar. Inside a scrolling element, set `--sequence-sticky-top: 0`.
+ */
+export function SequenceDiagram(props: SequenceDiagramProps) {
+  const { sequence, title, currentRow, selectedMessage, handle, outcome, children } = props;
+  const { onSelectRow, onSelectMessage } = props;
+  const { columns, columnOf } = sequence;
+  const count = Math.min(props.rowCount ?? Infinity, sequence.rows.length);
+  const { first, end, pageSize, moveTo } = usePage(props, count);
+  const rows = sequence.rows.slice(first, end);
+  const ending = end === sequence.rows.length ? outcome : undefined;
+  const problems = Object.entries(ending?.problems ?? {});
+  const current = sequence.rows[currentRow ?? -1];
+  const messages = onSelectMessage ? (current?.arrows ?? []) : [];
+  const timeOf = (index: number) => {
+    if (currentRow === undefined || index < currentRow) return undefined;
+    return index === currentRow ? 'current' : 'future';
+  };
+
+  return (
+    <section
+      className={styles.diagram}
+      style={{ '--columns': columns.length, '--rows': rows.length + 2 } as CSSProperties}
+      aria-label={`Sequence diagram: ${title}`}
+    >
+      {(count > pageSize || props.rowCount !== undefined) && (
+        <ButtonRow className={styles.pager}>
+          <Button aria-disabled={first === 0} onClick={() => moveTo(first - pageSize)}>
+            Earlier
+          </Button>
+          <Button aria-disabled={end === count} onClick={() => moveTo(first + pageSize)}>
+            Later
+          </Button>
+          <span aria-live={currentRow === undefined ? 'polite' : 'off'}>
+            {count === 0 ? 'No steps yet' : `Steps ${first + 1}–${end} of ${count}`}
+          </span>
+        </ButtonRow>
+      )}
+      <div className={styles.body}>
+        <div className={styles.drawing} aria-hidden>
+          <div className={styles.namesTrack}>
+            <div className={clsx(styles.names, styles.columns)}>
+              {columns.map((name) => (
+                <b key={name}>{name}</b>
+              ))}
+            </div>
+          </div>
+          <ColumnBoxes {...{ columns }} states={rows[0]?.before ?? sequence.initial} isTop />
+          {rows.map((row, at) => (
+            <RowDrawing
+              key={first + at === handle?.row ? 'handle' : row.id}
+              {...{ row, columnOf, onSelectRow, onSelectMessage }}
+              index={first + at}
+              time={timeOf(first + at)}
+              selectedMessage={selectedIn(row, selectedMessage)}
+              handle={first + at === handle?.row ? handle.props : undefined}
+            />
+          ))}
+          {rows.length > 0 && (
+            <ColumnBoxes
+              {...{ columns }}
+              states={rows.at(-1)!.after}
+              problems={new Map(problems.map(([node, problem]) => [columnOf.get(node), problem]))}
+            />
+          )}
+        </div>
+        <ol className={styles.captions} start={first + 1}>
+          {rows.map((row, at) => (
+            <Caption key={row.id} {...{ row, onSelectRow }} index={first + at} time={timeOf(first + at)} />
+          ))}
+        </ol>
+        {ending && (
+          <p className={styles.outcome} data-good={ending.isGood}>
+            <b aria-hidden>{ending.isGood ? '✓' : '✗'}</b> <span>{withDisplayNames(ending.text)}</span>
+          </p>
+        )}
+      </div>
+      <Key rows={rows} />
+      {(messages.length > 0 || children) && (
+        <div className={styles.selection}>
+          {messages.length > 0 && (
+            <ButtonRow role="group" aria-label="Messages of the selected step">
+              <span>“{current!.label}”</span>
+              {messages.map((arrow) => (
+                <Button
+                  key={arrow.message.number}
+                  aria-pressed={arrow.message.number === selectedMessage}
+                  onClick={() => onSelectMessage!(arrow, currentRow!)}
+                >
+                  {columns[arrow.from]} to {columns[arrow.to]}
+                </Button>
+              ))}
+            </ButtonRow>
+          )}
+          {children}
+        </div>
+      )}
+    </section>
+  );
+}
+
+const selectedIn = ({ arrows }: SequenceRow, selected: number | undefined): number | undefined =>
+  arrows.some(({ message }) => message.number === selected) ? selected : undefined;
+
+/** The range of rows to show. `end` is exclusive. */
+function usePage({ pageSize = 12, initialRow, currentRow }: SequenceDiagramProps, count: number) {
+  const lastPage = Math.max(0, count - pageSize);
+  const clamp = (row: number) => Math.max(0, Math.min(row, lastPage));
+  // Undefined follows the end of the run.
+  const [wanted, setWanted] = useState(initialRow);
+  const [followed, setFollowed] = useState<number>();
+  let first = clamp(wanted ?? lastPage);
+  if (currentRow !== followed) {
+    setFollowed(currentRow);
+    if (currentRow !== undefined) {
+      const from = wanted === undefined ? 0 : first;
+      first = clamp(Math.min(Math.max(from, currentRow + 1 - pageSize), currentRow));
+      setWanted(first);
+    }
+  }
+  const moveTo = (row: number) => setWanted(clamp(row));
+  return { first, end: Math.min(count, first + pageSize), pageSize, moveTo };
+}

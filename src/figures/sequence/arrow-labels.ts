@@ -1,0 +1,27 @@
+import type { AppendEntries } from '../../systems/raft/types.ts';
+import type { MessageFlight } from '../cluster-state.ts';
+import { messageLabel } from '../message-labels.ts';
+import { summarizeMessage } from '../message-summary.ts';
+import { entryLabel } from '../raft-reasons.ts';
+
+/** The standard text on a message's arrow. */
+export function arrowLabel(flight: MessageFlight): string {
+  const { words, type } = messageLabel(flight);
+  const { kind, term, entries } = summarizeMessage(flight.message, flight.role);
+  if (kind === 'append' && Array.isArray((flight.message as AppendEntries<unknown>).entries)) {
+    const sent = (flight.message as AppendEntries<unknown>).entries;
+    return `append ${entries > 2 ? `${entries} entries` : sent.map((entry) => entryLabel(entry ?? {})).join(', ')}`;
+  }
+  if (type === 'voteGranted' || type === 'voteDenied')
+    return `${(flight.message as { kind: string }).kind === 'PreVoteReply' ? 'pre-vote' : 'vote'} ${words}`;
+  const showsTerm = kind === 'vote' || kind === 'heartbeat' || kind === 'refused';
+  return showsTerm && term !== null ? `${words}, term ${term}` : words;
+}
+
+/** Whether a message answers another one, and so is drawn dashed. */
+export function isReply(flight: MessageFlight): boolean {
+  const { tone } = messageLabel(flight);
+  const kind = (flight.message as { readonly kind?: unknown } | null)?.kind;
+  const isNamedReply = typeof kind === 'string' && /(reply|response|ack|fetched|produced)$/i.test(kind);
+  return flight.role === 'reply' || tone === 'yes' || tone === 'no' || isNamedReply;
+}

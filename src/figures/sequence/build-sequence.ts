@@ -1,0 +1,143 @@
+import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
+import type { MessageFlight } from '../cluster-state.ts';
+import { indexTrace, type IndexedTrace } from '../trace-index.ts';
+import { arrowLabel, isReply } from './arrow-labels.ts';
+import { captionOf } from './captions.ts';
+import { columnsOf, withDisplayNames, type Columns } from './columns.ts';
+import { groupIntoRows, type Occurrence } from './group.ts';
+import { emptyColumn, nodeStepsOf } from './node-steps.ts';
+import { delayedMessages, notesOf, selectMessages } from './select.ts';
+import type {
+  ColumnStates,
+  NodeStep,
+  RowKind,
+  Sequence,
+  SequenceArrow,
+  SequenceOptions,
+  SequenceRow,
+} from './types.ts';
+
+/**
+ * Turns a run of any system into the rows of a sequence diagram, each with a caption. Its time is linear in the length
+ * of the trace, so memoize it, and don't call it for each frame of an animation.
+ *
+ * Faults, client requests and changes of visible state always get a row. Other messages get one if they have an effect.
+ */
+export function buildSequence(run: Trace | IndexedTrace, options: SequenceOptions = {}): Sequence {
+  const indexedTrace = 'trace' in run ? run : indexTrace(run);
+  const columns = columnsOf(indexedTrace.trace, options);
+  const steps = nodeStepsOf(indexedTrace, columns, options);
+  const { from = 0, until = Infinity } = options;
+  const isInitial = ({ event, stateBefore }: NodeStep) =>
+    event.at < from || (event.kind === 'start' && event.at === 0 && stateBefore === undefined);
+
+  const initial = statesAfter(
+    columns.names.map(() => emptyColumn),
+    steps.filter(isInitial),
+    columns,
+  );
+  const occurrences = occurrencesOf(indexedTrace, steps, columns, options).filter(({ step, at }) =>
+    step ? !isInitial(step) : at >= from && at <= until,
+  );
+
+  const rows: SequenceRow[] = [];
+  for (const group of groupIntoRows(occurrences)) {
+    const [{ index: id, kind, at, label, sentAt }] = group;
+    const previous = rows.at(-1);
+    const rowSteps = group.flatMap(({ step }) => step ?? []);
+    const before = previous?.after ?? initial;
+    const ends = group.map(({ index, step }) => index + 1 + (step?.effects.length ?? 0));
+    const row = {
+      ...{ id, kind, at, label, sentAt, before },
+      endsAt: Math.max(...group.map((each) => each.at)),
+      eventCount: Math.max(previous?.eventCount ?? 0, ...ends),
+      arrows: group.flatMap(({ arrow }) => arrow ?? []).toSorted((one, other) => one.to - other.to),
+      steps: rowSteps,
+      after: statesAfter(before, rowSteps, columns),
+      caption: '',
+    };
+    row.caption = captionOf(row, indexedTrace, columns);
+    rows.push({ ...row, caption: options.caption?.(row) ?? row.caption });
+  }
+  return { columns: columns.names, columnOf: columns.columnOf, initial, rows };
+}
+
+function statesAfter(before: ColumnStates, steps: readonly NodeStep[], { columnOf }: Columns): ColumnStates {
+  const states = [...before];
+  for (const step of steps) if (step.after !== step.before) states[columnOf.get(step.node)!] = step.after;
+  return states;
+}
+
+const faultLabels: Partial<Record<TraceEvent['kind'], string>> = {
+  crash: 'crashes',
+  stop: 'stops',
+  start: 'restarts',
+  pause: 'pauses',
+  resume: 'resumes',
+  cut: 'link cut',
+  heal: 'link healed',
+  broke: 'error',
+};
+
+/** Everything that gets a row or a part of one, in the order of the trace. */
+function occurrencesOf(
+  indexedTrace: IndexedTrace,
+  steps: readonly NodeStep[],
+  { columnOf, nameOf }: Columns,
+  options: SequenceOptions,
+): readonly Occurrence[] {
+  const selected = selectMessages(indexedTrace, steps, options);
+  const isDelayed = delayedMessages(indexedTrace);
+  const occurrences: Occurrence[] = [];
+  /** The index of the event at which each node last went down, was paused, or changed its role. */
+  const lastUpheaval = new Map<NodeId, number>();
+
+  const arrowOf = (message: MessageFlight, end: SequenceArrow['end']) => {
+    const [from, to] = [columnOf.get(message.from), columnOf.get(message.to)];
+    if (from === undefined || to === undefined || from === to) return undefined;
+    const label = options.label?.(message) ?? withDisplayNames(arrowLabel(message), nameOf);
+    return { kind: 'message', label, arrow: { message, from, to, end, isReply: isReply(message) } } as const;
+  };
+
+  for (const step of steps) {
+    const { node, event, index, message, before, after } = step;
+    const { at, kind } = event;
+    const isLink = kind === 'cut' || kind === 'heal';
+    const links = isLink ? [event, ...step.effects] : [];
+    const isDrawn = links.some((each) => 'to' in each && columnOf.has(each.node) && columnOf.has(each.to));
+    if (isLink ? !isDrawn : !columnOf.has(node)) continue;
+    if (before.status !== after.status || before.role !== after.role) lastUpheaval.set(node, index);
+
+    const arrow = message && options.showsMessage?.(message) !== false && arrowOf(message, 'arrived');
+    const note = options.note?.(event);
+    if (arrow) {
+      const isOutdated = (lastUpheaval.get(message.from) ?? -1) > message.sent;
+      const sentAt = isOutdated || isDelayed(message) || message.copy ? message.sentAt : undefined;
+      occurrences.push({ ...arrow, index, at, step, sentAt, isOptional: !selected.has(message) });
+    } else if (kind in faultLabels) {
+      const label = kind === 'start' && step.stateBefore === undefined ? 'starts' : faultLabels[kind]!;
+      occurrences.push({ kind: kind as RowKind, index, at, label, step });
+    } else if (note || before !== after || notesOf(step).length > 0 || startsElection(step)) {
+      occurrences.push({
+        kind: 'local',
+        index,
+        at,
+        label: note ?? (kind === 'timer' ? 'timeout' : ''),
+        step,
+      });
+    }
+  }
+
+  for (const message of selected) {
+    const { end, sent, sentAt } = message;
+    const isLate = isDelayed(message);
+    const [delayed, lost] = [isLate && arrowOf(message, 'delayed'), end?.lost && arrowOf(message, 'lost')];
+    if (delayed) occurrences.push({ ...delayed, index: sent, at: sentAt });
+    if (end && lost) occurrences.push({ ...lost, index: end.event, at: end.at, ...(isLate && { sentAt }) });
+  }
+  return occurrences.toSorted((one, other) => one.index - other.index);
+}
+
+/** A repeated pre-vote changes no state, but its timeout explains the messages that follow. */
+const startsElection = ({ event, effects }: NodeStep): boolean =>
+  event.kind === 'timer' && /elect/i.test(event.timer) && effects.some(({ kind }) => kind === 'send');

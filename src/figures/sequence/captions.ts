@@ -1,0 +1,255 @@
+import { capitalize } from '../../lib/text/capitalize.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import { subjectOf, type Subject } from '../../lib/text/subject.ts';
+import type { LossReason, NodeId } from '../../sim/index.ts';
+import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
+import { lastIndex } from '../../systems/raft/log.ts';
+import type { MessageFlight } from '../cluster-state.ts';
+import { countWithNoun } from '../describe-event.ts';
+import { messageLabel } from '../message-labels.ts';
+import { summarizeMessage } from '../message-summary.ts';
+import { explainRaftStep, type RaftStep } from '../raft-reasons.ts';
+import { readRaftState } from '../raft-state.ts';
+import { clusterStateAfterEvents, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
+import { arrowLabel } from './arrow-labels.ts';
+import { withDisplayNames, type Columns } from './columns.ts';
+import { notesOf } from './select.ts';
+import type { NodeStep, SequenceRow, VisibleCell } from './types.ts';
+import { cellChanges } from './visible-state.ts';
+
+interface Context {
+  readonly row: SequenceRow;
+  readonly indexedTrace: IndexedTrace;
+  readonly nameOf: Columns['nameOf'];
+}
+
+/** The standard caption of a row. It says only what the trace shows, so it's true for any run. */
+export function captionOf(row: SequenceRow, indexedTrace: IndexedTrace, { nameOf }: Columns): string {
+  const context = { row, indexedTrace, nameOf };
+  const sentences =
+    row.kind === 'cut' || row.kind === 'heal'
+      ? [describeLinks(context)]
+      : [describeLateness(context), ...describeSteps(context), ...describeUndelivered(context)];
+  return withDisplayNames(sentences.filter(Boolean).join(' '), nameOf);
+}
+
+const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
+
+/** One description for each set of nodes that do the same thing for the same reason. */
+function describeSteps(context: Context): string[] {
+  const { steps } = context.row;
+  const [first, last] = [steps[0], steps.at(-1)];
+  if (!first || !last) return [];
+  if (steps.length > 1 && steps.every(({ node }) => node === first.node)) {
+    // Equal replies are explained as one step.
+    const effects = steps.flatMap((step) => step.effects);
+    const whole = { ...last, effects, stateBefore: first.stateBefore, before: first.before };
+    const senders = steps.map(({ message }) => message!.from).toSorted();
+    return [describeStep(context, whole, [context.nameOf(first.node)], senders)];
+  }
+  const describe = (step: NodeStep, names: readonly string[]) =>
+    describeStep(context, step, names, step.message ? [step.message.from] : []);
+  const groups = new Map<string, NodeStep[]>();
+  for (const step of steps) {
+    const key = describe(step, ['*']);
+    groups.set(key, [...(groups.get(key) ?? []), step]);
+  }
+  return [...groups.values()].map((group) =>
+    describe(group[0]!, unique(group.map(({ node }) => context.nameOf(node))).toSorted()),
+  );
+}
+
+function describeStep(
+  context: Context,
+  step: NodeStep,
+  names: readonly string[],
+  senders: readonly NodeId[],
+): string {
+  const who = subjectOf(names);
+  const fault = describeFault(step, who);
+  if (fault) return fault;
+  const { message, effects } = step;
+  const raftStep = raftStepOf(context, step, senders);
+  const reason = raftStep && explainRaftStep(raftStep, names);
+  const request = message?.role === 'request' && describeRequest(context, message);
+  const input = describeInput(context, step, who, senders);
+  const sync = effects.find((effect) => effect.kind === 'syncing');
+  return [
+    request || ((!reason || step.event.kind === 'synced') && input),
+    reason || describeChanges(step, who),
+    ...notesOf(step).map((note) => `${who.name}: ${note.replace(/\.$/, '')}.`),
+    sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function raftStepOf(
+  { indexedTrace }: Context,
+  step: NodeStep,
+  from: readonly NodeId[],
+): RaftStep | undefined {
+  const { node, event, message, effects, lastHeardFromLeaderAt } = step;
+  const [before, after] = [readRaftState(step.stateBefore), readRaftState(step.stateAfter)];
+  if (!before || !after) return undefined;
+  let input: RaftStep['input'] = { kind: 'other' };
+  if (event.kind === 'timer') input = { kind: 'timer', timer: event.timer, lastHeardFromLeaderAt };
+  else if (message?.role === 'request') input = { kind: 'request', from: message.from };
+  else if (message) input = { kind: 'message', from, message: message.message };
+  return {
+    ...{ node, before, after, input },
+    sent: effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])),
+    nodes: indexedTrace.trace.nodes,
+    stateOf: (other) => clusterStateAfterEvents(indexedTrace, step.index + 1).nodes.get(other)?.state,
+  };
+}
+
+function describeFault(step: NodeStep, who: Subject): string | undefined {
+  const { event, before } = step;
+  const { name, it, its, verb } = who;
+  const leader = before.role === 'leader' ? `${name}, the leader,` : name;
+  switch (event.kind) {
+    case 'crash': {
+      const { effects, lost } = event;
+      const when = effects && effects.done < effects.of ? ' in the middle of a step' : '';
+      const loss = lost.length > 0 ? `, and ${verb('loses')} the writes that ${it} hadn’t synced` : '';
+      return `${leader} ${verb('crashes', 'crash')}${when}${loss}.`;
+    }
+    case 'stop':
+      return `${leader} ${verb('is', 'are')} shut down.`;
+    case 'pause':
+      return `${leader} ${verb('is', 'are')} paused. ${capitalize(its)} messages and timers wait.`;
+    case 'resume':
+      return before.role === 'leader'
+        ? `${name} ${verb('resumes')}, and still ${verb('acts')} as the leader.`
+        : `${name} ${verb('resumes')}.`;
+    case 'start':
+      return describeStart(step, who, Object.keys(event.disk).length > 0);
+    case 'broke':
+      return event.isUnwritten ? `${name} waits for your code.` : `The run ends: ${event.sentence}`;
+    default:
+      return undefined;
+  }
+}
+
+function describeStart(step: NodeStep, { name, its, verb }: Subject, hasDisk: boolean): string {
+  if (step.stateBefore === undefined) return `${name} ${verb('starts')}.`;
+  const [old, now] = [readRaftState(step.stateBefore), readRaftState(step.stateAfter)];
+  const lostEntries = old && now ? lastIndex(old.log) - lastIndex(now.log) : 0;
+  const losses = [
+    old && now && now.currentTerm < old.currentTerm && `${its} term`,
+    old?.votedFor && now && now.votedFor === null && `${its} vote`,
+    lostEntries > 0 && countWithNoun(lostEntries, 'log entry', 'log entries'),
+  ].filter((loss) => typeof loss === 'string');
+  const source = hasDisk ? `from what ${its} disk holds` : 'with nothing on disk';
+  const loss = losses.length > 0 ? `, and ${verb('has', 'have')} lost ${formatList(losses)}` : '';
+  const notes = notesOf(step).map((note) => ` ${name}: ${note}.`);
+  return `${name} ${verb('restarts')} ${source}${loss}.${notes.join('')}`;
+}
+
+/** The input of the step in which a message was sent. */
+const causeOf = ({ indexedTrace: { trace, steps } }: Context, { sent }: MessageFlight) =>
+  trace.events[steps[stepIndexOfEvent(steps, sent)]!.start]!;
+
+function describeRequest(context: Context, request: MessageFlight): string {
+  const [client, server] = [context.nameOf(request.from), context.nameOf(request.to)];
+  const command = `“${context.row.kind === 'message' ? context.row.label : arrowLabel(request)}”`;
+  const isRetry = causeOf(context, request).kind === 'retry';
+  return isRetry
+    ? `${client} has no result yet, so it retries ${command} at ${server}.`
+    : `${client} sends ${command} to ${server}.`;
+}
+
+function describeInput(context: Context, step: NodeStep, who: Subject, senders: readonly NodeId[]): string {
+  const { row, indexedTrace, nameOf } = context;
+  const { event, message } = step;
+  const { name, its, verb } = who;
+  if (event.kind === 'timer') return `${name}’s ${event.timer} timer fires.`;
+  if (event.kind === 'synced') return `${name} ${verb('has', 'have')} written to ${its} disk.`;
+  if (!message) return `${name}: ${row.label}.`;
+  const label = row.kind === 'message' ? row.label : arrowLabel(message);
+  const sender = formatList(senders.map(nameOf));
+  if (message.role === 'reply') {
+    const request = indexedTrace.index.flights.find(
+      (each) => each.role === 'request' && each.from === message.to && each.request === message.request,
+    );
+    const command = request ? `“${abbreviateCommand(request.message)}”` : 'the request';
+    const { type, tone } = messageLabel(message);
+    if (type === 'redirect') return `${sender} doesn’t accept ${command}: ${label}.`;
+    const response = tone === 'no' ? summarizeMessage(message.message, 'reply').says : `“${label}”`;
+    return `${sender} responds to ${name}’s ${command} with ${response}.`;
+  }
+  const cause = causeOf(context, message);
+  const isTimed = cause.kind === 'timer' && senders.length === 1 && !label.includes(cause.timer);
+  const why = isTimed ? `, whose ${cause.timer} timer fired` : '';
+  return `${name} ${verb('receives')} “${label}” from ${sender}${why}.`;
+}
+
+/** The changes in a column, for a system whose rules the captions don't know. */
+function describeChanges({ before, after }: NodeStep, { it, verb }: Subject): string {
+  const { added, committed, deleted } = cellChanges(before, after);
+  const list = (cells: readonly VisibleCell[]) =>
+    cells.length > 3 ? `${cells.length} entries` : formatList(cells.map(({ label }) => `“${label}”`));
+  const term = after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
+  const role = after.role !== before.role && after.role;
+  const changes = [
+    role ? `${verb('becomes')} ${verb(`${role === 'leader' ? 'the' : 'a'} ${role}`, `${role}s`)}${term}` : '',
+    !role && term ? `${verb('is', 'are')} now${term}` : '',
+    deleted.length > 0 ? `${verb('deletes')} ${list(deleted)}` : '',
+    added.length > 0 ? `now ${verb('has', 'have')} ${list(added)}` : '',
+    committed.length > 0 ? `${verb('marks')} ${list(committed)} as committed` : '',
+  ].filter(Boolean);
+  return changes.length > 0 ? `${capitalize(it)} ${formatList(changes)}.` : '';
+}
+
+function describeLateness({ row: { arrows, sentAt } }: Context): string {
+  if (sentAt === undefined) return '';
+  return `${arrows[0]!.message.copy ? 'This is a duplicate of a message' : 'This message was'} sent at ${sentAt} ms.`;
+}
+
+/** Says which of the row's messages are lost or delayed, and why. */
+function describeUndelivered({ row, nameOf }: Context): string[] {
+  const fateOf = ({ end, message }: SequenceRow['arrows'][number]) =>
+    end === 'lost' ? message.end!.lost! : end;
+  const undelivered = row.arrows.filter(({ end }) => end !== 'arrived');
+  return unique(undelivered.map(fateOf)).map((fate) => {
+    const messages = undelivered.filter((arrow) => fateOf(arrow) === fate).map(({ message }) => message);
+    const senders = formatList(unique(messages.map(({ from }) => nameOf(from))));
+    const receivers = subjectOf(unique(messages.map(({ to }) => nameOf(to))));
+    const what = row.steps.length > 0 ? 'The message' : `“${row.label}” from ${senders}`;
+    const reasons: Record<LossReason | 'delayed' | 'arrived', string> = {
+      arrived: '',
+      delayed: 'is delayed',
+      loss: 'is lost in the network',
+      cut: `is lost: the ${messages.length > 1 ? 'links are' : 'link is'} cut`,
+      down: `is lost: ${receivers.name} ${receivers.verb('is', 'are')} down`,
+    };
+    return `${what} to ${receivers.name} ${reasons[fate]}.`;
+  });
+}
+
+/** The directed links that a `cut` or `heal` row changes. */
+export const linksOf = ({ steps, kind }: SequenceRow): readonly (readonly [NodeId, NodeId])[] =>
+  steps
+    .flatMap(({ event, effects }) => [event, ...effects])
+    .flatMap((event) => (event.kind === kind && 'to' in event ? [[event.node, event.to] as const] : []));
+
+function describeLinks({ row, nameOf }: Context): string {
+  const receiversOf = new Map<NodeId, NodeId[]>();
+  for (const [from, to] of linksOf(row)) receiversOf.set(from, [...(receiversOf.get(from) ?? []), to]);
+  // Senders that lose or regain the same receivers form one side of a partition.
+  const sides = new Map<string, string[]>();
+  for (const [from, receivers] of receiversOf) {
+    const key = formatList(unique(receivers.map(nameOf)).toSorted());
+    sides.set(key, [...(sides.get(key) ?? []), nameOf(from)]);
+  }
+  const pairs = [...sides].map(([to, senders]) => [formatList(senders.toSorted()), to] as const);
+  const isCut = row.kind === 'cut';
+  const sentences = pairs.flatMap(([from, to], at) => {
+    const opposite = pairs.findIndex((pair) => pair[0] === to && pair[1] === from);
+    if (opposite >= 0 && opposite < at) return [];
+    const sentence = isCut ? `${from} can no longer reach ${to}` : `${from} can reach ${to} again`;
+    return [`${sentence}${opposite >= 0 ? ', and vice versa' : ''}.`];
+  });
+  return sentences.join(' ');
+}
