@@ -6,7 +6,7 @@ import type * as plugins from './src/plugins/index.ts';
 export default async function createConfig(): Promise<Config> {
   const lockstep = await importBundled<typeof plugins>('src/plugins/index.ts');
   return {
-    title: 'Lockstep',
+    title: lockstep.settings.title,
     tagline: 'An interactive course on replicated state machines and distributed consensus',
     favicon: 'img/mark.svg',
     url: process.env['LOCKSTEP_URL'] ?? 'https://lockstep.example',
@@ -40,8 +40,10 @@ export default async function createConfig(): Promise<Config> {
           blog: false,
           docs: {
             routeBasePath: '/',
+            exclude: lockstep.excludedDocs,
             sidebarPath: './sidebars.ts',
             sidebarItemsGenerator: lockstep.generateNumberedSidebar,
+            beforeDefaultRemarkPlugins: [lockstep.remarkDisabledLinks],
             remarkPlugins: lockstep.remarkPlugins,
           },
           theme: { customCss: './src/css/custom.css' },
@@ -58,7 +60,7 @@ export default async function createConfig(): Promise<Config> {
       image: 'img/card.png',
       colorMode: { respectPrefersColorScheme: true },
       navbar: {
-        title: 'Lockstep',
+        title: lockstep.settings.title,
         logo: { alt: '', src: 'img/mark.svg', width: 26, height: 26 },
         items: [
           { type: 'docSidebar', sidebarId: 'course', label: 'Lessons', position: 'left' },
@@ -66,8 +68,8 @@ export default async function createConfig(): Promise<Config> {
             label: 'Practice',
             position: 'left',
             items: [
-              { to: '/lab/', label: 'Cluster lab' },
-              { to: '/hunts/', label: 'Bug hunts' },
+              ...(lockstep.isChapterEnabled('raft') ? [{ to: '/lab/', label: 'Cluster lab' }] : []),
+              ...(lockstep.isChapterEnabled('hunts') ? [{ to: '/hunts/', label: 'Bug hunts' }] : []),
               { to: '/review/', label: 'Review' },
               { to: '/guide/', label: 'Guide to the tools' },
               { to: '/typescript/', label: 'TypeScript for Java and Go developers' },

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { disabledChapters } from './src/grading/cli/course-settings.ts';
 import { exercisesPlugin } from './src/grading/vitest/plugin.ts';
 
 /** The learner's files. The course's tests point this at a copy. */
@@ -13,6 +14,7 @@ export default defineConfig({
   plugins: [exercisesPlugin(folder.replaceAll('\\', '/'))],
   test: {
     include: ['test/exercises/*/*/suite.test.ts'],
+    exclude: disabledChapters.map((chapter) => `test/exercises/${chapter}/**`),
     runner: './src/grading/vitest/runner.ts',
     // The suites share the simulator and the models. Loading those once per suite would take most of the time.
     isolate: false,

@@ -38,6 +38,8 @@ export default defineConfig({
         },
       },
     ],
+    // An owner's settings don't change what these tests check. test/course/settings.test.ts checks the settings.
+    env: { LOCKSTEP_SETTINGS: 'test/course/default-settings.json' },
     // One more than the two cores of CI, because many tests spend their time waiting for other processes.
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },

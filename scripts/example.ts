@@ -1,4 +1,6 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
+import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { enabledLessonFiles } from '../src/grading/cli/course-settings.ts';
 import { formatValueAsProse } from '../src/lib/text/value-in-prose.ts';
 import { describeEvent } from '../src/figures/describe-event.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
@@ -38,7 +40,10 @@ const nameOf = (path: string): string =>
   path.replace(/^.*docs\/\d+-[^/]+\//, '').replace(/(^|\/)\d+-|\.ts$/g, '$1');
 
 const examples = new Map(
-  readExamples().map((example): [string, LessonExample] => [nameOf(example.sources[0]!), example]),
+  readExamples(enabledLessonFiles(repoRoot)).map((example): [string, LessonExample] => [
+    nameOf(example.sources[0]!),
+    example,
+  ]),
 );
 const { chosen, full } = parseCommandLine(command, () => {
   const { values, positionals } = parseCliArguments(command);

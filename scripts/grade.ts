@@ -8,10 +8,10 @@ import {
   exerciseFolders,
   exerciseFilePaths,
   isUntouchedStub,
-  readCatalogue,
   readStarterBug,
   type CatalogueExercise,
 } from '../src/grading/cli/catalogue.ts';
+import { isInDisabledChapter, readEnabledCatalogue } from '../src/grading/cli/course-settings.ts';
 import {
   checkExercise,
   describeExercisesWithoutLesson,
@@ -116,7 +116,7 @@ export async function grade(
   course = repoRoot,
 ): Promise<GradeCommandResult> {
   const broken = findBrokenExercises(course);
-  const chapters = readCatalogue(course, broken);
+  const chapters = readEnabledCatalogue(course, broken);
   const all = chapters.flatMap((chapter) => chapter.exercises);
   const onPath = exercisesOnPath(path, all);
   // An optional exercise that the learner has started is graded and shown, but it doesn't count.
@@ -284,7 +284,9 @@ export async function watch(options: GradeCommandOptions): Promise<never> {
   const saved = new Set<string>();
   let wake = () => {};
   const changes = watchFiles(createExerciseFileStore(`${repoRoot}/exercises`).signature);
-  const all = readCatalogue(repoRoot, findBrokenExercises(repoRoot)).flatMap(({ exercises }) => exercises);
+  const all = readEnabledCatalogue(repoRoot, findBrokenExercises(repoRoot)).flatMap(
+    ({ exercises }) => exercises,
+  );
   for (const id of options.exercises ?? all.map(({ id }) => id)) await changes.include(id);
   changes.subscribe((id) => {
     saved.add(id);
@@ -341,7 +343,7 @@ const command = {
   usage: [
     ['npm test', 'grades your solutions in exercises/'],
     ['npm test -- raft/request-vote', 'grades one exercise, by its name or path'],
-    ['npm test -- fencing capstone', 'grades several exercises'],
+    ['npm test -- bank-account majority-vote', 'grades several exercises'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never checks the installation'],
   ],
@@ -367,7 +369,7 @@ const command = {
 /** Parses the command line, and checks that the report file is writable before anything is graded. */
 export const readOptions = (): GradeCommandOptions =>
   parseCommandLine(command, () => {
-    const ids = exerciseFolders(repoRoot);
+    const ids = exerciseFolders(repoRoot).filter((id) => !isInDisabledChapter(id));
     const { values, positionals } = parseCliArguments(
       command,
       normalizeJsonOption(process.argv.slice(2), ids),

@@ -3,7 +3,7 @@
  * shows a table of other people's exported files.
  */
 import { existsSync, readFileSync, statSync } from 'node:fs';
-import { readCatalogue } from '../src/grading/cli/catalogue.ts';
+import { readEnabledCatalogue } from '../src/grading/cli/course-settings.ts';
 import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
@@ -76,7 +76,7 @@ else showTeam(positionals);
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
   const { verdicts, problems } = await grade({});
-  const chapters = readCatalogue(repoRoot, findBrokenExercises(repoRoot));
+  const chapters = readEnabledCatalogue(repoRoot, findBrokenExercises(repoRoot));
   console.log(progressSummary(chapters, verdicts, terminalWidth(), repoRoot));
   for (const problem of problems) printWarning(`\n${problem}`);
 }

@@ -1,6 +1,7 @@
 /** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { exerciseFolders, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
+import { isInDisabledChapter } from '../src/grading/cli/course-settings.ts';
 import { checkExercise } from '../src/grading/cli/exercise-problems.ts';
 import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
@@ -19,7 +20,7 @@ const command = {
       'restores the starter code, and saves your code in a backup file next to it',
     ],
     [
-      'npm run reset -- fencing ledger',
+      'npm run reset -- account vote',
       'resets several exercises, given parts of their names or their file paths',
     ],
   ],
@@ -30,7 +31,7 @@ const command = {
 } as const;
 
 const { exercises, all, yes } = parseCommandLine(command, () => {
-  const ids = exerciseFolders(repoRoot);
+  const ids = exerciseFolders(repoRoot).filter((id) => !isInDisabledChapter(id));
   const { values, positionals } = parseCliArguments(command);
   if (values.all && positionals.length > 0)
     throw new Error(

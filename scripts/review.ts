@@ -40,6 +40,8 @@ const { core } = parseCommandLine(usage, () => {
   } = parseCliArguments(usage);
   if (arg !== undefined)
     throw new Error(`Unexpected argument “${arg}”. Cards are selected automatically. Run: npm run review`);
+  if (values.core && coreReviewCards.length === 0)
+    throw new Error('This course’s core module has no final review. To practice, run: npm run review');
   return values;
 });
 

@@ -1,5 +1,6 @@
 /** Serves the output of `npm run build`, under the same LOCKSTEP_BASE_URL: `npm run serve -- --help`. */
 import { existsSync } from 'node:fs';
+import settings from '#settings';
 import { redirectToLocalhost } from '../src/plugins/canonical-origin.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
@@ -32,4 +33,4 @@ await serveFolder(`${repoRoot}/build`, { base, port, first: redirectToLocalhost 
         : error.message,
     ),
 );
-printLine(`Lockstep is at http://localhost:${port}${base}. Press Ctrl+C to stop.`);
+printLine(`${settings.title} is at http://localhost:${port}${base}. Press Ctrl+C to stop.`);

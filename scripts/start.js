@@ -5,6 +5,7 @@
  * This is JavaScript, so that starting doesn't wait for a TypeScript loader.
  */
 import { spawn } from 'node:child_process';
+import { watchFile } from 'node:fs';
 
 /** Relative to the repository's root, where npm runs its scripts. */
 const docusaurus = 'node_modules/@docusaurus/core/bin/docusaurus.mjs';
@@ -19,11 +20,24 @@ const isNativeCrash = (code, signal) =>
 let server;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => server.kill(signal));
 
-function start(restarts) {
+// Docusaurus reads the settings only once.
+let haveSettingsChanged = false;
+watchFile(process.env.LOCKSTEP_SETTINGS ?? 'docs/course.json', { interval: 500 }, (now, before) => {
+  if (now.mtimeMs === before.mtimeMs) return;
+  haveSettingsChanged = true;
+  server.kill();
+});
+
+function start(restarts, isFirst = false) {
   // After a restart, the open page reconnects by itself.
-  const options = [...process.argv.slice(2), ...(restarts > 0 ? ['--no-open'] : [])];
+  const options = [...process.argv.slice(2), ...(isFirst ? [] : ['--no-open'])];
   server = spawn(process.execPath, [docusaurus, 'start', ...options], { stdio: 'inherit' });
   server.on('exit', (code, signal) => {
+    if (haveSettingsChanged) {
+      haveSettingsChanged = false;
+      console.error('\nThe settings have changed, so the dev server is starting again.\n');
+      return start(restarts);
+    }
     if (!isNativeCrash(code, signal)) process.exit(code ?? 1);
     if (restarts < maxRestarts) {
       console.error('\nThe dev server crashed, and is starting again. Your solutions aren’t affected.\n');
@@ -36,4 +50,4 @@ function start(restarts) {
   });
 }
 
-start(0);
+start(0, true);

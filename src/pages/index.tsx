@@ -16,6 +16,7 @@ import { useActivePath, useSuggestedCoreStep } from '../components/progress/useP
 import type { CourseHours } from '../features/course/catalogue-types-and-paths.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import type { SuggestedCourseStep } from '../features/course/progress-overview.ts';
+import { formatCount } from '../lib/text/format-count.ts';
 import styles from './index.module.css';
 
 const hours = data as CourseHours;
@@ -43,9 +44,9 @@ export default function Home() {
           <div>
             <h2>Replicated state machines and distributed consensus in {hours.core}</h2>
             <p>
-              The core module covers deterministic state machines, total ordering, Raft, Aeron Cluster, event
-              notification, event sourcing, command sourcing and CQRS. Read the overview in 20 minutes, or
-              work through its lessons and exercises in about {hours.core}.
+              The core module’s overview explains deterministic state machines, total ordering, Raft, Aeron
+              Cluster, event notification, event sourcing, command sourcing and CQRS on one page. Its lessons
+              and exercises take about {hours.core}.
             </p>
           </div>
           <ButtonLink to={coreModulePath}>Open the module</ButtonLink>
@@ -55,8 +56,8 @@ export default function Home() {
             The full course<span data-core-only> (optional)</span>
           </h2>
           <p>
-            Ten chapters for backend engineers who can read TypeScript. With all exercises, the course takes
-            about {hours.course} hours.
+            The course is for backend engineers who can read TypeScript. With all exercises, it takes about{' '}
+            {formatCount(hours.course, 'hour')}.
           </p>
           <Syllabus chapters={chapters} />
         </section>

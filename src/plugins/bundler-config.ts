@@ -1,6 +1,8 @@
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import type { Plugin } from '@docusaurus/types';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { defaultSettingsFile, settingsFile } from '../grading/cli/course-settings.ts';
 import { isDevServer } from './lazy-assets.ts';
 
 const theme = dirname(createRequire(import.meta.url).resolve('@docusaurus/theme-classic'));
@@ -25,6 +27,9 @@ export default function bundlingPlugin(): Plugin {
           // The theme would load Prism on every page. We highlight code on the server instead
           // (src/components/editor/code).
           [join(theme, 'prism-include-languages')]: false,
+          ...(settingsFile !== defaultSettingsFile && {
+            [resolve(repoRoot, defaultSettingsFile)]: resolve(repoRoot, settingsFile),
+          }),
         },
       },
       module: {

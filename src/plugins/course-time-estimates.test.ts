@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
 import { describeDays, readCourseHours } from './course-time-estimates.ts';
 
-it('gives each of the ten chapters a duration, which add up to that of the course', () => {
+it('gives each chapter a duration, which add up to that of the course', () => {
   const { chapters, course } = readCourseHours();
-  expect(Object.values(chapters).filter((hours) => hours > 1)).toHaveLength(10);
+  expect(chapters['raft']).toBeGreaterThan(chapters['state-machines']!);
+  expect(Math.min(...Object.values(chapters))).toBeGreaterThanOrEqual(1);
   expect(Object.values(chapters).reduce((sum, hours) => sum + hours)).toBe(course);
 });
 

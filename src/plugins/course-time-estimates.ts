@@ -1,4 +1,5 @@
-import { exercisesInPage, isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
+import { exercisesInPage, isChapterLesson } from '../grading/cli/catalogue.ts';
+import { enabledLessonFiles } from '../grading/cli/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';
@@ -10,17 +11,19 @@ import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './r
 /** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
 export function readCourseHours(): CourseHours {
   const byChapter = new Map<string, number>();
-  for (const file of lessonFiles(repoRoot).filter(isChapterLesson)) {
+  for (const file of enabledLessonFiles(repoRoot).filter(isChapterLesson)) {
     const chapter = lessonPath(file).split('/')[1]!;
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
   }
-  const chapters = Object.fromEntries([...byChapter].map(([id, each]) => [id, Math.round(each / 60)]));
+  const chapters = Object.fromEntries(
+    [...byChapter].map(([id, each]) => [id, Math.max(1, Math.round(each / 60))]),
+  );
   const parts = corePartMinutes();
   return {
     chapters,
     course: sum(Object.values(chapters)),
     core: describeDays(sum(parts)),
-    coreParts: parts.map((minutes) => Math.round(minutes / 30) / 2),
+    coreParts: parts.map((minutes) => Math.max(1, Math.round(minutes / 30)) / 2),
   };
 }
 

@@ -1,5 +1,5 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import { readCatalogue } from '../grading/cli/catalogue.ts';
+import settings, { readEnabledCatalogue } from '../grading/cli/course-settings.ts';
 import { describeExercisesWithoutLesson, findBrokenExercises } from '../grading/cli/exercise-problems.ts';
 import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
@@ -10,6 +10,7 @@ import {
   type ChapterSummary,
 } from '../features/course/catalogue-types-and-paths.ts';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
+import { readChapters } from './chapters.ts';
 import { modificationStamp } from './modification-stamp.ts';
 import { readCourseHours } from './course-time-estimates.ts';
 import { coreModuleMinutesByItem } from './reading-time.ts';
@@ -46,6 +47,7 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
         'loaders.js',
         `export const loaders = {\n${content.exercises.map(loader).join('\n')}\n};\n`,
       );
+      await actions.createData('syllabus.json', JSON.stringify(content.syllabus));
       await actions.createData('hours.json', JSON.stringify(content.hours));
       await actions.createData('core-minutes.json', JSON.stringify(content.coreMinutes));
       actions.setGlobalData({ chapters: content.chapters, coreSteps: content.coreSteps });
@@ -63,6 +65,7 @@ function readContent() {
   return {
     exercises: readExercisePageData(),
     chapters: summaries(),
+    syllabus: readChapters(),
     coreSteps: readCoreSteps(),
     hours: readCourseHours(),
     coreMinutes: coreModuleMinutesByItem(),
@@ -72,7 +75,8 @@ function readContent() {
 /** Reading every lesson and exercise takes most of a second, which a second `npm start` can skip. */
 function readContentCached(): ExercisesContent {
   const file = `${repoRoot}/.lockstep/built/exercise-pages.json`;
-  const stamp = modificationStamp(['src', 'docs', 'test/exercises', 'package-lock.json']);
+  const stamp =
+    modificationStamp(['src', 'docs', 'test/exercises', 'package-lock.json']) + JSON.stringify(settings);
   const cached = JSON.parse(readCached(file) ?? 'null') as {
     stamp: string;
     content: ExercisesContent;
@@ -88,7 +92,7 @@ function readContentCached(): ExercisesContent {
  * command line.
  */
 const summaries = (): readonly ChapterSummary[] =>
-  readCatalogue(repoRoot)
+  readEnabledCatalogue(repoRoot)
     .map(({ id, title, exercises }) => ({
       id,
       title,

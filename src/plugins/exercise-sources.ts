@@ -4,10 +4,8 @@ import {
   exerciseFilePaths,
   allowedImportsOf,
   isChapterLesson,
-  lessonFiles,
   transitiveExerciseDependencies,
   readExerciseMetadata,
-  readCatalogue,
   readHints,
   readTests,
   readReferenceSolution,
@@ -15,6 +13,7 @@ import {
   readStub,
   readPageTitle,
 } from '../grading/cli/catalogue.ts';
+import { enabledLessonFiles, readEnabledCatalogue } from '../grading/cli/course-settings.ts';
 import { hashSources } from '../grading/cli/hash-sources.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readSuite } from '../grading/cli/read-suite.ts';
@@ -51,8 +50,8 @@ export function readExerciseCard(id: ExerciseId): ExerciseCardData {
 
 /** The full course: every lesson, followed by its exercises. */
 function readCourseSteps(): readonly PathStep[] {
-  const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
-  return lessonFiles(repoRoot)
+  const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+  return enabledLessonFiles(repoRoot)
     .filter(isChapterLesson)
     .flatMap((file) => [
       pageStep(file),
@@ -64,15 +63,9 @@ function readCourseSteps(): readonly PathStep[] {
 
 /** The core module's pages with their titles. */
 export function readCoreSteps(): readonly PathStep[] {
-  const ownPages = lessonFiles(repoRoot).filter((file) => lessonPath(file).startsWith(coreModulePath));
+  const ownPages = enabledLessonFiles(repoRoot).filter((file) => lessonPath(file).startsWith(coreModulePath));
   const steps = [...ownPages.map(pageStep), ...readCourseSteps()];
-  return corePages.map((path) => {
-    const step = steps.find((step) => step.path === path);
-    if (step) return step;
-    throw new Error(
-      `The core module lists ${path}, which doesn’t exist. Correct src/features/course/core-module.ts.`,
-    );
-  });
+  return corePages.map((path) => steps.find((step) => step.path === path)!);
 }
 
 const pageStep = (file: string): PathStep => ({
@@ -83,7 +76,7 @@ const pageStep = (file: string): PathStep => ({
 /** The content of every exercise's page, for all exercises that a lesson contains. */
 export function readExercisePageData(): readonly ExercisePageData[] {
   const steps = readCourseSteps();
-  const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+  const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
     title: readPageTitle(`${repoRoot}/${lesson}`),
     to: lessonPath(lesson),

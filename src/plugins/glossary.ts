@@ -1,7 +1,11 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { isChapterLesson, lessonFiles, readFrontMatter } from '../grading/cli/catalogue.ts';
+import { isChapterLesson, readFrontMatter } from '../grading/cli/catalogue.ts';
+import { enabledLessonFiles, isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+
+/** The terms that the enabled chapters teach. */
+export const enabledTerms = glossary.filter(({ lesson }) => !isInDisabledChapter(lesson));
 
 /** An occurrence of a glossary term in a text. `word` is its spelling there, and `at` its offset. */
 export interface TermOccurrence {
@@ -23,7 +27,7 @@ export function createTermFinder(terms: readonly Term[]): (text: string) => Term
   const longestFirst = [...termsBySpelling.keys()].sort((a, b) => b.length - a.length);
   // A term can span a line break.
   const pattern = new RegExp(
-    `(?<![\\w-])(?:${longestFirst.join('|').replaceAll(' ', '\\s+')})(?![\\w-])`,
+    `(?<![\\w-])(?:${longestFirst.join('|').replaceAll(' ', '\\s+') || '(?!)'})(?![\\w-])`,
     'gi',
   );
   return (text) =>
@@ -43,9 +47,9 @@ export interface LessonFile {
   readonly term?: string;
 }
 
-/** The lessons in their order, without the chapters' own pages. */
+/** The enabled lessons in their order, without the chapters' own pages. */
 export const readLessonFiles = (): readonly LessonFile[] =>
-  lessonFiles(repoRoot)
+  enabledLessonFiles(repoRoot)
     .filter(isChapterLesson)
     .map((file) => {
       const { title, term } = readFrontMatter(`${repoRoot}/${file}`);
@@ -59,7 +63,7 @@ export const expandGlossaryTag = (text: string): string => text.replace('<Glossa
 function glossaryText(): string {
   const lessons = new Map(readLessonFiles().map((lesson) => [lesson.name, lesson]));
   const letterOf = ({ term }: Term) => term[0]!.toUpperCase();
-  const sorted = [...glossary].sort((a, b) => a.term.localeCompare(b.term, 'en'));
+  const sorted = [...enabledTerms].sort((a, b) => a.term.localeCompare(b.term, 'en'));
   const letters = new Set(sorted.map(letterOf));
   return [...letters]
     .flatMap((letter) => [`## ${letter}`, ...sorted.filter((term) => letterOf(term) === letter).map(entry)])

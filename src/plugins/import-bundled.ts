@@ -45,6 +45,8 @@ async function buildBundle(entry: string): Promise<CachedBundle> {
     bundle: true,
     platform: 'node',
     format: 'cjs',
+    // Without esbuild's default condition, `module`, `#settings` is validated as it is in Node.
+    conditions: [],
     // These packages load binaries or data from their own folders.
     external: ['esbuild', 'subset-font', 'typescript'],
     // Code from `compileFunction` can't use `import()`, so esbuild turns it into a lazy `require`.

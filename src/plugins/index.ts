@@ -2,9 +2,11 @@
 import type { PluginModule } from '@docusaurus/types';
 import bundlingPlugin from './bundler-config.ts';
 import { expandChapterSummaryTag } from './chapter-summary.ts';
+import { expandOtherCoreLessonsTag } from './chapters.ts';
 import clusterLabPresetsPlugin from './cluster-lab-presets.ts';
 import figureFilesPlugin from './figure-files.ts';
 import devServerPlugin from './dev-server.ts';
+import { omitDisabledLines } from './disabled-pages.ts';
 import fileSyncPlugin from './file-sync/plugin.ts';
 import exercisesPlugin from './exercise-pages.ts';
 import { expandFactTags } from './engine-facts.ts';
@@ -22,6 +24,9 @@ import sandboxBundlesPlugin from './sandbox-bundles.ts';
 import starterDownloadPlugin from './starter-download.ts';
 import typecheckWorkerPlugin from './typecheck-worker.ts';
 
+export { default as settings } from '#settings';
+export { isChapterEnabled } from '../features/course/enabled-chapters.ts';
+export { excludedDocs, remarkDisabledLinks } from './disabled-pages.ts';
 export { movedPageRedirects } from '../features/course/renamed-lessons.ts';
 export { ensureFontStaticFolder } from './font-subsets.ts';
 export { deferredScriptsHtmlTemplate } from './page-template.ts';
@@ -56,6 +61,8 @@ export const preprocessMarkdown = ({
   fileContent: string;
   filePath: string;
 }): string => {
-  const text = expandListingTags(fileContent.replaceAll('\r\n', '\n'), filePath);
-  return expandFactTags(expandGlossaryTag(expandChapterSummaryTag(text, filePath)));
+  const text = expandListingTags(omitDisabledLines(fileContent.replaceAll('\r\n', '\n')), filePath);
+  return expandFactTags(
+    expandGlossaryTag(expandChapterSummaryTag(expandOtherCoreLessonsTag(text), filePath)),
+  );
 };

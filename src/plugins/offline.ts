@@ -64,6 +64,24 @@ export async function writeServiceWorker(folder: string): Promise<void> {
   writeFileSync(`${folder}/sw.js`, outputFiles[0]!.text);
 }
 
+/** The web app manifest, which lets a browser install the site. */
+const webAppManifest = ({ title, tagline }: LoadContext['siteConfig']) => ({
+  name: title,
+  short_name: title,
+  description: tagline,
+  lang: 'en',
+  start_url: './',
+  scope: './',
+  display: 'standalone',
+  background_color: '#faf8f3',
+  theme_color: '#faf8f3',
+  icons: [
+    { src: 'img/icon-192.png', sizes: '192x192', type: 'image/png' },
+    { src: 'img/icon-512.png', sizes: '512x512', type: 'image/png' },
+    { src: 'img/icon-maskable.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
+  ],
+});
+
 /** See src/features/bootstrap/reload-notice.ts. */
 const reloadNotice = `<aside data-reload aria-labelledby="reload" hidden><p id="reload" role="status"></p><button type="button">Reload</button><button type="button">Later</button></aside>`;
 
@@ -89,6 +107,11 @@ export default function offlinePlugin(context: LoadContext): Plugin {
   ];
   return {
     name: 'lockstep-offline',
+    loadContent: () =>
+      writeFileSync(
+        `${generatedStaticFolder}/manifest.webmanifest`,
+        JSON.stringify(webAppManifest(context.siteConfig)),
+      ),
     configureWebpack: () =>
       isDevServer
         ? generateOnFirstRequestConfig(context.baseUrl + searchIndexFileName, async () =>

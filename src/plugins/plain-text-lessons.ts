@@ -9,6 +9,7 @@ import { parseFrontMatter, type FrontMatter } from '../grading/cli/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { isDisabledPage, omitDisabledLines } from './disabled-pages.ts';
 import { expandFactTags } from './engine-facts.ts';
 import { expandGlossaryTag } from './glossary.ts';
 
@@ -25,16 +26,18 @@ export interface LessonSection {
   readonly text: string;
 }
 
-/** Converts every page in `docs` to plain text. `path` is relative to the site's base path. */
+/** Converts every enabled page in `docs` to plain text. `path` is relative to the site's base path. */
 export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
-  lessonFiles(repoRoot).map((file) => ({
-    path: lessonPath(file),
-    ...toPlainLesson(
-      expandFactTags(expandGlossaryTag(readText(`${repoRoot}/${file}`))),
-      (exercise) => readExerciseMetadata(exercise, repoRoot),
-      file,
-    ),
-  }));
+  lessonFiles(repoRoot)
+    .filter((file) => !isDisabledPage(file))
+    .map((file) => ({
+      path: lessonPath(file),
+      ...toPlainLesson(
+        expandFactTags(expandGlossaryTag(omitDisabledLines(readText(`${repoRoot}/${file}`)))),
+        (exercise) => readExerciseMetadata(exercise, repoRoot),
+        file,
+      ),
+    }));
 
 const inTag = String.raw`(?:"[^"]*"|[^">])*`;
 

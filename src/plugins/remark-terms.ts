@@ -1,8 +1,14 @@
 import type { PhrasingContent, Text } from 'mdast';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
-import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { readLessonFiles, createTermFinder, type LessonFile, type TermOccurrence } from './glossary.ts';
+import type { Term } from '../../docs/glossary/terms.ts';
+import {
+  enabledTerms,
+  readLessonFiles,
+  createTermFinder,
+  type LessonFile,
+  type TermOccurrence,
+} from './glossary.ts';
 
 interface Options {
   readonly terms: readonly Term[];
@@ -27,7 +33,7 @@ const bodyTags: readonly unknown[] = ['Answer', 'Correction'];
  * taught earliest are preferred.
  */
 export default function remarkTerms(
-  { terms, lessons }: Options = { terms: glossary, lessons: readLessonFiles() },
+  { terms, lessons }: Options = { terms: enabledTerms, lessons: readLessonFiles() },
 ) {
   const find = createTermFinder(terms);
   const lessonIndexOf = (name: string) => lessons.findIndex((lesson) => lesson.name === name);

@@ -100,7 +100,7 @@ async function bundle(entry: string, options: esbuild.BuildOptions): Promise<str
 
 /** See src/features/bootstrap/blocked-notice.entry.ts. The reader can collapse it without a script. */
 const blockedNotice = (baseUrl: string) =>
-  `<details data-blocked data-nosnippet open><summary>This site’s host blocks part of this page</summary><p>You can read the lessons, but the editor, the code runner, the figures or the search won’t work. Ask whoever runs this site to read <a href="${baseUrl}guide/#content-security-policy">Content Security Policy</a> in the guide.</p></details>`;
+  `<details data-blocked data-nosnippet open><summary>This site’s host blocks part of this page</summary><p>You can read the lessons, but the editor, the code runner, the figures or the search won’t work. Ask whoever runs this site to read <a href="${baseUrl}adapting/#content-security-policy">Content Security Policy</a> in “Adapting this course”.</p></details>`;
 
 export default function sandboxBundlesPlugin({
   baseUrl,

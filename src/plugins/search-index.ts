@@ -1,12 +1,12 @@
 import { writeFileSync } from 'node:fs';
 import { slug } from 'github-slugger';
-import { glossary } from '../../docs/glossary/terms.ts';
 import { searchIndexFileName, type SearchEntry } from '../features/course/search.ts';
+import { enabledTerms } from './glossary.ts';
 import { readPlainLessons } from './plain-text-lessons.ts';
 
 /** Builds the search entries for all glossary terms, pages and sections. */
 export const readSearchEntries = (): readonly SearchEntry[] => [
-  ...glossary.map(({ term, forms = [], keywords = [], meaning }) => ({
+  ...enabledTerms.map(({ term, forms = [], keywords = [], meaning }) => ({
     path: `/glossary/#${slug(term)}`,
     title: term,
     below: 'Glossary',

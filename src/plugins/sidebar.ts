@@ -1,10 +1,8 @@
 import type { PluginOptions } from '@docusaurus/plugin-content-docs';
+import type { FrontMatter } from '../grading/cli/metadata.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];
 type Item = Awaited<ReturnType<Generator>>[number];
-
-/** The number of the chapter with which each part of the course begins. */
-const parts: Readonly<Record<number, string>> = { 1: 'Foundations', 6: 'Going further', 9: 'Projects' };
 
 const heading = (value: string): Item => ({
   type: 'html',
@@ -26,15 +24,23 @@ export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGe
     const { source, title } = docOf(item.link.id);
     return { ...item, label: `${sectionNumberOf(source)} ${title}` };
   };
-  return (await defaultSidebarItemsGenerator(options)).flatMap((item): Item[] => {
-    if (item.type !== 'category' || item.link?.type !== 'doc') return [item];
-    const number = Number(sectionNumberOf(docOf(item.link.id).source));
-    if (number === 0) return [item];
-    const chapter = { ...item, label: `${number}. ${item.label}`, items: item.items.map(lesson) };
+  const items = await defaultSidebarItemsGenerator(options);
+  const chapterPageOf = (item: Item) => {
+    const page = item.type === 'category' && item.link?.type === 'doc' ? docOf(item.link.id) : undefined;
+    return page && sectionNumberOf(page.source) !== '' ? page : undefined;
+  };
+  const lastChapter = items.findLast(chapterPageOf);
+  let currentPart: string | undefined;
+  return items.flatMap((item): Item[] => {
+    const page = chapterPageOf(item);
+    if (!page || item.type !== 'category') return [item];
+    const { part = currentPart } = page.frontMatter as Partial<FrontMatter>;
+    const above = part === currentPart ? [] : [heading(part!)];
+    currentPart = part;
     return [
-      ...(number in parts ? [heading(parts[number]!)] : []),
-      chapter,
-      ...(number === 10 ? [heading('Reference')] : []),
+      ...above,
+      { ...item, label: `${sectionNumberOf(page.source)}. ${item.label}`, items: item.items.map(lesson) },
+      ...(item === lastChapter ? [heading('Reference')] : []),
     ];
   });
 };

@@ -1,6 +1,7 @@
-import { writeFileSync } from 'node:fs';
+import { rmSync, writeFileSync } from 'node:fs';
 import type { Plugin } from '@docusaurus/types';
 import { zipSync } from 'fflate';
+import { isChapterEnabled } from '../features/course/enabled-chapters.ts';
 import { readStarterProject, starterProject } from '../lib/node/starter-project.ts';
 import { generatedStaticFolder } from './static-folder.ts';
 
@@ -16,9 +17,12 @@ export const zipStarterProject = (): Uint8Array =>
 
 /** Publishes the project, because the reader of a hosted site has no clone to copy it from. */
 export default function starterDownloadPlugin(): Plugin {
+  const file = `${generatedStaticFolder}/${starterProject.name}.zip`;
   return {
     name: 'lockstep-starter-download',
     loadContent: () =>
-      writeFileSync(`${generatedStaticFolder}/${starterProject.name}.zip`, zipStarterProject()),
+      isChapterEnabled('aeron-cluster')
+        ? writeFileSync(file, zipStarterProject())
+        : rmSync(file, { force: true }),
   };
 }

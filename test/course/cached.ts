@@ -18,6 +18,7 @@ const configuration = [
   'tsconfig.json',
   'vitest.course.config.ts',
   'test/seeded-fast-check.ts',
+  'test/course/default-settings.json',
 ];
 
 /**

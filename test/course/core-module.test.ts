@@ -1,31 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { lessonFiles, lessonsOfExercises } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import {
-  corePartMinutes,
-  minutesPerHalfDay,
-  readCourseHours,
-} from '../../src/plugins/course-time-estimates.ts';
-import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import {
-  coreExercises,
-  coreLessons,
-  coreParts,
-  coreSubjects,
-} from '../../src/features/course/core-module.ts';
-
-it('the core module follows the order of the course', () => {
-  const all = lessonFiles(repoRoot).map((file) => lessonPath(file).slice(1, -1));
-  expect(all.filter((name) => coreLessons.includes(name))).toEqual(coreLessons);
-});
-
-it('lists each exercise under the lesson that contains it', () => {
-  const lessons = lessonsOfExercises(repoRoot);
-  for (const { id: lesson, exercises } of coreParts.flatMap((part) => part.lessons))
-    for (const id of exercises) expect(lessonPath(lessons.get(id) ?? ''), id).toBe(`/${lesson}/`);
-});
+import { corePartMinutes, minutesPerHalfDay } from '../../src/plugins/course-time-estimates.ts';
+import { coreExercises, coreLessons, coreSubjects } from '../../src/features/course/core-module.ts';
 
 it.each([
   'Deterministic state machines',
@@ -49,16 +27,6 @@ it('has parts of about half a day', () => {
     expect(minutes).toBeLessThan(1.25 * minutesPerHalfDay);
   }
 });
-
-it.each(['README.md', 'docs/core-module/index.mdx'])(
-  '%s states the computed duration, and no other',
-  (file) => {
-    const durations = readText(`${repoRoot}/${file}`).match(
-      /\b(half a|(one|two|three|four|five|\d+)( and a half)?)[ -]days?\b/gi,
-    );
-    expect([...new Set(durations)]).toEqual([readCourseHours().core]);
-  },
-);
 
 it('has a page that links to every section', () => {
   const page = readText(`${repoRoot}/docs/core-module/index.mdx`);

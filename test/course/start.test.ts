@@ -13,12 +13,12 @@ function start(code: string) {
   mkdirSync(bin, { recursive: true });
   writeFileSync(
     join(bin, 'docusaurus.mjs'),
-    `import { writeSync } from 'node:fs'; writeSync(1, process.argv.slice(2).join(' ') + '\\n'); ${code}`,
+    `import { writeFileSync, writeSync } from 'node:fs'; writeSync(1, process.argv.slice(2).join(' ') + '\\n'); ${code}`,
   );
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [`${repoRoot}/scripts/start.js`, '--port', '4000'],
-    { cwd, encoding: 'utf8' },
+    { cwd, encoding: 'utf8', env: { ...process.env, LOCKSTEP_SETTINGS: 'settings.json' } },
   );
   return { status, starts: stdout.trim().split('\n'), stderr };
 }
@@ -35,6 +35,11 @@ it('gives up on a server that always crashes', () => {
   const { status, starts, stderr } = start('process.abort();');
   expect([status, starts.length]).toEqual([1, 6]);
   expect(stderr).toContain('keeps crashing');
+});
+
+it('starts the dev server again when the settings change', () => {
+  const code = `if (!process.argv.includes('--no-open')) setInterval(() => writeFileSync('settings.json', ''), 50);`;
+  expect(start(code).starts).toEqual(['start --port 4000', 'start --port 4000 --no-open']);
 });
 
 it('passes on an ordinary error', () => {

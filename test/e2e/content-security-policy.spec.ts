@@ -46,7 +46,7 @@ const lesson = lessonPath(exercise.lesson!);
 const diagramExercise = diagrams['sequencer']!.solution!.exercise;
 
 const guidePolicy = /### Content Security Policy\n.*?```text\n(.*?)\n```/s
-  .exec(readText(`${repoRoot}/docs/guide/index.mdx`))![1]!
+  .exec(readText(`${repoRoot}/docs/adapting/index.mdx`))![1]!
   .replaceAll('\n', ' ');
 
 type Headers = Readonly<Record<string, string | readonly string[]>>;

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../course/examples.ts';
@@ -62,7 +62,7 @@ test.describe('at 1280 × 720', () => {
     ];
   }
 
-  const ids = readCatalogue(repoRoot)
+  const ids = readEnabledCatalogue(repoRoot)
     .flatMap(({ exercises }) => exercises.map(({ id }) => id))
     .filter((id) => !id.startsWith('hunts/'));
   for (const chapter of new Set(ids.map((id) => id.split('/')[0]!)))

@@ -1,4 +1,4 @@
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
 import { boxOf, open } from './support/actions.ts';
@@ -6,7 +6,7 @@ import { expect, rendered, test } from './support/fixtures.ts';
 import { button, exerciseCard } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const appendEntries = exercises.find(({ id }) => id === 'raft/append-entries')!;
 
 test('a lesson has compact exercise cards, and its table of contents stays in reach', async ({ page }) => {

@@ -3,7 +3,8 @@ import { appendFileSync, cpSync, mkdtempSync, renameSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { serveFolder } from '../../scripts/serve-folder.ts';
-import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import settings, { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -29,7 +30,7 @@ import {
 } from './support/locators.ts';
 import { basePath, buildFolder, exercisePath, filesIn, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const firstExercise = exercises[0]!;
 const lastExercise = exercises.findLast(({ id }) => !isScenarioExercise(id))!;
 const lesson = lessonPath(firstExercise.lesson!);
@@ -110,7 +111,7 @@ test(
     const session = await context.newCDPSession(page);
     expect(await session.send('Page.getAppManifest')).toMatchObject({
       errors: [],
-      manifest: { name: 'Lockstep', startUrl: site.url, scope: site.url },
+      manifest: { name: settings.title, startUrl: site.url, scope: site.url },
     });
     const { installabilityErrors } = await session.send('Page.getInstallabilityErrors');
     // Every Playwright context is an incognito window.

@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue, readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
@@ -18,7 +19,7 @@ import { button, workspace } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 import { editorFile, storedItem } from './support/saved-work.ts';
 
-const chapters = readCatalogue(repoRoot);
+const chapters = readEnabledCatalogue(repoRoot);
 const chapter = chapters[0]!;
 const exercise = chapter.exercises[0]!;
 const total = chapter.exercises.length;
@@ -114,7 +115,7 @@ test('an exported file restores progress in another browser, and keeps the code 
   await open(page, 'progress/');
   await expectSolved(page, 1);
   const download = await downloadFrom(page, () => button(page, 'Export progress').click());
-  expect(download.suggestedFilename()).toMatch(/^lockstep-progress-\d{4}-\d\d-\d\d\.json$/);
+  expect(download.suggestedFilename()).toMatch(/^[^.]+-progress-\d{4}-\d\d-\d\d\.json$/);
   await expect(transferStatus(page)).toContainText(download.suggestedFilename());
 
   const other = await newSession();

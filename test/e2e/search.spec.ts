@@ -1,6 +1,6 @@
 import { exerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
 import type { SearchEntry } from '../../src/features/course/search.ts';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -20,7 +20,7 @@ import { titleOf } from './support/lessons.ts';
 import { exerciseCard, liveExample, searchBox, searchResults } from './support/locators.ts';
 import { buildFolder, lessonPath } from './support/paths.ts';
 
-const exercises = readCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
 const firstLesson = lessonPath(exercises[0]!.lesson!);
 const exercise = exercises.findLast(({ id }) => !isScenarioExercise(id))!;
 const title = titleOf(exercise.lesson!);

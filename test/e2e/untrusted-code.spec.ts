@@ -55,7 +55,7 @@ test('a forged trace is rejected, and doesn’t break later visits if the learne
 
   await open(page, 'progress/');
   const download = await downloadFrom(page, () => button(page, 'Export progress').click());
-  expect(download.suggestedFilename()).toMatch(/^lockstep-progress/);
+  expect(download.suggestedFilename()).toMatch(/-progress-.*\.json$/);
   await page.goBack();
   await expect(testResult(page)).toContainText(error, rendered);
   await expect(await loadEditor(workspace(page))).toContainText('reads');

@@ -6,17 +6,20 @@ import { readReviews } from '../../features/progress/review-attempts.ts';
 
 /** A link to `/review/`, with the number of cards that are due. Hidden until there is something to review. */
 export function ReviewReminder({ map }: { readonly map: readonly ChapterOverview[] }) {
-  const [dueCount, setDueCount] = useState(0);
+  const [due, setDue] = useState<readonly string[]>([]);
   useEffect(() => {
     const reviews = readReviews(sharedVersionedStore());
     if (Object.keys(reviews).length === 0) return;
     // Load the scheduler only for learners who have reviewed a card.
     import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts').then(
-      ({ dueCards }) => setDueCount(dueCards(reviews, Date.now()).length),
+      ({ dueCards }) => setDue(dueCards(reviews, Date.now())),
       () => {},
     );
   }, []);
-  const hasSolved = map.some(({ exercises }) => countSolved(exercises) > 0);
+  // The learner can have reviewed cards of a chapter that has since been disabled.
+  const exercises = map.flatMap((chapter) => chapter.exercises);
+  const dueCount = due.filter((card) => exercises.some(({ id }) => card.startsWith(`${id}#`))).length;
+  const hasSolved = countSolved(exercises) > 0;
   if (dueCount === 0 && !hasSolved) return null;
   return (
     <p>

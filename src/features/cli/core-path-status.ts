@@ -3,10 +3,14 @@ import { lessonFiles } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath, lessonPath } from '../course/catalogue-types-and-paths.ts';
 import { coreExercises } from '../course/core-module.ts';
+import { coreReviewCards } from '../course/core-review.ts';
 import { describeCorePosition, lessonsLeadingTo } from '../course/course-path.ts';
 
 export const switchToFullCourse = 'To follow the full course instead: npm test -- --all';
-export const finalReviewStep = 'Finish the module with its final review: npm run review -- --core';
+export const finalReviewStep =
+  coreReviewCards.length > 0
+    ? 'Finish the module with its final review: npm run review -- --core'
+    : 'For your summary and a file to send, run: npm run progress -- export';
 
 /** Such as `Core module: Part 2 of 4, exercise 5 of 18`. */
 export const describeExerciseInCore = (id: ExerciseId): string =>

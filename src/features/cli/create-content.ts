@@ -1,11 +1,13 @@
 /** Creates lessons and exercises that pass the checks as they are. Nothing here overwrites a file. */
 import { existsSync, readdirSync } from 'node:fs';
 import {
+  chapterFolders,
   exerciseFilePaths,
   isChapterLesson,
   lessonFiles,
   lessonsOfExercises,
   titleFromName,
+  withoutNumber,
 } from '../../grading/cli/catalogue.ts';
 import { addLessonCommentToStub, generateStub } from '../../grading/verdict/generate-stub.ts';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
@@ -130,14 +132,13 @@ function parseName(fullName: string, root: string): { chapterFolder: string; nam
     throw new ContentError(
       `“${fullName}” isn’t a valid name. Write chapter/name, such as raft/our-cluster. The name begins with a letter, and has only lowercase letters, digits and hyphens.`,
     );
-  const folders = lessonFiles(root).flatMap((file) => /^docs\/(\d+-[^/]+)\//.exec(file)?.[1] ?? []);
+  const folders = chapterFolders(root);
   const chapterFolder = folders.find((folder) => chapter === folder || chapter === withoutNumber(folder));
   if (chapterFolder !== undefined) return { chapterFolder, name };
-  const chapters = [...new Set(folders.map(withoutNumber))];
+  const chapters = folders.map(withoutNumber);
   throw new ContentError(`There is no chapter “${chapter}”. Choose one of: ${chapters.join(', ')}.`);
 }
 
-const withoutNumber = (name: string) => name.replace(numberPrefix, '');
 const nameOfLesson = (file: string) => lessonPath(file).split('/')[2]!;
 
 const lessonsIn = (chapterFolder: string, root: string) =>

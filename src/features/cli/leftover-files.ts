@@ -1,6 +1,7 @@
 /** An update keeps the solution to an exercise that was renamed or removed. Nothing grades it, so the commands say so. */
 import { spawnSync } from 'node:child_process';
 import { exerciseIds, filesUnder } from '../../grading/cli/catalogue.ts';
+import { enabledExerciseIds, settingsFile } from '../../grading/cli/course-settings.ts';
 import { matchesOf } from '../../grading/cli/match-exercise-names.ts';
 import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 
@@ -20,10 +21,14 @@ export function describeLeftoverFiles(root: string, paths = leftoverFiles(root))
   ].join('\n');
 }
 
-/** @throws Error if a command-line argument names a leftover file and no exercise */
+/** @throws Error if a command-line argument matches no enabled exercise, but a disabled one or a leftover file */
 export function rejectLeftoverNames(words: readonly string[], root: string): void {
-  const ids = exerciseIds(root);
-  const unknown = words.filter((word) => matchesOf(word, ids).length === 0);
+  const unknown = words.filter((word) => matchesOf(word, enabledExerciseIds(root)).length === 0);
+  const [disabled] = unknown.flatMap((word) => matchesOf(word, exerciseIds(root)));
+  if (disabled !== undefined)
+    throw new Error(
+      `${disabled} isn’t part of this course, because its chapter is disabled. To enable it, add “${disabled.split('/')[0]}” to chapters in ${settingsFile}.`,
+    );
   const named = leftoverFiles(root).filter((path) =>
     unknown.some((word) => matchesOf(word, [path]).length > 0),
   );

@@ -15,6 +15,15 @@ export interface ExerciseSummary {
   readonly lesson: string;
 }
 
+/** A chapter on the home page. */
+export interface SyllabusChapter {
+  readonly id: string;
+  readonly number: number;
+  readonly title: string;
+  readonly goal?: string;
+  readonly topics?: string;
+}
+
 /** Estimated durations in whole hours, including exercises. */
 export interface CourseHours {
   /** By chapter ID. */

@@ -92,8 +92,8 @@ describe('the table', () => {
   it.each([
     ['empty', '', /empty/],
     ['truncated', changed({}).slice(0, 40), /not valid JSON/],
-    ['null', 'null', /not a Lockstep progress file/],
-    ['deeply nested', '['.repeat(100_000) + ']'.repeat(100_000), /not a Lockstep progress file/],
+    ['null', 'null', /not a progress file of Lockstep/],
+    ['deeply nested', '['.repeat(100_000) + ']'.repeat(100_000), /not a progress file of Lockstep/],
     ['newer', changed({ version: 2 }), /format 2/],
     ['older', changed({ version: 0 }), /version should be 1\./],
     ['with a name that isn’t text', changed({ name: {} }), /name should be a text/],

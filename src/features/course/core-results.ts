@@ -1,4 +1,5 @@
 /** A learner's results in the core module: their own summary, and the table for the person who assigned it. */
+import settings from '#settings';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
 import {
@@ -48,7 +49,7 @@ function lastActivityOf({ exercises, examples, predictions, reviews = {}, export
 export function learnerSummary(file: ProgressFile): string {
   const name = toSafeLine(file.name ?? '', maxNameLength);
   return [
-    `Lockstep core module${name && `: ${name}`}`,
+    `${settings.title} core module${name && `: ${name}`}`,
     ...resultsOf(file).map((value, column) => `${resultColumns[column]}: ${value}`),
     selfReportedNote,
   ].join('\n');

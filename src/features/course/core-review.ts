@@ -1,11 +1,12 @@
 import type { ProgressData } from '../progress/progress-file.ts';
+import { coreExercises } from './core-module.ts';
 
 /**
- * The cards of the core module's final review, in order. Any candidate card can be listed, in the deck or not. Read a
+ * The cards that the final review can have, in order. Any candidate card can be listed, in the deck or not. Read a
  * card before you add it: only one of its choices should be defensible, and its explanation, which is a test's hint,
  * has to make sense without that test's output.
  */
-export const coreReviewCards: readonly string[] = [
+const candidates = [
   'state-machines/remove-nondeterminism#derives-the-id-from-the-seat-and-the-time',
   'raft/request-vote#changes-its-mind-for-a-longer-log',
   'events/event-sourced-order#computes-the-total-again',
@@ -17,6 +18,11 @@ export const coreReviewCards: readonly string[] = [
   'events/projection#refunds-from-the-current-city',
   'events/charge-once#reads-the-checkpoint-once',
 ];
+
+/** The cards of the core module's final review: those whose exercise is on the core path. There can be none. */
+export const coreReviewCards: readonly string[] = candidates.filter((card) =>
+  coreExercises.some((exercise) => card.startsWith(`${exercise}#`)),
+);
 
 const prefix = 'core-module:';
 
@@ -39,6 +45,7 @@ export function coreReviewResult(reviews: ProgressData['reviews'] = {}): CoreRev
 
 /** Such as “8 of 10”. There's no score until every card has an answer. */
 export function describeReviewScore({ correct, unanswered }: CoreReviewResult): string {
+  if (coreReviewCards.length === 0) return 'no cards';
   if (unanswered.length === 0) return `${correct.length} of ${coreReviewCards.length}`;
   return unanswered.length === coreReviewCards.length ? 'not started' : 'unfinished';
 }

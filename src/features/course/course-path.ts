@@ -1,8 +1,10 @@
 /** The order of the two paths through the course, and what comes next on them, for the site and the command line. */
+import type { CorePart } from '../../grading/cli/parse-settings.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from './catalogue-types-and-paths.ts';
-import { coreExercises, coreLessons, coreParts, type CorePart } from './core-module.ts';
+import { coreExercises, coreLessons, coreParts } from './core-module.ts';
 import { coreFinishPath, coreModulePath, coreReviewPath } from './core-module-constants.ts';
+import { coreReviewCards } from './core-review.ts';
 
 export type PathName = 'core' | 'full';
 
@@ -55,7 +57,7 @@ const pagesOf = ({ lessons }: CorePart) =>
 export const corePages: readonly string[] = [
   coreModulePath,
   ...coreParts.flatMap(pagesOf),
-  coreReviewPath,
+  ...(coreReviewCards.length > 0 ? [coreReviewPath] : []),
   coreFinishPath,
 ];
 

@@ -1,3 +1,5 @@
+import { isChapterEnabled } from './enabled-chapters.ts';
+
 /**
  * Lessons whose folder was renamed: original name → current name, both as `chapter/lesson`. The old URL
  * redirects to the new one. Progress files keep the original name, so they work in every version.
@@ -12,6 +14,8 @@ export const resolveRenamedLesson = (name: string): string => renamedLessons.get
 export const originalLessonName = (name: string): string =>
   [...renamedLessons].find(([, current]) => current === name)?.[0] ?? name;
 
-/** Every page that has moved, with paths relative to the base URL. */
+/** Every enabled page that has moved, with paths relative to the base URL. */
 export const movedPageRedirects = (): readonly { readonly from: string; readonly to: string }[] =>
-  [...renamedLessons].map(([from, to]) => ({ from: `/${from}/`, to: `/${to}/` }));
+  [...renamedLessons]
+    .filter(([, to]) => isChapterEnabled(to))
+    .map(([from, to]) => ({ from: `/${from}/`, to: `/${to}/` }));

@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import settings from '#settings';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import type { StoredVerdict } from './stored-verdict.ts';
 import { recordSchema } from './record-schema.ts';
@@ -59,11 +60,10 @@ export const maxNameLength = 60;
 /** Such as `lockstep-progress-ana-ruiz-2026-03-01.json`, so that a team's files can share a folder. */
 export function progressFileName({ name = '', exportedAt }: ProgressFile): string {
   const words =
-    name
-      .slice(0, maxNameLength)
+    `${settings.title} progress ${name.slice(0, maxNameLength)}`
       .toLowerCase()
       .match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
-  return `${['lockstep-progress', ...words, new Date(exportedAt).toISOString().slice(0, 10)].join('-')}.json`;
+  return `${[...words, new Date(exportedAt).toISOString().slice(0, 10)].join('-')}.json`;
 }
 
 /** A learner's history is limited to far less. */
@@ -135,7 +135,7 @@ export function parseProgressFile(text: string): ProgressFile {
   const { format, version } = (value ?? {}) as Partial<Record<string, unknown>>;
   if (format !== 'lockstep-progress')
     throw new InvalidProgressError(
-      'This is not a Lockstep progress file. Choose a file created by “Export progress”.',
+      `This is not a progress file of ${settings.title}. Choose a file created by “Export progress”.`,
     );
   if (typeof version === 'number' && version > 1)
     throw new InvalidProgressError(

@@ -339,7 +339,7 @@ describe('export and import', () => {
   it.each([
     ['', 'The file is empty. Nothing was changed.'],
     ['{"format":"lockstep-prog', /not valid JSON\. It’s incomplete.* Nothing was changed\.$/],
-    ['[]', /is not a Lockstep progress file/],
+    ['[]', /is not a progress file of Lockstep/],
     ['{"format":"lockstep-progress","version":2}', /format 2.*newer version/],
     ['{"format":"lockstep-progress","version":1}', /exportedAt should be present/],
     [

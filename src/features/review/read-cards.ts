@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../grading/cli/catalogue.ts';
+import { isInDisabledChapter } from '../../grading/cli/course-settings.ts';
 import { findBrokenExercises } from '../../grading/cli/exercise-problems.ts';
 import { readBuggySolutions } from '../../grading/cli/solution-patches.ts';
 import { renderTaskHtml } from '../../grading/cli/render-task.ts';
@@ -27,14 +28,14 @@ export function readCandidateCards(root: string): CardCandidates {
 }
 
 /**
- * Cards by exercise, in lesson order.
+ * The cards of the enabled chapters by exercise, in lesson order.
  *
  * @param cardIds by default, those that `npm run maintain -- cards` selected
  */
 export function readDecks(root: string, cardIds: readonly string[] = chosen): readonly ReviewDeck[] {
   const ids = new Set(cardIds);
   return exercisesOf(root)
-    .filter(({ id }) => cardIds.some((card) => exerciseIdOfCard(card) === id))
+    .filter(({ id }) => !isInDisabledChapter(id) && cardIds.some((card) => exerciseIdOfCard(card) === id))
     .map(({ id, title, summary, lesson }) => ({
       exercise: id,
       title,
@@ -55,7 +56,7 @@ export function readSimulatableBuggySolutions(
   root: string,
   cards: readonly string[] = brokenByRun,
 ): Readonly<Record<string, string>> {
-  const bugIds = new Set(cards.map(bugIdOf));
+  const bugIds = new Set(cards.filter((card) => !isInDisabledChapter(card)).map(bugIdOf));
   return Object.fromEntries(
     exercisesOf(root)
       .filter(

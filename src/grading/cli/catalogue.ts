@@ -319,8 +319,17 @@ export function filesUnder(directory: string, ending: string): string[] {
     .sort();
 }
 
+/** The numbered folders of `docs` in order, such as `03-raft`. */
+export const chapterFolders = (root: string): string[] =>
+  readdirSync(`${root}/docs`)
+    .filter((name) => /^\d+-[^.]+$/.test(name))
+    .sort((a, b) => parseInt(a) - parseInt(b));
+
+/** The ID of a chapter's or lesson's folder: `03-raft` → `raft`. */
+export const withoutNumber = (folder: string): string => folder.replace(numberPrefix, '');
+
 function chapterTitle(root: string, chapter: string): string {
-  const folder = readdirSync(`${root}/docs`).find((name) => name.replace(/^\d+-/, '') === chapter);
+  const folder = chapterFolders(root).find((name) => withoutNumber(name) === chapter);
   const page = folder && `${root}/docs/${folder}/index.mdx`;
   return page && existsSync(page) ? readPageTitle(page) : chapter;
 }

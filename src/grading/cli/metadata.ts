@@ -64,6 +64,12 @@ const frontMatterSchema = v.partial(
     /** Additional search terms. */
     keywords: texts,
     task: taskSchema,
+    /** On a chapter's page: the sidebar heading that it's under. The default is the previous chapter's. */
+    part: text,
+    /** On a chapter's page: what the home page says that it teaches. The default is the description. */
+    goal: text,
+    /** On a chapter's page: the topics that the home page lists. */
+    topics: text,
     /** Marks one of the course's own pages. See test/course/house-style.ts. */
     houseStyle: flag,
     // Docusaurus reads and validates these. Its `id`, `slug` and `draft` would break the links that we derive from a path.

@@ -1,5 +1,6 @@
-/** What a reader can do about a policy. The section is in docs/guide/index.mdx. */
-export const policyAdvice = 'ask whoever runs this site to read “Content Security Policy” in the guide';
+/** What a reader can do about a policy. The section is in docs/adapting/index.mdx. */
+export const policyAdvice =
+  'ask whoever runs this site to read “Content Security Policy” in “Adapting this course”';
 
 /** Why the runner couldn't start. None of the learner's code has run, so these are never a `Failure`. */
 export const runnerProblems = {

@@ -5,6 +5,8 @@ import {
   type BrowserContextOptions,
   type Page,
 } from '@playwright/test';
+import { isInDisabledChapter } from '../../../src/grading/cli/course-settings.ts';
+import { basePath } from './paths.ts';
 
 export { expect };
 
@@ -42,17 +44,29 @@ export const test = base.extend<SiteFixtures>({
     recordErrors(context, pageErrors);
     await use(context);
   },
+  page: ({ page }, use) => use(skippingDisabledPages(page)),
   newSession: async ({ browser, pageErrors }, use) => {
     const contexts: BrowserContext[] = [];
     await use(async (options) => {
       const context = await browser.newContext(options);
       contexts.push(context);
       recordErrors(context, pageErrors);
-      return context.newPage();
+      return skippingDisabledPages(await context.newPage());
     });
     await Promise.all(contexts.map((context) => context.close()));
   },
 });
+
+/** Makes a test skip itself when it opens a lesson or an exercise that docs/course.json leaves out of the site. */
+function skippingDisabledPages(page: Page): Page {
+  const goto = page.goto.bind(page);
+  page.goto = (url, options) => {
+    const path = new URL(url, `https://site${basePath}`).pathname.slice(basePath.length);
+    base.skip(isInDisabledChapter(path.replace(/^exercises\//, '')), `${path} is in a disabled chapter`);
+    return goto(url, options);
+  };
+  return page;
+}
 
 export function recordErrors(context: BrowserContext, errors: string[]): void {
   context.on('weberror', (event) => {

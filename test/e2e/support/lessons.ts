@@ -1,16 +1,17 @@
-import { isChapterLesson, lessonFiles } from '../../../src/grading/cli/catalogue.ts';
+import { isChapterLesson, readPageTitle } from '../../../src/grading/cli/catalogue.ts';
+import { enabledLessonFiles } from '../../../src/grading/cli/course-settings.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { lessonPath } from './paths.ts';
 
 /** The MDX file of every lesson, in course order and without the chapters' overviews. */
-export const lessons = lessonFiles(repoRoot).filter(isChapterLesson);
+export const lessons = enabledLessonFiles(repoRoot).filter(isChapterLesson);
 
-export const titleOf = (lesson: string) => /^title: (.*)$/m.exec(readText(`${repoRoot}/${lesson}`))![1]!;
+export const titleOf = (lesson: string) => readPageTitle(`${repoRoot}/${lesson}`);
 
 /** The URL of the lesson that has this live diagram, relative to the base path. */
 export function lessonWithDiagram(name: string): string {
-  const file = lessonFiles(repoRoot).find((file) =>
+  const file = enabledLessonFiles(repoRoot).find((file) =>
     readText(`${repoRoot}/${file}`).includes(`<LiveDiagram name="${name}"`),
   );
   if (!file) throw new Error(`No lesson has <LiveDiagram name="${name}" />.`);

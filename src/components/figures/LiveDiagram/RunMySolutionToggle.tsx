@@ -1,5 +1,6 @@
 import type { SolutionSlot } from '../../../figures/diagram/diagram.ts';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
+import { isChapterEnabled } from '../../../features/course/enabled-chapters.ts';
 import { Button } from '../../ui/Button.tsx';
 import { TextWithCode } from '../../ui/TextWithCode.tsx';
 import type { DiagramHostServices, SolutionRunState } from './useSolutionRun.ts';
@@ -13,6 +14,7 @@ interface RunMySolutionToggleProps {
 
 /** Switches between the course's code and the learner's, and says which one runs. */
 export function RunMySolutionToggle({ slot: { exercise }, solution, Link }: RunMySolutionToggleProps) {
+  if (!isChapterEnabled(exercise)) return null;
   const { isAvailable, isOn, problem, toggle } = solution;
   const message = messageOf(solution, exercise);
   return (

@@ -4,7 +4,9 @@ import data from '@generated/lockstep-exercises/default/hours.json';
 import { choosePath } from '../../../features/course/active-path.ts';
 import { exercisePath, type CourseHours } from '../../../features/course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons, coreParts } from '../../../features/course/core-module.ts';
+import { coreReviewCards } from '../../../features/course/core-review.ts';
 import { countSolved } from '../../../features/course/progress-overview.ts';
+import { formatCount } from '../../../lib/text/format-count.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
 import { useCoreExercises, useCoreSteps, useSuggestedCoreStep } from '../../progress/usePath.ts';
@@ -20,8 +22,11 @@ export function CoreProgress() {
   return (
     <section className={styles.core} aria-label="Your progress in the core module">
       <p>
-        <b>The core module takes about {hours.core}.</b> It has {coreLessons.length} lessons,{' '}
-        {coreExercises.length} exercises and a final review, in {coreParts.length} parts:
+        <b>The core module takes about {hours.core}.</b> It has {formatCount(coreLessons.length, 'lesson')}
+        {coreReviewCards.length > 0
+          ? `, ${formatCount(coreExercises.length, 'exercise')} and a final review`
+          : ` and ${formatCount(coreExercises.length, 'exercise')}`}
+        , in {formatCount(coreParts.length, 'part')}:
       </p>
       <ol className={styles.parts}>
         {coreParts.map(({ title, lessons }, index) => {
@@ -30,7 +35,8 @@ export function CoreProgress() {
             <li key={title}>
               <Link to={`/${lessons[0]!.id}/`}>{title}</Link>{' '}
               <small>
-                {hours.coreParts[index]} hours · {countSolved(own)} of {own.length} solved
+                {formatCount(hours.coreParts[index]!, 'hour')}
+                {own.length > 0 && ` · ${countSolved(own)} of ${own.length} solved`}
               </small>
             </li>
           );
@@ -46,6 +52,7 @@ export function CoreProgress() {
 export function CoreLessons({ section }: { readonly section: string }) {
   const exercises = useCoreExercises();
   const lessons = useCoreSteps().filter(({ path }) => path.startsWith(`/${section}/`));
+  if (lessons.length === 0) return null;
   return (
     <div className={styles.core}>
       <p>

@@ -35,7 +35,7 @@ export function CompletionStatus() {
         <br />
         {describeSolvedCount(exercises)}.
         <br />
-        Final review: {describeReviewScore(review)}.
+        {coreReviewCards.length > 0 && `Final review: ${describeReviewScore(review)}.`}
       </p>
       <ButtonLink look="primary" to={isComplete ? '#share-your-results' : step.path}>
         {isComplete ? 'Share your results' : `Continue: ${step.title}`}
@@ -106,7 +106,11 @@ export function ShareResults() {
   }
   const download = () =>
     reportSaved(
-      saveAsFile({ name: 'lockstep-summary.txt', content: `${summary}\n`, type: 'text/plain;charset=utf-8' }),
+      saveAsFile({
+        name: 'core-module-summary.txt',
+        content: `${summary}\n`,
+        type: 'text/plain;charset=utf-8',
+      }),
     );
   return (
     <div className={styles.share}>

@@ -22,7 +22,7 @@ export function detectDebugger(port: WorkerPort, { modules }: CompiledProgram): 
 const evaluate = globalThis.eval;
 
 /** A string, because minifiers remove the statement. */
-const pauseOnce = 'debugger; // Lockstep is checking for a debugger. Resume to reach your code.';
+const pauseOnce = 'debugger; // The course is checking for a debugger. Resume to reach your code.';
 
 /**
  * V8 turns off its compilation cache while a debugger is attached (`Debug::UpdateState`). With the cache, evaluating the

@@ -11,7 +11,7 @@ import {
 import { nextStep, type PathStep } from '../../../features/course/course-path.ts';
 import styles from './styles.module.css';
 
-/** Previous and Next, for both paths. CSS shows those of the active one. */
+/** Previous and Next, for both paths. CSS shows those of the active one. The overview always leads into the core module. */
 export default function DocItemPaginator() {
   const page = usePagePath();
   const next = useNextCoreStep();
@@ -19,9 +19,11 @@ export default function DocItemPaginator() {
   if (!next || page === coreReviewPath || page === coreFinishPath) return <Paginator />;
   return (
     <>
-      <div data-not-core>
-        <Paginator />
-      </div>
+      {page !== coreModulePath && (
+        <div data-not-core>
+          <Paginator />
+        </div>
+      )}
       <CorePaginator page={page} next={next} />
     </>
   );
@@ -35,7 +37,11 @@ function CorePaginator({ page, next }: { readonly page: string; readonly next: P
   const afterExercises = nextStep(steps, page, () => true);
   const lastStep = steps[steps.findIndex((step) => step === afterExercises) - 1];
   return (
-    <nav className={styles.path} aria-label="Next in the core module" data-core-only>
+    <nav
+      className={styles.path}
+      aria-label="Next in the core module"
+      data-core-only={page !== coreModulePath || undefined}
+    >
       {at < 0 && <p>This page isn’t part of the core module. Next takes you back to it.</p>}
       {lastStep && next === afterExercises && <PartEnd path={lastStep.path} />}
       <ContinueLink

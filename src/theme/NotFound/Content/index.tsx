@@ -2,6 +2,7 @@ import Link from '@docusaurus/Link';
 import { Redirect, useLocation } from '@docusaurus/router';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import type { Props } from '@theme/NotFound/Content';
+import { coreModulePath } from '../../../features/course/core-module-constants.ts';
 import { movedPageRedirects } from '../../../features/course/renamed-lessons.ts';
 import styles from './styles.module.css';
 
@@ -28,7 +29,7 @@ export default function NotFound({ className }: Props) {
         lesson. Your solutions are stored in this browser and aren’t affected.
       </p>
       <p className={styles.ways}>
-        <Link to="/state-machines/">All lessons</Link>
+        <Link to={coreModulePath}>All lessons</Link>
         <Link to="/">Home page</Link>
       </p>
     </main>
