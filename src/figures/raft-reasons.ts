@@ -128,7 +128,7 @@ function explainVote(
   candidate: string,
   request: Candidacy & { readonly kind: string },
 ): string {
-  const { name, it, its, verb } = who;
+  const { name, it, verb } = who;
   const isPreVote = request.kind === 'PreVote';
   const isGranted = sentField(step, 'voteGranted');
   const objection = objectionToVote(step.before, who, candidate, request, isPreVote);
@@ -136,10 +136,8 @@ function explainVote(
   if (isGranted) {
     const action = isPreVote ? `would vote for ${candidate}` : `${verb('votes')} for ${candidate}`;
     if (objection) return `${name} ${action}, although ${objection}.`;
-    const isFree = isPreVote
-      ? ''
-      : `${it} ${verb('has', 'have')} cast no other vote in term ${request.term}, and `;
-    return `${name} ${action}: ${isFree}${candidate}’s log isn’t behind ${its} own.`;
+    const isFree = isPreVote ? '' : `${it} hadn’t voted for anyone else, and `;
+    return `${name} ${action}: ${isFree}${candidate}’s log is up to date.`;
   }
   const { role, leader } = step.before;
   const loyalty =

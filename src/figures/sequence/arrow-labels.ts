@@ -1,7 +1,7 @@
 import type { AppendEntries } from '../../systems/raft/types.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import { messageLabel } from '../message-labels.ts';
-import { summarizeMessage } from '../message-summary.ts';
+import { abbreviateMessage, summarizeMessage } from '../message-summary.ts';
 import { entryLabel } from '../raft-reasons.ts';
 
 /** The standard text on a message's arrow. */
@@ -14,6 +14,10 @@ export function arrowLabel(flight: MessageFlight): string {
   }
   if (type === 'voteGranted' || type === 'voteDenied')
     return `${(flight.message as { kind: string }).kind === 'PreVoteReply' ? 'pre-vote' : 'vote'} ${words}`;
+  if (flight.role === 'request' && words.endsWith('?')) return `get ${words.slice(0, -1)}`;
+  if (flight.role === 'reply' && /^-?\d+$/.test(words)) return `result ${words}`;
+  // An arrow has more room than a cell.
+  if (words.endsWith('…')) return abbreviateMessage(flight.message, 36);
   const showsTerm = kind === 'vote' || kind === 'heartbeat' || kind === 'refused';
   return showsTerm && term !== null ? `${words}, term ${term}` : words;
 }

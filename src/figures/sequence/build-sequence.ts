@@ -112,8 +112,9 @@ function occurrencesOf(
     const note = options.note?.(event);
     if (arrow) {
       const isOutdated = (lastUpheaval.get(message.from) ?? -1) > message.sent;
-      const sentAt = isOutdated || isDelayed(message) || message.copy ? message.sentAt : undefined;
-      occurrences.push({ ...arrow, index, at, step, sentAt, isOptional: !selected.has(message) });
+      const isLate = isDelayed(message) || message.copy;
+      const sentAt = isOutdated || isLate ? message.sentAt : undefined;
+      occurrences.push({ ...arrow, index, at, step, sentAt, isLate, isOptional: !selected.has(message) });
     } else if (kind in faultLabels) {
       const label = kind === 'start' && step.stateBefore === undefined ? 'starts' : faultLabels[kind]!;
       occurrences.push({ kind: kind as RowKind, index, at, label, step });

@@ -2,12 +2,12 @@ import { capitalize } from '../../lib/text/capitalize.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { subjectOf, type Subject } from '../../lib/text/subject.ts';
 import type { LossReason, NodeId } from '../../sim/index.ts';
-import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
+
 import { lastIndex } from '../../systems/raft/log.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import { countWithNoun } from '../describe-event.ts';
 import { messageLabel } from '../message-labels.ts';
-import { summarizeMessage } from '../message-summary.ts';
+import { formatEntryRange, summarizeMessage } from '../message-summary.ts';
 import { explainRaftStep, type RaftStep } from '../raft-reasons.ts';
 import { readRaftState } from '../raft-state.ts';
 import { clusterStateAfterEvents, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
@@ -76,8 +76,8 @@ function describeStep(
   const sync = effects.find((effect) => effect.kind === 'syncing');
   return [
     request || ((!reason || step.event.kind === 'synced') && input),
-    reason || describeChanges(step, who),
-    ...notesOf(step).map((note) => `${who.name}: ${note.replace(/\.$/, '')}.`),
+    reason || describeChanges(step, who, request ? who.name : capitalize(who.it)),
+    ...describeNotes(step, who),
     sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
   ]
     .filter(Boolean)
@@ -132,7 +132,8 @@ function describeFault(step: NodeStep, who: Subject): string | undefined {
   }
 }
 
-function describeStart(step: NodeStep, { name, its, verb }: Subject, hasDisk: boolean): string {
+function describeStart(step: NodeStep, who: Subject, hasDisk: boolean): string {
+  const { name, its, verb } = who;
   if (step.stateBefore === undefined) return `${name} ${verb('starts')}.`;
   const [old, now] = [readRaftState(step.stateBefore), readRaftState(step.stateAfter)];
   const lostEntries = old && now ? lastIndex(old.log) - lastIndex(now.log) : 0;
@@ -143,8 +144,7 @@ function describeStart(step: NodeStep, { name, its, verb }: Subject, hasDisk: bo
   ].filter((loss) => typeof loss === 'string');
   const source = hasDisk ? `from what ${its} disk holds` : 'with nothing on disk';
   const loss = losses.length > 0 ? `, and ${verb('has', 'have')} lost ${formatList(losses)}` : '';
-  const notes = notesOf(step).map((note) => ` ${name}: ${note}.`);
-  return `${name} ${verb('restarts')} ${source}${loss}.${notes.join('')}`;
+  return [`${name} ${verb('restarts')} ${source}${loss}.`, ...describeNotes(step, who)].join(' ');
 }
 
 /** The input of the step in which a message was sent. */
@@ -154,44 +154,50 @@ const causeOf = ({ indexedTrace: { trace, steps } }: Context, { sent }: MessageF
 function describeRequest(context: Context, request: MessageFlight): string {
   const [client, server] = [context.nameOf(request.from), context.nameOf(request.to)];
   const command = `“${context.row.kind === 'message' ? context.row.label : arrowLabel(request)}”`;
-  const isRetry = causeOf(context, request).kind === 'retry';
-  return isRetry
-    ? `${client} has no result yet, so it retries ${command} at ${server}.`
-    : `${client} sends ${command} to ${server}.`;
+  const [previous, cause] = [2, 1].map((back) => context.indexedTrace.trace.events[request.sent - back]);
+  if (cause?.kind !== 'retry') return `${client} sends ${command} to ${server}.`;
+  return previous?.kind === 'deliver' && previous.node === request.from && previous.at === cause.at
+    ? `${client} follows the redirect, and sends ${command} to ${server}.`
+    : `${client} has no result yet, so it retries ${command} at ${server}.`;
 }
 
 function describeInput(context: Context, step: NodeStep, who: Subject, senders: readonly NodeId[]): string {
   const { row, indexedTrace, nameOf } = context;
   const { event, message } = step;
   const { name, its, verb } = who;
-  if (event.kind === 'timer') return `${name}’s ${event.timer} timer fires.`;
+  if (event.kind === 'timer') return `${name}’s ${event.timer} ${verb('timer fires', 'timers fire')}.`;
   if (event.kind === 'synced') return `${name} ${verb('has', 'have')} written to ${its} disk.`;
-  if (!message) return `${name}: ${row.label}.`;
+  if (!message) return row.label && `${name}: ${row.label}.`;
   const label = row.kind === 'message' ? row.label : arrowLabel(message);
   const sender = formatList(senders.map(nameOf));
   if (message.role === 'reply') {
     const request = indexedTrace.index.flights.find(
       (each) => each.role === 'request' && each.from === message.to && each.request === message.request,
     );
-    const command = request ? `“${abbreviateCommand(request.message)}”` : 'the request';
+    const command = request ? `“${arrowLabel(request)}”` : 'the request';
     const { type, tone } = messageLabel(message);
     if (type === 'redirect') return `${sender} doesn’t accept ${command}: ${label}.`;
-    const response = tone === 'no' ? summarizeMessage(message.message, 'reply').says : `“${label}”`;
-    return `${sender} responds to ${name}’s ${command} with ${response}.`;
+    const { says } = summarizeMessage(message.message, 'reply');
+    const response = tone === 'no' || label.startsWith('result ') ? says : `“${label}”`;
+    return `${sender} ${subjectOf(senders).verb('responds')} to ${name}’s ${command} with ${response}.`;
   }
   const cause = causeOf(context, message);
-  const isTimed = cause.kind === 'timer' && senders.length === 1 && !label.includes(cause.timer);
+  const isTimed = cause.kind === 'timer' && senders.length === 1 && /retry|resend/i.test(cause.timer);
   const why = isTimed ? `, whose ${cause.timer} timer fired` : '';
   return `${name} ${verb('receives')} “${label}” from ${sender}${why}.`;
 }
 
 /** The changes in a column, for a system whose rules the captions don't know. */
-function describeChanges({ before, after }: NodeStep, { it, verb }: Subject): string {
+function describeChanges(step: NodeStep, { verb }: Subject, subject: string): string {
+  const { before, after, effects } = step;
   const { added, committed, deleted } = cellChanges(before, after);
   const list = (cells: readonly VisibleCell[]) =>
     cells.length > 3 ? `${cells.length} entries` : formatList(cells.map(({ label }) => `“${label}”`));
-  const term = after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
-  const role = after.role !== before.role && after.role;
+  // A note explains a change of role better.
+  const hasNotes = notesOf(step).length > 0;
+  const term =
+    !hasNotes && after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
+  const role = !hasNotes && after.role !== before.role && after.role;
   const changes = [
     role ? `${verb('becomes')} ${verb(`${role === 'leader' ? 'the' : 'a'} ${role}`, `${role}s`)}${term}` : '',
     !role && term ? `${verb('is', 'are')} now${term}` : '',
@@ -199,12 +205,32 @@ function describeChanges({ before, after }: NodeStep, { it, verb }: Subject): st
     added.length > 0 ? `now ${verb('has', 'have')} ${list(added)}` : '',
     committed.length > 0 ? `${verb('marks')} ${list(committed)} as committed` : '',
   ].filter(Boolean);
-  return changes.length > 0 ? `${capitalize(it)} ${formatList(changes)}.` : '';
+  const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.position] : []));
+  if (changes.length === 0 && applied.length > 0)
+    return `${subject} ${verb('applies', 'apply')} ${formatEntryRange(applied[0]!, applied.at(-1)!)}.`;
+  return changes.length > 0 ? `${subject} ${formatList(changes)}.` : '';
 }
 
-function describeLateness({ row: { arrows, sentAt } }: Context): string {
+/** A note is a verb phrase (`drops the entry`), a state with a reason (`CANVASS: no leader`), or any other text. */
+function describeNotes(step: NodeStep, { name, it, verb }: Subject): readonly string[] {
+  const notes = notesOf(step).map((note) => note.replace(/\.$/, ''));
+  const isState = (note: string) => /^[A-Z_]{4,}(:|$)/.test(note);
+  return notes.flatMap((note, at) => {
+    // Of the states that one step passes through, only the last matters.
+    if (isState(note))
+      return notes.slice(at + 1).some(isState) ? [] : `${capitalize(it)} ${verb('enters')} ${note}.`;
+    return /^(?!its )[a-z]+s\b/.test(note)
+      ? `${verb(name, `Each of ${name}`)} ${note}.`
+      : `${name}: ${note}.`;
+  });
+}
+
+function describeLateness({ row: { arrows, sentAt, before }, nameOf }: Context): string {
   if (sentAt === undefined) return '';
-  return `${arrows[0]!.message.copy ? 'This is a duplicate of a message' : 'This message was'} sent at ${sentAt} ms.`;
+  const { message, from } = arrows[0]!;
+  if (message.copy) return `A duplicate of a message sent at ${sentAt} ms.`;
+  const isDown = before[from]!.status === 'down' && arrows.every((arrow) => arrow.from === from);
+  return `Sent at ${sentAt} ms${isDown ? `, before ${nameOf(message.from)} went down` : ''}.`;
 }
 
 /** Says which of the row's messages are lost or delayed, and why. */

@@ -34,10 +34,11 @@ export const displayName = (node: NodeId): string =>
     node
       .replace(/^m(\d+)$/, 'member $1')
       .replace(/^b(\d+)$/, 'broker $1')
+      .replace(/^r(\d+)$/, 'replica $1')
       .replace(/^atm\b/, 'ATM')
       .replaceAll('-', ' '),
   );
 
 /** Replaces the numbered IDs in a text, such as a checker's sentence, with their names. */
 export const withDisplayNames = (text: string, nameOf = displayName): string =>
-  text.replace(/\b(?:[mb]|replica-|atm-)\d\b/g, (node) => nameOf(node));
+  text.replace(/\b(?:[mbr]|replica-|atm-)\d\b/g, (node) => nameOf(node));

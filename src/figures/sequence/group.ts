@@ -12,6 +12,8 @@ export interface Occurrence {
   readonly step?: NodeStep | undefined;
   readonly arrow?: SequenceArrow;
   readonly sentAt?: Time | undefined;
+  /** Whether it's the arrival of a delayed or duplicated message. */
+  readonly isLate?: boolean;
   /** It's drawn only if it can share a row with another one, as the last of several equal replies can. */
   readonly isOptional?: boolean;
 }
@@ -30,7 +32,7 @@ export function groupIntoRows(occurrences: readonly Occurrence[]): readonly Grou
   const earlyEnds = new Map<string, Occurrence[]>();
   const firstArrivals = new Map<string, Occurrence>();
   for (const each of occurrences.toReversed())
-    if (each.arrow?.end === 'arrived' && !each.isOptional && each.sentAt === undefined)
+    if (each.arrow?.end === 'arrived' && !each.isOptional && !each.isLate)
       firstArrivals.set(broadcastKey(each), each);
 
   for (const occurrence of occurrences) {
@@ -75,10 +77,11 @@ function canShareRow(group: Group, next: Occurrence): boolean {
     other.arrow!.to !== arrow.to && broadcastKey(other) === broadcastKey(next);
   const isEqualReply = (other: Occurrence) =>
     other.arrow!.to === arrow.to && other.arrow!.from !== arrow.from && contentOf(other) === contentOf(next);
-  return group.every(isBroadcast) || (arrow.message.role === 'message' && group.every(isEqualReply));
+  return group.every(isBroadcast) || (arrow.message.role !== 'request' && group.every(isEqualReply));
 }
 
 function contentOf({ arrow }: Occurrence): string {
-  const { name, term, says } = summarizeMessage(arrow!.message.message, arrow!.message.role);
-  return `${arrow!.end} ${arrow!.message.role} ${name} ${term} ${says}`;
+  const { message, role, to, request } = arrow!.message;
+  const { name, term, says } = summarizeMessage(message, role);
+  return `${arrow!.end} ${to} ${request} ${name} ${term} ${says}`;
 }

@@ -85,6 +85,7 @@ function isAlwaysRelevant(flight: MessageFlight): boolean {
 function hasEffect(step: NodeStep): boolean {
   const { before, after, stateBefore, stateAfter, message } = step;
   if (before !== after || notesOf(step).length > 0) return true;
+  if (step.effects.some(({ kind }) => kind === 'apply') && !readRaftState(stateAfter)) return true;
   if (stateBefore === stateAfter || !message) return false;
   const [old, server] = [readRaftState(stateBefore), readRaftState(stateAfter)];
   if (!old || !server) return summarizeNode(stateBefore).digest !== summarizeNode(stateAfter).digest;

@@ -1,7 +1,8 @@
 import type { Entry } from '../../systems/raft/types.ts';
 import { summarizeNode } from '../node-summaries.ts';
 import { entryLabel } from '../raft-reasons.ts';
-import { readRaftState, type RaftServerState } from '../raft-state.ts';
+import { nodeRole, readRaftState, type RaftServerState } from '../raft-state.ts';
+import { withDisplayNames } from './columns.ts';
 import type { ColumnState, VisibleCell, VisibleState } from './types.ts';
 
 const roles = { leads: 'leader', follows: 'follower', stands: 'candidate' } as const;
@@ -12,9 +13,12 @@ export function visibleStateOf(state: unknown): VisibleState {
   if (server) return visibleRaftState(server);
   const { role, says, term, rows } = summarizeNode(state);
   return {
-    role: role && roles[role],
+    role: role && (nodeRole(state) ?? roles[role]),
     term,
-    text: says === 'candidate' || /^leader(, term|$)/.test(says ?? '') ? undefined : says,
+    text:
+      says === 'candidate' || /^leader(, term|$)/.test(says ?? '')
+        ? undefined
+        : says && withDisplayNames(says),
     cells: rows.flatMap(({ name, cells }) =>
       cells.map(({ words, isUnsure }) => ({
         label: name === undefined ? words : `${name}: ${words}`,

@@ -8,6 +8,7 @@ import type { BrokerState } from './kafka/broker.ts';
 import type { QuorumMemberState } from './quorum/member.ts';
 import type { ReplicaState } from './sequenced/replica.ts';
 import type { SequencerState } from './sequenced/sequencer.ts';
+import type { StandbyState } from './sequenced/standby.ts';
 
 /**
  * Summarizes a sequencer, a replica, a Kafka broker or a quorum member for a diagram. Returns undefined for
@@ -16,6 +17,8 @@ import type { SequencerState } from './sequenced/sequencer.ts';
 export function summarizeOrderingNode(state: object): NodeSummary | undefined {
   if ('sequencer' in state) return summarizeSequencer(state as SequencerState);
   if ('partitions' in state && 'self' in state) return summarizeBroker(state as BrokerState);
+  if ('receiver' in state && 'entries' in state)
+    return { rows: [{ cells: (state as StandbyState).entries.map((entry) => cellOf(entry, true)) }] };
   if ('logTerm' in state) return summarizeMember(state as QuorumMemberState<unknown, unknown, unknown>);
   // A controller and a producer have no log to show. Their effects appear on other nodes.
   if ('sessions' in state && 'version' in state) return { rows: [], knows: state.version };

@@ -21,7 +21,7 @@ export const ColumnBoxes = ({ columns, states, isTop = false, problems }: Column
           <b>{columns[column]}</b>
           <span className={styles.role}>{state.status ? capitalize(state.status) : roleName(state)}</span>
           {state.term !== undefined && <span>term {state.term}</span>}
-          {state.text && <span>{state.text}</span>}
+          {state.text && <span>{breakable(state.text)}</span>}
           <Cells cells={state.cells ?? []} />
           {problems?.has(column) && <mark>✗ {problems.get(column)}</mark>}
         </div>
@@ -29,6 +29,9 @@ export const ColumnBoxes = ({ columns, states, isTop = false, problems }: Column
     </div>
   </div>
 );
+
+/** Lets a long state name, such as `FOLLOWER_CATCHUP`, wrap between its words. */
+const breakable = (text: string) => text.replaceAll('_', '_\u200b');
 
 const roleName = (state: ColumnState) => state.roleName ?? (state.role && capitalize(state.role));
 
@@ -53,7 +56,9 @@ export function StateChange({
           {term && <span>term {after.term}</span>}
         </span>
       )}
-      {after.text && after.text !== before.text && <span className={styles.text}>{after.text}</span>}
+      {after.text && after.text !== before.text && (
+        <span className={styles.text}>{breakable(after.text)}</span>
+      )}
       <Cells cells={deleted} isDeleted />
       <Cells cells={[...committed, ...added]} />
     </div>

@@ -44,6 +44,8 @@ export interface SequenceDiagramProps {
   readonly outcome?: SequenceOutcome | undefined;
   /** Controls for the selection. They appear below the diagram, and stay in view. */
   readonly children?: ReactNode;
+  /** More controls, beside Earlier and Later. */
+  readonly toolbar?: ReactNode;
 }
 
 export interface SequenceOutcome {
@@ -60,11 +62,12 @@ export interface SequenceOutcome {
  * The column names stick below the navigation bar. Inside a scrolling element, set `--sequence-sticky-top: 0`.
  */
 export function SequenceDiagram(props: SequenceDiagramProps) {
-  const { sequence, title, currentRow, selectedMessage, handle, outcome, children } = props;
+  const { sequence, title, currentRow, selectedMessage, handle, outcome, toolbar, children } = props;
   const { onSelectRow, onSelectMessage } = props;
   const { columns, columnOf } = sequence;
   const count = Math.min(props.rowCount ?? Infinity, sequence.rows.length);
   const { first, end, pageSize, moveTo } = usePage(props, count);
+  const hasPages = count > pageSize || props.rowCount !== undefined;
   const rows = sequence.rows.slice(first, end);
   const ending = end === sequence.rows.length ? outcome : undefined;
   const problems = Object.entries(ending?.problems ?? {});
@@ -81,17 +84,22 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       style={{ '--columns': columns.length, '--rows': rows.length + 2 } as CSSProperties}
       aria-label={`Sequence diagram: ${title}`}
     >
-      {(count > pageSize || props.rowCount !== undefined) && (
+      {(hasPages || toolbar) && (
         <ButtonRow className={styles.pager}>
-          <Button aria-disabled={first === 0} onClick={() => moveTo(first - pageSize)}>
-            Earlier
-          </Button>
-          <Button aria-disabled={end === count} onClick={() => moveTo(first + pageSize)}>
-            Later
-          </Button>
-          <span aria-live={currentRow === undefined ? 'polite' : 'off'}>
-            {count === 0 ? 'No steps yet' : `Steps ${first + 1}–${end} of ${count}`}
-          </span>
+          {hasPages && (
+            <>
+              <Button aria-disabled={first === 0} onClick={() => moveTo(first - pageSize)}>
+                Earlier
+              </Button>
+              <Button aria-disabled={end === count} onClick={() => moveTo(first + pageSize)}>
+                Later
+              </Button>
+              <span aria-live={currentRow === undefined ? 'polite' : 'off'}>
+                {count === 0 ? 'No steps yet' : `Steps ${first + 1}–${end} of ${count}`}
+              </span>
+            </>
+          )}
+          {toolbar}
         </ButtonRow>
       )}
       <div className={styles.body}>
