@@ -8,14 +8,14 @@ const voteLifetime = 18;
 export default defineScene({
   description:
     'Three servers elect a leader: each has one vote, and two votes are enough. Their code has passed every test, but one day two of them become leader.',
-  goal: 'Drag the circle until two servers become leader.',
+  goal: 'Drag the envelope to delay n3’s request until two servers become leader.',
   handles: {
     request: {
-      label: 'Server 3’s request reaches server 1',
+      label: 'n3’s request reaches n1',
       sign: 'message',
-      on: 'server 1',
-      start: 13,
-      from: 10,
+      on: 'n1',
+      start: 16,
+      from: 14,
       to: 32,
     },
   },
@@ -25,55 +25,62 @@ export default defineScene({
     return {
       time: [0, 36],
       actors: [
-        { name: 'server 1' },
-        { name: 'server 2', result: 'leads', is },
-        hasForgotten
-          ? { name: 'server 3', result: 'leads', is }
-          : { name: 'server 3' },
+        {
+          name: 'n2',
+          role: 'candidate',
+          note: 'candidate',
+          result: 'leader',
+          unit: 'with 2 votes',
+          is,
+        },
+        { name: 'n1', role: 'follower', note: 'follower' },
+        {
+          name: 'n3',
+          role: 'candidate',
+          note: 'candidate',
+          ...(hasForgotten
+            ? { result: 'leader', unit: 'with 2 votes', is }
+            : { result: 'loses', unit: 'with 1 vote' }),
+        },
       ],
       arrows: [
+        { from: 'n2', to: 'n1', at: [2, firstVote - 2], text: 'vote for me' },
         {
-          from: 'server 2',
-          to: 'server 1',
-          at: [2, firstVote],
-          text: 'vote?',
-          hue: 3,
+          from: 'n1',
+          to: 'n2',
+          at: [firstVote, 10],
+          text: 'yes',
+          isReply: true,
         },
-        { from: 'server 1', to: 'server 2', at: [firstVote, 10], hue: 4 },
+        { from: 'n3', to: 'n1', at: [9, request], text: 'vote for me' },
         {
-          from: 'server 3',
-          to: 'server 1',
-          at: [7, request],
-          text: 'vote?',
-          hue: 3,
+          from: 'n1',
+          to: 'n3',
+          at: [request, request + 4],
+          text: hasForgotten ? 'yes' : 'no',
+          isReply: true,
         },
+      ],
+      marks: [
+        { on: 'n1', at: firstVote, text: 'votes for n2' },
         ...(hasForgotten
           ? [
               {
-                from: 'server 1',
-                to: 'server 3',
-                at: [request, request + 4],
-                hue: 4,
+                on: 'n1',
+                at: firstVote + voteLifetime,
+                text: 'forgets vote',
+                is: 'wrong',
               } as const,
             ]
           : []),
       ],
-      marks: [
-        { on: 'server 1', at: firstVote, text: 'yes', hue: 4 },
-        {
-          on: 'server 1',
-          at: request,
-          text: hasForgotten ? 'yes' : 'no',
-          is: hasForgotten ? 'wrong' : undefined,
-        },
-      ],
       isReached: hasForgotten,
       headline: hasForgotten
         ? 'There are two leaders.'
-        : 'Server 2 is the only leader.',
+        : 'n2 is the only leader.',
       sentence: hasForgotten
-        ? 'Server 1 votes twice if a request arrives this late. No test covered such a long delay.'
-        : 'Server 1 has already voted, so it rejects server 3’s request.',
+        ? 'n1 has forgotten its vote by the time n3’s request arrives, and votes again. No test covered such a long delay.'
+        : 'n1 has already voted for n2, so it rejects n3’s request.',
     };
   },
 });

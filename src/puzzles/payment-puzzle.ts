@@ -1,7 +1,6 @@
-import type { Puzzle, PuzzleRound, NodeBadge } from './puzzle.ts';
+import type { Puzzle, PuzzleRound, NodeDisplay } from './puzzle.ts';
 import {
   paymentAmountEuros,
-  paymentIds,
   paymentModel,
   noDuplicateCheck,
   duplicateCheckById,
@@ -59,31 +58,26 @@ export const paymentPuzzle = (rounds: Payments['rounds'] = [withoutRule, withRul
 
 const paid = ({ nodes }: PaymentState) => nodes.bank.state.books;
 
-function phoneOf({ nodes, packets }: PaymentState) {
+function phoneOf({ nodes, packets }: PaymentState): NodeDisplay {
   const { tries: tried, isAnswered, month } = nodes.phone.state;
   const waits = packets.length === 0 ? 'No response' : tried > 1 ? 'Retrying…' : 'Sending…';
   return {
     name: 'Ana’s phone',
-    badges: [{ text: amount, note: 'to Ben' }],
-    notes: [
-      { text: isAnswered ? 'Paid ✓' : waits },
-      { text: month > 0 ? 'a month later' : `${tries[tried - 1]} attempt` },
-    ],
+    value: amount,
+    unit: 'to Ben',
+    notes: [isAnswered ? 'Paid ✓' : waits, month > 0 ? 'a month later' : `${tries[tried - 1]} attempt`],
   };
 }
 
-/** Shows two slots per payment: the intended one, and the duplicate that the reader is trying to cause. */
-function bankOf(at: PaymentState) {
-  const { month } = at.nodes.phone.state;
-  const badges = paymentIds.slice(0, month + 1).flatMap((id): NodeBadge[] => {
-    const times = paid(at).filter((each) => each === id).length;
-    const note = `ID ${id}`;
-    return [
-      { text: amount, note, is: times > 0 ? 'good' : 'empty' },
-      { text: amount, note, is: times > 1 ? 'wrong' : 'wanted' },
-    ];
-  });
-  return { name: 'The bank', badges, notes: [{ text: 'paid to Ben' }] };
+function bankOf(at: PaymentState): NodeDisplay {
+  const ids = paid(at);
+  return {
+    name: 'Bank',
+    value: `€${ids.length * paymentAmountEuros}`,
+    unit: 'paid to Ben',
+    ...(ids.length > 0 && { is: new Set(ids).size < ids.length ? 'wrong' : 'good' }),
+    notes: ids.map((id, index) => `ID ${id}${ids.indexOf(id) < index ? ' again' : ''}`),
+  };
 }
 
 const wonBy = (broken: string, why: string) => ({

@@ -58,28 +58,18 @@ export interface WinMessage {
 /** What the reader sees of a node. */
 export interface NodeDisplay {
   readonly name: string;
-  /** Its main values, in large type. */
-  readonly badges: readonly NodeBadge[];
-  readonly notes?: readonly NodeNote[];
-}
-export interface NodeBadge {
-  readonly text: string;
-  /** A caption below it: “ID 7”. */
-  readonly note?: string;
-  /**
-   * `empty` and `wanted` are placeholders for something that hasn't happened. `wanted` is the reader's goal.
-   */
-  readonly is?: 'good' | 'wrong' | 'empty' | 'wanted';
-}
-export interface NodeNote {
-  readonly text: string;
-  /** Where the node stores it, or that it's wrong. */
-  readonly is?: 'memory' | 'disk' | 'wrong';
+  /** Its role now. `value` must say it in words. */
+  readonly role?: 'leader' | 'follower' | 'candidate';
+  /** Its main value now, in large type: “€50”. Never a goal that the reader hasn't reached. */
+  readonly value: string;
+  /** A caption below the value: “paid to Ben”. */
+  readonly unit?: string;
+  /** Whether the value is a good or a bad outcome. */
+  readonly is?: 'good' | 'wrong';
+  readonly notes?: readonly string[];
 }
 
 export interface PacketLabel {
   readonly text: string;
   readonly note?: string;
-  /** A color index from 1. Related messages share one. */
-  readonly hue?: number;
 }

@@ -50,8 +50,14 @@ export interface SceneDiagram {
   readonly isReached: boolean;
 }
 
+type SceneRole = 'leader' | 'follower' | 'candidate';
+
 export interface SceneActor {
   readonly name: string;
+  /** Its role at the start. The name or the note must say it in words. */
+  readonly role?: SceneRole;
+  /** Shown under the name: "leader". */
+  readonly note?: string;
   /** The actor's final value, shown in large type, above its `unit`: "€20", "in total". */
   readonly result?: string;
   readonly unit?: string;
@@ -64,10 +70,9 @@ export interface SceneArrow {
   readonly from: string;
   readonly to: string;
   readonly at: readonly [sent: number, arrives: number];
-  /** A label at the arrow's start. */
-  readonly text?: string;
-  /** A palette index, from 1. Related arrows share a color. */
-  readonly hue?: number;
+  readonly text: string;
+  /** A reply is dashed. */
+  readonly isReply?: boolean;
   readonly isLost?: boolean;
 }
 
@@ -76,7 +81,8 @@ export interface SceneEvent {
   readonly on: string;
   readonly at: number;
   readonly text: string;
-  readonly hue?: number;
+  /** The role that the actor takes here. */
+  readonly role?: SceneRole;
   readonly is?: 'good' | 'wrong' | 'crash';
 }
 

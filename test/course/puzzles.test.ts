@@ -63,8 +63,8 @@ describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
         if (isTerminalState(after)) descriptions.add(puzzle.ending(after));
         for (const packet of after.packets) texts.add(puzzle.labelPacket(packet).text);
         for (const seat of puzzle.visibleNodes) {
-          const { name, badges, notes = [] } = puzzle.displayNode(seat, after);
-          for (const text of [name, ...[...badges, ...notes].map(({ text }) => text)]) texts.add(text);
+          const { name, value, notes = [] } = puzzle.displayNode(seat, after);
+          for (const text of [name, value, ...notes]) texts.add(text);
         }
       }
       for (const sentence of descriptions) expect(sentence).toMatch(sentences);

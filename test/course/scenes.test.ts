@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { importScenes } from './figure-definitions.ts';
 import { initialHandleValues, type SceneDiagram } from '../../src/scenes/scene.ts';
+import { handlePositions, layOutScene, overlap } from '../../src/scenes/layout.ts';
 import { sampleValuesOfOneHandle, sampleHandleValues } from './sample-handle-values.ts';
 
 const scenes = await importScenes();
@@ -13,8 +14,7 @@ function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentenc
       ({ from, to, at }) =>
         !names.includes(from) || !names.includes(to) || at[0] > at[1] || !at.every(isInTime),
     ),
-    // More than 24 characters don't fit on a phone.
-    ...marks.filter(({ on, at, text }) => !names.includes(on) || !isInTime(at) || text.length > 24),
+    ...marks.filter(({ on, at }) => !names.includes(on) || !isInTime(at)),
   ];
   expect(wrong).toEqual([]);
   for (const words of [headline, sentence]) expect(words).toMatch(/^\S.*[.?!”]$/);
@@ -35,6 +35,19 @@ describe.each(Object.entries(scenes))('%s', (_, scene) => {
   it('starts with the goal unmet, and the goal is reachable', () => {
     expect(scene.play(start).isReached).toBe(false);
     expect(diagrams.some(({ isReached }) => isReached)).toBe(true);
+  });
+
+  it.each([356, 758])('has no label that is clipped or covers another, at %i px', (width) => {
+    for (const at of sampleHandleValues(scene)) {
+      const { arrows, marks } = layOutScene(scene.play(at), handlePositions(scene, at), width);
+      const labels = [...arrows, ...marks].flatMap(({ text, label }) => (label ? [{ text, ...label }] : []));
+      const unreadable = labels.filter(
+        (label) =>
+          Math.min(label.x, width - label.x) < label.width / 2 ||
+          labels.some((other) => other !== label && overlap(label, other)),
+      );
+      expect(unreadable, JSON.stringify(at)).toEqual([]);
+    }
   });
 
   it('draws a valid diagram for all handle values, and every handle has an effect', () => {

@@ -90,14 +90,14 @@ const sender = (
 const banks = (
   receive: Receive,
   count = 3,
-  replicaDivergencePuzzle = 0,
+  copies = 0,
 ): ModelSpec<Nodes, Message> => ({
   nodes: {
     sender: sender(count, receive !== applyOnArrival),
     'Replica 1': bank(receive),
     'Replica 2': bank(receive),
   },
-  faults: { copies: replicaDivergencePuzzle },
+  faults: { copies },
   broken: (at) =>
     at.packets.length === 0 && differ(at) ? 'two balances' : null,
 });
@@ -148,26 +148,20 @@ const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
     const isOver = at.packets.length === 0;
     return {
       name: node,
-      badges: [
-        {
-          text: `€${balance}`,
-          note: 'in Ana’s account',
-          ...(isOver && { is: differ(at) ? 'wrong' : 'good' }),
-        },
-      ],
+      value: `€${balance}`,
+      unit: 'in Ana’s account',
+      ...(isOver && { is: differ(at) ? 'wrong' : 'good' }),
       notes: [
-        ...done.map((text) => ({ text })),
-        ...receiver.waiting.map(
-          ({ command }) =>
-            ({ text: `${command} buffered`, is: 'memory' }) as const,
+        ...done.map(
+          (text, index) => `${index === 0 ? 'first' : 'then'} ${text}`,
         ),
+        ...receiver.waiting.map(({ command }) => `${command} buffered`),
       ],
     };
   },
   labelPacket: ({ message: { sequence, command } }) => ({
     text: command,
     ...(sequence > 0 && { note: `#${sequence}` }),
-    hue: commands.indexOf(command) + 1,
   }),
   describeMove(before, move, after) {
     if (move.kind !== 'deliver') return 'The message is now in flight twice.';

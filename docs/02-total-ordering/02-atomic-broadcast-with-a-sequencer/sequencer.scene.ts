@@ -2,15 +2,12 @@ import { defineScene, type SceneEvent } from '../../../src/scenes/scene.ts';
 
 const deposit = {
   text: '+100',
-  hue: 4,
-  sent: 2,
-  at: 12,
+
+  at: 5,
   apply: (balance: number) => balance + 100,
 };
 const withdrawal = {
   text: '−80',
-  hue: 3,
-  sent: 7,
   apply: (balance: number) => (balance >= 80 ? balance - 80 : balance),
 };
 /** When command 2 reaches the replicas. */
@@ -30,25 +27,25 @@ export default defineScene({
     taken: {
       label: '−80 reaches the sequencer',
       sign: 'message',
-      on: 'sequencer',
-      start: 18,
-      from: 9,
-      to: 20,
+      on: 'Sequencer',
+      start: 15,
+      from: 1,
+      to: 16,
     },
     one: {
       label: 'Command 1 reaches replica 1',
       sign: 'message',
-      on: 'replica 1',
-      start: 23,
-      from: 21,
+      on: 'Replica 1',
+      start: 18,
+      from: 17,
       to: 38,
     },
     two: {
       label: 'Command 1 reaches replica 2',
       sign: 'message',
-      on: 'replica 2',
-      start: 25,
-      from: 21,
+      on: 'Replica 2',
+      start: 20,
+      from: 17,
       to: 38,
     },
   },
@@ -58,8 +55,8 @@ export default defineScene({
       (a, b) => a.at - b.at,
     );
     const replicas = [
-      replica('replica 1', one),
-      replica('replica 2', two),
+      replica('Replica 1', one),
+      replica('Replica 2', two),
     ] as const;
     const differ = replicas[0].balance !== replicas[1].balance;
 
@@ -76,9 +73,10 @@ export default defineScene({
           }))
         : received.toSorted((a, b) => a.at - b.at);
       let balance = 0;
-      const marks = applied.map(({ at, hue, apply }): SceneEvent => {
+      const marks = applied.map(({ at, apply }): SceneEvent => {
+        const before = balance;
         balance = apply(balance);
-        return { on, at, hue, text: `€${balance}` };
+        return { on, at, text: balance === before ? 'rejects' : `€${balance}` };
       });
       return { on, balance, marks, received };
     }
@@ -93,35 +91,32 @@ export default defineScene({
       time: [0, 40],
       actors: [
         actor(replicas[0]),
-        { name: 'ATMs' },
-        { name: 'sequencer' },
+
+        { name: 'Sequencer', role: 'leader' },
         actor(replicas[1]),
       ],
-      arrows: [
-        ...numbered.map(({ text, hue, sent, at }) => ({
-          from: 'ATMs',
-          to: 'sequencer',
-          at: [sent, at] as const,
-          text,
-          hue,
+      arrows: replicas.flatMap(({ on, received }) =>
+        received.map(({ at, text }, index) => ({
+          from: 'Sequencer',
+          to: on,
+          at: [numbered[index]!.at, at] as const,
+          text: `#${index + 1}: ${text}`,
         })),
-        ...replicas.flatMap(({ on, received }) =>
-          received.map(({ at, hue }, index) => ({
-            from: 'sequencer',
-            to: on,
-            at: [numbered[index]!.at, at] as const,
-            text: `#${index + 1}`,
-            hue,
-          })),
-        ),
+      ),
+      marks: [
+        ...replicas.flatMap(({ marks }) => marks),
+        ...numbered.map(({ text, at }) => ({
+          on: 'Sequencer',
+          at,
+          text: `gets ${text}`,
+        })),
       ],
-      marks: replicas.flatMap(({ marks }) => marks),
       isReached: differ,
       headline: differ
         ? 'The replicas have diverged.'
         : `Both replicas end at €${replicas[0].balance}.`,
       sentence: differ
-        ? 'They ignored the sequence numbers, and received the commands in different orders.'
+        ? `They applied the commands as they arrived, and ${one > two ? 'Replica 1' : 'Replica 2'} received #2 before #1.`
         : waits
           ? `Each replica applies #1 (${numbered[0]!.text}) before #2 (${numbered[1]!.text}), whichever arrives first.`
           : 'They happened to receive the commands in the same order.',

@@ -3,15 +3,14 @@ import { defineScene } from '../../../src/scenes/scene.ts';
 /** One-way latencies, in milliseconds. */
 const near = 10;
 const far = 40;
-const takesOverAfter = 25;
 const end = 220;
 
 /** How long each design waits before it confirms a command, and when its next leader has a copy. */
 const designs = [
-  { name: 'sequencer', waits: 0, copied: far },
-  { name: 'gating', waits: 2 * far, copied: far },
-  { name: 'Kafka', waits: 4 * far, copied: far },
-  { name: 'consensus', waits: 2 * near, copied: near },
+  { name: 'Plain', note: 'sequencer', waits: 0, copied: far },
+  { name: 'Gating', note: 'sequencer', waits: 2 * far, copied: far },
+  { name: 'Kafka', note: 'leader', waits: 4 * far, copied: far },
+  { name: 'Consensus', note: 'leader', waits: 2 * near, copied: near },
 ];
 
 /** Four ordering designs receive the same command, and their leaders crash at the same time. */
@@ -23,50 +22,60 @@ export default defineScene({
     death: {
       label: 'Every leader crashes',
       sign: 'crash',
-      on: 'sequencer',
+      on: 'Plain',
       start: 205,
       from: 12,
       to: 210,
     },
   },
   play({ death }) {
-    const results = designs.map(({ name, waits, copied }) => {
-      const confirmed = near + waits;
-      const isConfirmed = confirmed <= death;
+    const results = designs.map(({ name, note, waits, copied }) => {
+      const events = [
+        { on: name, at: near + copied, text: 'copied' },
+        { on: name, at: near + waits, text: 'confirms' },
+      ].filter(({ at }) => at <= death);
+      const isConfirmed = near + waits <= death;
       return {
         name,
-        confirmed,
+        note,
+        events,
         isConfirmed,
-        isLost: isConfirmed && near + copied > death + takesOverAfter,
+        isLost: isConfirmed && near + copied > death,
       };
     });
     const waiting = results.filter(({ isConfirmed }) => !isConfirmed).length;
-    const lost = results.find(({ isLost }) => isLost);
+    const hasLost = results.some(({ isLost }) => isLost);
     return {
       time: [0, end],
-      actors: results.map(({ name, isConfirmed, isLost }) => ({
+      actors: results.map(({ name, note, isConfirmed, isLost }) => ({
         name,
+        note,
+        role: 'leader',
         result: isLost ? 'lost' : isConfirmed ? 'safe' : 'retry',
         off: [[death, end]],
         ...(isConfirmed && {
           is: isLost ? ('wrong' as const) : ('good' as const),
         }),
       })),
-      marks: results.flatMap(({ name, confirmed, isConfirmed }) => [
-        ...(isConfirmed
-          ? [{ on: name, at: confirmed, text: 'confirmed', hue: 3 }]
-          : []),
-        { on: name, at: death, text: '', is: 'crash' as const },
-      ]),
-      isReached: lost !== undefined,
-      headline: lost
-        ? `The ${lost.name} loses a confirmed withdrawal.`
+      marks: [
+        ...results.flatMap(({ events }) => events),
+        ...designs.map(({ name }, index) => ({
+          on: name,
+          at: death,
+          text: index === 0 ? 'all crash' : '',
+          is: 'crash' as const,
+        })),
+      ],
+      isReached: hasLost,
+      headline: hasLost
+        ? 'The plain sequencer loses a confirmed withdrawal.'
         : waiting === 0
           ? 'No design loses the withdrawal.'
           : 'No confirmed withdrawal is lost.',
-      sentence:
-        waiting === 0
-          ? 'All four had confirmed it, and had replicated it to another node before the crash.'
+      sentence: hasLost
+        ? 'It confirmed the withdrawal, and crashed before its standby had a copy.'
+        : waiting === 0
+          ? 'All four had confirmed it, and had copied it to another node before the crash.'
           : 'The designs marked “retry” hadn’t confirmed it yet, so their client can retry.',
     };
   },

@@ -10,7 +10,7 @@ import type {
   ModelSpec,
   GlobalState,
 } from '../../../src/sim/model-check/global-state.ts';
-import type { Puzzle, NodeBadge } from '../../../src/puzzles/puzzle.ts';
+import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';
 type PuzzleMessage = Message<readonly string[], string>;
@@ -86,17 +86,30 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
   ],
   displayNode(node, at) {
     const { state, disk } = at.nodes[node];
-    const { votedFor } = state;
+    const { votedFor, role } = state;
+    const kind =
+      role.kind === 'leader' || role.kind === 'candidate'
+        ? role.kind
+        : 'follower';
+    const vote = `voted for ${votedFor === node ? 'itself' : votedFor}`;
+    const wasElected = elected(at).includes(node);
     return {
       name: node,
-      badges: [node === 'n2' ? { text: 'Voter' } : leadership(node, at)],
+      role: kind,
+      value: { leader: 'Leader', candidate: 'Candidate', follower: 'Follower' }[
+        kind
+      ],
+      ...(role.kind === 'candidate' && {
+        unit: `${role.votes.length} of 3 votes`,
+      }),
+      ...(wasElected && {
+        unit: kind === 'leader' ? '2 of 3 votes' : 'was leader',
+      }),
+      ...(wasElected && elected(at).length > 1 && { is: 'wrong' }),
       notes: [
         votedFor === null
-          ? { text: 'hasn’t voted' }
-          : {
-              text: `voted for ${votedFor === node ? 'itself' : votedFor}`,
-              is: disk['vote'] ? 'disk' : 'memory',
-            },
+          ? 'no vote stored'
+          : `${vote} (${disk['vote'] ? 'on disk' : 'in memory'})`,
       ],
     };
   },
@@ -107,7 +120,6 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
       `${message.voteGranted ? 'Vote' : 'No vote'} for ${candidate}`;
     return {
       text: reply || `${candidate} requests a vote`,
-      hue: candidate === 'n1' ? 1 : 2,
     };
   },
   describeMove: (before, move, after) =>
@@ -121,20 +133,6 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
       : 'Nobody was elected. You still need two leaders.';
   },
 };
-
-/** Shows whether a server has been elected, or how many votes it has so far. */
-function leadership(node: Name, at: ElectionPuzzleState): NodeBadge {
-  const { role } = at.nodes[node].state;
-  if (elected(at).includes(node))
-    return {
-      text: 'Leader',
-      note: role.kind === 'leader' ? '2 of 3 votes' : 'until it crashed',
-      is: elected(at).length > 1 ? 'wrong' : 'good',
-    };
-  return role.kind === 'candidate'
-    ? { text: 'Leader', note: `${role.votes.length} of 3 votes`, is: 'wanted' }
-    : { text: 'Leader', is: 'empty' };
-}
 
 function describeDelivery(
   { from, to, message }: Packet<PuzzleMessage>,

@@ -34,28 +34,37 @@ export default defineScene({
     const marks: SceneEvent[] = requestTimes.map((at) => ({
       on: 'n1',
       at: at + delay,
-      text: 'rejects',
-      hue: 3,
+      text: 'resets timer',
     }));
     const arrows: SceneArrow[] = requestTimes.map((at) => ({
       from: 'n3',
       to: 'n1',
       at: [at, at + delay],
-      hue: 3,
+      text: 'vote request',
     }));
     marks.push({ on: 'n3', at: every, text: `timeout: ${every} ms` });
     if (leader)
-      marks.push({ on: 'n1', at: timeoutAt, text: 'wins election', hue: 4 });
+      marks.push({
+        on: 'n1',
+        at: timeoutAt,
+        text: 'times out, now leader',
+        role: 'leader',
+      });
     return {
       time: [80, end + 20],
       actors: [
         {
           name: 'n1',
-          result: leader ? 'leader' : '–',
-          ...(leader && { unit: `after ${timeoutAt} ms`, is: 'good' as const }),
+          role: 'follower',
+          note: 'follower',
+          result: leader ? 'leader' : 'stuck',
+          unit: leader ? `after ${timeoutAt} ms` : 'forever',
+          is: leader ? 'good' : 'wrong',
         },
         {
           name: 'n3',
+          role: 'candidate',
+          note: 'candidate',
           result: String(requestTimes.length),
           unit: 'elections lost',
         },

@@ -13,7 +13,7 @@ export default defineScene({
     crash: {
       label: 'The server crashes',
       sign: 'crash',
-      on: 'server',
+      on: 'Server',
       start: 29,
       from: 5,
       to: 32,
@@ -25,64 +25,50 @@ export default defineScene({
     // Without a response, Ana’s client retries on the standby.
     const standbyHasBid = isCopied || !isReceived;
     return {
-      time: [0, 36],
+      time: [0, 38],
       actors: [
         { name: 'Ana' },
-        { name: 'server', off: [[crash, 36]] },
+        { name: 'Server', role: 'leader', note: 'primary', off: [[crash, 38]] },
         {
-          name: 'standby',
+          name: 'Standby',
+          role: 'follower',
           result: standbyHasBid ? 'Ana' : 'Ben',
           unit: `wins at €${standbyHasBid ? 90 : 50}`,
           is: standbyHasBid ? 'good' : 'wrong',
         },
       ],
       arrows: [
-        { from: 'server', to: 'standby', at: [1, 3], text: 'copy', hue: 2 },
+        { from: 'Server', to: 'Standby', at: [1, 2], text: 'copy Ben’s €50' },
         {
           from: 'Ana',
-          to: 'server',
-          at: [6, bidAt],
-          text: '€90',
-          hue: 3,
+          to: 'Server',
+          at: [bidAt - 2, bidAt],
+          text: 'bid €90',
           isLost: !isReceived,
         },
-        ...(isReceived
-          ? [{ from: 'server', to: 'Ana', at: [bidAt, 14], hue: 4 } as const]
-          : [
-              {
-                from: 'Ana',
-                to: 'standby',
-                at: [22, 28],
-                text: '€90',
-                hue: 3,
-              } as const,
-            ]),
+        isReceived
+          ? {
+              from: 'Server',
+              to: 'Ana',
+              at: [bidAt, 14],
+              text: 'confirmed',
+              isReply: true,
+            }
+          : { from: 'Ana', to: 'Standby', at: [24, 28], text: 'retry €90' },
         ...(isCopied
           ? [
               {
-                from: 'server',
-                to: 'standby',
-                at: [copyAt, copyAt + 2],
-                text: 'copy',
-                hue: 3,
+                from: 'Server',
+                to: 'Standby',
+                at: [copyAt, copyAt + 1],
+                text: 'copy Ana’s €90',
               } as const,
             ]
           : []),
       ],
       marks: [
-        { on: 'standby', at: 3, text: '€50', hue: 2 },
-        ...(isReceived ? [{ on: 'Ana', at: 14, text: 'OK', hue: 4 }] : []),
-        ...(standbyHasBid
-          ? [
-              {
-                on: 'standby',
-                at: isReceived ? copyAt + 2 : 28,
-                text: '€90',
-                hue: 3,
-              },
-            ]
-          : []),
-        { on: 'server', at: crash, text: '', is: 'crash' },
+        { on: 'Server', at: crash, text: 'crashes', is: 'crash' },
+        { on: 'Standby', at: crash + 5, text: 'now primary', role: 'leader' },
       ],
       isReached: !standbyHasBid,
       headline: standbyHasBid

@@ -12,7 +12,7 @@ export default defineScene({
     gone: {
       label: 'Lamps sell out',
       sign: 'time',
-      on: 'shipping',
+      on: 'Shipping',
       start: 30,
       from: 4,
       to: 34,
@@ -29,39 +29,37 @@ export default defineScene({
           unit: hasLamp ? 'for a lamp' : 'for nothing',
           is: hasLamp ? 'good' : 'wrong',
         },
-        { name: 'orders' },
-        { name: 'shipping' },
+        { name: 'Orders' },
+        { name: 'Shipping' },
       ],
       arrows: [
-        { from: 'Ana', to: 'orders', at: [1, 4], text: 'order', hue: 2 },
+        { from: 'Ana', to: 'Orders', at: [1, 4], text: 'order a lamp' },
         {
-          from: 'orders',
-          to: 'shipping',
-          at: [8, receivedAt],
+          from: 'Orders',
+          to: 'Shipping',
+          at: [9, receivedAt],
           text: 'OrderShipped',
-          hue: 3,
         },
-        { from: 'orders', to: 'Ana', at: [13, 16], text: 'invoice', hue: 4 },
+        { from: 'Orders', to: 'Ana', at: [12, 15], text: 'invoice: €40' },
         ...(hasLamp
           ? [
               {
-                from: 'shipping',
+                from: 'Shipping',
                 to: 'Ana',
-                at: [19, 32],
+                at: [19, 26],
                 text: 'lamp',
-                hue: 1,
               } as const,
             ]
           : []),
       ],
       marks: [
         {
-          on: 'shipping',
+          on: 'Shipping',
           at: receivedAt,
-          text: hasLamp ? 'sent' : 'none',
+          text: hasLamp ? 'in stock' : 'no lamp',
           is: hasLamp ? 'good' : 'wrong',
         },
-        { on: 'shipping', at: gone, text: 'sold out', hue: 1 },
+        { on: 'Shipping', at: gone, text: 'sold out' },
       ],
       isReached: !hasLamp,
       headline: hasLamp

@@ -19,7 +19,7 @@ interface Leader {
   readonly leads: boolean;
 }
 type Nodes = { readonly voters: null; readonly database: Database } & Readonly<
-  Record<'Ada' | 'Bo', Leader>
+  Record<'n1' | 'n2', Leader>
 >;
 type FencingState = GlobalState<Nodes, Message>;
 
@@ -59,21 +59,21 @@ const database = (isFenced: boolean): Program<Database, Message> => ({
   },
 });
 
-/** Notifies Bo that it won term 2. Ada isn’t notified. */
+/** Notifies n2 that it won term 2. n1 isn’t notified. */
 const voters: Program<null, Message> = {
   init: () => null,
   step: (state, { kind }) => ({
     state,
-    effects: kind === 'start' ? [send('Bo', { kind: 'elected' })] : [],
+    effects: kind === 'start' ? [send('n2', { kind: 'elected' })] : [],
   }),
 };
 
 const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     voters,
-    Ada: leader(1, 'start'),
+    n1: leader(1, 'start'),
     database: database(isFenced),
-    Bo: leader(2, 'message'),
+    n2: leader(2, 'message'),
   },
   faults: { copies },
   broken: (at) => (hasStaleWrite(at) ? 'old price' : null),
@@ -88,14 +88,14 @@ const hasStaleWrite = ({ nodes }: FencingState): boolean => {
 const fencingPuzzle: Puzzle<Nodes, Message> = {
   goal: 'Overwrite the new price with the old one.',
   story:
-    'Server Ada, the leader of term 1, has sent the database a price of €10. Server Bo has since won term 2. You control the network.',
-  visibleNodes: ['Ada', 'database', 'Bo'],
+    'n1, the leader of term 1, has sent the database a price of €10. The other servers have since voted for n2 in term 2. You control the network.',
+  visibleNodes: ['n1', 'database', 'n2'],
   rounds: [
     {
       rules: writes(false),
       won: () => ({
         headline: 'The *old price* is back.',
-        why: 'Ada’s write was delayed, and the database applied it. It can’t tell that Ada is no longer the leader.',
+        why: 'n1’s write was delayed, and the database applied it. It can’t tell that n1 is no longer the leader.',
       }),
       next: 'Add fencing tokens',
     },
@@ -105,53 +105,44 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
       power: 'Try again. This time, you can also duplicate two messages.',
       proof: {
         claim: 'The old price comes back in',
-        why: 'Once Bo’s write is applied, the database has seen token 2, and all of Ada’s writes carry token 1.',
+        why: 'Once n2’s write is applied, the database has seen token 2, and all of n1’s writes carry token 1.',
         within: 'with up to two duplicates',
         without: writes(false, 2),
       },
     },
   ],
   displayNode(node, at) {
-    const { Ada, Bo, database } = at.nodes;
+    const { n1, n2, database } = at.nodes;
     if (node !== 'database') {
-      const { leads } = (node === 'Ada' ? Ada : Bo).state;
-      const note = node === 'Ada' ? 'term 1' : 'term 2';
-      return {
-        name: node,
-        badges: [{ text: 'Leader', note, ...(!leads && { is: 'empty' }) }],
-      };
+      const { leads } = (node === 'n1' ? n1 : n2).state;
+      const note = node === 'n1' ? 'term 1' : 'term 2';
+      return leads
+        ? { name: node, role: 'leader', value: 'Leader', unit: note }
+        : { name: node, role: 'candidate', value: 'Candidate', unit: note };
     }
     const { highestToken, terms } = database.state;
     return {
       name: 'Database',
-      badges: [
-        {
-          text: prices[terms.at(-1) ?? 0] ?? '€0',
-          note: 'price',
-          ...(hasStaleWrite(at) && { is: 'wrong' }),
-        },
-      ],
-      notes:
-        highestToken > 0
-          ? [{ text: `highest token: ${highestToken}`, is: 'disk' }]
-          : [],
+      value: prices[terms.at(-1) ?? 0] ?? '€0',
+      unit: 'price',
+      ...(hasStaleWrite(at) && { is: 'wrong' }),
+      notes: highestToken > 0 ? [`highest token: ${highestToken}`] : [],
     };
   },
   labelPacket: ({ message }) =>
     message.kind === 'elected'
-      ? { text: 'Bo is elected', hue: 2 }
+      ? { text: 'Votes for n2' }
       : {
           text: `Write ${prices[message.token]}`,
           note: `token ${message.token}`,
-          hue: message.token,
         },
   describeMove(before, move, after) {
     if (move.kind !== 'deliver') return 'The message is duplicated.';
     const { message } = move.packet;
     if (message.kind === 'elected')
-      return before.nodes.Bo.state.leads
-        ? 'Bo is already the leader.'
-        : 'Bo becomes leader and sends its price. Ada hasn’t been notified.';
+      return before.nodes.n2.state.leads
+        ? 'n2 is already the leader.'
+        : 'n2 becomes leader and sends its price. n1 hasn’t been notified.';
     const price = prices[message.token];
     const isRejected =
       after.nodes.database.state.terms.length ===

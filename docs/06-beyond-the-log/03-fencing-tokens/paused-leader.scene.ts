@@ -24,28 +24,34 @@ export default defineScene({
     return {
       time: [0, 43],
       actors: [
-        { name: 'n1', off: [[6, wakes]] },
+        { name: 'n1', role: 'leader', note: 'leader', off: [[4, wakes]] },
         {
-          name: 'database',
+          name: 'Database',
           result: isWrong ? '€10' : '€110',
           unit: 'stored price',
           is: isWrong ? 'wrong' : 'good',
         },
-        { name: 'n2' },
+        { name: 'n2', role: 'follower', note: 'follower' },
       ],
       arrows: [
-        { from: 'n1', to: 'database', at: [wakes + 1, arrives], hue: 3 },
+        {
+          from: 'n1',
+          to: 'Database',
+          at: [wakes + 1, arrives],
+          text: 'write €10',
+        },
         {
           from: 'n2',
-          to: 'database',
+          to: 'Database',
           at: [corrected - 4, corrected],
-          text: '110',
-          hue: 4,
+          text: 'write €110',
         },
       ],
       marks: [
-        { on: 'n1', at: 4, text: 'reads 10', hue: 3 },
-        { on: 'n2', at: 16, text: 'elected' },
+        { on: 'n1', at: 0, text: 'reads €10' },
+        { on: 'n1', at: 4, text: 'pauses' },
+        { on: 'n1', at: wakes, text: 'resumes' },
+        { on: 'n2', at: 16, text: 'now leader', role: 'leader' },
       ],
       isReached: isWrong,
       headline: isWrong ? 'The stale price of €10 wins.' : 'The price is €110.',

@@ -12,7 +12,7 @@ export default defineScene({
     crash: {
       label: 'The primary crashes',
       sign: 'crash',
-      on: 'primary',
+      on: 'Primary',
       start: 32,
       from: 12,
       to: 34,
@@ -20,54 +20,55 @@ export default defineScene({
   },
   play({ crash }) {
     const isCopied = crash > replicateAt;
+    const bensSeat = isCopied ? 'seat 4' : 'seat 3';
     return {
       time: [0, 48],
       actors: [
         {
           name: 'Ana',
-          result: '3',
-          unit: 'is her seat',
+          result: 'seat 3',
           is: isCopied ? 'good' : 'wrong',
         },
-        { name: 'primary', off: [[crash, 48]] },
-        { name: 'standby' },
+        { name: 'Primary', role: 'leader', off: [[crash, 48]] },
+        { name: 'Standby', role: 'follower' },
         {
           name: 'Ben',
-          result: isCopied ? '4' : '3',
-          unit: 'is his seat',
+          result: bensSeat,
           is: isCopied ? 'good' : 'wrong',
         },
       ],
       arrows: [
-        { from: 'Ana', to: 'primary', at: [2, 5], text: 'buy', hue: 2 },
-        { from: 'primary', to: 'Ana', at: [7, 10], text: '3', hue: 4 },
+        { from: 'Ana', to: 'Primary', at: [2, 3], text: 'buy' },
+        {
+          from: 'Primary',
+          to: 'Ana',
+          at: [7, 8],
+          text: 'seat 3',
+          isReply: true,
+        },
         ...(isCopied
           ? [
               {
-                from: 'primary',
-                to: 'standby',
-                at: [replicateAt, replicateAt + 3],
-                text: '3',
-                hue: 4,
+                from: 'Primary',
+                to: 'Standby',
+                at: [replicateAt, replicateAt + 1],
+                text: 'seat 3 sold',
               } as const,
             ]
           : []),
+        { from: 'Ben', to: 'Standby', at: [crash + 8, crash + 9], text: 'buy' },
         {
-          from: 'Ben',
-          to: 'standby',
-          at: [crash + 4, crash + 7],
-          text: 'buy',
-          hue: 2,
-        },
-        {
-          from: 'standby',
+          from: 'Standby',
           to: 'Ben',
-          at: [crash + 9, crash + 12],
-          text: isCopied ? '4' : '3',
-          hue: 4,
+          at: [crash + 13, crash + 14],
+          text: bensSeat,
+          isReply: true,
         },
       ],
-      marks: [{ on: 'primary', at: crash, text: '', is: 'crash' }],
+      marks: [
+        { on: 'Primary', at: crash, text: 'crashes', is: 'crash' },
+        { on: 'Standby', at: crash + 3, text: 'now primary', role: 'leader' },
+      ],
       isReached: !isCopied,
       headline: isCopied
         ? 'Ana and Ben have different seats.'

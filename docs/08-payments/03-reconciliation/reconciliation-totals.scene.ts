@@ -4,11 +4,11 @@ import {
   type SceneEvent,
 } from '../../../src/scenes/scene.ts';
 
-const latency = 4;
+const latency = 2;
 const payments = [
-  { name: 'Mia', euros: 50, sent: 4, isAnswered: true, hue: 4 },
-  { name: 'Ana', euros: 20, sent: 18, isAnswered: false, hue: 3 },
-  { name: 'Ben', euros: 20, sent: 32, isAnswered: true, hue: 5 },
+  { name: 'Mia', euros: 50, sent: 2, isAnswered: true },
+  { name: 'Ana', euros: 20, sent: 18, isAnswered: false },
+  { name: 'Ben', euros: 20, sent: 34, isAnswered: true },
 ];
 
 /** Two discrepancies of the same amount cancel out in the totals. */
@@ -20,9 +20,9 @@ export default defineScene({
     midnight: {
       label: 'Daily cutoff',
       sign: 'time',
-      on: 'acquirer',
-      start: 49,
-      from: 24,
+      on: 'Acquirer',
+      start: 50,
+      from: 28,
       to: 52,
     },
   },
@@ -33,43 +33,43 @@ export default defineScene({
       list.reduce((euros, each) => euros + each.euros, 0);
     const areEqual = sum(booked) === sum(charged);
     const arrows = payments.flatMap(
-      ({ name, euros, sent, isAnswered, hue }): SceneArrow[] => {
+      ({ name, euros, sent, isAnswered }): SceneArrow[] => {
         const arrives = sent + latency;
         return [
           {
-            from: 'ledger',
-            to: 'acquirer',
+            from: 'Ledger',
+            to: 'Acquirer',
             at: [sent, arrives],
-            text: `${name} ${euros}`,
-            hue,
+            text: `charge ${name} €${euros}`,
           },
           {
-            from: 'acquirer',
-            to: 'ledger',
-            at: [arrives + 1, arrives + 1 + latency],
-            hue,
+            from: 'Acquirer',
+            to: 'Ledger',
+            at: [arrives + 4, arrives + 4 + latency],
+            text: isAnswered ? 'charged' : 'lost',
+            isReply: true,
             isLost: !isAnswered,
           },
         ];
       },
     );
-    const marks = booked.map(({ sent, hue }): SceneEvent => ({
-      on: 'ledger',
-      at: sent + 2 * latency + 1,
-      text: 'recorded',
-      hue,
+    const marks = booked.map(({ sent, euros }): SceneEvent => ({
+      on: 'Ledger',
+      at: sent + 2 * latency + 4,
+      text: `records €${euros}`,
     }));
+    marks.push({ on: 'Acquirer', at: midnight, text: 'cutoff' });
     return {
       time: [0, 56],
       actors: [
         {
-          name: 'ledger',
+          name: 'Ledger',
           result: `€${sum(booked)}`,
           unit: 'in total',
           is: 'wrong',
         },
         {
-          name: 'acquirer',
+          name: 'Acquirer',
           result: `€${sum(charged)}`,
           unit: 'in its file',
           is: areEqual ? 'wrong' : 'good',

@@ -4,45 +4,54 @@ import {
   type SceneEvent,
 } from '../../../src/scenes/scene.ts';
 
-const latency = 3;
-const commitDuration = 5;
+const latency = 1;
+const commitDuration = 6;
 const perSecond = 4;
 /** Mia closes the app after ten seconds. */
 const timeout = 10 * perSecond;
 const others = [
-  { name: 'Ben', sent: 6, hue: 4 },
-  { name: 'Mia', sent: 8, hue: 5 },
+  { name: 'Ben', sent: 7 },
+  { name: 'Mia', sent: 12 },
 ];
 
 /** Unrelated payments queue for the lock on the bank's fee account. */
 export default defineScene({
   description:
-    "Ana, Ben and Mia make unrelated payments. Each also adds a cent to the bank's fee account, and locks that row until it commits.",
-  goal: "Drag the round handle, Ana's commit, down until Mia's request times out.",
+    "Ana, Ben and Mia make unrelated payments. Each also adds a cent to the bank's fee account, and locks that row until it commits. Mia's app gives up after 10 seconds.",
+  goal: "Drag the hourglass, Ana's commit, down until Mia's request times out.",
   handles: {
     stored: {
       label: "Ana's payment commits",
       sign: 'wait',
-      on: 'fees',
-      start: 13,
-      from: 10,
-      to: 40,
+      on: 'Fees',
+      start: 22,
+      from: 17,
+      to: 44,
     },
   },
   play({ stored }) {
     const waited = (time: number) => `${Math.round(time / perSecond)} s`;
     const arrows: SceneArrow[] = [
-      { from: 'Ana', to: 'fees', at: [4, 4 + latency], hue: 3 },
-      { from: 'fees', to: 'Ana', at: [stored, stored + latency], hue: 3 },
+      { from: 'Ana', to: 'Fees', at: [2, 2 + latency], text: 'pay, locks' },
+      {
+        from: 'Fees',
+        to: 'Ana',
+        at: [stored, stored + latency],
+        text: 'Ana done',
+        isReply: true,
+      },
     ];
-    const marks: SceneEvent[] = [
-      { on: 'fees', at: 4 + latency, text: 'locked', hue: 3 },
-    ];
-    const actors = others.map(({ name, sent, hue }, index) => {
+    const marks: SceneEvent[] = [];
+    const actors = others.map(({ name, sent }, index) => {
       const committedAt = stored + (index + 1) * commitDuration;
       const time = committedAt + latency - sent;
       const givesUp = name === 'Mia' && time > timeout;
-      arrows.push({ from: name, to: 'fees', at: [sent, sent + latency], hue });
+      arrows.push({
+        from: name,
+        to: 'Fees',
+        at: [sent, sent + latency],
+        text: 'pay, waits',
+      });
       if (givesUp)
         marks.push({
           on: name,
@@ -52,10 +61,11 @@ export default defineScene({
         });
       else
         arrows.push({
-          from: 'fees',
+          from: 'Fees',
           to: name,
           at: [committedAt, committedAt + latency],
-          hue,
+          text: `${name} done`,
+          isReply: true,
         });
       return {
         name,
@@ -66,16 +76,16 @@ export default defineScene({
     });
     const isLate = actors.some(({ is }) => is === 'wrong');
     return {
-      time: [0, 54],
+      time: [0, 56],
       actors: [
         {
           name: 'Ana',
-          result: waited(stored + latency - 4),
+          result: waited(stored + latency - 2),
           unit: 'waited',
           is: 'good',
         },
         ...actors,
-        { name: 'fees', result: isLate ? '2' : '3', unit: 'cents earned' },
+        { name: 'Fees' },
       ],
       arrows,
       marks,
@@ -84,7 +94,7 @@ export default defineScene({
         ? "Mia's payment times out waiting for the lock."
         : 'The three payments run one at a time.',
       sentence: isLate
-        ? 'The only row that the payments share is the fee account.'
+        ? 'She waits behind Ana and Ben for the fee account, the only row that their payments share.'
         : 'Each waits for the lock until the previous one has committed.',
     };
   },

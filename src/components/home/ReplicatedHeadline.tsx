@@ -56,7 +56,7 @@ export function ReplicatedHeadline({ onBegin, onInteract }: ReplicatedHeadlinePr
       <div className={styles.copies}>
         {servers.map((server) => (
           <div key={server} className={styles.copy} data-outvoted={isOutvoted(server) || undefined}>
-            <span className={styles.server}>Server {server}</span>
+            <span className={`ls-server ${styles.server}`}>Server {server}</span>
             <ul aria-label={`Server ${server}`}>
               {copies[server - 1]!.map((word, wordIndex) => (
                 <li key={wordIndex}>

@@ -47,13 +47,13 @@ export function DataStoresPanel({ nodes, selectedNode, when }: DataStoresPanelPr
 function Node({ node, isUp, stores, isHere }: NodeStoresSnapshot & { readonly isHere: boolean }) {
   return (
     <section
-      className={styles.node}
+      className={`ls-server ${styles.node}`}
       aria-label={node}
       data-here={isHere || undefined}
-      data-down={!isUp || undefined}
+      data-status={isUp ? undefined : 'down'}
     >
       <p className={styles.name}>
-        {node} {!isUp && <span>down</span>}
+        {node} {!isUp && '(down)'}
       </p>
       {stores.length === 0 && <p className={styles.nothing}>stores nothing</p>}
       {stores.map((store) => (

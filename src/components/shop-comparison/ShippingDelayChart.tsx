@@ -36,7 +36,7 @@ export const ShippingDelayChart = ({ runs, architecture, onChoose }: ShippingDel
               architectureTitles[name]
             )}
             <span>
-              <i style={{ width: `${share * 100}%` }} data-long={share > 0.25 || undefined} />
+              <i style={{ width: `${share * 100}%` }} />
             </span>
             <b>{text}</b>
           </li>

@@ -13,79 +13,49 @@ interface BalanceTableProps {
 /** A row for each replica and a column for each log entry: states are comparable only within a column. */
 export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
   return (
-    <>
-      <table className={styles.lanes}>
-        <caption>The balance of each replica after each entry of the log. Compare within a column.</caption>
-        <thead>
-          <tr>
-            <th scope="col" className={styles.who}>
-              Log
+    <table className={styles.table}>
+      <caption>The balance of each replica after each entry of the log. Compare within a column.</caption>
+      <thead>
+        <tr>
+          <th scope="col">Log entry</th>
+          {transactionAmounts.map((amount, index) => (
+            <th key={index} scope="col" data-now={index + 1 === delivered || undefined}>
+              <small>{index + 1}</small>
+              {amount < 0 ? '−' : '+'}
+              {formatEuros(Math.abs(amount))}
             </th>
-            {transactionAmounts.map((amount, index) => (
-              <th
-                key={index}
-                scope="col"
-                className={styles.entry}
-                data-out={index < delivered || undefined}
-                data-now={index + 1 === delivered || undefined}
-              >
-                <span className={styles.number}>{index + 1}</span>
-                {amount < 0 ? '−' : '+'}
-                {formatEuros(Math.abs(amount))}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {lanes.map(({ replica, opinion, cells }) => (
-            <tr key={replica} data-standing={opinion}>
-              <th scope="row" className={styles.who}>
-                Replica {replica}
-                <span className={styles.standing}>{opinionLabels[opinion]}</span>
-              </th>
-              {cells.map((cell, index) => (
-                <td key={index}>
-                  <Balance cell={cell} />
-                </td>
-              ))}
-            </tr>
           ))}
-        </tbody>
-        <tfoot>
-          <tr>
-            <th scope="row" className={styles.who}>
-              Correct
-              <span className={styles.standing}>balance</span>
+        </tr>
+      </thead>
+      <tbody>
+        {lanes.map(({ replica, opinion, cells }) => (
+          <tr key={replica} data-standing={opinion}>
+            <th scope="row">
+              <div className="ls-server">
+                Replica {replica}
+                <small>{opinionLabels[opinion]}</small>
+              </div>
             </th>
-            {transactionAmounts.map((_, index) => (
-              <td key={index}>{truth[index] === undefined ? '' : formatEuros(truth[index])}</td>
+            {cells.map((cell, index) => (
+              <td key={index}>
+                <Balance cell={cell} />
+              </td>
             ))}
           </tr>
-        </tfoot>
-      </table>
-      <ul className={styles.legend}>
-        <li>
-          <span className={styles.cell} data-wrong>
-            0
-          </span>
-          wrong balance
-        </li>
-        {Object.entries(faultMarks).map(([kind, { mark, words }]) => (
-          <li key={kind}>
-            <span className={styles.struck} aria-hidden>
-              {mark}
-            </span>
-            {words}
-          </li>
         ))}
-        <li>
-          <span className={styles.empty} aria-hidden>
-            ·
-          </span>
-          not applied yet
-        </li>
-      </ul>
-    </>
+      </tbody>
+      <tfoot>
+        <tr>
+          <th scope="row">
+            Correct
+            <small>balance</small>
+          </th>
+          {transactionAmounts.map((_, index) => (
+            <td key={index}>{truth[index] === undefined ? '' : formatEuros(truth[index])}</td>
+          ))}
+        </tr>
+      </tfoot>
+    </table>
   );
 }
 
@@ -97,32 +67,24 @@ const opinionLabels: Readonly<Record<ReplicaVoteStatus, string>> = {
   undecided: '? undecided',
 };
 
-const faultMarks = {
-  'wrong-value': { mark: '×', words: 'value corrupted here' },
-  'skipped-input': { mark: '–', words: 'command skipped here' },
-  'common-bug': { mark: '!', words: 'bug triggered here' },
-} as const;
+const faultLabels = { 'wrong-value': 'corrupted', 'skipped-input': 'skipped', 'common-bug': 'bug' } as const;
 
 function Balance({ cell }: { cell: BalanceCell | undefined }) {
-  if (!cell) {
+  if (!cell)
     return (
-      <span className={styles.empty}>
-        <span aria-hidden>·</span>
+      <div className="ls-cell" data-state="empty">
         <VisuallyHidden>not applied</VisuallyHidden>
-      </span>
+      </div>
     );
-  }
-  const faultMark = cell.injectedFault && faultMarks[cell.injectedFault];
   return (
-    <span className={styles.cell} data-wrong={cell.wrong || undefined}>
-      {formatEuros(cell.balance)}
-      {cell.wrong && <VisuallyHidden>, wrong</VisuallyHidden>}
-      {faultMark && (
-        <span className={styles.struck}>
-          <span aria-hidden>{faultMark.mark}</span>
-          <VisuallyHidden>, {faultMark.words}</VisuallyHidden>
-        </span>
-      )}
-    </span>
+    <>
+      <div className="ls-cell" data-state={cell.wrong ? 'wrong' : undefined}>
+        {formatEuros(cell.balance)}
+      </div>
+      <small className={styles.fault}>
+        {cell.injectedFault ? faultLabels[cell.injectedFault] : cell.wrong && <span aria-hidden>✗</span>}
+        {cell.wrong && <VisuallyHidden>, wrong</VisuallyHidden>}
+      </small>
+    </>
   );
 }

@@ -10,18 +10,30 @@ interface LogGridProps {
   readonly rows: readonly LogRow[];
 }
 
+const stateLabels = {
+  committed: 'known to be committed',
+  differs: 'differs from the top row',
+  snapshot: 'in the snapshot',
+} as const;
+type EntryState = keyof typeof stateLabels;
+
+/** With more columns than this, a phone has no room for the word “term” in each cell. */
+const maxColumnsWithWord = 5;
+
 /** The logs of several servers: one row per server, one column per index, and the entry's term in each cell. */
 export function LogGrid({ title, caption, rows }: LogGridProps) {
   const scrollable = useFocusableWhenOverflowing<HTMLDivElement>();
   const length = Math.max(1, ...rows.flatMap(({ terms, highlight = [] }) => [terms.length, ...highlight]));
   const indexes = Array.from({ length }, (_, position) => position + 1);
-  const showsCommits = rows.some(({ committed }) => committed !== undefined);
-  const stateOf = ({ committed = 0, snapshot = 0 }: LogRow, index: number): string | undefined => {
-    if (index <= snapshot) return 'in the snapshot';
-    if (!showsCommits) return undefined;
-    return index <= committed ? 'committed' : 'uncommitted';
+  const stateOf = ({ terms, committed = 0, snapshot = 0 }: LogRow, index: number): EntryState | undefined => {
+    const [term, topTerm] = [terms[index - 1], rows[0]?.terms[index - 1]];
+    if (term === undefined) return undefined;
+    if (index <= snapshot) return 'snapshot';
+    if (index <= committed) return 'committed';
+    return topTerm !== undefined && term !== topTerm ? 'differs' : undefined;
   };
-  const states = new Set(rows.flatMap((row) => row.terms.map((_, position) => stateOf(row, position + 1))));
+  const states = new Set(rows.flatMap((row) => indexes.flatMap((index) => stateOf(row, index) ?? [])));
+  const hasWord = length <= maxColumnsWithWord;
   return (
     <figure className={styles.grid}>
       <p className={styles.title}>{title}</p>
@@ -41,25 +53,38 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
             {rows.map((row, position) => (
               <tr key={position}>
                 <th scope="row">
-                  {row.name} <small>{row.note}</small>
+                  <div
+                    className={`ls-server ${styles.box}`}
+                    data-role={row.note?.match(/leader|follower|candidate/)?.[0]}
+                    data-status={row.note?.match(/crashed|down/) ? 'down' : undefined}
+                  >
+                    {row.name} <small>{row.note}</small>
+                  </div>
                 </th>
                 {indexes.map((index) => {
                   const term = row.terms[index - 1];
                   const state = stateOf(row, index);
                   const isHighlighted = row.highlight?.includes(index);
                   return (
-                    <td key={index} data-commit={index === row.committed || undefined}>
+                    <td key={index}>
                       <div
-                        className={styles.cell}
-                        data-hue={term && ((term - 1) % 6) + 1}
+                        className={`ls-cell ${styles.box}`}
                         data-state={term === undefined ? 'empty' : state}
                         data-highlight={isHighlighted || undefined}
                       >
-                        <VisuallyHidden>{term === undefined ? 'no entry' : 'term '}</VisuallyHidden>
-                        {term} <small>{row.labels?.[index - 1]}</small>
+                        {term === undefined ? (
+                          <VisuallyHidden>no entry</VisuallyHidden>
+                        ) : (
+                          <span>
+                            {hasWord ? <small>term </small> : <VisuallyHidden>term </VisuallyHidden>}
+                            {term}
+                            {state === 'committed' && <small aria-hidden> ✓</small>}
+                          </span>
+                        )}{' '}
+                        <small>{row.labels?.[index - 1]}</small>
                         <VisuallyHidden>
-                          {term !== undefined && state && `, ${state}`}
-                          {isHighlighted && ', highlighted'}
+                          {state && `, ${stateLabels[state]}`}
+                          {isHighlighted && ', outlined'}
                         </VisuallyHidden>
                       </div>
                     </td>
@@ -71,20 +96,15 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
         </table>
       </div>
       <p className={styles.legend} aria-hidden="true">
-        <span>Number and color: the entry's term</span>
-        {['committed', 'uncommitted', 'in the snapshot'].map(
-          (state) =>
-            states.has(state) && (
-              <span key={state}>
-                <i className={styles.cell} data-state={state} /> {state}
-              </span>
-            ),
-        )}
-        {rows.some(({ committed }) => (committed ?? 0) > 0) && (
-          <span>
-            <i data-commit /> commit index
+        {!hasWord && <span>Each number is the entry’s term</span>}
+        {[...states].map((state) => (
+          <span key={state}>
+            <i className="ls-cell" data-state={state}>
+              {state === 'committed' && '✓'}
+            </i>
+            {stateLabels[state]}
           </span>
-        )}
+        ))}
       </p>
       {caption && <figcaption>{caption}</figcaption>}
     </figure>

@@ -44,12 +44,12 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
     JSON.stringify('packet' in advised ? advised.packet : advised.node) === JSON.stringify(what);
 
   return (
-    <div ref={board} className={styles.table} data-seats={puzzle.visibleNodes.length}>
+    <div ref={board} className={styles.board} data-seats={puzzle.visibleNodes.length}>
       {puzzle.visibleNodes.map((node, seat) => (
         <NodePanel key={node} node={node} seat={seat} face={puzzle.displayNode(node, at)}>
           {node in at.left.crashes && !children && (
             <Button
-              className={styles.plug}
+              className={styles.crash}
               disabled={at.left.crashes[node] === 0}
               data-advised={isAdvised('crash', node) || undefined}
               onClick={(event) => press(event, { kind: 'crash', node })}
@@ -59,11 +59,11 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
           )}
         </NodePanel>
       ))}
-      <div className={styles.wire}>
+      <div className={styles.network}>
         {children ?? (
           <ul aria-label="Messages in flight">
             {packets.map((packet, index) => {
-              const { text, note, hue } = puzzle.labelPacket(packet);
+              const { text, note } = puzzle.labelPacket(packet);
               const to = puzzle.displayNode(packet.to, at).name;
               const faults = [isLossy && 'lose', at.left.copies > 0 && 'copy'] as const;
               return (
@@ -71,11 +71,10 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
                   // A new message must not inherit the focus of one that is gone, or the next key press would
                   // drop it too.
                   key={`${index} ${text} ${to}`}
-                  className={styles.card}
+                  className={styles.message}
                   data-packet={index}
                   data-to={puzzle.visibleNodes.indexOf(packet.to)}
                   data-from={puzzle.visibleNodes.indexOf(packet.from)}
-                  style={hue === undefined ? undefined : { ['--hue' as string]: `var(--ls-hue-${hue})` }}
                 >
                   <Button
                     className={styles.deliver}
@@ -83,8 +82,7 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
                     data-advised={isAdvised('deliver', packet) || undefined}
                     onClick={(event) => press(event, { kind: 'deliver', packet })}
                   >
-                    <span>Deliver</span> <b>{text}</b> {note && <small>{note}</small>}
-                    <VisuallyHidden> to {to}</VisuallyHidden>
+                    <span>Deliver to {to}</span> <b>{text}</b> {note && <small>{note}</small>}
                   </Button>
                   {faults.map(
                     (kind) =>
@@ -119,22 +117,26 @@ interface NodePanelProps {
   readonly children: ReactNode;
 }
 
-function NodePanel({ node, seat, face: { name, badges, notes = [] }, children }: NodePanelProps) {
+function NodePanel({ node, seat, face, children }: NodePanelProps) {
+  const { name, role, value, unit, is, notes = [] } = face;
   return (
-    <section className={styles.seat} data-seat={seat} data-node={node} aria-label={name}>
-      <p className={styles.name}>{name}</p>
-      <ul className={styles.stamps} data-many={badges.length > 1 || undefined}>
-        {badges.map(({ text, note, is }, index) => (
-          <li key={`${index} ${is}`} data-is={is}>
-            {is === 'empty' || is === 'wanted' ? <VisuallyHidden>not yet: </VisuallyHidden> : null}
-            <b>{text}</b> {note && <small>{note}</small>}
-          </li>
-        ))}
-      </ul>
-      {notes.map(({ text, is }, index) => (
-        <p key={index} className={styles.note} data-is={is}>
-          {text}
-        </p>
+    <section
+      className={`ls-server ${styles.node}`}
+      data-seat={seat}
+      data-node={node}
+      data-role={role}
+      aria-label={name}
+    >
+      <b>{name}</b>
+      <p className={styles.value} data-is={is}>
+        <b>
+          {is && <span>{is === 'good' ? '✓' : '✗'} </span>}
+          {value}
+        </b>{' '}
+        {unit}
+      </p>
+      {notes.map((note, index) => (
+        <p key={index}>{note}</p>
       ))}
       {children}
     </section>

@@ -25,9 +25,9 @@ export function ReplicaPlacement() {
       <OutcomeCaption outcome={{ headline, sentence: why, next }} />
       <Announcer sentence={isRevealed ? `${headline} ${why}` : ''} />
       <div className={styles.map}>
-        <div className={styles.street}>
+        <div className={styles.sites}>
           {siteNames.map((name) => (
-            <Building
+            <Site
               key={name}
               {...{ name }}
               count={servers[name]}
@@ -49,7 +49,7 @@ export function ReplicaPlacement() {
   );
 }
 
-interface BuildingProps {
+interface SiteProps {
   readonly name: SiteName;
   readonly count: number;
   readonly hasFailed: boolean;
@@ -57,29 +57,24 @@ interface BuildingProps {
   readonly onCountChange: (count: number) => void;
 }
 
-function Building({ name, count, hasFailed, onToggleFailure, onCountChange }: BuildingProps) {
+function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SiteProps) {
   const isSmall = name === 'C';
   const capacity = isSmall ? 1 : maxServersPerSite;
   return (
-    <div className={styles.plot} data-small={isSmall || undefined}>
+    <div className={styles.site}>
       <button
         type="button"
-        className={styles.building}
+        className={styles.servers}
         aria-pressed={hasFailed}
-        aria-label={`Fire in ${name}, which has ${count} ${count === 1 ? 'server' : 'servers'}`}
         disabled={count === 0}
         onClick={onToggleFailure}
       >
-        {hasFailed && (
-          <svg viewBox="0 0 24 24" aria-hidden="true">
-            <path d="M12 1c1 5 7 7 7 14a7 7 0 0 1-14 0c0-3 2-4 2-7c2 1 3 2 3 4c2-3 3-6 2-11z" />
-          </svg>
-        )}
-        {Array.from({ length: capacity }, (_, index) => (
-          <i key={index} data-server={index >= capacity - count || undefined} />
+        <b>Site {name}</b>{' '}
+        {Array.from({ length: count }, (_, index) => (
+          <i key={index} className="ls-server" data-status={hasFailed ? 'down' : undefined} />
         ))}
+        <span>{hasFailed ? `${count} down` : `${count} ${count === 1 ? 'server' : 'servers'}`}</span>
       </button>
-      <b>{name}</b>
       <JoinedButtonPair>
         <Button
           aria-label={`Remove a server from ${name}`}
@@ -120,7 +115,7 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
     onPick({ ...servers, A: clamp(servers.A + right!), B: clamp(servers.B + down!) });
   };
   return (
-    <div className={styles.ways} data-waits={!isRevealed || undefined}>
+    <div className={styles.placements} data-waits={!isRevealed || undefined}>
       <span>more servers in A →</span>
       <div
         role="slider"
@@ -138,7 +133,8 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
           return (
             <i
               key={`${placement.A} ${placement.B}`}
-              data-fires={critical.length}
+              className="ls-cell"
+              data-state={!isRevealed ? 'empty' : critical.length === 0 ? 'committed' : 'wrong'}
               data-own={(placement.A === servers.A && placement.B === servers.B) || undefined}
               onPointerDown={() => onPick(placement)}
             >

@@ -45,7 +45,7 @@ export function describeSiteFailureOutcome(
     return {
       headline: 'Every site is up, and payments succeed.',
       why: `A payment commits once a majority of the ${all} servers has stored it.`,
-      next: 'Click a data center to set it on fire.',
+      next: 'Click a data center to make it fail.',
     };
   const left = all - placement[failedSite];
   const [other] = sitesWhoseLossBreaksQuorum(placement);

@@ -5,9 +5,10 @@ import {
   type SceneDiagram,
   type Scene,
 } from '../../../scenes/scene.ts';
+import { handlePositions, sceneScales } from '../../../scenes/layout.ts';
 import { useElementSize } from '../../figures/inspector/useElementSize.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
-import { SequenceDiagram, layOutScene } from './SequenceDiagram.tsx';
+import { SceneDrawing } from './SceneDrawing.tsx';
 import { TimeSliders } from './TimeSliders.tsx';
 import styles from './Scene.module.css';
 
@@ -31,12 +32,12 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
       <Choices handles={scene.handles} at={at} onMove={move} />
       <div ref={place} className={styles.picture}>
         <p className={styles.time}>time ↓</p>
-        <Row {...{ picture, width }} of="name" />
+        <Names {...{ picture, width }} />
         <div className={styles.drawing}>
-          <SequenceDiagram {...{ picture, width }} />
+          <SceneDrawing {...{ picture, width }} handles={handlePositions(scene, at)} />
           <TimeSliders {...{ picture, width, at }} handles={scene.handles} onMove={move} />
         </div>
-        <Row {...{ picture, width }} of="result" />
+        <Results {...{ picture, width }} />
       </div>
       <p className={styles.outcome} role="status">
         <b>{picture.headline}</b> {picture.sentence}
@@ -48,19 +49,34 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
 interface RowProps {
   readonly picture: SceneDiagram;
   readonly width: number;
-  readonly of: 'name' | 'result';
 }
 
-/** The actors' names above their lifelines, or their results below. */
-function Row({ picture, width, of }: RowProps) {
-  const { x } = layOutScene(picture, width);
+/** The actors, above their lifelines, in the roles that they start in. */
+function Names({ picture, width }: RowProps) {
+  const { x } = sceneScales(picture, width);
   return (
-    <div className={styles.row} data-of={of}>
+    <div className={styles.names}>
+      {picture.actors.map(({ name, role, note }) => (
+        <span key={name} className="ls-server" data-role={role} style={{ left: x(name) }}>
+          {name} {note && <small>{note}</small>}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+/** The actors' final values, below their lifelines. */
+function Results({ picture, width }: RowProps) {
+  const { x } = sceneScales(picture, width);
+  return (
+    <div className={styles.results}>
       {picture.actors.map(({ name, result, unit, is }) => (
         <span key={name} data-is={is} style={{ left: x(name) }}>
-          {of === 'name' && name}
-          {of === 'result' && result && <strong>{result}</strong>}
-          {of === 'result' && unit && <small>{unit}</small>}
+          <strong>
+            {is && <span>{is === 'good' ? '✓' : '✗'} </span>}
+            {result}
+          </strong>
+          <small>{unit}</small>
         </span>
       ))}
     </div>

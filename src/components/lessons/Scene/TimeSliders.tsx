@@ -1,6 +1,6 @@
 import type { KeyboardEvent, PointerEvent } from 'react';
 import type { SceneHandle, TimeHandle, SceneDiagram } from '../../../scenes/scene.ts';
-import { layOutScene } from './SequenceDiagram.tsx';
+import { sceneScales } from '../../../scenes/layout.ts';
 import styles from './Scene.module.css';
 
 interface TimeSlidersProps {
@@ -13,7 +13,7 @@ interface TimeSlidersProps {
 
 /** The draggable handles on the lifelines. Each is an ARIA slider, so it also moves with the arrow keys. */
 export function TimeSliders({ picture, width, handles, at, onMove }: TimeSlidersProps) {
-  const { x, y, timeAt } = layOutScene(picture, width);
+  const { x, y, timeAt } = sceneScales(picture, width);
   return Object.entries(handles).map(([name, handle]) => {
     if ('options' in handle) return null;
     const value = at[name]!;
