@@ -106,28 +106,28 @@ it.each([
     'Two candidates',
     'votes-for-every-good-log',
     'failed',
-    /invariant.* Server 2 voted twice in term 2/,
+    /invariant.* n2 voted twice in term 2/,
   ],
   [
     'raft-election',
     'Normal case',
     'asks-for-a-longer-log-than-its-own',
     'stalled',
-    /^The servers haven’t settled on a leader.* different result.* Server 2 is the leader/,
+    /^The servers haven’t settled on a leader.* different result.* n2 is the leader/,
   ],
   [
     'raft-log-replication',
     'Leader crashes',
     'appends-after-a-gap',
     'failed',
-    /commitIndex of Server 3 is 4, but its log ends at 3/,
+    /commitIndex of n3 is 4, but its log ends at 3/,
   ],
   [
     'raft-log-replication',
     'Normal case',
     'commits-only-with-entries',
     'stalled',
-    /, and Server 1 has applied it.* different result.* Server 3 have applied it/,
+    /, and n1 has applied it.* different result.* n3 have applied it/,
   ],
 ])('%s, %s: describes the bug %s', async (name, scenario, bugName, kind, text) => {
   const { text: answer } = readBuggySolutions(diagrams[name]!.solution!.exercise, repoRoot).find(

@@ -21,6 +21,7 @@ import {
 import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
+import { runScenario, type Trace } from '../../src/sim/index.ts';
 import { sampleOf } from './cached.ts';
 
 const diagrams = await importDiagrams();
@@ -78,14 +79,52 @@ function layoutProblems(frame: DiagramFrame): string[] {
   });
 }
 
-const legendProblems = ({ legend }: Diagram, { boxes, messages }: DiagramFrame): string[] =>
+const legendProblems = ({ legend = {} }: Diagram, { boxes }: DiagramFrame): string[] =>
   [
-    ...messages.map(({ kind }) => kind).filter((kind) => kind !== 'disk'),
     ...boxes.flatMap(({ timeLeft }) => (timeLeft === undefined ? [] : ['timer' as const])),
     ...boxes
-      .flatMap(({ sections }) => sections.flatMap(({ rows = [], cells = [] }) => [...rows, ...cells]))
-      .flatMap((row) => (row.isPending ? ['pending' as const] : 'index' in row ? ['settled' as const] : [])),
+      .flatMap(({ sections }) => sections.flatMap(({ cells = [] }) => cells))
+      .map(({ isPending }) => (isPending ? 'pending' : 'settled')),
   ].flatMap((key) => (legend[key] ? [] : [`the legend lacks "${key}"`]));
+
+const describeBoxes = (frame: DiagramFrame) => describeFrame(frame).slice(0, frame.boxes.length);
+
+/** The frames of a run from a time on, one for each time at which something happens. */
+function framesFrom(diagram: Diagram, of: DiagramCase, trace: Trace, time: number): DiagramFrame[] {
+  const frames = indexTrace(trace);
+  return [...new Set(trace.events.map(({ at }) => at))]
+    .filter((at) => at >= time)
+    .map((at) => buildDiagramFrame(architectureOf(diagram, of), snapshotAt(frames, at)));
+}
+
+/** What an outcome says about values, leaders and crashes, but its frame doesn't show. */
+function unsupportedClaims({ caption, frame }: DiagramStep): string[] {
+  const shown = describeBoxes(frame).join(' ');
+  const values =
+    caption.match(/€\d+|x = \d+|term \d+|version \d+|Berlin|Bonn|(?<=balance is |makes it )-?\d+/g) ?? [];
+  const leader = /(n\d|Member \d) is the leader/.exec(caption)?.[1];
+  const holdings = [...caption.matchAll(/(Replica \d) has (€\d+|x = \d+)/g)];
+  return [
+    ...values.filter((value) => !shown.includes(value)),
+    ...holdings.flatMap(([claim, name, value]) =>
+      describeBoxes(frame).some((box) => box.startsWith(name!) && box.includes(value!)) ? [] : [claim],
+    ),
+    ...(leader && !shown.includes(`${leader}: Leader`) ? [`${leader} is the leader`] : []),
+    ...(/restart/i.test(caption) && !shown.includes('Crashed') ? ['something is down'] : []),
+  ];
+}
+
+/** The steps after the actions with these IDs, which start at a step's index and follow each other. */
+function stepsAfter(diagram: Diagram, of: DiagramCase, start: number, actions: readonly string[]) {
+  return actions.reduce(
+    (steps, id, index) => {
+      const step = steps[start + index]!;
+      const action = availableFaultActions(step.frame).find((each) => each.id === id)!;
+      return buildDiagramSteps(diagram, of, faultsAfterAction(step, action));
+    },
+    buildDiagramSteps(diagram, of),
+  );
+}
 
 interface Attempt {
   readonly name: string;
@@ -158,11 +197,47 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
       );
       const frames = indexTrace(simulateDiagramCase(of, []));
       const skipped = [...new Set(frames.trace.events.map(({ at }) => at))]
-        .filter((at) => at > of.steps[0]!.at && at < of.steps.at(-1)!.at)
+        .filter((at) => at > of.steps[0]!.at && at < of.steps.findLast(({ isSummary }) => !isSummary)!.at)
         .flatMap((at) => buildDiagramFrame(architectureOf(diagram, of), snapshotAt(frames, at)).messages)
         .filter(({ id, isIdle }) => !isIdle && !shown.has(id))
         .map(({ text, from, to, sentAt }) => `${text} from ${from} to ${to} at ${sentAt} ms`);
       expect([...new Set(skipped)]).toEqual([]);
+    });
+
+    it('ends with nothing in flight, and with boxes that never change again', () => {
+      const { frame } = buildDiagramSteps(diagram, of).at(-1)!;
+      expect(frame.messages.map(messageText)).toEqual([]);
+      for (const later of framesFrom(diagram, of, simulateDiagramCase(of, []), of.steps.at(-1)!.at))
+        expect(describeBoxes(later)).toEqual(describeBoxes(frame));
+    });
+
+    it('has settled by the outcome of any fault, and shows what the outcome claims', () => {
+      const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
+      for (const { name, faults, steps } of attempts()) {
+        const last = steps.at(-1)!;
+        expect([...last.frame.messages, ...unsupportedClaims(last)], `${name}: ${last.caption}`).toEqual([]);
+        const scenario = scenarioWithFaults(of, faults);
+        const until = scenario.until + 1_000;
+        const later = snapshotAt(indexTrace(runScenario(system, { ...scenario, until }).trace), until);
+        expect(diagram.outcome(later), name).toEqual(last.outcome);
+        // A server without a majority starts elections forever.
+        const contentOf = (frame: DiagramFrame) =>
+          describeBoxes(frame).map((box) => box.replace(/Candidate, term \d+/, 'Candidate'));
+        expect(contentOf(buildDiagramFrame(architectureOf(diagram, of), later)), name).toEqual(
+          contentOf(last.frame),
+        );
+      }
+    });
+
+    it('keeps the steps that the reader has seen when a fault is added', () => {
+      const { faults, steps } = attempts().at(-1)!;
+      steps.forEach((step, index) => {
+        if (step.outcome || step.faults.length < faults.length) return;
+        const [action] = availableFaultActions(step.frame);
+        const next = buildDiagramSteps(diagram, of, faultsAfterAction(step, action!));
+        expect(next.slice(0, index + 1)).toEqual(steps.slice(0, index + 1));
+        expect(next[index + 1]!.faults).toHaveLength(faults.length + 1);
+      });
     });
 
     it('drops and delays messages only while they are in flight', () => {
@@ -178,7 +253,7 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
       expect(attempts().length).toBeGreaterThan(0);
       for (const { name, faults, steps } of attempts()) {
         expect(steps.at(-1)!.outcome?.text, name).toMatch(/\.$/);
-        expect(steps.length, name).toBeLessThan(30);
+        expect(steps.length, name).toBeLessThan(24);
         expect(steps.filter((step) => step.faults.length === faults.length).length, name).toBeGreaterThan(1);
         const captions = steps.map(({ caption }) => caption);
         expect(
@@ -248,20 +323,43 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
 
     it.runIf(of.goal)('has a goal that its solution meets, and that needs a fault', () => {
       const [start, ...actions] = of.goal!.solution;
-      let steps = buildDiagramSteps(diagram, of);
-      actions.forEach((id, index) => {
-        const step = steps[start + index]!;
-        steps = buildDiagramSteps(
-          diagram,
-          of,
-          faultsAfterAction(
-            step,
-            availableFaultActions(step.frame).find((each) => each.id === id)!,
-          ),
-        );
-      });
-      expect(steps.at(-1)!.isGoalMet).toBe(true);
+      expect(stepsAfter(diagram, of, start, actions).at(-1)!.isGoalMet).toBe(true);
       expect(buildDiagramSteps(diagram, of, [], simulateDiagramCase(of, [])).at(-1)!.isGoalMet).toBe(false);
     });
   });
+});
+
+it('explains the decisions after a fault', async () => {
+  const runs: readonly (readonly [name: string, scenario: string, step: number, ...actions: string[]])[] = [
+    ['aeron-cluster', 'Normal case', 2, 'crash m0'],
+    ['command-sourcing', 'Normal case', 7, 'crash account', 'restart account'],
+    ['cqrs', 'Normal case', 3, 'drop users>user-list'],
+    ['event-carried-state-transfer', 'Stale copy', 1, 'drop bus>shipping'],
+    ['event-notification', 'Normal case', 3, 'drop shipping>orders'],
+    ['event-sourcing', 'Normal case', 2, 'crash account', 'restart account'],
+    ['kafka-partitions', 'Duplicates', 1, 'drop c2>coordinator', 'crash c2'],
+    ['quorum-commit', 'Normal case', 2, 'crash n1'],
+    ['raft-election', 'Two candidates', 1, 'drop n3>n2'],
+    ['raft-log-replication', 'Normal case', 0, 'crash n1'],
+    ['raft-log-replication', 'Normal case', 2, 'drop n1>n3', 'crash n1'],
+    ['sequencer', 'Normal case', 3, 'drop sequencer>r2'],
+    [
+      'sequencer-failover',
+      'Without gating',
+      0,
+      'drop sequencer>standby',
+      'drop sequencer>r2',
+      'crash sequencer',
+    ],
+    ['state-machine-replication', 'Faulty replica', 0, 'drop log>r1'],
+    ['transactional-outbox', 'Normal case', 8, 'drop provider>relay'],
+  ];
+  const transcripts = runs.map(([name, scenario, start, ...actions]) => {
+    const diagram = diagrams[name]!;
+    const of = diagram.cases.find((each) => each.name === scenario)!;
+    const steps = stepsAfter(diagram, of, start, actions).slice(start + 1);
+    const heading = `${name}, ${scenario}, step ${start + 1}: ${actions.join(', ')}`;
+    return [heading, ...steps.map(({ caption }) => `- ${caption}`), ''].join('\n');
+  });
+  await expect(transcripts.join('\n')).toMatchFileSnapshot('live-diagrams.captions.txt');
 });

@@ -27,7 +27,7 @@ test('the first frame is visible without JavaScript', async ({ newSession }) => 
   await page.goto(lessonWithDiagram(raft));
   const figure = page.locator(selectorOf(raft));
   expect(await figure.locator('[data-layout]:visible text').allTextContents()).toEqual(
-    expect.arrayContaining(['Server 1', 'Leader, term 1', 'replicates']),
+    expect.arrayContaining(['n1', 'Leader, term 1', 'replicates']),
   );
   await expect(figure.getByRole('button')).toHaveCount(0);
 });
@@ -56,15 +56,67 @@ test('a prediction is graded, and a goal can be reached by keyboard', async ({ p
 
   await press('Leader crashes', 'Next', 'Next', 'Yes');
   await expect(caption).toContainText('Not quite');
-  await press('No majority rule', 'Next', 'Drop Append 3 from Server 1 to Server 2');
+  await press('No majority rule', 'Next', 'Drop Append 3 from n1 to n2');
   await expect(button(figure, 'Next')).toBeFocused();
-  await press('Drop Append 3 from Server 1 to Server 3', 'Crash Server 1');
+  await press('Drop Append 3 from n1 to n3', 'Crash n1');
   for (let step = 0; step < 50 && !(await caption.innerText()).includes('Outcome'); step++)
     await page.keyboard.press('ArrowRight');
   await expect(caption).toContainText('You reached the goal');
   await press('Reset');
   await expect(figure).toContainText('Step 1 of 3', rendered);
 });
+
+test('Play advances silently, and stops on Pause, at a prediction and at the end', async ({ page }) => {
+  const figure = await openDiagram(page, raft);
+  const caption = figure.getByRole('status');
+  await button(figure, 'Leader crashes').click();
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  const wait = async () => {
+    // Each step starts its own timer, once it has rendered.
+    for (let step = 0; step < 10; step++) await page.clock.runFor(10_000);
+  };
+
+  await button(figure, 'Play').click();
+  await expect(caption).toHaveAttribute('aria-live', 'off');
+  await button(figure, 'Pause').click();
+  await wait();
+  await expect(figure).toContainText('Step 2 of 10', rendered);
+
+  await button(figure, 'Play').click();
+  await wait();
+  await expect(caption).toContainText('Does n3 become the leader?');
+  await button(figure, 'No').click();
+  await button(figure, 'Play').click();
+  await wait();
+  await expect(figure).toContainText('Step 10 of 10', rendered);
+  await expect(caption).toHaveAttribute('aria-live', 'polite');
+  await button(figure, 'Replay').click();
+  await expect(figure).toContainText('Step 1 of 10', rendered);
+});
+
+for (const height of [844, 640])
+  test(`on a phone ${height} px high, the caption and the buttons are visible with the drawing`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 390, height });
+    const figure = await openDiagram(page, 'aeron-cluster');
+    const drawing = figure.locator('[data-layout]:visible');
+    await drawing.evaluate((element) =>
+      scrollBy({ top: element.getBoundingClientRect().top - 64, behavior: 'instant' }),
+    );
+    await expect(figure.getByRole('status')).toBeInViewport({ ratio: 1 });
+    for (const name of ['Next', 'Reset']) await expect(button(figure, name)).toBeInViewport({ ratio: 1 });
+    const [picture, next] = [(await drawing.boundingBox())!, (await button(figure, 'Next').boundingBox())!];
+    expect((next.y - picture.y) / picture.height).toBeGreaterThan(height === 844 ? 1 : 0.7);
+
+    const contents = (await button(page, 'On this page').boundingBox())!;
+    const isOnTop = await figure.evaluate(
+      (element, { x, y }) => element.contains(document.elementFromPoint(x + 10, y + 10)),
+      contents,
+    );
+    expect(isOnTop).toBe(true);
+  });
 
 /**
  * Clicks Next `count` times. Returns for each step the button's position, and the labels that overlap or overflow
@@ -108,7 +160,9 @@ for (const [name, diagram] of Object.entries(diagrams))
   test(`${name}: the labels fit in every step, and Next stays in place`, async ({ page }) => {
     const figure = await openDiagram(page, name);
     for (const width of widths) {
-      await page.setViewportSize({ width, height: 900 });
+      // Tall enough that the buttons don't stick to the bottom of the window.
+      await page.setViewportSize({ width, height: 1_400 });
+      await figure.evaluate((element) => element.scrollIntoView({ block: 'center', behavior: 'instant' }));
       for (const { name: scenario, steps } of diagram.cases) {
         await button(figure, scenario).click();
         await expect(figure).toContainText(`Step 1 of`);

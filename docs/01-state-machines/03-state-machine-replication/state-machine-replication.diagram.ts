@@ -1,15 +1,21 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type {
-  DiagramArchitecture,
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
+import {
+  routine,
+  type DiagramArchitecture,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import {
+  describeNodes,
+  entryRange,
   joinPhrases,
-  groupIntoSentences,
 } from '../../../src/figures/diagram/describe.ts';
+import {
+  describeGap,
+  replicaName,
+} from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type {
   ClientSnapshot,
   SystemSnapshot,
@@ -85,10 +91,9 @@ function systemOf(...machines: readonly Account[]): System {
   };
 }
 
-const nameOf = (id: string) => `Replica ${id.slice(1)}`;
 const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: nameOf(id),
+  name: replicaName(id),
   kind: 'service',
   wide,
   narrow,
@@ -177,11 +182,22 @@ const partsWith = (
 const running = (now: SystemSnapshot) =>
   now.frames.trace.nodes
     .filter((id) => /^r\d$/.test(id) && now.isUp(id))
-    .map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
+    .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 const responseIn = (now: SystemSnapshot) =>
   now.client<string, Answer<number>>('client').done[0]?.reply.output;
 const entriesIn = (now: SystemSnapshot) =>
   now.state<SequencerState>('log').sequencer.entries;
+
+function* decisionsOf(
+  old: Replica,
+  { applied, machine, receiver }: Replica,
+): Generator<string> {
+  if (applied.length > old.applied.length)
+    yield `appl(y|ies) ${entryRange(old.applied.length + 1, applied.length)}, next in the log’s order, and report(s) €${machine}.`;
+  yield* describeGap(old.receiver, receiver).map((text) =>
+    text.replaceAll('#', 'entry '),
+  );
+}
 
 const script = [
   'at 10ms client setup sends deposit 100 to log',
@@ -210,42 +226,37 @@ const diagram: Diagram = {
   label(
     message: string | SequencerMessage | ReplicaResult<number> | Answer<number>,
   ) {
-    if (typeof message === 'string') return { kind: 'command', text: message };
+    if (typeof message === 'string') return { text: message };
     if (!('kind' in message) || message.kind === 'result')
       return { kind: 'reply', text: `€${message.output}` };
     if (message.kind === 'entry')
-      return { kind: 'message', text: `entry ${message.entry.sequence}` };
-    return message.kind === 'ask' ? { kind: 'query', text: 'resend' } : null;
-  },
-  legend: {
-    command: 'command',
-    message: 'log entry',
-    reply: 'result',
-    query: 'catch-up request',
+      return {
+        text: `entry ${message.entry.sequence}`,
+        retryReason: `The log still has entry ${message.entry.sequence}, so it sends it again.`,
+      };
+    return message.kind === 'ask' ? { text: 'resend' } : null;
   },
 
-  changes: (before, after) => [
-    ...entriesIn(after)
-      .slice(entriesIn(before).length)
-      .map(
-        ({ sequence, command }) =>
-          `The log stores \`${command}\` as entry ${sequence}.`,
-      ),
-    ...groupIntoSentences(
-      running(after)
-        .filter(
-          ({ id, applied }) =>
-            applied.length > before.state<Replica>(id).applied.length,
-        )
-        .map(({ name, applied, machine }) => [
-          name,
-          `advance(s) to entry ${applied.length}, with €${machine}.`,
-        ]),
-    ),
-    ...(responseIn(after) === responseIn(before)
-      ? []
-      : [`The client receives €${responseIn(after)}.`]),
-  ],
+  changes(before, after) {
+    const replicas = running(after).map(({ id }) => id);
+    const [old, now] = [before, after].map(
+      (each) => each.state<VoterState<number>>('voter').decision,
+    );
+    return [
+      ...entriesIn(after)
+        .slice(entriesIn(before).length)
+        .map(
+          ({ sequence, command }) =>
+            `The log stores \`${command}\` as entry ${sequence}, so every replica will apply it in that position.`,
+        ),
+      ...describeNodes(replicas, before, after, decisionsOf, replicaName),
+      !!now &&
+        now.state !== old?.state &&
+        `A majority of the replicas has reported €${now.state}, so that’s the voter’s result.`,
+      responseIn(after) !== responseIn(before) &&
+        routine(`The client receives €${responseIn(after)}.`),
+    ];
+  },
   outcome(end) {
     const replicas = running(end);
     const values = joinPhrases(

@@ -6,9 +6,15 @@ import type {
   Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import {
+  describeNodes,
   joinPhrases,
-  groupIntoSentences,
 } from '../../../src/figures/diagram/describe.ts';
+import {
+  describeGap,
+  entryText,
+  quoteEntries,
+  replicaName,
+} from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import type { Disk, System } from '../../../src/sim/index.ts';
 import type { Answer } from '../../../src/systems/ordering/request.ts';
@@ -20,8 +26,6 @@ import {
 import type { SequencerMessage } from '../../../src/systems/ordering/sequenced/messages.ts';
 import type { ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
 import type { SequencerState } from '../../../src/systems/ordering/sequenced/sequencer.ts';
-
-const nameOf = (id: string) => `Replica ${id.slice(1)}`;
 
 const system = sequencedCounterSystem();
 
@@ -53,13 +57,11 @@ const unordered: System<Replica, never, string> = {
   readCommand: (words) => words,
 };
 
-const textOf = ({ sequence, command }: Replica['applied'][number]) =>
-  sequence === undefined ? String(command) : `#${sequence} ${command}`;
 const logOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
 
 const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: nameOf(id),
+  name: replicaName(id),
   kind: 'service',
   wide,
   narrow,
@@ -70,14 +72,14 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
         storage: 'memory',
         label: 'Received',
         rows: [
-          ...applied.map((entry) => ({ text: textOf(entry) })),
+          ...applied.map((entry) => ({ text: entryText(entry) })),
           // A learner's buffer can deliver a message early.
           ...(receiver?.waiting ?? [])
             .filter(
               ({ sequence }) =>
                 !applied.some((entry) => entry.sequence === sequence),
             )
-            .map((entry) => ({ text: textOf(entry), isPending: true })),
+            .map((entry) => ({ text: entryText(entry), isPending: true })),
         ],
       },
     ],
@@ -107,7 +109,24 @@ const clientsAndReplicas: readonly DiagramBox[] = [
 const running = (now: SystemSnapshot) =>
   replicaIds
     .filter(now.isUp)
-    .map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
+    .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
+
+function* decisionsOf(
+  old: Replica,
+  { applied, receiver }: Replica,
+): Generator<string> {
+  const fresh = applied.slice(old.applied.length);
+  const isInOrder = applied.every(
+    ({ sequence }, index) => sequence === index + 1,
+  );
+  const reason = !receiver
+    ? ' on arrival'
+    : isInOrder
+      ? ', because no earlier number is missing'
+      : ' out of order';
+  if (fresh.length > 0) yield `appl(y|ies) ${quoteEntries(fresh)}${reason}.`;
+  yield* describeGap(old.receiver, receiver);
+}
 
 const script = [
   'syncs take 10ms',
@@ -127,6 +146,7 @@ const diagram: Diagram = {
       wide: [226, 153, 150, 54],
       narrow: [1, 140, 124, 54],
       show: (state: SequencerState) => ({
+        role: 'leader',
         status: `next number: ${state.sequencer.nextSequence}`,
       }),
     },
@@ -141,11 +161,14 @@ const diagram: Diagram = {
         sections: [
           {
             storage: 'disk',
-            rows: logOn(disk).map((entry) => ({ text: textOf(entry) })),
+            rows: logOn(disk).map((entry) => ({ text: entryText(entry) })),
           },
         ],
       }),
-      write: (entry: Entry) => textOf(entry),
+      write: (entry: Entry) => ({
+        text: entryText(entry),
+        reason: `The sequencer gives \`${entry.command}\` the next number, ${entry.sequence}. It logs that before telling anyone, so that a crash can’t make it reuse the number.`,
+      }),
       read: (disk) => (logOn(disk).length > 0 ? 'read log' : null),
     },
     ...clientsAndReplicas.slice(2),
@@ -159,46 +182,22 @@ const diagram: Diagram = {
     ['sequencer', 'r3'],
   ],
   label(message: string | SequencerMessage | Answer) {
-    if (typeof message === 'string') return { kind: 'command', text: message };
+    if (typeof message === 'string') return { text: message };
     if (!('kind' in message)) return null;
     if (message.kind === 'entry')
-      return { kind: 'message', text: textOf(message.entry) };
+      return {
+        text: entryText(message.entry),
+        retryReason: `The sequencer still has #${message.entry.sequence} in its log, so it sends it again.`,
+      };
     if (message.kind !== 'ask') return null;
     return {
-      kind: 'query',
       text: `resend #${message.from}${message.to > message.from ? `–${message.to}` : ''}`,
     };
   },
-  legend: {
-    pending: 'not applied yet',
-    command: 'command',
-    message: 'broadcast',
-    query: 'resend',
-  },
+  legend: { pending: 'held back' },
 
   changes: (before, after) =>
-    groupIntoSentences(
-      running(after)
-        .filter(({ id }) => before.isUp(id))
-        .flatMap(({ id, name, applied, receiver }) => {
-          const old = before.state<Replica>(id);
-          const fresh = applied
-            .slice(old.applied.length)
-            .map((entry) => `\`${textOf(entry)}\``);
-          const hasNewGap =
-            receiver &&
-            receiver.highest >= receiver.next &&
-            receiver.highest > old.receiver!.highest;
-          return [
-            ...(fresh.length > 0 ? [`appl(y|ies) ${joinPhrases(fresh)}.`] : []),
-            ...(hasNewGap
-              ? [
-                  `find(s) a **gap** at #${receiver.next} and request(s) what is missing.`,
-                ]
-              : []),
-          ].map((change) => [name, change] as const);
-        }),
-    ),
+    describeNodes(replicaIds, before, after, decisionsOf, replicaName),
   outcome(end) {
     const all = running(end);
     const values = joinPhrases(

@@ -1,15 +1,22 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
-  BoxSection,
+import {
+  routine,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
+  type BoxSection,
 } from '../../../src/figures/diagram/diagram.ts';
 import {
+  describeNodes,
   joinPhrases,
-  groupIntoSentences,
 } from '../../../src/figures/diagram/describe.ts';
+import {
+  describeGap,
+  entryText,
+  quoteEntries,
+  replicaName,
+} from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type {
   ClientSnapshot,
   SystemSnapshot,
@@ -42,22 +49,19 @@ const [ungated, gated] = [
   failoverSystem(account, replicas, true),
 ];
 
-const nameOf = (id: string) => `Replica ${id.slice(1)}`;
-const textOf = ({ sequence, command }: Pick<Entry, 'sequence' | 'command'>) =>
-  `#${sequence} ${command}`;
 const entriesOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
 const logOn = (disk: Disk, isHeld = (_: Entry) => false): BoxSection => ({
   storage: 'disk',
   label: 'Log',
   rows: entriesOn(disk).map((entry) => ({
-    text: textOf(entry),
+    text: entryText(entry),
     isPending: isHeld(entry),
   })),
 });
 
 const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: nameOf(id),
+  name: replicaName(id),
   kind: 'service',
   wide,
   narrow,
@@ -67,7 +71,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
       {
         storage: 'memory',
         label: 'Applied',
-        rows: applied.map((each) => ({ text: textOf(each) })),
+        rows: applied.map((each) => ({ text: entryText(each) })),
       },
     ],
   }),
@@ -80,7 +84,7 @@ const isReplaced = (now: SystemSnapshot) =>
 const running = (now: SystemSnapshot) =>
   replicas
     .filter(now.isUp)
-    .map((id) => ({ ...now.state<Replica>(id), id, name: nameOf(id) }));
+    .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 /** The entries that a replica has received under a number that it had already used. */
 const discarded = ({ heard }: Replica) =>
   heard.filter(
@@ -96,6 +100,18 @@ function hasDiverged(end: SystemSnapshot): boolean {
         (other.applied[index]?.command ?? command) !== command,
     )
   );
+}
+
+function* decisionsOf(old: Replica, now: Replica): Generator<string> {
+  const dropped = discarded(now).slice(discarded(old).length);
+  if (dropped.length > 0)
+    yield `discard(s) ${quoteEntries(dropped)}, because that number is taken.`;
+  yield* describeGap(old.receiver, now.receiver);
+}
+
+function* appliedBy(old: Replica, { applied }: Replica): Generator<string> {
+  if (applied.length > old.applied.length)
+    yield `appl(y|ies) ${quoteEntries(applied.slice(old.applied.length))}.`;
 }
 
 const script = [
@@ -166,13 +182,16 @@ const diagram: Diagram = {
   label(message: string | FailoverMessage | Answer, { from, to }) {
     // The replicas respond to the client, which the diagram isn't about.
     if (typeof message === 'string')
-      return replicas.includes(to) ? null : { kind: 'command', text: message };
+      return replicas.includes(to) ? null : { text: message };
     if (!('kind' in message)) return null;
     switch (message.kind) {
       case 'entry':
-        return { kind: 'message', text: textOf(message.entry) };
+        return { text: entryText(message.entry) };
       case 'copy':
-        return { kind: 'event', text: textOf(message.entry) };
+        return {
+          text: entryText(message.entry),
+          retryReason: `The standby hasn’t acknowledged #${message.entry.sequence}, so the sequencer sends it again.`,
+        };
       case 'copied':
         return { kind: 'reply', text: `ack #${message.last}` };
       case 'ask':
@@ -181,46 +200,35 @@ const diagram: Diagram = {
         return null;
     }
   },
-  legend: {
-    pending: 'held back',
-    timer: 'time until promotion',
-    command: 'command',
-    message: 'published',
-    event: 'copy',
-    reply: 'reply',
-  },
+  legend: { pending: 'held back', timer: 'time until promotion' },
 
   changes(before, after) {
     const added = (id: string) =>
       entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
-    const quoted = (entries: readonly Pick<Entry, 'sequence' | 'command'>[]) =>
-      joinPhrases(entries.map((entry) => `\`${textOf(entry)}\``));
+    const [own, standby] = [added('sequencer'), added('standby')];
+    const [old, now] = [before, after].map((each) =>
+      each.state<SequencerState>('sequencer'),
+    );
+    const { gating, copied } = now!;
     return [
-      ...(isPromoted(after) && !isPromoted(before)
-        ? [
-            `The standby is **promoted**. Its log ends at #${entriesOn(after.disk('standby')).length}.`,
-          ]
-        : []),
-      ...(isReplaced(after) && !isReplaced(before)
-        ? ['The old sequencer learns that it was replaced, and stops.']
-        : []),
-      ...['sequencer', 'standby'].flatMap((id) =>
-        added(id).length > 0 ? [`The ${id} logs ${quoted(added(id))}.`] : [],
-      ),
-      ...groupIntoSentences(
-        running(after).flatMap((now) => {
-          const old = before.state<Replica>(now.id);
-          const [applied, dropped] = [
-            now.applied.slice(old.applied.length),
-            discarded(now).slice(discarded(old).length),
-          ];
-          return [
-            ...(applied.length > 0 ? [`appl(y|ies) ${quoted(applied)}.`] : []),
-            ...(dropped.length > 0
-              ? [`discard(s) ${quoted(dropped)}, because that number is taken.`]
-              : []),
-          ].map((change) => [now.name, change] as const);
-        }),
+      isPromoted(after) &&
+        !isPromoted(before) &&
+        `The standby hasn’t heard from the sequencer in time, so it’s **promoted**. Its log ends at #${entriesOn(after.disk('standby')).length}.`,
+      isReplaced(after) &&
+        !isReplaced(before) &&
+        'The old sequencer learns that it was replaced, so it stops.',
+      own.length > 0 &&
+        `The sequencer logs ${quoteEntries(own)}. ${gating ? 'It’s gating, so it sends the entry only to the standby.' : 'It isn’t gating, so it publishes the entry without waiting for the standby.'}`,
+      gating &&
+        copied > old!.copied &&
+        `The standby has acknowledged #${copied}, so the sequencer can publish it.`,
+      standby.length > 0 &&
+        (isPromoted(after)
+          ? `The standby continues after the end of its own log, so it publishes ${quoteEntries(standby)}.`
+          : routine(`The standby logs ${quoteEntries(standby)}.`)),
+      ...describeNodes(replicas, before, after, decisionsOf, replicaName),
+      ...describeNodes(replicas, before, after, appliedBy, replicaName).map(
+        routine,
       ),
     ];
   },
@@ -325,7 +333,7 @@ const diagram: Diagram = {
           shows: { 'standby>r1': '#3 +€5', 'standby>r2': '#3 +€5' },
         },
         {
-          at: 337,
+          at: 347,
           caption:
             'Both replicas reach €25. This **failover** worked because the standby had every published command.',
           shows: { r1: 'balance: €25', r2: 'balance: €25' },
@@ -371,6 +379,11 @@ const diagram: Diagram = {
         },
         {
           at: 187,
+          caption: 'The replicas apply #3, and the standby acknowledges it.',
+          shows: { r1: '#3 +€5', 'standby>sequencer': 'ack #3' },
+        },
+        {
+          at: 197,
           caption:
             'Nothing failed, so the replicas agree. Go back to step 1 and cause some faults.',
           shows: { r1: 'balance: €25', r2: 'balance: €25' },
@@ -445,7 +458,7 @@ const diagram: Diagram = {
           shows: { 'standby>r1': '#3 +€5' },
         },
         {
-          at: 337,
+          at: 347,
           caption:
             'Both replicas reach €25. With gating, the standby always has everything that a replica has seen.',
           shows: { r1: 'balance: €25', r2: 'balance: €25' },

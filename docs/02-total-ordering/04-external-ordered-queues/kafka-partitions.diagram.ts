@@ -1,8 +1,9 @@
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
+import {
+  routine,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
@@ -33,12 +34,14 @@ const partition = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   wide,
   narrow,
   show: ({ records }: PartitionState) => ({
-    status: `on broker ${Number(id.slice(1)) + 1}`,
+    status: `on Broker ${Number(id.slice(1)) + 1}`,
     sections: [
       {
         storage: 'disk',
-        label: 'Records by offset',
-        cells: records.map(({ command }, index) => ({ index, text: command })),
+        label: 'Records',
+        rows: records.map(({ command }, offset) => ({
+          text: `offset ${offset}: ${command}`,
+        })),
       },
     ],
   }),
@@ -83,21 +86,33 @@ const repeatedIn = (now: SystemSnapshot) =>
       all.findIndex((each) => each.value === value) < index,
   );
 
+function rebalanceCause(
+  before: SystemSnapshot,
+  after: SystemSnapshot,
+  id: string,
+): string {
+  const other = nameOf(consumers.find((each) => each !== id)!);
+  if (assignedTo(before, id).length === 0) return `${nameOf(id)} has joined it`;
+  return assignedTo(after, id).length > assignedTo(before, id).length
+    ? `${other}’s heartbeats have stopped`
+    : `${other} has joined it`;
+}
+
 // With two partitions, Kafka's hash sends the key `ben` to partition 0, and `ana` to partition 1.
 const history = [
-  'at 30ms client A sends ben+9 to p0',
-  'at 30ms client B sends ana+7 to p1',
-  'at 60ms client B sends ana−2 to p1',
+  'at 30ms client A sends Ben +€9 to p0',
+  'at 30ms client B sends Ana +€7 to p1',
+  'at 60ms client B sends Ana −€2 to p1',
 ];
 
 const diagram: Diagram = {
   title: 'Kafka partitions and a consumer group',
-  height: { wide: 330, narrow: 606 },
+  height: { wide: 346, narrow: 602 },
   groups: [
-    { name: 'Topic', wide: [178, 1, 168, 328], narrow: [1, 98, 338, 148] },
+    { name: 'Topic', wide: [172, 1, 174, 344], narrow: [1, 84, 338, 164] },
     {
       name: 'Consumer group',
-      wide: [420, 1, 140, 328],
+      wide: [420, 1, 140, 344],
       narrow: [1, 288, 338, 144],
     },
   ],
@@ -106,32 +121,32 @@ const diagram: Diagram = {
       id: 'A',
       name: 'Producer A',
       kind: 'client',
-      wide: [1, 60, 100, 44],
-      narrow: [34, 2, 104, 40],
+      wide: [1, 69, 100, 44],
+      narrow: [34, 1, 104, 36],
     },
     {
       id: 'B',
       name: 'Producer B',
       kind: 'client',
-      wide: [1, 242, 100, 44],
-      narrow: [202, 2, 104, 40],
+      wide: [1, 249, 100, 44],
+      narrow: [202, 1, 104, 36],
     },
-    partition('p0', [184, 23, 156, 118], [7, 122, 158, 118]),
-    partition('p1', [184, 205, 156, 118], [175, 122, 158, 118]),
-    consumer('c1', [426, 25, 128, 114], [7, 312, 158, 114]),
-    consumer('c2', [426, 207, 128, 114], [175, 312, 158, 114]),
+    partition('p0', [178, 23, 162, 136], [6, 106, 162, 136]),
+    partition('p1', [178, 203, 162, 136], [172, 106, 162, 136]),
+    consumer('c1', [426, 34, 128, 114], [7, 312, 158, 114]),
+    consumer('c2', [426, 214, 128, 114], [175, 312, 158, 114]),
     {
       id: 'coordinator',
       name: 'Coordinator',
       kind: 'service',
-      wide: [572, 115, 146, 116],
-      narrow: [90, 488, 160, 116],
+      wide: [568, 123, 150, 116],
+      narrow: [90, 484, 160, 116],
       show: ({ committed }: CoordinatorState) => ({
-        status: 'manages the group',
+        status: 'committed offsets',
         sections: [
           {
             storage: 'disk',
-            label: 'Committed offsets',
+            label: 'Next offset to read',
             rows: partitionsIn(committed).map((each) => ({
               text: `partition ${each}: ${committed[each]}`,
             })),
@@ -141,9 +156,11 @@ const diagram: Diagram = {
     },
   ],
   routes: [
+    { between: ['A', 'p1'], narrow: [[205, 74]] },
+    { between: ['B', 'p0'], narrow: [[135, 74]] },
     { between: ['p0', 'c1'], narrow: [[122, 270]] },
-    { between: ['c1', 'coordinator'], wide: [[660, 62]] },
-    { between: ['c2', 'coordinator'], wide: [[660, 284]] },
+    { between: ['c1', 'coordinator'], wide: [[660, 71]] },
+    { between: ['c2', 'coordinator'], wide: [[660, 291]] },
   ],
   arrows: (now) => [
     ['A', 'p0', 'appends'],
@@ -162,27 +179,27 @@ const diagram: Diagram = {
       ]),
   ],
   label(message: string | number | ConsumerGroupMessage) {
-    if (typeof message === 'string') return { kind: 'command', text: message };
+    if (typeof message === 'string') return { text: message };
     if (typeof message === 'number') return null;
     switch (message.kind) {
       case 'record':
-        return { kind: 'event', text: message.value };
+        return {
+          text: message.value,
+          retryReason: `The consumer fetches offset ${message.offset} again, so the partition resends \`${message.value}\`.`,
+        };
       case 'fetch':
-        return { kind: 'query', text: `fetch ${message.offset}`, isIdle: true };
+        return { text: `fetch ${message.offset}`, isIdle: true };
       case 'commit':
-        return { kind: 'message', text: `commit ${message.offset}` };
+        return {
+          text: `commit ${message.offset}`,
+          retryReason:
+            'The coordinator hasn’t confirmed the commit, so the consumer retries it.',
+        };
       case 'assign':
-        return { kind: 'message', text: 'assign' };
+        return { text: 'assign' };
       default:
         return null;
     }
-  },
-  legend: {
-    settled: 'record',
-    command: 'write',
-    query: 'fetch',
-    event: 'fetched record',
-    message: 'coordination',
   },
 
   changes: (before, after) => [
@@ -190,7 +207,9 @@ const diagram: Diagram = {
       recordsIn(after, id).flatMap((value, offset) =>
         offset < recordsIn(before, id).length
           ? []
-          : [`${nameOf(id)} stores \`${value}\` at offset ${offset}.`],
+          : [
+              `${nameOf(id)} appends \`${value}\` at its next free offset, ${offset}.`,
+            ],
       ),
     ),
     ...consumers
@@ -201,7 +220,7 @@ const diagram: Diagram = {
       )
       .map(
         (id) =>
-          `The group **rebalances**: ${nameOf(id)} now reads ${assignment(assignedTo(after, id))}.`,
+          `The group **rebalances**, because ${rebalanceCause(before, after, id)}. ${nameOf(id)} now reads ${assignment(assignedTo(after, id))}.`,
       ),
     ...processedIn(after)
       .slice(processedIn(before).length)
@@ -209,13 +228,16 @@ const diagram: Diagram = {
         const isRepeat = processedIn(before).some(
           (each) => each.value === value,
         );
-        return `${nameOf(by)} processes \`${value}\`${isRepeat ? ' **again**' : ''}.`;
+        return isRepeat
+          ? `${nameOf(by)} processes \`${value}\` **again**, because the offset after it was never committed.`
+          : `${nameOf(by)} processes \`${value}\`, and only then commits the next offset.`;
       }),
     ...partitionsIn(committedIn(after))
       .filter((each) => committedIn(after)[each]! > committedIn(before)[each]!)
-      .map(
-        (each) =>
+      .map((each) =>
+        routine(
           `The committed offset of partition ${each} is now ${committedIn(after)[each]}.`,
+        ),
       ),
   ],
   outcome(end) {
@@ -256,15 +278,15 @@ const diagram: Diagram = {
     {
       name: 'Normal case',
       system,
-      script: [...history, 'at 132ms client B sends ben−3 to p0'],
+      script: [...history, 'at 132ms client B sends Ben −€3 to p0'],
       steps: [
         {
           at: 131,
           caption:
-            '**Producers** append payments, such as €9 for Ben, to a topic with two **partitions**, each an ordered log. Two **consumers** share the work: each reads one partition.',
+            '**Producers** append each payment to its customer’s **partition**, an ordered log. One **consumer** processes each partition, and then commits the next offset to read.',
           shows: {
-            p0: '0 ben+9',
-            p1: ['0 ana+7', '1 ana−2'],
+            p0: 'offset 0: Ben +€9',
+            p1: ['offset 0: Ana +€7', 'offset 1: Ana −€2'],
             c1: 'partition 0',
             c2: 'partition 1',
           },
@@ -273,20 +295,20 @@ const diagram: Diagram = {
           at: 137,
           caption:
             'Ben spends €3. The record’s **key**, `ben`, selects the partition. Both producers use the same hash.',
-          shows: { 'B>p0': 'ben−3' },
+          shows: { 'B>p0': 'Ben −€3' },
         },
         {
           at: 147,
           caption:
             'Partition 0 appends the record at **offset** 1. Consumer 1 has a fetch waiting, so it gets the record.',
-          shows: { p0: '1 ben−3', 'p0>c1': 'ben−3' },
+          shows: { p0: 'offset 1: Ben −€3', 'p0>c1': 'Ben −€3' },
         },
         {
           at: 157,
           caption:
             'Consumer 1 processes the record, fetches the next one, and **commits** offset 2 to the group’s coordinator.',
           shows: {
-            c1: 'ben−3',
+            c1: 'Ben −€3',
             'c1>coordinator': 'commit 2',
             'c1>p0': 'fetch 2',
           },
@@ -295,7 +317,10 @@ const diagram: Diagram = {
           at: 167,
           caption:
             'The **committed offset** says which record the group reads next. Reading removed nothing from the partition.',
-          shows: { coordinator: 'partition 0: 2', p0: ['0 ben+9', '1 ben−3'] },
+          shows: {
+            coordinator: 'partition 0: 2',
+            p0: ['offset 0: Ben +€9', 'offset 1: Ben −€3'],
+          },
         },
       ],
     },
@@ -305,14 +330,14 @@ const diagram: Diagram = {
       script: [
         ...history,
         'at 125ms crash c2',
-        'at 132ms client B sends ana+4 to p1',
+        'at 132ms client B sends Ana +€4 to p1',
       ],
       steps: [
         {
           at: 160,
           caption:
             'Consumer 2 has crashed, and nobody reads the new record in partition 1. Consumer 1 will take over.',
-          shows: { c2: 'Crashed', p1: '2 ana+4' },
+          shows: { c2: 'Crashed', p1: 'offset 2: Ana +€4' },
           predict: {
             question: 'Where in partition 1 does Consumer 1 start?',
             options: ['At offset 0', 'At offset 2', 'After the last record'],
@@ -333,43 +358,44 @@ const diagram: Diagram = {
         {
           at: 335,
           caption: 'It receives the record that Consumer 2 missed.',
-          shows: { 'p1>c1': 'ana+4' },
+          shows: { 'p1>c1': 'Ana +€4' },
         },
         {
           at: 345,
           caption: 'It processes the record and commits.',
-          shows: { c1: 'ana+4', 'c1>coordinator': 'commit 3' },
+          shows: { c1: 'Ana +€4', 'c1>coordinator': 'commit 3' },
         },
         {
           at: 355,
           caption:
             'No record was skipped or repeated, because Consumer 2 had committed everything that it processed.',
-          shows: { coordinator: 'partition 1: 3', c1: 'not ana−2' },
+          shows: { coordinator: 'partition 1: 3', c1: 'not Ana −€2' },
         },
       ],
     },
     {
       name: 'Duplicates',
       system,
-      script: [...history, 'at 132ms client B sends ana+4 to p1'],
+      script: [...history, 'at 132ms client B sends Ana +€4 to p1'],
       goal: {
         text: 'Make the group process Ana’s €4 twice.',
         hint: 'In step 2, drop `commit 3`, and then crash Consumer 2.',
-        isMet: (end) => repeatedIn(end).some(({ value }) => value === 'ana+4'),
+        isMet: (end) =>
+          repeatedIn(end).some(({ value }) => value === 'Ana +€4'),
         solution: [1, 'drop c2>coordinator', 'crash c2'],
       },
       steps: [
         {
           at: 147,
           caption: 'Consumer 2 receives a payment of €4 to Ana.',
-          shows: { 'p1>c2': 'ana+4' },
+          shows: { 'p1>c2': 'Ana +€4' },
         },
         {
           at: 157,
           caption:
             'It has processed the payment, but the committed offset is still 2.',
           shows: {
-            c2: 'ana+4',
+            c2: 'Ana +€4',
             'c2>coordinator': 'commit 3',
             coordinator: 'partition 1: 2',
           },

@@ -1,12 +1,14 @@
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
+import {
+  routine,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import {
+  describeNodes,
+  entryRange,
   joinPhrases,
-  groupIntoSentences,
 } from '../../../src/figures/diagram/describe.ts';
 import type {
   ClientSnapshot,
@@ -62,10 +64,6 @@ const system: System<
   readCommand: (words) => words,
 };
 
-const nameOf = (id: string) => `Replica ${id.slice(1)}`;
-const entries = (first: number, last: number) =>
-  first === last ? `entry ${last}` : `entries ${first}–${last}`;
-
 function statusOf({ role, log, self }: Replica): string {
   if (role.kind !== 'leader')
     return role.kind === 'follower' ? 'Follower' : 'Taking over';
@@ -77,7 +75,7 @@ function statusOf({ role, log, self }: Replica): string {
 
 const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: nameOf(id),
+  name: id,
   kind: 'service',
   wide,
   narrow,
@@ -108,20 +106,32 @@ const leaderOf = (now: SystemSnapshot) =>
 const isConfirmed = (now: SystemSnapshot) =>
   now.client('client').done.length > 0;
 
-function* changesOf(
+function* decisionsOf(
+  old: Replica,
+  { role, term, log, commit }: Replica,
+): Generator<string> {
+  const isLeader = role.kind === 'leader';
+  if (role.kind === 'candidate' && old.role.kind !== 'candidate')
+    yield 'hasn’t heard from a leader in time. To take over, it first asks the others for their logs.';
+  if (role.kind === 'follower' && role.leader === null && term > old.term)
+    yield 'send(s) (their|its) log to the replica that is taking over, and stop(s) accepting entries from earlier leaders.';
+  if (isLeader && old.role.kind !== 'leader')
+    yield 'has read the logs of a majority, so it has every committed entry and becomes the **leader**.';
+  else if (isLeader && log.length > old.log.length)
+    yield `stores the command as entry ${log.length}. One copy isn’t a majority, so it replicates the entry before it responds.`;
+  if (isLeader && commit > old.commit)
+    yield `**commits** the log up to entry ${commit}, because a majority has stored it.`;
+}
+
+function* copiesOf(
   old: Replica,
   { role, log, commit }: Replica,
 ): Generator<string> {
-  if (role.kind === 'candidate' && old.role.kind !== 'candidate')
-    yield 'time(s) out and ask(s) the others for their logs.';
-  if (role.kind === 'leader' && old.role.kind !== 'leader')
-    yield 'read(s) the logs of a majority and become(s) the **leader**.';
+  if (role.kind === 'leader') return;
   if (log.length > old.log.length)
-    yield `store(s) ${entries(old.log.length + 1, log.length)}.`;
+    yield `store(s) ${entryRange(old.log.length + 1, log.length)}.`;
   if (commit > old.commit)
-    yield role.kind === 'leader'
-      ? `**commit(s)** ${entries(old.commit + 1, commit)}, which a majority has stored.`
-      : `appl(y|ies) ${entries(old.commit + 1, commit)}.`;
+    yield `appl(y|ies) ${entryRange(old.commit + 1, commit)}, which the leader has committed.`;
 }
 
 const script = [
@@ -170,8 +180,11 @@ const diagram: Diagram = {
       ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
     ];
   },
-  label(message: string | QuorumMessage | Answer | RedirectReply) {
-    if (typeof message === 'string') return { kind: 'command', text: message };
+  label(
+    message: string | QuorumMessage | Answer | RedirectReply,
+    { from, to },
+  ) {
+    if (typeof message === 'string') return { text: message };
     if (!('kind' in message))
       return {
         kind: 'reply',
@@ -182,41 +195,28 @@ const diagram: Diagram = {
         const { start, commit } = message;
         const count = message.entries.length;
         return count === 0
-          ? { kind: 'message', text: `commit ${commit}`, isIdle: true }
+          ? { text: `commit ${commit}`, isIdle: true }
           : {
-              kind: 'message',
               text: `store ${count > 1 ? `${start + 1}–` : ''}${start + count}`,
+              retryReason: `${from} has no acknowledgment from ${to}, so it resends ${entryRange(start + 1, start + count)}.`,
             };
       }
       case 'stored':
         return { kind: 'reply', text: `ack ${message.position}`, isIdle: true };
       case 'prepare':
-        return { kind: 'message', text: 'your log?' };
+        return { text: 'your log?' };
       case 'promise':
         return { kind: 'reply', text: 'my log' };
     }
   },
-  legend: {
-    settled: 'committed',
-    pending: 'not known to be committed',
-    command: 'command',
-    message: 'request',
-    reply: 'reply',
-  },
+  legend: { settled: 'committed', pending: 'not known to be committed' },
 
   changes: (before, after) => [
-    ...groupIntoSentences(
-      running(after)
-        .filter(({ self }) => before.isUp(self))
-        .flatMap((now) =>
-          [...changesOf(before.state(now.self), now)].map(
-            (change) => [nameOf(now.self), change] as const,
-          ),
-        ),
-    ),
-    ...(isConfirmed(after) && !isConfirmed(before)
-      ? ['The client receives `OK`.']
-      : []),
+    ...describeNodes(replicas, before, after, decisionsOf),
+    ...describeNodes(replicas, before, after, copiesOf).map(routine),
+    isConfirmed(after) &&
+      !isConfirmed(before) &&
+      routine('The client receives `OK`.'),
   ],
   outcome(end) {
     const leader = leaderOf(end);
@@ -236,7 +236,7 @@ const diagram: Diagram = {
     return holders.includes(leader)
       ? {
           kind: 'ok',
-          text: `The withdrawal is committed and confirmed. ${joinPhrases(holders.map(({ self }) => nameOf(self)))} have it, and ${nameOf(leader.self)} is the leader.`,
+          text: `The withdrawal is committed and confirmed. ${joinPhrases(holders.map(({ self }) => self))} have it, and ${leader.self} is the leader.`,
         }
       : {
           kind: 'failed',
@@ -278,13 +278,13 @@ const diagram: Diagram = {
         {
           at: 147,
           caption:
-            'Replica 2 stores the entry and acknowledges it. The message to Replica 3 is slow.',
+            'n2 stores the entry and acknowledges it. The message to n3 is slow.',
           shows: { 'n2>n1': 'ack 2', 'n1>n3': 'store 2' },
         },
         {
           at: 157,
           caption:
-            'Two of three replicas have entry 2, so it’s **committed**. The leader applies it and responds, without waiting for Replica 3.',
+            'Two of three replicas have entry 2, so it’s **committed**. The leader applies it and responds, without waiting for n3.',
           shows: {
             n1: ['Leader, 2 of 3 copies', '2 −€80', '€20'],
             'n1>client': 'OK',
@@ -294,7 +294,7 @@ const diagram: Diagram = {
         {
           at: 177,
           caption:
-            'The client already has its response when Replica 3 stores the entry.',
+            'The client already has its response when n3 stores the entry.',
           shows: { client: 'confirmed', 'n3>n1': 'ack 2' },
         },
         {
@@ -305,7 +305,8 @@ const diagram: Diagram = {
         },
         {
           at: 221,
-          caption: 'They apply it too, and all three replicas have €20.',
+          caption:
+            'The followers apply entry 2 last, after the leader has told them that it’s committed. All three replicas have €20.',
           shows: { n1: '€20', n2: '€20', n3: '€20' },
         },
       ],
@@ -343,7 +344,7 @@ const diagram: Diagram = {
         },
         {
           at: 305,
-          caption: 'Replica 2 restarts, and the next retry reaches it.',
+          caption: 'n2 restarts, and the next retry reaches it.',
           shows: { n2: 'Follower', 'n1>n2': 'store 2' },
         },
         {
@@ -354,12 +355,15 @@ const diagram: Diagram = {
         {
           at: 325,
           caption:
-            'The leader commits and responds. Three replicas keep working with one down, but not with two.',
-          shows: {
-            n1: ['Leader, 2 of 3 copies', '€20'],
-            'n1>client': 'OK',
-            n3: 'Crashed',
-          },
+            'Two copies are a majority, so the leader commits and responds.',
+          shows: { n1: ['Leader, 2 of 3 copies', '€20'], 'n1>client': 'OK' },
+        },
+        {
+          at: 421,
+          isSummary: true,
+          caption:
+            'The withdrawal had to wait until n2 was back. Three replicas keep working with one down, but not with two.',
+          shows: { client: 'confirmed', n1: '€20', n2: '€20', n3: 'Crashed' },
         },
       ],
     },
@@ -375,13 +379,13 @@ const diagram: Diagram = {
         {
           at: 157,
           caption:
-            'Entry 2 never reached Replica 3. The leader commits it with two copies and responds.',
+            'Entry 2 never reached n3. The leader commits it with two copies and responds.',
           shows: { 'n1>client': 'OK', n3: 'not 2 −€80 (pending)' },
         },
         {
           at: 346,
           caption:
-            'The leader crashes. Replica 3, which missed the withdrawal, times out first and starts to take over.',
+            'The leader crashes. n3, which missed the withdrawal, times out first and starts to take over.',
           shows: { n1: 'Crashed', n3: ['Taking over', 'not 2 −€80 (pending)'] },
           predict: {
             question: 'Does the confirmed withdrawal survive?',
@@ -398,7 +402,7 @@ const diagram: Diagram = {
         {
           at: 366,
           caption:
-            'Replica 3 continues from the most up-to-date log, and replicates it.',
+            'n3 continues from the most up-to-date log, and replicates it.',
           shows: {
             n3: ['Leader, 1 of 3 copies', '2 −€80 (pending)'],
             'n3>n2': 'store 1–2',
@@ -406,14 +410,25 @@ const diagram: Diagram = {
         },
         {
           at: 376,
-          caption: 'Replica 2 acknowledges the new leader’s log.',
+          caption: 'n2 acknowledges the new leader’s log.',
           shows: { 'n2>n3': 'ack 2' },
         },
         {
           at: 386,
           caption:
-            'The new leader applies the withdrawal and confirms it again. A committed entry outlives the leader that committed it.',
-          shows: { n3: ['2 −€80', '€20'] },
+            'The new leader applies the withdrawal and confirms it again.',
+          shows: { n3: ['2 −€80', '€20'], 'n3>client': 'OK' },
+        },
+        {
+          at: 482,
+          isSummary: true,
+          caption:
+            'Both running replicas have €20. The withdrawal outlived its leader, because n3 copied it from n2 before taking over.',
+          shows: {
+            n1: 'Crashed',
+            n2: ['2 −€80', '€20'],
+            n3: ['2 −€80', '€20'],
+          },
         },
       ],
     },

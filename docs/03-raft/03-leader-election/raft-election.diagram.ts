@@ -8,10 +8,9 @@ import type {
 import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
 import {
   highestTermLeader,
-  describeRaftChanges,
+  describeElections,
   raftMessageLabel,
   runningServers,
-  serverDisplayName,
   serverBoxContent,
 } from '../../../src/figures/diagram/raft-diagram-parts.ts';
 import { readRaftState } from '../../../src/figures/raft-state.ts';
@@ -39,7 +38,7 @@ function showVotes(state: unknown): BoxContent {
       {
         storage: 'disk',
         label: 'Voted for',
-        value: votedFor === null ? 'nobody' : serverDisplayName(votedFor),
+        value: votedFor ?? 'nobody',
       },
     ],
   };
@@ -47,7 +46,7 @@ function showVotes(state: unknown): BoxContent {
 
 const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: serverDisplayName(id),
+  name: id,
   kind: 'service',
   wide,
   narrow,
@@ -80,24 +79,17 @@ const diagram: Diagram = {
       .filter((id) => id !== leader)
       .map((id): DiagramArrow => [leader, id, 'heartbeats']);
   },
-  label(message: Parameters<typeof raftMessageLabel>[0]) {
+  label(message: Parameters<typeof raftMessageLabel>[0], link) {
     // The logs aren't shown, so a new leader's no-op entry counts as a heartbeat.
     const kind = typeof message === 'string' ? undefined : message.kind;
-    if (kind === 'AppendEntries')
-      return { kind: 'event', text: 'heartbeat', isIdle: true };
-    return kind === 'AppendEntriesReply' ? null : raftMessageLabel(message);
+    if (kind === 'AppendEntries') return { text: 'heartbeat', isIdle: true };
+    return kind === 'AppendEntriesReply'
+      ? null
+      : raftMessageLabel(message, link);
   },
-  legend: {
-    timer: 'election timer',
-    event: 'heartbeat',
-    message: 'vote request',
-    reply: 'reply',
-  },
+  legend: { timer: 'election timer' },
 
-  changes: (before, after) =>
-    describeRaftChanges(before, after).filter(
-      (sentence) => !/\bentr(y|ies)\b/.test(sentence),
-    ),
+  changes: describeElections,
   outcome(end) {
     const running = runningServers(end);
     const leader = highestTermLeader(end);
@@ -113,10 +105,10 @@ const diagram: Diagram = {
       };
     const followers = running
       .filter(({ id }) => id !== leader.id)
-      .map(({ id }) => serverDisplayName(id));
+      .map(({ id }) => id);
     return {
       kind: 'ok',
-      text: `${serverDisplayName(leader.id)} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
+      text: `${leader.id} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
     };
   },
 
@@ -133,7 +125,7 @@ const diagram: Diagram = {
             'Three servers have elected one **leader**. Its heartbeats reset each **follower**’s **election timer**. If a timer runs out, that follower starts an election.',
           shows: {
             n1: 'Leader, term 1',
-            n2: ['Follower, term 1', 'Server 1'],
+            n2: ['Follower, term 1', 'n1'],
             n3: 'Follower, term 1',
           },
         },
@@ -146,7 +138,7 @@ const diagram: Diagram = {
         {
           at: 440,
           caption:
-            'The leader crashes. Without heartbeats, both timers run down, and Server 2’s is shorter.',
+            'The leader crashes. Without heartbeats, both timers run down, and n2’s is shorter.',
           shows: {
             n1: 'Crashed',
             n2: 'Follower, term 1',
@@ -156,23 +148,33 @@ const diagram: Diagram = {
         {
           at: 500,
           caption:
-            'Server 2 becomes a **candidate**. It starts **term** 2, votes for itself and asks the others for their votes.',
+            'n2 becomes a **candidate**. It starts **term** 2, votes for itself and asks the others for their votes.',
           shows: {
-            n2: ['Candidate, term 2', '1 of 3', 'Server 2'],
+            n2: ['Candidate, term 2', '1 of 3', 'n2'],
             'n2>n3': 'RequestVote',
           },
         },
         {
           at: 510,
           caption:
-            'Server 3 moves to term 2. It hasn’t voted in that term, so it writes its vote to disk and grants it.',
-          shows: { n3: ['Follower, term 2', 'Server 2'], 'n3>n2': 'vote: yes' },
+            'n3 moves to term 2. It hasn’t voted in that term, so it writes its vote to disk and grants it.',
+          shows: { n3: ['Follower, term 2', 'n2'], 'n3>n2': 'vote: yes' },
         },
         {
           at: 520,
           caption:
-            'Two of three votes are a **majority**. Server 2 is the leader of term 2, and announces that with a heartbeat.',
+            'Two of three votes are a **majority**. n2 is the leader of term 2, and announces that with a heartbeat.',
           shows: { n2: 'Leader, term 2', 'n2>n3': 'heartbeat' },
+        },
+        {
+          at: 530,
+          caption:
+            'n2 replaced the crashed leader because its timer ran out first. Now its heartbeats keep n3 from starting an election.',
+          shows: {
+            n1: 'Crashed',
+            n2: 'Leader, term 2',
+            n3: ['Follower, term 2', 'n2'],
+          },
         },
       ],
     },
@@ -184,48 +186,48 @@ const diagram: Diagram = {
         {
           at: 500,
           caption:
-            'The leader has crashed, and Server 2 asks for votes. This time, its request to Server 3 is slow.',
+            'The leader has crashed, and n2 asks for votes. This time, its request to n3 is slow.',
           shows: { n2: 'Candidate, term 2', 'n2>n3': 'RequestVote' },
         },
         {
           at: 563,
           caption:
-            'Server 3 times out before the request arrives. Now term 2 has two candidates.',
+            'n3 times out before the request arrives. Now term 2 has two candidates.',
           shows: { n2: 'Candidate, term 2', n3: 'Candidate, term 2' },
           predict: {
             question: 'Who wins term 2?',
-            options: ['Server 2', 'Server 3', 'Both', 'Neither'],
+            options: ['n2', 'n3', 'Both', 'Neither'],
             answer: 3,
           },
         },
         {
           at: 573,
           caption:
-            'Neither. A server has one vote per term, and Server 2 has voted for itself.',
-          shows: { n2: 'Server 2', 'n2>n3': 'vote: no' },
+            'Neither. A server has one vote per term, and n2 has voted for itself.',
+          shows: { n2: 'n2', 'n2>n3': 'vote: no' },
         },
         {
           at: 590,
           caption:
-            'So has Server 3. This is a **split vote**: term 2 ends without a leader.',
+            'So has n3. This is a **split vote**: term 2 ends without a leader.',
           shows: { n2: '1 of 3', n3: '1 of 3', 'n3>n2': 'vote: no' },
         },
         {
           at: 846,
           caption:
-            'Both candidates picked a new random timeout. Server 3’s expires first, and it starts term 3.',
+            'Both candidates picked a new random timeout. n3’s expires first, and it starts term 3.',
           shows: { n3: 'Candidate, term 3', n2: 'Candidate, term 2' },
         },
         {
           at: 856,
           caption:
-            'Server 2 sees the higher term and becomes a follower. In the new term, it can vote again.',
-          shows: { n2: ['Follower, term 3', 'Server 3'], 'n2>n3': 'vote: yes' },
+            'n2 sees the higher term and becomes a follower. In the new term, it can vote again.',
+          shows: { n2: ['Follower, term 3', 'n3'], 'n2>n3': 'vote: yes' },
         },
         {
-          at: 866,
+          at: 876,
           caption:
-            'Server 3 wins. The split vote cost one more timeout, but no term had two leaders.',
+            'n3 wins term 3 with n2’s vote. The split vote cost one more timeout, but no term had two leaders.',
           shows: { n3: 'Leader, term 3' },
         },
       ],
@@ -238,14 +240,14 @@ const diagram: Diagram = {
         {
           at: 563,
           caption:
-            'Servers 1 and 2 have crashed. Server 3 has the vote of every running server: its own.',
+            'n1 and n2 have crashed. n3 has the vote of every running server: its own.',
           shows: {
             n1: 'Crashed',
             n2: 'Crashed',
             n3: ['Candidate, term 2', '1 of 3'],
           },
           predict: {
-            question: 'Does Server 3 win term 2?',
+            question: 'Does n3 win term 2?',
             options: ['Yes', 'No'],
             answer: 1,
           },
@@ -259,18 +261,18 @@ const diagram: Diagram = {
         {
           at: 846,
           caption:
-            'Server 2 restarts as a follower. Server 3 times out and tries again in term 3.',
+            'n2 restarts as a follower. n3 times out and tries again in term 3.',
           shows: { n2: 'Follower, term 1', n3: 'Candidate, term 3' },
         },
         {
           at: 856,
-          caption: 'Server 2 grants its vote.',
+          caption: 'n2 grants its vote.',
           shows: { 'n2>n3': 'vote: yes' },
         },
         {
-          at: 866,
+          at: 876,
           caption:
-            'Server 3 wins. Three servers can elect a leader with one of them down, but not with two.',
+            'n3 wins with n2’s vote. Three servers can elect a leader with one of them down, but not with two.',
           shows: { n3: 'Leader, term 3', n1: 'Crashed' },
         },
       ],

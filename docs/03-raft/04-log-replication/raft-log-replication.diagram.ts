@@ -1,16 +1,17 @@
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
+import {
+  routine,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
 import {
   highestTermLeader,
-  describeRaftChanges,
+  describeElections,
+  describeReplication,
   raftMessageLabel,
   runningServers,
-  serverDisplayName,
   serverBoxContent,
 } from '../../../src/figures/diagram/raft-diagram-parts.ts';
 import type {
@@ -25,7 +26,7 @@ import type { KeyValues } from '../../../src/systems/raft/key-value.ts';
 const servers = ['n1', 'n2', 'n3'];
 const server = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
-  name: serverDisplayName(id),
+  name: id,
   kind: 'service',
   wide,
   narrow,
@@ -121,16 +122,14 @@ const diagram: Diagram = {
     settled: 'committed',
     pending: 'not known to be committed',
     timer: 'election timer',
-    command: 'command',
-    message: 'RPC',
-    reply: 'reply',
   },
 
   changes: (before, after) => [
-    ...describeRaftChanges(before, after),
-    ...(isAcknowledged(after) && !isAcknowledged(before)
-      ? ['The client receives `OK`.']
-      : []),
+    ...describeElections(before, after),
+    ...describeReplication(before, after),
+    isAcknowledged(after) &&
+      !isAcknowledged(before) &&
+      routine('The client receives `OK`.'),
   ],
   outcome(end) {
     const running = runningServers(end);
@@ -138,7 +137,7 @@ const diagram: Diagram = {
     if (isWriteLost(end))
       return {
         kind: 'failed',
-        text: `The client was told that \`x=1\` succeeded, but the new leader, ${serverDisplayName(leader!.id)}, doesn’t have it. An acknowledged write is **lost**.`,
+        text: `The client was told that \`x=1\` succeeded, but the new leader, ${leader!.id}, doesn’t have it. An acknowledged write is **lost**.`,
       };
     if (running.length < 2)
       return {
@@ -155,12 +154,10 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: 'The servers haven’t settled on a leader yet, so writes have to wait.',
       };
-    const applied = running
-      .filter(hasWrite)
-      .map(({ id }) => serverDisplayName(id));
+    const applied = running.filter(hasWrite).map(({ id }) => id);
     return {
       kind: 'ok',
-      text: `${serverDisplayName(leader.id)} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      text: `${leader.id} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
     };
   },
 
@@ -174,7 +171,7 @@ const diagram: Diagram = {
         {
           at: 150,
           caption:
-            'One **leader** accepts commands and copies its log to the **followers**. So far, each log has the leader’s empty first entry (no-op) and the command `x=0`.',
+            'One **leader** copies its log of commands to the **followers**. An entry is **committed** once a majority has it. So far, that’s the leader’s empty first entry (no-op) and `x=0`.',
           shows: {
             n1: ['Leader, term 1', '2 x=0'],
             n2: ['Follower, term 1', '2 x=0'],
@@ -247,7 +244,7 @@ const diagram: Diagram = {
         {
           at: 195,
           caption:
-            'This time, the message with entry 3 never reached Server 3. Two of three servers are a majority, so the leader commits `x=1` anyway.',
+            'This time, the message with entry 3 never reached n3. Two of three servers are a majority, so the leader commits `x=1` anyway.',
           shows: {
             n1: '3 x=1',
             n2: '3 x=1 (pending)',
@@ -260,17 +257,17 @@ const diagram: Diagram = {
           caption:
             'The leader crashes. Without its heartbeats, the followers’ **election timers** run down.',
           shows: {
-            n1: ['Crashed', 'lost'],
+            n1: ['Crashed', 'erased'],
             c1: 'x=1 confirmed',
             n2: 'Follower, term 1',
           },
         },
         {
           at: 423,
-          caption: 'Server 3 times out first and asks for votes.',
+          caption: 'n3 times out first and asks for votes.',
           shows: { n3: 'Candidate, term 2', 'n3>n2': 'RequestVote' },
           predict: {
-            question: 'Does Server 3 become the leader?',
+            question: 'Does n3 become the leader?',
             options: ['Yes', 'No'],
             answer: 1,
           },
@@ -278,23 +275,23 @@ const diagram: Diagram = {
         {
           at: 433,
           caption:
-            'Server 2 rejects the vote request, because its own log is more up to date. This rule protects committed entries.',
+            'n2 rejects the vote request, because its own log is more up to date. This rule protects committed entries.',
           shows: { 'n2>n3': 'vote: no' },
         },
         {
           at: 484,
-          caption: 'Server 2 times out and starts its own election.',
+          caption: 'n2 times out and starts its own election.',
           shows: { n2: 'Candidate, term 3', 'n2>n3': 'RequestVote' },
         },
         {
           at: 494,
-          caption: 'Server 3 votes for it.',
+          caption: 'n3 votes for it.',
           shows: { 'n3>n2': 'vote: yes' },
         },
         {
           at: 504,
           caption:
-            'Server 2 is the new leader. It appends a no-op for its term and replicates it.',
+            'n2 is the new leader. It appends a no-op for its term and replicates it.',
           shows: {
             n2: ['Leader, term 3', '4 no-op (pending)'],
             'n2>n3': 'Append 4',
@@ -303,7 +300,7 @@ const diagram: Diagram = {
         {
           at: 514,
           caption:
-            'Server 3 rejects entry 4, because it doesn’t have the entry before it. This is the **consistency check**.',
+            'n3 rejects entry 4, because it doesn’t have the entry before it. This is the **consistency check**.',
           shows: { 'n3>n2': 'rejected', n3: 'not 4 no-op (pending)' },
         },
         {
@@ -314,7 +311,7 @@ const diagram: Diagram = {
         {
           at: 620,
           caption:
-            'Server 3 has caught up, and both servers have applied `x=1`. The confirmed write survived the crash.',
+            'n3 has caught up, and both servers have applied `x=1`. The confirmed write survived the crash, because only a server that had it could win the election.',
           shows: { n2: ['3 x=1', 'x=1'], n3: ['3 x=1', 'x=1'] },
         },
       ],
@@ -347,10 +344,10 @@ const diagram: Diagram = {
           },
         },
         {
-          at: 185,
+          at: 246,
           caption:
             'Nothing failed, so the followers got the entry and the bug stayed hidden. Go back and cause some faults.',
-          shows: { n2: '3 x=1 (pending)', n3: '3 x=1 (pending)' },
+          shows: { n2: '3 x=1', n3: '3 x=1' },
         },
       ],
     },

@@ -1,14 +1,15 @@
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  DiagramLayout,
-  DiagramPoint,
-  Rect,
+import {
+  routine,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type DiagramLayout,
+  type DiagramPoint,
+  type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import {
+  describeNodes,
   joinPhrases,
-  groupIntoSentences,
 } from '../../../src/figures/diagram/describe.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
@@ -38,8 +39,8 @@ const bestBidOf = ({ service }: AeronMemberState) =>
 
 /** The top left corner of each member. On a phone, member 0 is upside down, so that the consensus modules face each other. */
 const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
-  { wide: [276, 112], narrow: [171, 1] },
-  { wide: [1, 112], narrow: [1, 348] },
+  { wide: [1, 112], narrow: [171, 1] },
+  { wide: [276, 112], narrow: [1, 348] },
   { wide: [551, 112], narrow: [171, 348] },
 ];
 const members = corners.map((_, id) => `m${id}`);
@@ -65,7 +66,8 @@ function place(
 const partsOf = (id: number): readonly DiagramBox[] => [
   {
     id: `m${id}`,
-    name: `Consensus ${id}`,
+    name: `Member ${id}`,
+    heading: 'Consensus',
     kind: 'service',
     ...place(id, [5, 24, 158, 50], 200),
     show: (state: AeronMemberState) => ({
@@ -79,7 +81,8 @@ const partsOf = (id: number): readonly DiagramBox[] => [
   {
     id: `archive${id}`,
     of: `m${id}`,
-    name: `Archive ${id}`,
+    name: `Member ${id}’s archive`,
+    heading: 'Archive',
     kind: 'store',
     ...place(id, [4, 154, 77, 96], 24),
     show: (state: AeronMemberState) => ({
@@ -92,10 +95,12 @@ const partsOf = (id: number): readonly DiagramBox[] => [
   {
     id: `service${id}`,
     of: `m${id}`,
-    name: `Service ${id}`,
+    name: `Member ${id}’s service`,
+    heading: 'Service',
     kind: 'part',
     ...place(id, [84, 154, 80, 96], 24),
     show: (state: AeronMemberState) => ({
+      status: 'your code',
       sections: [
         { storage: 'memory', label: 'Best bid', value: `€${bestBidOf(state)}` },
       ],
@@ -110,9 +115,10 @@ const leaderOf = (now: SystemSnapshot) =>
   running(now)
     .filter(isLeading)
     .sort((a, b) => b.leadershipTermId - a.leadershipTermId)[0];
-const nameOf = ({ memberId }: AeronMemberState) => `Member ${memberId}`;
+const memberName = (id: string) => `Member ${id.slice(1)}`;
+const nameOf = ({ memberId }: AeronMemberState) => memberName(`m${memberId}`);
 
-function* changesOf(
+function* decisionsOf(
   old: AeronMemberState,
   now: AeronMemberState,
 ): Generator<string> {
@@ -120,16 +126,30 @@ function* changesOf(
     ({ electionState }) => electionState === 'CLOSED',
   );
   if (was && !is && now.electionState === 'CANVASS' && old.role !== 'candidate')
-    yield 'enter(s) an **election**.';
-  if (!was && is)
-    yield now.role === 'leader'
-      ? 'become(s) the **leader**.'
-      : `now follow(s) Member ${now.leaderMemberId}.`;
-  const recorded = bidsIn(now).slice(bidsIn(old).length);
-  if (recorded.length > 0)
-    yield `record(s) \`${recorded.at(-1)}\`${bidsIn(old).includes(recorded.at(-1)!) ? ' again, because the client retried' : ''}.`;
+    yield old.role === 'leader'
+      ? 'can no longer count on a majority, so it steps down and enters an **election**.'
+      : '(have|has) lost contact with the leader, so (they|it) enter(s) an **election**.';
+  if (now.role === 'leader' && old.role !== 'leader')
+    yield 'has won the votes of a majority, so it becomes the **leader**.';
+  if (!isLeading(now)) return;
+  const bid = bidsIn(now).slice(bidsIn(old).length).at(-1);
+  if (bid)
+    yield `is the leader, so it appends \`${bid}\` to the log${bidsIn(old).includes(bid) ? ' again: the client has retried' : ''}.`;
   if (bestBidOf(now) > bestBidOf(old))
-    yield `appl(y|ies) the committed log: the best bid is €${bestBidOf(now)}.`;
+    yield `applies the bid of €${bestBidOf(now)}, because a majority has recorded it.`;
+}
+
+function* copiesOf(
+  old: AeronMemberState,
+  now: AeronMemberState,
+): Generator<string> {
+  if (isLeading(now)) return;
+  if (old.electionState !== 'CLOSED' && now.electionState === 'CLOSED')
+    yield `now follow(s) Member ${now.leaderMemberId}.`;
+  if (bidsIn(now).length > bidsIn(old).length)
+    yield `record(s) \`${bidsIn(now).at(-1)}\`.`;
+  if (bestBidOf(now) > bestBidOf(old))
+    yield `appl(y|ies) the committed bid of €${bestBidOf(now)}.`;
 }
 
 const script = [
@@ -150,29 +170,32 @@ const diagram: Diagram = {
       id: 'client',
       name: 'Client',
       kind: 'client',
-      wide: [305, 2, 110, 40],
+      wide: [30, 2, 110, 40],
       narrow: [40, 30, 100, 44],
     },
     ...corners.flatMap((_, id) => partsOf(id)),
   ],
   routes: [
     { between: ['client', 'm0'], narrow: [[112, 226]] },
-    { between: ['client', 'm1'], wide: [[100, 22]], narrow: [[76, 300]] },
+    { between: ['client', 'm1'], wide: [[350, 30]], narrow: [[76, 300]] },
     {
       between: ['client', 'm2'],
-      wide: [[690, 22]],
+      wide: [[690, 14]],
       narrow: [
         [94, 274],
         [310, 322],
       ],
     },
-    { between: ['m0', 'm2'], narrow: [[280, 300]] },
+    {
+      between: ['m0', 'm2'],
+      wide: [
+        [150, 90],
+        [650, 90],
+      ],
+      narrow: [[280, 300]],
+    },
     {
       between: ['m1', 'm2'],
-      wide: [
-        [140, 100],
-        [650, 100],
-      ],
       narrow: [
         [110, 330],
         [250, 330],
@@ -182,30 +205,33 @@ const diagram: Diagram = {
   arrows(now) {
     const leader = leaderOf(now) && `m${leaderOf(now)!.memberId}`;
     const inside = members.flatMap((member, id): DiagramArrow[] => [
-      [member, `archive${id}`, 'records'],
-      [member, `service${id}`, 'applies'],
+      [member, `archive${id}`, '2. records'],
+      [member, `service${id}`, '3. applies'],
     ]);
     if (leader === undefined) return inside;
     return [
-      ['client', leader],
-      [leader, 'client', 'ingress / egress'],
+      ['client', leader, '1. bids'],
       ...members
         .filter((id) => id !== leader)
-        .map((id): DiagramArrow => [leader, id, 'log']),
+        .map((id): DiagramArrow => [leader, id, '2. replicates']),
       ...inside,
     ];
   },
-  label(message: ClusterMessage) {
+  label(message: ClusterMessage, { from, to }) {
     switch (message.kind) {
       case 'SessionMessage':
-        return { kind: 'command', text: `bid ${priceIn(message.payload)}` };
+        return { text: `bid ${priceIn(message.payload)}` };
       case 'SessionEgress':
         return { kind: 'reply', text: `best ${priceIn(message.payload)}` };
       case 'NewLeaderEvent':
-        return { kind: 'reply', text: 'new leader' };
+        return {
+          kind: 'reply',
+          text: 'new leader',
+          reason: `The client can send bids only to the leader, so ${memberName(from)} tells it about the change.`,
+        };
       case 'Log': {
         const bid = message.entries.map(bidIn).findLast(Boolean);
-        return bid ? { kind: 'message', text: bid } : null;
+        return bid ? { text: bid } : null;
       }
       case 'AppendPosition':
         return {
@@ -215,37 +241,30 @@ const diagram: Diagram = {
         };
       case 'CommitPosition':
         return {
-          kind: 'message',
           text: `commit ${message.logPosition}`,
           isIdle: true,
         };
       case 'CatchupPosition':
-        return { kind: 'message', text: 'catch up' };
+        return {
+          text: 'catch up',
+          reason: `${memberName(from)} is behind, so it asks ${memberName(to)} for the rest of the log.`,
+        };
       case 'RequestVote':
-        return { kind: 'message', text: 'vote?' };
+        return {
+          text: 'vote?',
+          reason: `${memberName(from)} has heard from a majority, and none of them has a better log, so it asks for votes.`,
+        };
       case 'Vote':
         return { kind: 'reply', text: message.vote ? 'yes' : 'no' };
       default:
         return null;
     }
   },
-  legend: {
-    command: 'request',
-    message: 'consensus',
-    event: 'committed entry',
-    reply: 'reply',
-  },
 
-  changes: (before, after) =>
-    groupIntoSentences(
-      members
-        .filter((id) => before.isUp(id) && after.isUp(id))
-        .flatMap((id) =>
-          [...changesOf(before.state(id), after.state(id))].map(
-            (change) => [nameOf(after.state(id)), change] as const,
-          ),
-        ),
-    ),
+  changes: (before, after) => [
+    ...describeNodes(members, before, after, decisionsOf, memberName),
+    ...describeNodes(members, before, after, copiesOf, memberName).map(routine),
+  ],
   outcome(end) {
     const leader = leaderOf(end);
     if (running(end).length < 2)
@@ -281,7 +300,7 @@ const diagram: Diagram = {
         {
           at: 555,
           caption:
-            'Three members run one auction. In each, the **consensus module** agrees on a log of bids, the **archive** records it, and the **clustered service**, your code, applies it.',
+            'The leader’s **consensus module** puts the bids in one log, and every member’s **archive** records it. Once a majority has recorded a bid, each **clustered service**, your code, applies it.',
           shows: {
             m0: 'Leader, term 0',
             archive1: 'bid 50',
@@ -331,12 +350,14 @@ const diagram: Diagram = {
         {
           at: 607,
           caption:
-            'The followers’ services apply the same bid and reach the same state. Their responses aren’t sent.',
-          shows: {
-            service1: '€90',
-            service2: '€90',
-            'm1>client': 'not best 90',
-          },
+            'The followers learn the commit position, so their services apply the bid too. Their responses aren’t sent.',
+          shows: { 'm1>service1': 'bid 90', 'm1>client': 'not best 90' },
+        },
+        {
+          at: 617,
+          caption:
+            'Every service has a best bid of €90, because each one applied the same committed log.',
+          shows: { service0: '€90', service1: '€90', service2: '€90' },
         },
       ],
     },
@@ -349,7 +370,7 @@ const diagram: Diagram = {
           at: 630,
           caption:
             'The leader has confirmed the bid of €90, and now it crashes.',
-          shows: { m0: 'Crashed', service0: 'lost' },
+          shows: { m0: 'Crashed', service0: 'erased' },
         },
         {
           at: 1123,
@@ -370,12 +391,14 @@ const diagram: Diagram = {
         {
           at: 1243,
           caption:
-            'Member 2 is the leader, and tells the client where to send its ingress. Its service carries on from €90.',
-          shows: {
-            m2: 'Leader, term 1',
-            'm2>client': 'new leader',
-            service2: '€90',
-          },
+            'Member 2 is the leader, and tells the client where to send its ingress.',
+          shows: { m2: 'Leader, term 1', 'm2>client': 'new leader' },
+        },
+        {
+          at: 1270,
+          caption:
+            'The auction carries on from €90, because Member 2 had applied the same log before Member 0 crashed.',
+          shows: { m0: 'Crashed', m2: 'Leader, term 1', service2: '€90' },
         },
       ],
     },
@@ -424,8 +447,13 @@ const diagram: Diagram = {
         },
         {
           at: 705,
+          caption: 'Member 2 records and applies it.',
+          shows: { 'm2>archive2': 'bid 90', 'm2>service2': 'bid 90' },
+        },
+        {
+          at: 715,
           caption:
-            'Member 2 records and applies it. Its service has rebuilt the same state from the log alone.',
+            'Member 2’s service is back at €90. It lost its memory in the crash, and rebuilt the same state from the log alone.',
           shows: {
             m2: 'Follower, term 0',
             archive2: 'bid 90',

@@ -25,12 +25,6 @@ const diagram: Diagram = {
     ['shipping', 'orders', '3. queries order'],
     ['shipping', 'users', '4. queries user'],
   ],
-  legend: {
-    pending: 'needs details',
-    event: 'event',
-    query: 'query',
-    reply: 'reply',
-  },
 
   cases: [
     {
@@ -61,7 +55,7 @@ const diagram: Diagram = {
           caption:
             'The event doesn’t say what to ship or where, so shipping queries the order service.',
           shows: {
-            shipping: '#7 to ? (pending)',
+            shipping: '#7 needs details (pending)',
             'shipping>orders': 'Order #7?',
           },
         },
@@ -142,8 +136,15 @@ const diagram: Diagram = {
         {
           at: 335,
           caption:
-            'Shipping continues as in the normal case. The outage delayed the parcel, but nothing was lost.',
+            'Shipping continues as in the normal case: it queries the order.',
           shows: { 'shipping>orders': 'Order #7?' },
+        },
+        {
+          at: 405,
+          isSummary: true,
+          caption:
+            'After both queries, the parcel leaves. The outage delayed it, but nothing was lost, because the bus kept the event until shipping was back.',
+          shows: { orders: '#7 lamp: shipped', shipping: '#7 to Berlin' },
         },
       ],
     },
@@ -169,7 +170,7 @@ const diagram: Diagram = {
             'Only the user service has the address, and the query fails.',
           shows: {
             'shipping>users': 'Address? (lost)',
-            shipping: '#7 to ? (pending)',
+            shipping: '#7 needs details (pending)',
           },
         },
         {
@@ -190,10 +191,11 @@ const diagram: Diagram = {
           shows: { 'users>shipping': 'Ana: Berlin' },
         },
         {
-          at: 495,
+          at: 525,
+          isSummary: true,
           caption:
-            'The parcel finally leaves. It was delayed for the whole outage.',
-          shows: { shipping: '#7 to Berlin' },
+            'The parcel finally leaves. It was delayed for the whole outage, because only the user service had the address.',
+          shows: { orders: '#7 lamp: shipped', shipping: '#7 to Berlin' },
         },
       ],
     },

@@ -23,7 +23,6 @@ const diagram: Diagram = {
     ['users', 'bus', 'publishes addresses'],
     ['bus', 'shipping', 'delivers events with all the data'],
   ],
-  legend: { event: 'event' },
 
   cases: [
     {
@@ -78,7 +77,7 @@ const diagram: Diagram = {
         {
           at: 305,
           caption:
-            'Shipping updates its copy, ready for Ana’s next order. The user service remains the **source of truth**.',
+            'The parcel left before Ana moved. Shipping’s copy now says Bonn, ready for her next order. The user service remains the **source of truth**.',
           shows: { shipping: 'Ana: Bonn', users: 'Ana: Bonn' },
         },
       ],
@@ -108,10 +107,15 @@ const diagram: Diagram = {
           },
         },
         {
-          at: 235,
+          at: 265,
+          isSummary: true,
           caption:
             'Shipping has the address in its local copy, so it stays **available**. With event notification, this parcel would have to wait.',
-          shows: { users: 'Crashed', shipping: '#7 to Berlin' },
+          shows: {
+            users: 'Crashed',
+            shipping: '#7 to Berlin',
+            orders: '#7 lamp: shipped',
+          },
         },
       ],
     },
@@ -148,9 +152,10 @@ const diagram: Diagram = {
           shows: { 'bus>shipping': paid },
         },
         {
-          at: 275,
+          at: 305,
+          isSummary: true,
           caption:
-            'The parcel goes to Bonn, but only because the events arrived in this order. Go back and change that.',
+            'The parcel goes to Bonn, but only because `UserMoved` arrived before `OrderPaid`. Go back and change that.',
           shows: { shipping: '#7 to Bonn' },
         },
       ],

@@ -26,7 +26,6 @@ const diagram: Diagram = {
     ['account', 'log', 'appends events'],
     ['log', 'state', 'apply or replay'],
   ],
-  legend: { command: 'command', event: 'event', reply: 'reply' },
 
   cases: [
     {
@@ -75,10 +74,18 @@ const diagram: Diagram = {
         {
           at: 165,
           caption:
-            'The handler rejects the command. Nothing happened to the account, so the event store has **no record** of the attempt.',
+            'The balance doesn’t cover it, so the handler rejects the command.',
           shows: {
             'account>ana': 'Rejected',
             'account>log': 'not Withdrawn 100',
+          },
+        },
+        {
+          at: 175,
+          caption:
+            'The withdrawal of 100 was rejected before anything was stored, so the event store has **no record** of the attempt.',
+          shows: {
+            log: ['Withdrawn 30', 'not Withdrawn 100'],
             state: 'balance: 70',
           },
         },
@@ -94,7 +101,7 @@ const diagram: Diagram = {
           caption:
             'Ana deposited 100 and withdrew 30, and her next withdrawal of 100 was rejected. Then the service crashed and lost the balance.',
           shows: {
-            state: 'lost',
+            state: 'erased',
             log: ['Deposited 100', 'Withdrawn 30', 'not Withdrawn 100'],
           },
           predict: {

@@ -26,7 +26,6 @@ const diagram: Diagram = {
     ['account', 'log', 'appends commands'],
     ['log', 'state', 'execute or replay'],
   ],
-  legend: { command: 'command', reply: 'reply' },
 
   cases: [
     {
@@ -84,13 +83,14 @@ const diagram: Diagram = {
         },
         {
           at: 185,
+          caption: 'The balance doesn’t cover it, so the command is rejected.',
+          shows: { 'account>ana': 'Rejected' },
+        },
+        {
+          at: 195,
           caption:
-            'The command is rejected, but it **stays in the log**. The log records requests, not their results.',
-          shows: {
-            'account>ana': 'Rejected',
-            log: 'Withdraw 100',
-            state: 'balance: 70',
-          },
+            'The withdrawal of 100 was logged before it was rejected, so it **stays in the log**. The log records requests, not their results.',
+          shows: { log: 'Withdraw 100', state: 'balance: 70' },
         },
       ],
     },
@@ -104,7 +104,7 @@ const diagram: Diagram = {
           caption:
             'Ana deposited 100 and withdrew 30, and her next withdrawal of 100 was rejected. Then the service crashed and lost the balance.',
           shows: {
-            state: 'lost',
+            state: 'erased',
             log: ['Deposit 100', 'Withdraw 30', 'Withdraw 100'],
           },
           predict: {
@@ -133,7 +133,7 @@ const diagram: Diagram = {
         {
           at: 265,
           caption:
-            'It’s rejected again, so the balance is 70. This works only because the state machine is **deterministic**.',
+            '`Withdraw 100` is rejected again, so the balance is 70. This works only because the state machine is **deterministic**.',
           shows: { state: 'balance: 70' },
         },
       ],

@@ -1,5 +1,6 @@
 import {
   diskSection,
+  routine,
   type Diagram,
   type SectionRow,
 } from '../../../src/figures/diagram/diagram.ts';
@@ -170,18 +171,17 @@ const diagram: Diagram = {
   label(message: ShopRequest | ShopReply | CqrsMessage) {
     switch (message.kind) {
       case 'move-user':
-        return { kind: 'command', text: `Move to ${message.address}` };
+        return { text: `Move to ${message.address}` };
       case 'list-users':
         return {
-          kind: 'query',
           text: message.atLeast ? `Address? ≥v${message.atLeast}` : 'Address?',
         };
       case 'facts': {
         const last = message.events.at(-1);
         return last
           ? {
-              kind: 'event',
               text: `${(last.event.data as UserRow).address} v${last.position}`,
+              retryReason: `The read model is still missing version ${last.position}, so the write model sends it again.`,
             }
           : null;
       }
@@ -195,13 +195,6 @@ const diagram: Diagram = {
         return null;
     }
   },
-  legend: {
-    pending: 'waiting',
-    command: 'command',
-    event: 'event',
-    query: 'query',
-    reply: 'reply',
-  },
 
   changes(before, after) {
     const [write, read] = [
@@ -211,18 +204,20 @@ const diagram: Diagram = {
     const replies = repliesTo(after).slice(repliesTo(before).length);
     return [
       write.version > inWriteDb(before.disk('users')).version &&
-        `The write model has stored ${write.city} as version ${write.version}.`,
+        `The write model has stored ${write.city} as version ${write.version}, so it confirms the change and publishes it.`,
       read.version > inReadDb(before.disk('user-list')).version &&
-        `The read model has caught up to version ${read.version}.`,
+        `The change has reached the read model, so its view now has version ${read.version}.`,
       heldQueries(after) > heldQueries(before) &&
-        'The read model is behind, so it holds the query.',
-      ...replies.map((reply) =>
-        reply.kind === 'answer'
-          ? `The client sees ${cityIn(reply)}${cityIn(reply) === write.city ? '.' : ': a **stale read**.'}`
-          : reply.kind === 'done'
-            ? 'The client receives the confirmation.'
-            : 'The query fails, because the read model didn’t catch up in time.',
-      ),
+        'The query needs a newer version than the read model has, so the read model holds it.',
+      ...replies.map((reply) => {
+        if (reply.kind === 'done')
+          return routine('The client receives the confirmation.');
+        if (reply.kind !== 'answer')
+          return 'The query fails, because the read model didn’t catch up in time.';
+        return cityIn(reply) === write.city
+          ? routine(`The client sees ${write.city}, as in the write model.`)
+          : `The client sees ${cityIn(reply)}, because the read model answered before it had the change: a **stale read**.`;
+      }),
     ];
   },
   outcome(end) {
@@ -302,9 +297,14 @@ const diagram: Diagram = {
         },
         {
           at: 255,
-          caption:
-            'The read model returns Bonn. To serve more queries, you can add read models and keep a single write model.',
+          caption: 'The read model returns Bonn from its own copy.',
           shows: { 'user-list>ana': 'Bonn' },
+        },
+        {
+          at: 265,
+          caption:
+            'Ana sees Bonn, because the change reached the read model before her query did. To serve more queries, you can add read models and keep a single write model.',
+          shows: { ana: 'sees Bonn' },
         },
       ],
     },
@@ -386,9 +386,14 @@ const diagram: Diagram = {
         },
         {
           at: 295,
-          caption:
-            'Now it returns Bonn. Ana waited longer, but she sees her own change. This guarantee is called **read-your-writes**.',
+          caption: 'Now it has version 2, so it answers the query.',
           shows: { 'user-list>ana': 'Bonn' },
+        },
+        {
+          at: 305,
+          caption:
+            'Ana sees her own change, because her query waited for version 2. This guarantee is called **read-your-writes**.',
+          shows: { ana: 'sees Bonn' },
         },
       ],
     },

@@ -116,45 +116,58 @@ const diagram: Diagram = {
     ['relay', 'db', 'polls outbox'],
     ['relay', 'provider', 'sends email'],
   ],
-  label(message: number | 'OK' | OutboxMessage, { to }) {
-    if (typeof message === 'number')
-      return { kind: 'command', text: `Order #${message}` };
+  label(message: number | 'OK' | OutboxMessage, { from, to }) {
+    if (typeof message === 'number') return { text: `Order #${message}` };
     if (message === 'OK') return { kind: 'reply', text: message };
     switch (message.kind) {
       case 'insert':
         return {
-          kind: 'command',
           text: message.withEmail ? 'order + email' : 'order',
         };
       case 'committed':
-        return { kind: 'reply', text: message.isNew ? 'committed' : 'exists' };
+        return message.isNew
+          ? { kind: 'reply', text: 'committed' }
+          : {
+              kind: 'reply',
+              text: 'exists',
+              reason:
+                'The database already has the order, so the retry changes nothing.',
+            };
       case 'poll':
-        return { kind: 'query', text: 'unsent?', isIdle: true };
+        return { text: 'unsent?', isIdle: true };
       case 'unsent':
         return { kind: 'reply', text: message.key };
       case 'email':
-        return { kind: 'command', text: `email, key ${message.key}` };
+        return {
+          text: `email, key ${message.key}`,
+          reason:
+            from === 'relay'
+              ? 'The relay finds an unsent row, so it sends the email.'
+              : 'The order is committed, so the service sends the email.',
+          retryReason:
+            'The row is still unsent, and the relay can’t tell whether the email went out, so it sends it again.',
+        };
       case 'accepted':
         return to === 'relay' ? { kind: 'reply', text: 'accepted' } : null;
       case 'mark-sent':
-        return { kind: 'command', text: 'mark sent' };
+        return {
+          text: 'mark sent',
+          reason:
+            'The provider has accepted the email, so the relay marks the row as sent.',
+        };
     }
   },
-  legend: { command: 'request', query: 'poll', reply: 'reply' },
 
   changes(before, after) {
     const [old, now] = [factsOf(before), factsOf(after)];
     return [
       now.isStored &&
         !old.isStored &&
-        `The database commits the order${now.row ? ' and its outbox row together' : ''}.`,
+        `The database commits the order${now.row ? ' and its outbox row together, because they’re in one transaction' : ''}.`,
       now.emails > old.emails &&
-        'The provider delivers the email and stores its key.',
+        'The provider hasn’t seen this key before, so it delivers the email.',
       now.duplicates > old.duplicates &&
-        'The provider recognizes the key, and doesn’t deliver the email again.',
-      now.row?.isSent &&
-        !old.row?.isSent &&
-        'The outbox row is marked as sent.',
+        'The provider recognizes the key, so it doesn’t deliver the email again.',
     ];
   },
   outcome(end) {
@@ -296,9 +309,14 @@ const diagram: Diagram = {
         },
         {
           at: 305,
-          caption:
-            'The relay marks the row as sent. The outbox prevents a lost email, and the **idempotency key** prevents a duplicate.',
+          caption: 'The relay marks the row as sent.',
           shows: { 'relay>db': 'mark sent' },
+        },
+        {
+          at: 315,
+          caption:
+            'The relay sent the email twice, but Ana received it once. The outbox prevents a lost email, and the **idempotency key** prevents a duplicate.',
+          shows: { db: 'order-7: sent', provider: 'Thanks, Ana!' },
         },
       ],
     },

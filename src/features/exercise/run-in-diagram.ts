@@ -146,7 +146,7 @@ function resultOf(request: DiagramRunRequest, result: UnvalidatedSandboxOutput):
   }
 }
 
-/** Replaces `n1` with "Server 1". */
+/** Replaces `r1` with "Replica 1". */
 const withBoxNames = ({ boxes, solution }: Diagram, message: string): string =>
   message.replace(/\w+/g, (word) =>
     solution!.boxes.includes(word) ? boxes.find(({ id }) => id === word)!.name : word,

@@ -1,6 +1,7 @@
 import type { LogCell, SectionRow, BoxSection } from './diagram.ts';
 import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
 import { rectContains } from './geometry.ts';
+import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** "A", "A and B", "A, B and C". */
 export const joinPhrases = (items: readonly string[]): string =>
@@ -9,19 +10,35 @@ export const joinPhrases = (items: readonly string[]): string =>
 export const boxName = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): string =>
   boxes.find((box) => box.id === id)?.name ?? id;
 
-/** A name inside a sentence: "Server 1" and "Client A", but "the read model". */
+/** A name inside a sentence: "n1", "Replica 1" and "Client A", but "the read model". */
 export const toNounPhrase = (name: string): string =>
-  / (\d+|[A-Z])$/.test(name)
-    ? name
-    : `the ${name.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}`;
+  /\d| [A-Z]$/.test(name) ? name : `the ${name.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}`;
+
+/** Capitalizes the first word, unless it's a name such as `n1`. */
+export const toSentence = (text: string): string =>
+  text.replace(/^[a-z](?!\d)/, (first) => first.toUpperCase());
 
 /**
- * Builds sentences for `Diagram.changes`. Subjects with the same predicate share a sentence. `(s)` and
- * `(y|ies)` mark verb endings that depend on the number of subjects: `['Server 2', 'store(s) entry 2.']`.
+ * Builds sentences for `Diagram.changes` about the nodes that are running in both snapshots. Nodes with the same
+ * predicate share a sentence.
+ *
+ * @param predicatesOf what a node did between two of its states. `(s)` and `(plural|singular)` mark words that depend
+ * on the number of nodes: `'store(s) entry 2 in (their|its) log.'`
  */
-export function groupIntoSentences(
-  changes: readonly (readonly [subject: string, predicate: string])[],
+export function describeNodes<State>(
+  nodes: readonly string[],
+  before: SystemSnapshot,
+  after: SystemSnapshot,
+  predicatesOf: (old: State, now: State, node: string) => Iterable<string>,
+  nameOf = (node: string) => node,
 ): string[] {
+  const changes = nodes
+    .filter((node) => before.isUp(node) && after.isUp(node))
+    .flatMap((node) =>
+      [...predicatesOf(before.state(node), after.state(node), node)].map(
+        (predicate) => [nameOf(node), predicate] as const,
+      ),
+    );
   const predicates = [...new Set(changes.map(([, predicate]) => predicate))];
   const subjects = predicates.map((each) =>
     changes.flatMap(([subject, predicate]) => (predicate === each ? [subject] : [])),
@@ -32,10 +49,14 @@ export function groupIntoSentences(
     const isSame = subjects[index - 1]?.join() === names.join();
     const conjugated = predicate
       .replaceAll('(s)', isPlural ? '' : 's')
-      .replaceAll('(y|ies)', isPlural ? 'y' : 'ies');
+      .replace(/\(([\w’]+)\|([\w’]+)\)/g, isPlural ? '$1' : '$2');
     return `${isSame ? (isPlural ? 'They' : 'It') : joinPhrases(names)} ${conjugated}`;
   });
 }
+
+/** "entry 3" or "entries 3–4". */
+export const entryRange = (first: number, last: number): string =>
+  first === last ? `entry ${last}` : `entries ${first}–${last}`;
 
 export const sectionLabel = ({ label, storage }: BoxSection): string =>
   label ?? (storage === 'disk' ? 'Disk' : 'Memory');

@@ -5,20 +5,26 @@ import type { SystemSnapshot } from './system-snapshot.ts';
 /** An architecture diagram whose boxes and messages come from a simulated run. See "Live diagrams" in AUTHORING.md. */
 export interface Diagram extends DiagramArchitecture {
   readonly title: string;
-  readonly legend: DiagramLegend;
+  readonly legend?: DiagramLegend;
   /** The first case is the normal one. Each of the others answers one "what if". */
   readonly cases: readonly DiagramCase[];
   /**
-   * What changed between two consecutive snapshots, one sentence for each change: "Server 3 becomes the leader." These
-   * are the captions after the reader's own faults. Crashes, restarts and messages are described for you. Entries that
-   * aren't strings are skipped, so you can write `hasChanged && 'Sentence.'`.
+   * The captions after the reader's own faults: one sentence for each decision between two consecutive snapshots, with
+   * its reason. Wrap changes that need no step of their own in `routine`. Crashes, restarts and the clients' requests are
+   * described for you. False and undefined are skipped, so you can write `hasChanged && 'Sentence.'`.
    */
-  changes(before: SystemSnapshot, after: SystemSnapshot): readonly (string | false | undefined)[];
+  changes(before: SystemSnapshot, after: SystemSnapshot): readonly (Sentence | false | undefined)[];
   /** The result of a run that the reader has changed, once it has settled. It must be true after any faults. */
   outcome(end: SystemSnapshot): DiagramOutcome;
   /** Offers "Run with my solution". */
   readonly solution?: SolutionSlot;
 }
+
+/** A part of a generated caption. It isn't repeated until the reader injects another fault. */
+export type Sentence = string | { readonly routine: string };
+
+/** Marks a sentence as routine, which merges it into the next step's caption. */
+export const routine = (text: string): Sentence => ({ routine: text });
 
 /** Where the learner's solution to an exercise fits into a diagram. */
 export interface SolutionSlot {
@@ -55,7 +61,10 @@ export type Rect = readonly [x: number, y: number, width: number, height: number
 export interface DiagramBox extends Readonly<Record<DiagramLayout, Rect>> {
   /** The name of the simulated node or client. A store or a part has an ID of its own. */
   readonly id: string;
+  /** Unique in the diagram, because captions and buttons use it. */
   readonly name: string;
+  /** Drawn in place of the name, for a box whose group already tells it apart. */
+  readonly heading?: string;
   /**
    * The reader can crash a service. A store is the disk of the service `of`, drawn as a cylinder; without
    * `of`, it's a database node that never crashes. A part is another component in the process of `of`, and
@@ -73,11 +82,11 @@ export interface DiagramBox extends Readonly<Record<DiagramLayout, Rect>> {
    * For a store: the label of a pending write, or null to hide it. The scenario's `syncs take` line sets how
    * long a write is pending.
    */
-  write?(value: never, key: string): string | null;
+  write?(value: never, key: string): string | DiagramLabel | null;
   /** For a store: the label of what its service reads after a restart, or null if there is nothing to read. */
   read?(disk: Disk): string | null;
   /** For a part: the label of a log entry that its service hands over to be applied, or null to hide it. */
-  apply?(command: never, position: number): string | DiagramLabel | null;
+  apply?(command: never, position: number): string | null;
   /** For a part: the box that those entries come from. The default is its service. */
   readonly source?: string;
 }
@@ -121,11 +130,11 @@ export interface SectionRow {
   readonly text: string;
   /** Drawn dashed. `Legend.pending` says what that means. */
   readonly isPending?: boolean;
-  /** Drawn in red: a wrong or duplicate value. */
+  /** Drawn in red, with a ✗: a wrong or duplicate value. */
   readonly isWrong?: boolean;
 }
 
-/** An entry of a log. Its text has at most five characters. It's green unless it's pending. */
+/** An entry of a log. Its text has at most five characters. Unless it's pending, it's drawn as committed. */
 export interface LogCell extends SectionRow {
   readonly index: number;
   readonly term?: number;
@@ -139,19 +148,20 @@ export interface ArrowRoute extends Partial<Readonly<Record<DiagramLayout, reado
   readonly between: readonly [string, string];
 }
 
-export type MessageKind = 'command' | 'query' | 'event' | 'message' | 'reply' | 'disk';
-
 export interface DiagramLabel {
   readonly text: string;
-  readonly kind: MessageKind;
+  /** A reply is drawn dashed, and a read or write of a disk in gray. Omit it for all other messages. */
+  readonly kind?: 'reply' | 'disk';
   /** Background traffic such as heartbeats. It's drawn, but never gets a step of its own. */
   readonly isIdle?: boolean;
+  /** A generated caption that says why it's sent. Without one, the message is routine and gets no step. */
+  readonly reason?: string;
+  /** The same for a message that the sender has sent before. The default is `reason`. */
+  readonly retryReason?: string;
 }
 
-/** What each message color, the dashed rows, the green log cells and the timer ring mean. Memory and disk are added for you. */
-export type DiagramLegend = Readonly<
-  Partial<Record<Exclude<MessageKind, 'disk'> | 'pending' | 'settled' | 'timer', string>>
->;
+/** What the pending rows or cells, the committed cells and the timer ring mean. Omit what the labels already say. */
+export type DiagramLegend = Readonly<Partial<Record<'pending' | 'settled' | 'timer', string>>>;
 
 export interface DiagramCase {
   /** The label of its button: "Leader crashes". */
@@ -162,6 +172,7 @@ export interface DiagramCase {
    * flight, so that the line can be canceled if the reader takes over earlier.
    */
   readonly script: readonly string[];
+  /** The last one shows the settled result: no message is in flight, and no box changes afterward. */
   readonly steps: readonly AuthoredStep[];
   readonly goal?: DiagramGoal;
   /** Replaces parts of the diagram, for a case that removes or adds a component. */
@@ -179,6 +190,8 @@ export interface AuthoredStep {
    * (pending)` or ` (lost)` suffix. A value that starts with `not ` must be absent.
    */
   readonly shows: Readonly<Record<string, string | readonly string[]>>;
+  /** Lets a case's last step skip messages that the normal case has already shown. */
+  readonly isSummary?: boolean;
   /** A question that the next step answers. */
   readonly predict?: DiagramPrediction;
 }

@@ -18,7 +18,7 @@ export interface DiagramAction {
   readonly kind: 'crash' | 'restart' | 'drop';
   /** The ID of a box or of a message. */
   readonly target: string;
-  /** The name of its button: "Crash Server 1". */
+  /** The name of its button: "Crash n1". */
   readonly label: string;
   readonly interventions: readonly Intervention[];
 }

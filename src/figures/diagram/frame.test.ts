@@ -75,7 +75,7 @@ it('loses a write whose node crashes before the sync', () => {
 it('empties the memory of a crashed node and its parts, and keeps the disk', () => {
   expect(frameAt(60, 'at 50ms crash n1').lines).toEqual([
     'Node: Crashed.',
-    'Machine: Crashed. Memory: lost.',
+    'Machine: Crashed. Memory: erased.',
     'Log. Disk: a.',
     'Member consists of Node and Machine.',
   ]);

@@ -27,7 +27,9 @@ export interface DiagramFrame {
 }
 
 export interface BoxFrame
-  extends Pick<DiagramBox, 'id' | 'name' | 'kind' | 'of' | DiagramLayout>, Omit<BoxContent, 'timer'> {
+  extends
+    Pick<DiagramBox, 'id' | 'name' | 'heading' | 'kind' | 'of' | DiagramLayout>,
+    Omit<BoxContent, 'timer'> {
   readonly isDown: boolean;
   readonly runsSolution?: boolean;
   /** The part of its timer that is left, from 0 to 1. */
@@ -76,8 +78,7 @@ export function buildDiagramFrame(architecture: DiagramArchitecture, now: System
           if (!has(flight.from) || !has(flight.to)) return [];
           const { number, from, to, nth, sentAt, end } = flight;
           const label = architecture.label(flight.message as never, flight);
-          const isLost =
-            end?.lost != null && (end.event < now.count || (end.lost === 'down' && !now.isUp(to)));
+          const isLost = end?.lost != null && (end.event < now.count || !now.isUp(to));
           return label
             ? [{ ...label, id: `m${number}`, from, to, sentAt, isLost, packet: { from, to, nth } }]
             : [];
@@ -93,7 +94,7 @@ function isVisible({ sent, sentAt, end }: MessageFlight, { count, time }: System
 }
 
 function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): BoxFrame {
-  const { id, name, kind, wide, narrow, of = id } = box;
+  const { id, name, heading, kind, wide, narrow, of = id } = box;
   const node = now.cluster.nodes.get(of);
   const state = kind === 'client' ? now.client(id) : node?.state;
   const content = state == null ? {} : (box.show?.(state as never, now.disk(of)) ?? {});
@@ -107,11 +108,12 @@ function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): B
     // Empty lists keep the section's height.
     ...(section.rows && { rows: [] }),
     ...(section.cells && { cells: [] }),
-    value: isDown ? 'lost' : 'empty',
+    value: isDown ? 'erased' : 'empty',
   });
   return {
     id,
     name,
+    ...(heading && { heading }),
     kind,
     ...(box.of !== undefined && { of }),
     wide,
@@ -144,8 +146,10 @@ function transfersOf(box: DiagramBox, { frames, count, time, cluster }: SystemSn
     sentAt: Time,
   ) => {
     if (!label) return;
-    const kind = box.kind === 'store' ? 'disk' : 'event';
-    const shown: DiagramLabel = typeof label === 'string' ? { kind, text: label } : label;
+    const shown: DiagramLabel = {
+      ...(typeof label === 'string' ? { text: label } : label),
+      ...(box.kind === 'store' && { kind: 'disk' }),
+    };
     transfers.push({ ...shown, id: `${id}${index}`, from, to, sentAt, isLost: false });
   };
   const { events } = frames.trace;

@@ -96,7 +96,7 @@ function textWidth(text: string, font: FontSizeName): number {
       ? 0.29
       : /[frt1()-]/.test(char)
         ? 0.42
-        : /[mwMW]/.test(char)
+        : /[mwMW✓]/.test(char)
           ? 0.92
           : /[a-z]/.test(char)
             ? 0.6
@@ -204,7 +204,7 @@ const offPath = [0, -45, 45, -100, 100].flatMap((dx) =>
 
 /** The height of a cylinder's lid. */
 export const cylinderCapHeight = 14;
-const [padding, headHeight, rowHeight] = [6, 22, 20];
+const [padding, headHeight, rowHeight, defaultCellWidth] = [6, 22, 20, 42];
 
 function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
   const [x, y, width, height] = rect;
@@ -230,7 +230,7 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
     box,
     rect,
     sections,
-    name: textAt(box.name, 'name', textX, top + 16, align),
+    name: textAt(box.heading ?? box.name, 'name', textX, top + 16, align),
     ...(box.status !== undefined && { status: textAt(box.status, 'label', textX, top + 33, align) }),
     ...(box.kind === 'service' && { power: rectAround([x + width - 15, top + 15], 16, 16) }),
     ...(box.timeLeft !== undefined && { timer: rectAround([x + width - 15, top + 34], 16, 16) }),
@@ -238,7 +238,7 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
 }
 
 function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): DrawnSection {
-  const { storage, value, rows = [], cells = [], cellWidth = 42 } = section;
+  const { storage, value, rows = [], cells = [], cellWidth = defaultCellWidth } = section;
   const [x, y, width, height] = rect;
   const top = hasLabel ? y + headHeight : y;
   const notes: DrawnText[] = [];
@@ -264,7 +264,7 @@ function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): Draw
   rows.slice(hiddenRows).forEach((row, index) => {
     const line = index + (hiddenRows > 0 && !hasLabel ? 1 : 0);
     const area: Rect = [x + 4, top + line * rowHeight, width - 8, rowHeight - 2];
-    const texts = [textAt(row.text, 'code', x + 9, centerOf(area)[1])];
+    const texts = [textAt(`${row.text}${row.isWrong ? ' ✗' : ''}`, 'code', x + 9, centerOf(area)[1])];
     items.push({ key: `${hiddenRows + index} ${rowText(row)}`, row, rect: area, texts });
   });
 
@@ -274,7 +274,10 @@ function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): Draw
   cells.slice(hiddenCells).forEach((cell, index) => {
     const area: Rect = [x + 4 + index * (cellWidth + 3), top + 11, cellWidth, 31];
     const [middle, center] = centerOf(area);
-    notes.push(textAt(String(cell.index), 'small', middle, top + 4, 'middle'));
+    // Narrow cells have no room for a mark on each, so only the last committed one gets it.
+    const isLastCommitted = cells[hiddenCells + index + 1]?.isPending ?? true;
+    const mark = cell.isPending ? '' : cellWidth >= defaultCellWidth ? ' ✓' : isLastCommitted ? '✓' : '';
+    notes.push(textAt(`${cell.index}${mark}`, 'small', middle, top + 4, 'middle'));
     const texts =
       cell.term === undefined
         ? [textAt(cell.text, 'code', middle, center, 'middle')]

@@ -1,5 +1,6 @@
 import type { Disk } from '../../sim/index.ts';
 import {
+  eventSourcing,
   minimumBalance,
   type AccountCommand,
   type AccountReply,
@@ -73,7 +74,13 @@ export const sharedAccountDiagramParts = ({
         status: 'source of truth',
         sections: [diskSection(logOn(disk).map(entryText))],
       }),
-      write: entryText,
+      write: (entry: AccountLogEntry) => ({
+        text: entryText(entry),
+        reason:
+          'event' in entry
+            ? `The rule allows the command, so the handler appends the event \`${entryText(entry)}\`.`
+            : `The handler logs \`${entryText(entry)}\` without checking it, because the state machine decides later.`,
+      }),
     },
     {
       id: 'state',
@@ -87,23 +94,35 @@ export const sharedAccountDiagramParts = ({
         status: stateStatus(state),
         sections: [{ storage: 'memory', rows: [{ text: `balance: ${state.balance}` }] }],
       }),
-      apply: (entry: AccountLogEntry) => ({
-        kind: 'event' in entry ? 'event' : 'command',
-        text: entryText(entry),
-      }),
+      apply: entryText,
     },
   ],
   label: (message: AccountCommand | AccountReply) =>
     typeof message === 'string'
-      ? { kind: 'reply', text: message }
-      : { kind: 'command', text: commandText(message) },
+      ? {
+          kind: 'reply',
+          text: message,
+          ...(message === 'Rejected' &&
+            sourcing === eventSourcing && {
+              reason:
+                'The balance doesn’t cover the withdrawal, so the handler rejects it and appends no event.',
+            }),
+        }
+      : { text: commandText(message) },
 
   changes(before, after) {
     if (!before.isUp('account') || !after.isUp('account')) return [];
-    const { log, replies, balance } = stateOf(after);
+    const { log, replies, balance, rules } = stateOf(after);
     if (replies.length <= stateOf(before).replies.length) return [];
-    const verdict = replies.at(-1) === 'OK' ? 'applied' : 'rejected';
-    return [`\`${entryText(log[replies.length - 1]!)}\` is ${verdict}, and the balance is ${balance}.`];
+    const entry = log[replies.length - 1]!;
+    const subject = `${stateOf(before).waiting ? '' : 'In the replay, '}\`${entryText(entry)}\``;
+    if (replies.at(-1) !== 'OK')
+      return [
+        `${subject} is rejected, because it would take the balance of ${balance} below ${minimumBalance[rules]}.`,
+      ];
+    const reason =
+      'event' in entry ? 'is a fact, so it’s applied without a check' : 'passes the rule, so it’s executed';
+    return [`${subject} ${reason}. The balance is ${balance}.`];
   },
   outcome(end) {
     const log = `the ${logName.toLowerCase()}`;

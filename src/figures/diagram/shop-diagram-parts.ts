@@ -16,7 +16,7 @@ import {
 import type { RowResponse, RowQuery } from '../../systems/shop/service-runtime.ts';
 import type { ShopRequest } from '../../systems/shop/protocol.ts';
 import { joinPhrases } from './describe.ts';
-import { diskSection, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
+import { diskSection, routine, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
 
 // What the diagrams of event notification and event-carried state transfer share, so that they differ only where the patterns do.
@@ -76,7 +76,7 @@ const parcels = (disk: Disk): BoxSection => ({
   label: 'Parcels',
   rows: [
     ...parcelsOn(disk).map(({ order, address }) => ({ text: `#${order} to ${address}` })),
-    ...tasksOn(disk).map(({ order }) => ({ text: `#${order} to ?`, isPending: true })),
+    ...tasksOn(disk).map(({ order }) => ({ text: `#${order} needs details`, isPending: true })),
   ],
 });
 
@@ -153,7 +153,6 @@ const factsOf = (now: SystemSnapshot) => ({
   address: addressOn(now.disk('users')),
   copy: copiedAddressOn(now.disk('shipping')),
   parcel: parcelsOn(now.disk('shipping'))[0],
-  tasks: tasksOn(now.disk('shipping')).length,
 });
 
 /** Whether the parcel went to an address that Ana had already changed when she paid. */
@@ -164,13 +163,27 @@ export function shippedToStaleAddress(now: SystemSnapshot): boolean {
 }
 
 export const shopCaptions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
-  label(message: BusMessage<BusShopEvent> | RowQuery | RowResponse) {
+  label(message: BusMessage<BusShopEvent> | RowQuery | RowResponse, { from, to }) {
+    const [sender, receiver] = [from, to].map((id) => names[id as keyof typeof names]);
     switch (message.kind) {
       case 'publish':
       case 'event':
-        return { kind: 'event', text: eventText(message.event) };
-      case 'ask':
-        return { kind: 'query', text: message.about === 'user ana' ? 'Address?' : 'Order #7?' };
+        return {
+          text: eventText(message.event),
+          ...(from === 'bus' && {
+            reason: `${receiver} subscribes to \`${message.event.type}\`, so the bus delivers it.`,
+          }),
+          retryReason: `${receiver} hasn’t acknowledged \`${message.event.type}\`, so ${sender} sends it again.`,
+        };
+      case 'ask': {
+        const [text, what] =
+          message.about === 'user ana' ? ['Address?', 'Ana’s address'] : ['Order #7?', 'what was ordered'];
+        return {
+          text,
+          reason: `The event doesn’t include ${what}, so shipping queries ${receiver}.`,
+          retryReason: `Shipping has no response from ${receiver} and can’t continue without one, so it retries.`,
+        };
+      }
       case 'answer':
         return { kind: 'reply', text: rowText(message.row) };
       default:
@@ -180,12 +193,17 @@ export const shopCaptions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
   changes(before, after) {
     const [old, now] = [factsOf(before), factsOf(after)];
     return [
-      now.status !== old.status && `The order service marks the order as ${now.status}.`,
-      now.address !== old.address && `The user service stores Ana’s move to ${now.address}.`,
-      now.copy !== old.copy && `Shipping updates its local copy to ${now.copy}.`,
-      now.tasks > old.tasks &&
-        'Shipping receives the event, and queries other services for the missing details.',
-      now.parcel && !old.parcel && `Shipping sends the parcel to ${now.parcel.address}.`,
+      now.status !== old.status &&
+        (now.status === 'paid'
+          ? 'Ana has paid, so the order service publishes `OrderPaid`.'
+          : routine(`The order service marks the order as ${now.status}.`)),
+      now.address !== old.address &&
+        `Ana has moved to ${now.address}, so the user service publishes \`UserMoved\`.`,
+      now.copy !== old.copy &&
+        `\`UserMoved\` has arrived, so shipping updates its local copy to ${now.copy}.`,
+      now.parcel &&
+        !old.parcel &&
+        `Shipping sends the parcel to ${now.parcel.address}, because that’s the address ${now.copy ? 'in its local copy' : 'that the user service returned'}.`,
     ];
   },
   outcome(end) {

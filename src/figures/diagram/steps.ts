@@ -3,12 +3,15 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import {
   architectureOf,
+  routine,
+  type DiagramArchitecture,
   type DiagramCase,
   type Diagram,
   type DiagramOutcome,
   type DiagramPrediction,
+  type Sentence,
 } from './diagram.ts';
-import { joinPhrases, boxName, toNounPhrase } from './describe.ts';
+import { joinPhrases, boxName, toNounPhrase, toSentence } from './describe.ts';
 import { buildDiagramFrame, type DiagramFrame, type MessageFrame } from './frame.ts';
 import {
   cancelsScriptedFaults,
@@ -67,17 +70,21 @@ export function buildDiagramSteps(
     actsAt: stop.at + 1,
   }));
   if (faults.length === 0 && !solutionTrace) return steps;
-  const shown = steps.flatMap(({ frame }) => frame.messages);
-  return [...steps, ...generatedSteps(diagram, of, faults, snapshotAt(frames, written.at(-1)!.at), shown)];
+  return [...steps, ...generatedSteps(diagram, of, faults, snapshotAt(frames, written.at(-1)!.at))];
 }
 
-/** @param shown the messages of the steps up to `start` */
+/** In characters. Routine sentences get a step of their own if they would make the next caption longer than this. */
+const mergedCaptionLength = 220;
+
+const captionOf = (sentences: readonly Sentence[]) =>
+  sentences.map((each) => toSentence(typeof each === 'string' ? each : each.routine)).join(' ');
+
+/** One step for each fault and each decision after `start`, and one for the outcome. */
 function generatedSteps(
   diagram: Diagram,
   of: DiagramCase,
   faults: readonly InjectedFault[],
   start: SystemSnapshot,
-  shown: readonly MessageFrame[],
 ) {
   const { frames } = start;
   const { events } = frames.trace;
@@ -87,53 +94,52 @@ function generatedSteps(
   let before = start;
   let frameBefore = buildDiagramFrame(architecture, start);
   let taken = 0;
-  /** How often each message has been sent since the last fault. A retry is shown once, and then left out. */
-  const sent = new Map<string, number>();
+  const sent = new Set(sentUpTo(architecture, start));
+  /** The sentences since the last fault. Retries and timeouts would repeat them until the end of the run. */
+  const said = new Set<string>();
   /** The boxes for which a caption has said that messages to them are lost. */
   const unreachable = new Set<string>();
-  const keyOf = ({ from, text, kind }: MessageFrame) => `${from} ${kind} ${text}`;
-  const seen = new Set(shown.map(keyOf));
+  /** The routine sentences since the last step, with the frame of the latest. */
+  let open: DiagramStep | undefined;
+
+  function closeStep(): void {
+    if (open) steps.push(open);
+    open = undefined;
+  }
 
   function visit(now: SystemSnapshot, fault?: InjectedFault): void {
     const frame = buildDiagramFrame(architecture, now);
-    if (fault) sent.clear();
+    if (fault) said.clear();
     if (fault) unreachable.delete(fault.target);
-    const fresh = frame.messages.filter(
-      ({ id, isIdle }) => !isIdle && !frameBefore.messages.some((old) => old.id === id),
-    );
-    for (const key of new Set(fresh.map(keyOf))) sent.set(key, (sent.get(key) ?? 0) + 1);
-    const newMessages = fresh.filter((each) => !each.isLost && sent.get(keyOf(each))! <= 2);
-    const changes = [
-      ...statusChanges(frameBefore, frame),
-      ...diagram.changes(before, now).filter((each) => typeof each === 'string'),
-    ];
-    const isRetry = (each: MessageFrame) => seen.has(keyOf(each));
-    const down = frame.boxes.filter(
-      ({ id, isDown }) =>
-        isDown && !unreachable.has(id) && frame.messages.some(({ to, isIdle }) => to === id && !isIdle),
-    );
-    for (const { id } of down) unreachable.add(id);
+    const fresh = frame.messages.filter(({ id }) => !frameBefore.messages.some((old) => old.id === id));
     const sentences = [
-      ...(fault?.kind === 'drop' ? [describeDrop(frameBefore, fault)] : []),
-      ...changes,
-      ...(changes.length === 0 ? describeSends(frame, newMessages, isRetry) : []),
-      ...(down.length > 0
-        ? [`Messages to ${joinPhrases(down.map(({ name }) => toNounPhrase(name)))} are lost.`]
-        : []),
-      ...(fault && fault === faults[0] && cancelsScriptedFaults(of, fault)
-        ? ['From here on, the only faults are the ones that you inject.']
-        : []),
-    ];
-    if (sentences.length > 0)
-      steps.push({
-        frame,
-        caption: sentences.map((each) => each[0]!.toUpperCase() + each.slice(1)).join(' '),
-        faults: faults.slice(0, taken),
-        actsAt: fault ? now.time : now.time + 1,
-      });
-    for (const each of fresh) seen.add(keyOf(each));
+      fault?.kind === 'drop' && describeDrop(frameBefore, fault),
+      ...statusChanges(frameBefore, frame),
+      ...diagram.changes(before, now),
+      ...fresh.map((message) => describeSend(frame, message, sent.has(keyOf(frame, message)))),
+      ...frame.boxes
+        .filter(({ id, isDown }) => isDown && frame.messages.some(({ to, isIdle }) => to === id && !isIdle))
+        .filter(({ id }) => isNew(unreachable, id))
+        .map(({ name }) => routine(`Messages to ${toNounPhrase(name)} are lost.`)),
+      fault &&
+        fault === faults[0] &&
+        cancelsScriptedFaults(of, fault) &&
+        'From here on, the only faults are the ones that you inject.',
+    ].filter((each): each is Sentence => !!each && isNew(said, captionOf([each])));
+    for (const message of fresh) sent.add(keyOf(frame, message));
     before = now;
     frameBefore = frame;
+    if (sentences.length === 0) return;
+
+    const caption = captionOf(sentences);
+    if (fault || `${open?.caption} ${caption}`.length > mergedCaptionLength) closeStep();
+    open = {
+      frame,
+      caption: open ? `${open.caption} ${caption}` : caption,
+      faults: faults.slice(0, taken),
+      actsAt: fault ? now.time : now.time + 1,
+    };
+    if (sentences.some((each) => typeof each === 'string')) closeStep();
   }
 
   for (const time of [...times].sort((a, b) => a - b)) {
@@ -145,6 +151,7 @@ function generatedSteps(
     }
     visit(snapshotAt(frames, time));
   }
+  closeStep();
 
   const { until } = scenarioWithFaults(of, faults);
   const end = snapshotAt(frames, until);
@@ -161,6 +168,9 @@ function generatedSteps(
   };
   return [...steps, last];
 }
+
+/** Adds a value to a set, and returns whether it was missing. */
+const isNew = (set: Set<string>, value: string): boolean => set.size < set.add(value).size;
 
 const effects: readonly TraceEvent['kind'][] = [
   'send',
@@ -209,19 +219,35 @@ function describeDrop(frame: DiagramFrame, { target }: InjectedFault): string {
     : 'The network drops the message.';
 }
 
-/** One sentence for each text, however many boxes send or receive it. */
-function describeSends(
-  frame: DiagramFrame,
-  messages: readonly MessageFrame[],
-  isRetry: (each: MessageFrame) => boolean,
-) {
-  return [...new Set(messages.map(({ text }) => text))].map((text) => {
-    const same = messages.filter((each) => each.text === text);
-    const names = (end: 'from' | 'to') => [
-      ...new Set(same.map((each) => toNounPhrase(boxName(frame, each[end])))),
-    ];
-    const verb = `${same[0]!.kind === 'disk' ? 'write' : 'send'}${names('from').length > 1 ? '' : 's'}`;
-    const again = same[0]!.kind !== 'disk' && same.every(isRetry) ? ' again,' : '';
-    return `${joinPhrases(names('from'))} ${verb} \`${text}\`${again} to ${joinPhrases(names('to'))}.`;
-  });
+type Boxes = Pick<DiagramArchitecture | DiagramFrame, 'boxes'>;
+
+const isClient = ({ boxes }: Boxes, id: string) =>
+  boxes.some((box) => box.id === id && box.kind === 'client');
+
+/** The same for a message and its retries. A client can retry at another node. */
+const keyOf = (boxes: Boxes, { from, to, text }: Pick<MessageFrame, 'from' | 'to' | 'text'>) =>
+  `${from} ${isClient(boxes, from) ? '' : to} ${text}`;
+
+/** The keys of the messages that the diagram's boxes have sent so far. */
+function sentUpTo(architecture: DiagramArchitecture, { frames, count }: SystemSnapshot): string[] {
+  const isDrawn = (id: string) => architecture.boxes.some((box) => box.id === id);
+  return frames.index.flights
+    .filter(({ sent, from, to }) => sent < count && isDrawn(from) && isDrawn(to))
+    .flatMap((flight) => {
+      const label = architecture.label(flight.message as never, flight);
+      return label ? [keyOf(architecture, { ...flight, ...label })] : [];
+    });
+}
+
+/** Why a message is sent. It gets a step of its own only if it can arrive, and isn't a client's retry. */
+function describeSend(frame: DiagramFrame, message: MessageFrame, isRetry: boolean): Sentence | undefined {
+  const { from, text, isLost, reason, retryReason = reason } = message;
+  const nameOf = (id: string) => toNounPhrase(boxName(frame, id));
+  const unlessLost = (sentence?: string) => (sentence && isLost ? routine(sentence) : sentence);
+  if (!isClient(frame, from)) return unlessLost(isRetry ? retryReason : reason);
+  if (isRetry) return routine(`${nameOf(from)} still has no result, so it retries \`${text}\`.`);
+  const receivers = frame.messages.filter((each) => each.from === from && each.text === text);
+  return unlessLost(
+    `${nameOf(from)} sends \`${text}\` to ${joinPhrases(receivers.map(({ to }) => nameOf(to)))}.`,
+  );
 }

@@ -11,6 +11,8 @@ interface CaptionProps {
   readonly choice: number | undefined;
 }
 
+const outcomeLeads = { ok: '✓ Outcome:', stalled: 'Outcome:', failed: '✗ Outcome:' };
+
 export function Caption({
   step: { caption, outcome, isGoalMet },
   goal,
@@ -28,7 +30,7 @@ export function Caption({
               : `✗ Not quite. The answer is “${prediction.options[prediction.answer]}”.`}
           </Lead>
         )}
-        {outcome && <Lead kind={outcome.kind}>Outcome:</Lead>}
+        {outcome && <Lead kind={outcome.kind}>{outcomeLeads[outcome.kind]}</Lead>}
         <Formatted text={caption} />
       </p>
       {goal && (

@@ -1,5 +1,14 @@
-import { useId, useMemo, useRef, useState, type KeyboardEvent } from 'react';
-import type { Diagram } from '../../../figures/diagram/diagram.ts';
+import {
+  useEffect,
+  useEffectEvent,
+  useId,
+  useMemo,
+  useRef,
+  useState,
+  type CSSProperties,
+  type KeyboardEvent,
+} from 'react';
+import { layoutWidths, type Diagram } from '../../../figures/diagram/diagram.ts';
 import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import {
   availableFaultActions,
@@ -9,9 +18,11 @@ import {
 import { buildDiagramSteps, faultsAfterAction } from '../../../figures/diagram/steps.ts';
 import { Button } from '../../ui/Button.tsx';
 import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
+import { useInView } from '../../ui/useInView.ts';
 import { Caption } from './Caption.tsx';
 import { FrameView } from './FrameView.tsx';
-import { Legend } from './Legend.tsx';
+import { PowerIcon } from './icons.tsx';
+import { Legend, LegendEntry } from './Legend.tsx';
 import { RunMySolutionToggle } from './RunMySolutionToggle.tsx';
 import { useSolutionRun, type DiagramHostServices } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
@@ -39,10 +50,15 @@ interface Position {
   readonly previous?: DiagramFrame | undefined;
   /** The option that the reader chose in the step before. */
   readonly choice?: number | undefined;
+  /** Whatever else the reader does replaces the position, and so pauses. */
+  readonly isPlaying?: boolean;
 }
 
 const noFaults: readonly InjectedFault[] = [];
 const startOf = (caseIndex: number): Position => ({ caseIndex, faults: noFaults, index: 0 });
+
+/** How long Play shows a step: time for its animation, and to read its caption at about 250 words per minute. */
+const readingTimeMs = (caption: string) => 1_000 + 40 * caption.length;
 
 function DiagramView({
   diagram,
@@ -52,7 +68,7 @@ function DiagramView({
   readonly site: DiagramHostServices | undefined;
 }) {
   const [position, setPosition] = useState(startOf(0));
-  const { caseIndex, faults, previous, choice } = position;
+  const { caseIndex, faults, previous, choice, isPlaying = false } = position;
   const current = diagram.cases[caseIndex]!;
   const restart = () => setPosition(startOf(caseIndex));
   const solution = useSolutionRun(diagram, current, faults, site, restart);
@@ -71,16 +87,31 @@ function DiagramView({
   const questionId = useId();
   useFocusRecovery(figure);
 
-  function move(by: 1 | -1, choice?: number) {
+  function move(by: 1 | -1, more?: Pick<Position, 'choice' | 'isPlaying'>) {
     if (ready && steps[index + by])
       setPosition({
         caseIndex,
         faults,
         index: index + by,
         previous: by > 0 ? step.frame : undefined,
-        choice,
+        ...more,
       });
   }
+  const playNext = () => move(1, { isPlaying: index + 2 < steps.length && !steps[index + 1]!.predict });
+  const pause = () => setPosition({ ...position, isPlaying: false });
+  function togglePlay() {
+    if (isPlaying) pause();
+    else if (isLast) setPosition({ caseIndex, faults, index: 0, isPlaying: !steps[0]!.predict });
+    else playNext();
+  }
+  const isInView = useInView(figure);
+  const onTimeUp = useEffectEvent(() => (isInView && !document.hidden ? playNext() : pause()));
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setTimeout(() => onTimeUp(), readingTimeMs(step.caption));
+    return () => clearTimeout(timer);
+  }, [isPlaying, step]);
+
   function act(action: DiagramAction) {
     if (!ready) return;
     // The outcome isn't part of the run, so the new fault takes its place.
@@ -96,6 +127,7 @@ function DiagramView({
     figure.current!.querySelector<HTMLElement>('[data-next]')!.focus({ preventScroll: true });
   }
 
+  const aspect = (layoutWidths.narrow / step.frame.height.narrow).toFixed(3);
   const nextCase = isLast && faults.length === 0 && !current.goal && diagram.cases[caseIndex + 1];
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- shortcuts for the buttons inside
@@ -115,68 +147,83 @@ function DiagramView({
           ))}
         </div>
       </div>
-      <div className={styles.drawing}>
-        <FrameView
-          frame={step.frame}
-          previous={ready && previous}
-          actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : availableFaultActions(step.frame)}
-          onAction={act}
-        />
-      </div>
-      <div className={styles.legend}>
-        <Legend meanings={diagram.legend} frame={steps[0]!.frame} />
-      </div>
-      {/* The buttons are above the caption, so that they stay in place when it grows. */}
-      <div className={styles.controls}>
-        <Button aria-disabled={index === 0} onClick={() => move(-1)}>
-          Back
-        </Button>
-        <Button look="primary" data-next aria-disabled={isLast} onClick={() => move(1)}>
-          Next
-        </Button>
-        <span className={styles.count}>
-          Step {index + 1} of {steps.length}
-        </span>
-        <span className={styles.hint}>Select a service to crash it, or a message to drop it.</span>
-        <Button
-          aria-disabled={index === 0 && faults.length === 0}
-          onClick={() => setPosition(startOf(caseIndex))}
-        >
-          Reset
-        </Button>
-      </div>
-      <div className={styles.text}>
-        <div role="status">
-          <Caption step={step} goal={current.goal} asked={steps[index - 1]?.predict} choice={choice} />
-          {step.predict && (
-            <p id={questionId} className={styles.question}>
-              {step.predict.question}
-            </p>
-          )}
+      <div className={styles.body} style={{ '--aspect': aspect } as CSSProperties}>
+        <div className={styles.drawing}>
+          <FrameView
+            frame={step.frame}
+            previous={ready && previous}
+            actions={step.actsAt > (run?.haltedAt ?? Infinity) ? [] : availableFaultActions(step.frame)}
+            onAction={act}
+          />
         </div>
-        {step.predict && (
-          <div className={styles.options} role="group" aria-labelledby={questionId}>
-            {step.predict.options.map((option, optionIndex) => (
-              <Button key={option} onClick={() => move(1, optionIndex)}>
-                {option}
-              </Button>
-            ))}
+        <div className={styles.legend}>
+          <Legend meanings={diagram.legend} frame={steps[0]!.frame}>
+            <LegendEntry text="Select to crash a node. Select a message to drop it.">
+              <PowerIcon at={[10, 8]} />
+            </LegendEntry>
+          </Legend>
+        </div>
+        <div className={styles.panel}>
+          {/* The buttons are above the caption, so that they stay in place when it grows. */}
+          <div className={styles.controls}>
+            <Button aria-disabled={index === 0} onClick={() => move(-1)}>
+              Back
+            </Button>
+            <Button look="primary" data-next aria-disabled={isLast} onClick={() => move(1)}>
+              Next
+            </Button>
+            <Button className={styles.play} onClick={togglePlay}>
+              {isPlaying ? 'Pause' : isLast ? 'Replay' : 'Play'}
+            </Button>
+            <span className={styles.count}>
+              Step {index + 1} of {steps.length}
+            </span>
+            <Button
+              aria-disabled={index === 0 && faults.length === 0}
+              onClick={() => setPosition(startOf(caseIndex))}
+            >
+              Reset
+            </Button>
           </div>
-        )}
-        {(faults.length > 0 || isOn) && ready && index < steps.length - 2 && (
-          <Button
-            look="link"
-            className={styles.shortcut}
-            onClick={() => setPosition({ caseIndex, faults, index: steps.length - 1 })}
-          >
-            Skip to the outcome
-          </Button>
-        )}
-        {nextCase && (
-          <Button look="link" className={styles.shortcut} onClick={() => setPosition(startOf(caseIndex + 1))}>
-            Next scenario: {nextCase.name}
-          </Button>
-        )}
+          <div className={styles.text}>
+            {/* While it plays, a screen reader announces only the step at which it stops. */}
+            <div role="status" aria-live={isPlaying ? 'off' : 'polite'}>
+              <Caption step={step} goal={current.goal} asked={steps[index - 1]?.predict} choice={choice} />
+              {step.predict && (
+                <p id={questionId} className={styles.question}>
+                  {step.predict.question}
+                </p>
+              )}
+            </div>
+            {step.predict && (
+              <div className={styles.options} role="group" aria-labelledby={questionId}>
+                {step.predict.options.map((option, optionIndex) => (
+                  <Button key={option} onClick={() => move(1, { choice: optionIndex })}>
+                    {option}
+                  </Button>
+                ))}
+              </div>
+            )}
+            {(faults.length > 0 || isOn) && ready && index < steps.length - 2 && (
+              <Button
+                look="link"
+                className={styles.shortcut}
+                onClick={() => setPosition({ caseIndex, faults, index: steps.length - 1 })}
+              >
+                Skip to the outcome
+              </Button>
+            )}
+            {nextCase && (
+              <Button
+                look="link"
+                className={styles.shortcut}
+                onClick={() => setPosition(startOf(caseIndex + 1))}
+              >
+                Next scenario: {nextCase.name}
+              </Button>
+            )}
+          </div>
+        </div>
       </div>
       {diagram.solution && (
         <RunMySolutionToggle slot={diagram.solution} solution={solution} Link={site?.Link} />

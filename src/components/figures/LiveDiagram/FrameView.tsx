@@ -30,7 +30,7 @@ interface FrameViewProps {
   /** Each action gets a button on its box or message. */
   readonly actions?: readonly DiagramAction[];
   readonly onAction?: (action: DiagramAction) => void;
-  /** The previous frame. Messages are animated from their positions in it, and changes are highlighted. */
+  /** Drawn over each layout, and below the buttons. */
   readonly overlay?: (layout: DiagramLayout) => ReactNode;
 }
 
@@ -179,15 +179,20 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
   const [x, y, width, height] = rect;
   const arc = (sweep: 0 | 1, dx: number) => `a${width / 2} ${cylinderCapHeight / 2} 0 0 ${sweep} ${dx} 0`;
   return (
-    <g className={styles.box} data-kind={box.kind} data-role={box.role} data-down={box.isDown || undefined}>
+    <g
+      className={styles.box}
+      data-kind={box.kind}
+      data-role={box.role}
+      data-status={box.isDown ? 'down' : box.status === 'Paused' ? 'paused' : undefined}
+    >
       {box.kind === 'store' ? (
         <path
-          className={styles.shape}
+          className={clsx('ls-server', styles.shape)}
           d={`M${x} ${y + cylinderCapHeight / 2}${arc(1, width)}v${height - cylinderCapHeight}${arc(1, -width)}Zm${width} 0${arc(1, -width)}`}
         />
       ) : (
         <rect
-          className={styles.shape}
+          className={clsx('ls-server', styles.shape)}
           {...rectOf(rect)}
           rx={box.kind === 'client' ? Math.min(26, height / 2) : 8}
         />
@@ -220,14 +225,19 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
             <g
               key={key}
               className={styles.item}
-              data-pending={row.isPending || undefined}
-              data-settled={('index' in row && !row.isPending) || undefined}
-              data-wrong={row.isWrong || undefined}
               data-new={
                 (before && !before.sections[index]?.items.some((old) => old.key === key)) || undefined
               }
             >
-              <rect {...rectOf(place)} rx={3} />
+              <rect
+                className="ls-cell"
+                data-state={
+                  row.isWrong ? 'wrong' : 'index' in row && !row.isPending ? 'committed' : undefined
+                }
+                data-pending={(row.isPending && !('index' in row)) || undefined}
+                {...rectOf(place)}
+                rx={3}
+              />
               {texts.map((text, textIndex) => (
                 <SvgText key={textIndex} {...text} />
               ))}

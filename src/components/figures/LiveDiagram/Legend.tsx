@@ -4,8 +4,8 @@ import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import { StorageIcon, TimerRing } from './icons.tsx';
 import styles from './FrameView.module.css';
 
-const kinds = ['command', 'query', 'event', 'message', 'reply'] as const;
 const middle = [10, 8] as const;
+const cell = { x: 1, y: 2, width: 18, height: 12, rx: 3 };
 
 /** @param children the symbol, as SVG elements within 20 by 16 pixels */
 export const LegendEntry = ({ text, children }: { readonly text: string; readonly children: ReactNode }) => (
@@ -18,16 +18,19 @@ export const LegendEntry = ({ text, children }: { readonly text: string; readonl
 );
 
 interface LegendProps {
-  readonly meanings: Meanings;
+  readonly meanings: Meanings | undefined;
   readonly frame: DiagramFrame;
   /** Further entries. */
   readonly children?: ReactNode;
 }
 
-/** Explains the symbols of a frame. */
-export function Legend({ meanings, frame, children }: LegendProps) {
+/** Explains the symbols of a frame that have no label of their own. */
+export function Legend({ meanings = {}, frame, children }: LegendProps) {
   const sections = frame.boxes.flatMap((box) => box.sections);
-  const uses = (storage: string) => sections.some((section) => section.storage === storage);
+  // The icons matter where a crash treats sections differently, and their labels don't say which is which.
+  const needsIcons =
+    new Set(sections.map(({ storage }) => storage)).size > 1 &&
+    sections.some(({ label, storage }) => label && !label.toLowerCase().includes(storage));
   const entry = (text: string | false | undefined, symbol: ReactNode) =>
     text && (
       <LegendEntry key={text} text={text}>
@@ -36,35 +39,20 @@ export function Legend({ meanings, frame, children }: LegendProps) {
     );
   return (
     <ul className={styles.legend} aria-label="Legend">
-      {entry(uses('memory') && 'memory (volatile)', <StorageIcon storage="memory" at={middle} />)}
-      {entry(uses('disk') && 'disk (durable)', <StorageIcon storage="disk" at={middle} />)}
+      {entry(needsIcons && 'in memory', <StorageIcon storage="memory" at={middle} />)}
+      {entry(needsIcons && 'on disk', <StorageIcon storage="disk" at={middle} />)}
       {entry(
-        meanings.settled,
-        <g className={styles.item} data-settled>
-          <rect x={1} y={2} width={18} height={12} rx={3} />
-        </g>,
+        meanings.settled && `✓ ${meanings.settled}`,
+        <rect className="ls-cell" data-state="committed" {...cell} />,
       )}
       {entry(
         meanings.pending,
-        <g className={styles.item} data-pending>
-          <rect x={1} y={2} width={18} height={12} rx={3} />
-        </g>,
-      )}
-      {entry(
-        sections.some(({ rows }) => rows) && 'new data',
-        <g className={styles.item} data-new>
-          <rect x={1} y={2} width={18} height={12} rx={3} />
+        // Next to committed cells, it stands for a pending cell, which is plain. Only a pending row is dashed.
+        <g className={styles.item}>
+          <rect className="ls-cell" data-pending={!meanings.settled || undefined} {...cell} />
         </g>,
       )}
       {entry(meanings.timer, <TimerRing at={middle} left={0.7} />)}
-      {kinds.map((kind) =>
-        entry(
-          meanings[kind],
-          <g className={styles.message} data-kind={kind}>
-            <rect x={1} y={3} width={18} height={10} rx={5} />
-          </g>,
-        ),
-      )}
       {children}
     </ul>
   );
