@@ -7,7 +7,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const documents = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'AUTHORING.md', 'exercises/README.md'];
 /** Placeholders, and the files that AUTHORING.md tells the reader to create. */
-const hypothetical = /[<*]|apply-once|durable-write/;
+const hypothetical = /[<*]|our-rule|durable-write/;
 
 const proseOf = (file: string) => readText(join(repoRoot, file)).replace(/^```[\s\S]*?^```/gm, '');
 const anchorsOf = (file: string) =>
