@@ -133,6 +133,22 @@ describe('the core path in the terminal', () => {
   });
 });
 
+it('npm test runs the course’s own tests on the first run only, unless they failed and it gets --fresh', () => {
+  const config =
+    "export default { test: { projects: [{ test: { name: 'code', include: ['own.test.ts'] } }] } };";
+  writeFileSync(`${course}/vitest.course.config.ts`, config);
+  const runWith = (body: string, options = '') => {
+    writeFileSync(`${course}/own.test.ts`, `import { it } from 'vitest';\nit('works', () => { ${body} });`);
+    const { status, stdout } = runPiped(`scripts/test.ts${options}`);
+    return [status, stdout.replace(/\s+/g, ' ')];
+  };
+  const failure = "throw new Error('No disk');";
+  expect(runWith(failure)).toEqual([1, expect.stringMatching(/not your code\. works: No disk/)]);
+  expect(runWith(failure)).toEqual([0, expect.stringMatching(/installation failed\. .* --fresh $/)]);
+  expect(runWith('', ' --fresh')).toEqual([0, expect.stringContaining('own 1 tests pass')]);
+  expect(runWith(failure)).toEqual([0, expect.not.stringContaining('installation')]);
+});
+
 const withTypeError = `export const spare: string = 1;\n${solution}`;
 
 it('npm run grade accepts a solution with a type error even with --strict, and caches the warning', () => {
