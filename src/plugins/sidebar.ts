@@ -1,5 +1,6 @@
 import type { PluginOptions } from '@docusaurus/plugin-content-docs';
 import type { FrontMatter } from '../grading/cli/metadata.ts';
+import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];
 type Item = Awaited<ReturnType<Generator>>[number];
@@ -11,18 +12,24 @@ const heading = (value: string): Item => ({
   defaultStyle: true,
 });
 
-/** `docs/03-raft/04-log-replication/index.mdx` → `3.4`, and `docs/03-raft/index.mdx` → `3`. Empty for any other page. */
-export const sectionNumberOf = (file: string): string =>
-  [...file.matchAll(/\/(\d+)-/g)].map(([, prefix]) => Number(prefix)).join('.');
+/** `docs/03-raft/04-log-replication/index.mdx` → `3.4`, and `docs/03-raft/index.mdx` → `3`. Empty for a page without a number. */
+export function sectionNumberOf(file: string): string {
+  const names = withoutPageFileName(file)
+    .replace(/^.*?docs\//, '')
+    .split('/');
+  const numbers = names.map((name) => numberPrefix.exec(name)?.[1]);
+  return numbers.includes(undefined) ? '' : numbers.map(Number).join('.');
+}
 
 /** The sidebar that Docusaurus generates from the folders, with numbers and with a heading above each part of the course. */
 export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGenerator, ...options }) => {
   const docOf = (id: string) => options.docs.find((doc) => doc.id === id)!;
   // A lesson's folder is still a category here. Docusaurus later turns it into a link with the same label.
   const lesson = (item: Item): Item => {
-    if (item.type !== 'category' || item.link?.type !== 'doc') return item;
-    const { source, title } = docOf(item.link.id);
-    return { ...item, label: `${sectionNumberOf(source)} ${title}` };
+    const page = item.type === 'category' ? item.link : item;
+    if (page?.type !== 'doc' || (item.type !== 'category' && item.type !== 'doc')) return item;
+    const { source, title, frontMatter } = docOf(page.id);
+    return { ...item, label: `${sectionNumberOf(source)} ${frontMatter.sidebar_label ?? title}`.trim() };
   };
   const items = await defaultSidebarItemsGenerator(options);
   const chapterPageOf = (item: Item) => {

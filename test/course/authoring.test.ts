@@ -22,6 +22,7 @@ import {
 } from '../../src/grading/cli/exercise-problems.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { sectionNumberOf } from '../../src/plugins/sidebar.ts';
 
 let root: string;
 const write = (path: string, text: string) => replaceFilesAtomically([{ path: `${root}/${path}`, text }]);
@@ -52,6 +53,7 @@ describe('a page', () => {
     expect(lessonFiles(root).filter(isChapterLesson).map(lessonPath)).toEqual(
       ['basics', 'd', 'c', 'a', 'b', 'e'].map((name) => `/raft/${name}/`),
     );
+    expect(lessonFiles(root).map(sectionNumberOf)).toEqual(['3', '3.1', '3.2', '3.10', '', '', '']);
   });
 
   it.each([
@@ -112,7 +114,7 @@ describe('npm run new', () => {
     [() => createLesson('raft/basics', root), `${lesson} already exists`],
     [() => createExercise('raft/mine', root), 'exercises/raft/mine.ts already exists'],
     [() => createExercise('raft/ours', root, 'missing'), 'has no lesson “missing”. Choose one of: basics.'],
-    [() => createExercise('paxos/ours', root), 'There is no chapter “paxos”. Choose one of: raft.'],
+    [() => createExercise('paxos/ours', root), 'No enabled chapter is called “paxos”. Choose one of: raft.'],
     [() => createExercise('raft/../ours', root), 'isn’t a valid name'],
     [() => createLesson('raft/Our Page', root), 'isn’t a valid name'],
     [() => createLesson('ours', root), 'isn’t a valid name'],

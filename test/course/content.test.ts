@@ -7,7 +7,7 @@ import {
   findBrokenExercises,
 } from '../../src/grading/cli/exercise-problems.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { otherContent } from './house-style.ts';
+import { isRenamed, otherContent } from './house-style.ts';
 
 const pages = lessonFiles(repoRoot);
 
@@ -25,6 +25,9 @@ it('every exercise has valid files, and is in a lesson', () => {
   expect(problems.length, problems.join('\n')).toBe(0);
 });
 
-it.runIf(process.env['LOCKSTEP_UPSTREAM'])('house style applies to all of the course’s own content', () => {
-  expect(otherContent, 'Set houseStyle to true in the front matter or about.json of these').toEqual([]);
-});
+it.runIf(process.env['LOCKSTEP_UPSTREAM'] && !isRenamed)(
+  'house style applies to all of the course’s own content',
+  () => {
+    expect(otherContent, 'Set houseStyle to true in the front matter or about.json of these').toEqual([]);
+  },
+);

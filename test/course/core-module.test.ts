@@ -4,6 +4,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { corePartMinutes, minutesPerHalfDay } from '../../src/plugins/course-time-estimates.ts';
 import { coreExercises, coreLessons, coreSubjects } from '../../src/features/course/core-module.ts';
+import { isUnadapted } from './house-style.ts';
 
 it.each([
   'Deterministic state machines',
@@ -21,7 +22,7 @@ it.each([
   expect(coreSubjects.find(({ title }) => title === subject)?.exercises.length).toBeGreaterThan(0);
 });
 
-it('has parts of about half a day', () => {
+it.runIf(isUnadapted)('has parts of about half a day', () => {
   for (const minutes of corePartMinutes()) {
     expect(minutes).toBeGreaterThan(0.6 * minutesPerHalfDay);
     expect(minutes).toBeLessThan(1.25 * minutesPerHalfDay);

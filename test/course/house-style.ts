@@ -1,6 +1,7 @@
 /**
  * Tells the course's own content from a company's. Ours has `houseStyle: true` in its front matter or `about.json`, and
- * must follow STYLE.md and AUTHORING.md. Other content only has to work.
+ * must follow STYLE.md and AUTHORING.md. Other content only has to work, and so does ours once the course has
+ * another title, because its owner can then edit our lessons too.
  */
 import {
   exerciseIds,
@@ -8,13 +9,17 @@ import {
   readExerciseMetadata,
   readFrontMatter,
 } from '../../src/grading/cli/catalogue.ts';
+import settings from '../../docs/course.json' with { type: 'json' };
 import { ContentError } from '../../src/lib/node/content-error.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import original from './default-settings.json' with { type: 'json' };
+
+export const isRenamed = settings.title !== original.title;
 
 /** Invalid metadata fails content.test.ts, and shouldn't fail every test that imports this module. */
 function isMarked(read: () => { readonly houseStyle?: boolean }): boolean {
   try {
-    return read().houseStyle === true;
+    return !isRenamed && read().houseStyle === true;
   } catch (error) {
     if (error instanceof ContentError) return false;
     throw error;

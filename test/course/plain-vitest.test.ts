@@ -11,7 +11,7 @@ import { exerciseIds, readReferenceSolution, readStub, readTests } from '../../s
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest, sampleOf, sampleTests } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 
 const ids = exerciseIds(repoRoot);
@@ -134,6 +134,7 @@ function runFixture(id: string, text: string) {
 }
 
 describe('npx vitest run, for a suite with a randomized test', () => {
+  sampleTests();
   const id = 'fixture/total';
 
   it('reports a bug that the other tests miss', async () => {
@@ -151,6 +152,7 @@ describe('npx vitest run, for a suite with a randomized test', () => {
 });
 
 describe('npx vitest run, for starter code with a bug and a suite with fakes', () => {
+  sampleTests();
   const id = 'fixture/ship';
   const run = (text: string) => runFixture(id, text);
 

@@ -9,6 +9,7 @@ import {
   titleFromName,
   withoutNumber,
 } from '../../grading/cli/catalogue.ts';
+import { isInDisabledChapter } from '../../grading/cli/course-settings.ts';
 import { addLessonCommentToStub, generateStub } from '../../grading/verdict/generate-stub.ts';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
@@ -132,11 +133,12 @@ function parseName(fullName: string, root: string): { chapterFolder: string; nam
     throw new ContentError(
       `“${fullName}” isn’t a valid name. Write chapter/name, such as raft/our-cluster. The name begins with a letter, and has only lowercase letters, digits and hyphens.`,
     );
-  const folders = chapterFolders(root);
+  const folders = chapterFolders(root).filter((folder) => !isInDisabledChapter(folder));
   const chapterFolder = folders.find((folder) => chapter === folder || chapter === withoutNumber(folder));
   if (chapterFolder !== undefined) return { chapterFolder, name };
-  const chapters = folders.map(withoutNumber);
-  throw new ContentError(`There is no chapter “${chapter}”. Choose one of: ${chapters.join(', ')}.`);
+  throw new ContentError(
+    `No enabled chapter is called “${chapter}”. Choose one of: ${folders.map(withoutNumber).join(', ')}.`,
+  );
 }
 
 const nameOfLesson = (file: string) => lessonPath(file).split('/')[2]!;
