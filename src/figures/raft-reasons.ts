@@ -90,7 +90,7 @@ const startsElection = ({ before, after }: RaftStep): boolean =>
 const membersOf = ({ after, nodes }: RaftStep): readonly NodeId[] => after.members ?? nodes;
 
 /** The field of the first sent message that has it. */
-const sentField = ({ sent }: RaftStep, field: string): unknown =>
+export const sentField = ({ sent }: RaftStep, field: string): unknown =>
   sent
     .map((message) => (message as Readonly<Record<string, unknown>> | null)?.[field])
     .find((value) => value !== undefined);

@@ -7,36 +7,18 @@ import {
   type Diagram,
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import {
-  describeNodes,
-  entryRange,
-  joinPhrases,
-} from '../../../src/figures/diagram/describe.ts';
-import {
-  describeGap,
-  replicaName,
-} from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
-import type {
-  ClientSnapshot,
-  SystemSnapshot,
-} from '../../../src/figures/diagram/system-snapshot.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { formatEntryRange } from '../../../src/figures/message-summary.ts';
+import { describeNodes } from '../../../src/figures/diagram/describe.ts';
+import { describeGap, replicaName } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { send, type System } from '../../../src/sim/index.ts';
 import type { Answer } from '../../../src/systems/ordering/request.ts';
 import type { SequencerMessage } from '../../../src/systems/ordering/sequenced/messages.ts';
-import {
-  sequencedReplica,
-  type ReplicaState,
-} from '../../../src/systems/ordering/sequenced/replica.ts';
-import {
-  sequencer,
-  type SequencerState,
-} from '../../../src/systems/ordering/sequenced/sequencer.ts';
+import { sequencedReplica, type ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
+import { sequencer, type SequencerState } from '../../../src/systems/ordering/sequenced/sequencer.ts';
 import type { StateMachine } from '../../../src/systems/voting/index.ts';
-import {
-  voter,
-  type ReplicaResult,
-  type VoterState,
-} from '../../../src/systems/voting/voter.ts';
+import { voter, type ReplicaResult, type VoterState } from '../../../src/systems/voting/voter.ts';
 
 type Account = StateMachine<number, string, number>;
 type Replica = ReplicaState<number, number>;
@@ -52,9 +34,7 @@ const account: Account = {
 const skipsWithdrawals: Account = {
   ...account,
   apply: (balance, command) =>
-    command.startsWith('withdraw')
-      ? { state: balance, output: balance }
-      : account.apply(balance, command),
+    command.startsWith('withdraw') ? { state: balance, output: balance } : account.apply(balance, command),
 };
 
 /** One replica for each machine. The replicas send their results to the voter instead of the client. */
@@ -103,9 +83,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   }),
 });
 
-const partsWith = (
-  ...replicas: readonly DiagramBox[]
-): Pick<DiagramArchitecture, 'boxes' | 'arrows'> => ({
+const partsWith = (...replicas: readonly DiagramBox[]): Pick<DiagramArchitecture, 'boxes' | 'arrows'> => ({
   boxes: [
     {
       id: 'client',
@@ -131,11 +109,9 @@ const partsWith = (
           {
             storage: 'disk',
             label: 'Entries',
-            rows: ((disk['journal'] ?? []) as Entry[]).map(
-              ({ sequence, command }) => ({
-                text: `${sequence} ${command}`,
-              }),
-            ),
+            rows: ((disk['journal'] ?? []) as Entry[]).map(({ sequence, command }) => ({
+              text: `${sequence} ${command}`,
+            })),
           },
         ],
       }),
@@ -185,18 +161,12 @@ const running = (now: SystemSnapshot) =>
     .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 const responseIn = (now: SystemSnapshot) =>
   now.client<string, Answer<number>>('client').done[0]?.reply.output;
-const entriesIn = (now: SystemSnapshot) =>
-  now.state<SequencerState>('log').sequencer.entries;
+const entriesIn = (now: SystemSnapshot) => now.state<SequencerState>('log').sequencer.entries;
 
-function* decisionsOf(
-  old: Replica,
-  { applied, machine, receiver }: Replica,
-): Generator<string> {
+function* decisionsOf(old: Replica, { applied, machine, receiver }: Replica): Generator<string> {
   if (applied.length > old.applied.length)
-    yield `appl(y|ies) ${entryRange(old.applied.length + 1, applied.length)}, next in the log’s order, and report(s) €${machine}.`;
-  yield* describeGap(old.receiver, receiver).map((text) =>
-    text.replaceAll('#', 'entry '),
-  );
+    yield `appl(y|ies) ${formatEntryRange(old.applied.length + 1, applied.length)}, next in the log’s order, and report(s) €${machine}.`;
+  yield* describeGap(old.receiver, receiver).map((text) => text.replaceAll('#', 'entry '));
 }
 
 const script = [
@@ -223,9 +193,7 @@ const diagram: Diagram = {
       ],
     },
   ],
-  label(
-    message: string | SequencerMessage | ReplicaResult<number> | Answer<number>,
-  ) {
+  label(message: string | SequencerMessage | ReplicaResult<number> | Answer<number>) {
     if (typeof message === 'string') return { text: message };
     if (!('kind' in message) || message.kind === 'result')
       return { kind: 'reply', text: `€${message.output}` };
@@ -239,9 +207,7 @@ const diagram: Diagram = {
 
   changes(before, after) {
     const replicas = running(after).map(({ id }) => id);
-    const [old, now] = [before, after].map(
-      (each) => each.state<VoterState<number>>('voter').decision,
-    );
+    const [old, now] = [before, after].map((each) => each.state<VoterState<number>>('voter').decision);
     return [
       ...entriesIn(after)
         .slice(entriesIn(before).length)
@@ -253,18 +219,13 @@ const diagram: Diagram = {
       !!now &&
         now.state !== old?.state &&
         `A majority of the replicas has reported €${now.state}, so that’s the voter’s result.`,
-      responseIn(after) !== responseIn(before) &&
-        routine(`The client receives €${responseIn(after)}.`),
+      responseIn(after) !== responseIn(before) && routine(`The client receives €${responseIn(after)}.`),
     ];
   },
   outcome(end) {
     const replicas = running(end);
-    const values = joinPhrases(
-      replicas.map(({ name, machine }) => `${name} has €${machine}`),
-    );
-    const agree = replicas.every(
-      ({ machine }) => machine === replicas[0]!.machine,
-    );
+    const values = formatList(replicas.map(({ name, machine }) => `${name} has €${machine}`));
+    const agree = replicas.every(({ machine }) => machine === replicas[0]!.machine);
     const down = ['log', 'voter'].filter((id) => !end.isUp(id));
     if (down.length > 0)
       return {
@@ -303,8 +264,7 @@ const diagram: Diagram = {
         },
         {
           at: 107,
-          caption:
-            'The client withdraws €30. The command goes to the log, not to a replica.',
+          caption: 'The client withdraws €30. The command goes to the log, not to a replica.',
           shows: { 'client>log': 'withdraw 30' },
         },
         {
@@ -326,8 +286,7 @@ const diagram: Diagram = {
         },
         {
           at: 137,
-          caption:
-            'The voter responds with the result that a **majority** of the replicas reports.',
+          caption: 'The voter responds with the result that a **majority** of the replicas reports.',
           shows: { voter: 'majority: €70', 'voter>client': '€70' },
         },
         {
@@ -345,14 +304,12 @@ const diagram: Diagram = {
       steps: [
         {
           at: 117,
-          caption:
-            'Replica 2 has a fault: it’s about to skip entry 2, the withdrawal of €30.',
+          caption: 'Replica 2 has a fault: it’s about to skip entry 2, the withdrawal of €30.',
           shows: { log: '2 withdraw 30', 'log>r2': 'entry 2' },
         },
         {
           at: 127,
-          caption:
-            'Replica 2 reports the old balance. Nothing in its message says that it’s wrong.',
+          caption: 'Replica 2 reports the old balance. Nothing in its message says that it’s wrong.',
           shows: { 'r1>voter': '€70', 'r2>voter': '€100', 'r3>voter': '€70' },
           predict: {
             question: 'What does the client receive?',
@@ -362,8 +319,7 @@ const diagram: Diagram = {
         },
         {
           at: 137,
-          caption:
-            'The other two replicas outvote Replica 2. The voter responds with €70.',
+          caption: 'The other two replicas outvote Replica 2. The voter responds with €70.',
           shows: {
             voter: ['Replica 2: €100', 'majority: €70'],
             'voter>client': '€70',
@@ -388,14 +344,12 @@ const diagram: Diagram = {
       steps: [
         {
           at: 117,
-          caption:
-            'Replica 2 is about to skip the withdrawal again, but now there’s no third replica.',
+          caption: 'Replica 2 is about to skip the withdrawal again, but now there’s no third replica.',
           shows: { 'log>r1': 'entry 2', 'log>r2': 'entry 2' },
         },
         {
           at: 127,
-          caption:
-            'The two replicas report different results for the same entry.',
+          caption: 'The two replicas report different results for the same entry.',
           shows: { 'r1>voter': '€70', 'r2>voter': '€100' },
           predict: {
             question: 'What does the client receive?',

@@ -1,14 +1,7 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type {
-  DiagramArrow,
-  DiagramBox,
-  Diagram,
-  Rect,
-} from '../../../src/figures/diagram/diagram.ts';
-import {
-  describeNodes,
-  joinPhrases,
-} from '../../../src/figures/diagram/describe.ts';
+import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../../../src/figures/diagram/diagram.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import {
   describeGap,
   entryText,
@@ -75,10 +68,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
           ...applied.map((entry) => ({ text: entryText(entry) })),
           // A learner's buffer can deliver a message early.
           ...(receiver?.waiting ?? [])
-            .filter(
-              ({ sequence }) =>
-                !applied.some((entry) => entry.sequence === sequence),
-            )
+            .filter(({ sequence }) => !applied.some((entry) => entry.sequence === sequence))
             .map((entry) => ({ text: entryText(entry), isPending: true })),
         ],
       },
@@ -107,18 +97,11 @@ const clientsAndReplicas: readonly DiagramBox[] = [
 ];
 
 const running = (now: SystemSnapshot) =>
-  replicaIds
-    .filter(now.isUp)
-    .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
+  replicaIds.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 
-function* decisionsOf(
-  old: Replica,
-  { applied, receiver }: Replica,
-): Generator<string> {
+function* decisionsOf(old: Replica, { applied, receiver }: Replica): Generator<string> {
   const fresh = applied.slice(old.applied.length);
-  const isInOrder = applied.every(
-    ({ sequence }, index) => sequence === index + 1,
-  );
+  const isInOrder = applied.every(({ sequence }, index) => sequence === index + 1);
   const reason = !receiver
     ? ' on arrival'
     : isInOrder
@@ -196,13 +179,10 @@ const diagram: Diagram = {
   },
   legend: { pending: 'held back' },
 
-  changes: (before, after) =>
-    describeNodes(replicaIds, before, after, decisionsOf, replicaName),
+  changes: (before, after) => describeNodes(replicaIds, before, after, decisionsOf, replicaName),
   outcome(end) {
     const all = running(end);
-    const values = joinPhrases(
-      all.map(({ name, machine }) => `${name} has x = ${machine}`),
-    );
+    const values = formatList(all.map(({ name, machine }) => `${name} has x = ${machine}`));
     if (all.length === 0)
       return {
         kind: 'stalled',
@@ -286,8 +266,7 @@ const diagram: Diagram = {
         },
         {
           at: 97,
-          caption:
-            'Every replica has applied the same commands in the same order, so they all have x = 220.',
+          caption: 'Every replica has applied the same commands in the same order, so they all have x = 220.',
           shows: { r1: 'x = 220', r2: 'x = 220', r3: 'x = 220' },
         },
       ],
@@ -314,8 +293,7 @@ const diagram: Diagram = {
         },
         {
           at: 97,
-          caption:
-            'The numbers reveal a **gap**. Replica 2 holds #2 back and asks for #1.',
+          caption: 'The numbers reveal a **gap**. Replica 2 holds #2 back and asks for #1.',
           shows: {
             r2: ['x = 100', '#2 double (pending)'],
             'r2>sequencer': 'resend #1',
@@ -339,9 +317,7 @@ const diagram: Diagram = {
       system: unordered,
       architecture: {
         boxes: clientsAndReplicas,
-        arrows: ['A', 'B'].flatMap((client) =>
-          replicaIds.map((id): DiagramArrow => [client, id]),
-        ),
+        arrows: ['A', 'B'].flatMap((client) => replicaIds.map((id): DiagramArrow => [client, id])),
       },
       script: [
         'latency 30ms on A -> r3',
@@ -351,8 +327,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 15,
-          caption:
-            'Without a sequencer, each client sends its command straight to all three replicas.',
+          caption: 'Without a sequencer, each client sends its command straight to all three replicas.',
           shows: { 'A>r1': 'add 10', 'A>r2': 'add 10', 'A>r3': 'add 10' },
         },
         {

@@ -7,20 +7,15 @@ import {
   type Rect,
   type BoxSection,
 } from '../../../src/figures/diagram/diagram.ts';
-import {
-  describeNodes,
-  joinPhrases,
-} from '../../../src/figures/diagram/describe.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import {
   describeGap,
   entryText,
   quoteEntries,
   replicaName,
 } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
-import type {
-  ClientSnapshot,
-  SystemSnapshot,
-} from '../../../src/figures/diagram/system-snapshot.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import type { Disk } from '../../../src/sim/index.ts';
 import type { Answer } from '../../../src/systems/ordering/request.ts';
 import {
@@ -44,10 +39,7 @@ const account: StateMachine<number, string, null> = {
   }),
 };
 const replicas = ['r1', 'r2'];
-const [ungated, gated] = [
-  failoverSystem(account, replicas, false),
-  failoverSystem(account, replicas, true),
-];
+const [ungated, gated] = [failoverSystem(account, replicas, false), failoverSystem(account, replicas, true)];
 
 const entriesOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
 const logOn = (disk: Disk, isHeld = (_: Entry) => false): BoxSection => ({
@@ -77,35 +69,24 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   }),
 });
 
-const isPromoted = (now: SystemSnapshot) =>
-  now.disk('standby')['promoted'] === true;
-const isReplaced = (now: SystemSnapshot) =>
-  now.disk('sequencer')['replaced'] === true;
+const isPromoted = (now: SystemSnapshot) => now.disk('standby')['promoted'] === true;
+const isReplaced = (now: SystemSnapshot) => now.disk('sequencer')['replaced'] === true;
 const running = (now: SystemSnapshot) =>
-  replicas
-    .filter(now.isUp)
-    .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
+  replicas.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 /** The entries that a replica has received under a number that it had already used. */
 const discarded = ({ heard }: Replica) =>
-  heard.filter(
-    (entry, index) =>
-      heard.findIndex(({ sequence }) => sequence === entry.sequence) < index,
-  );
+  heard.filter((entry, index) => heard.findIndex(({ sequence }) => sequence === entry.sequence) < index);
 function hasDiverged(end: SystemSnapshot): boolean {
   const [one, other] = running(end);
   return (
     other !== undefined &&
-    one!.applied.some(
-      ({ command }, index) =>
-        (other.applied[index]?.command ?? command) !== command,
-    )
+    one!.applied.some(({ command }, index) => (other.applied[index]?.command ?? command) !== command)
   );
 }
 
 function* decisionsOf(old: Replica, now: Replica): Generator<string> {
   const dropped = discarded(now).slice(discarded(old).length);
-  if (dropped.length > 0)
-    yield `discard(s) ${quoteEntries(dropped)}, because that number is taken.`;
+  if (dropped.length > 0) yield `discard(s) ${quoteEntries(dropped)}, because that number is taken.`;
   yield* describeGap(old.receiver, now.receiver);
 }
 
@@ -118,8 +99,7 @@ const script = [
   'at 10ms client setup sends +€100 to sequencer',
   'at 112ms client client sends −€80 to sequencer',
 ];
-const deposit = (at: number) =>
-  `at ${at}ms client client sends +€5 to sequencer`;
+const deposit = (at: number) => `at ${at}ms client client sends +€5 to sequencer`;
 
 const diagram: Diagram = {
   title: 'Sequencer failover',
@@ -131,8 +111,7 @@ const diagram: Diagram = {
       kind: 'client',
       wide: [2, 160, 100, 48],
       narrow: [120, 2, 100, 48],
-      show: ({ waiting }: ClientSnapshot) =>
-        waiting.length > 0 ? { status: 'waiting' } : {},
+      show: ({ waiting }: ClientSnapshot) => (waiting.length > 0 ? { status: 'waiting' } : {}),
     },
     {
       id: 'sequencer',
@@ -144,12 +123,7 @@ const diagram: Diagram = {
         ...(isReplaced
           ? { status: 'replaced' }
           : { status: gating ? 'active, gating' : 'active', role: 'leader' }),
-        sections: [
-          logOn(
-            disk,
-            ({ sequence }) => gating && !isReplaced && sequence > copied,
-          ),
-        ],
+        sections: [logOn(disk, ({ sequence }) => gating && !isReplaced && sequence > copied)],
       }),
     },
     {
@@ -170,9 +144,7 @@ const diagram: Diagram = {
   ],
   arrows(now) {
     const active = isPromoted(now) ? 'standby' : 'sequencer';
-    const copies: DiagramArrow[] = isPromoted(now)
-      ? []
-      : [['sequencer', 'standby', 'replicates']];
+    const copies: DiagramArrow[] = isPromoted(now) ? [] : [['sequencer', 'standby', 'replicates']];
     return [
       ['client', active, 'commands'],
       ...copies,
@@ -181,8 +153,7 @@ const diagram: Diagram = {
   },
   label(message: string | FailoverMessage | Answer, { from, to }) {
     // The replicas respond to the client, which the diagram isn't about.
-    if (typeof message === 'string')
-      return replicas.includes(to) ? null : { text: message };
+    if (typeof message === 'string') return replicas.includes(to) ? null : { text: message };
     if (!('kind' in message)) return null;
     switch (message.kind) {
       case 'entry':
@@ -203,12 +174,9 @@ const diagram: Diagram = {
   legend: { pending: 'held back', timer: 'time until promotion' },
 
   changes(before, after) {
-    const added = (id: string) =>
-      entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
+    const added = (id: string) => entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
     const [own, standby] = [added('sequencer'), added('standby')];
-    const [old, now] = [before, after].map((each) =>
-      each.state<SequencerState>('sequencer'),
-    );
+    const [old, now] = [before, after].map((each) => each.state<SequencerState>('sequencer'));
     const { gating, copied } = now!;
     return [
       isPromoted(after) &&
@@ -227,16 +195,12 @@ const diagram: Diagram = {
           ? `The standby continues after the end of its own log, so it publishes ${quoteEntries(standby)}.`
           : routine(`The standby logs ${quoteEntries(standby)}.`)),
       ...describeNodes(replicas, before, after, decisionsOf, replicaName),
-      ...describeNodes(replicas, before, after, appliedBy, replicaName).map(
-        routine,
-      ),
+      ...describeNodes(replicas, before, after, appliedBy, replicaName).map(routine),
     ];
   },
   outcome(end) {
     const all = running(end);
-    const values = joinPhrases(
-      all.map(({ name, machine }) => `${name} has €${machine}`),
-    );
+    const values = formatList(all.map(({ name, machine }) => `${name} has €${machine}`));
     const active = isPromoted(end) ? 'standby' : 'sequencer';
     if (hasDiverged(end))
       return {
@@ -258,11 +222,7 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: `No sequencer is active, so no command is ordered until you restart the ${active}. ${values}.`,
       };
-    if (
-      !isPromoted(end) &&
-      !end.isUp('standby') &&
-      end.state<SequencerState>('sequencer').gating
-    )
+    if (!isPromoted(end) && !end.isUp('standby') && end.state<SequencerState>('sequencer').gating)
       return {
         kind: 'stalled',
         text: `A gating sequencer can’t publish new commands while its standby is down. ${values}.`,
@@ -307,8 +267,7 @@ const diagram: Diagram = {
         },
         {
           at: 137,
-          caption:
-            'The replicas apply #2, and the standby acknowledges its copy.',
+          caption: 'The replicas apply #2, and the standby acknowledges its copy.',
           shows: {
             r1: 'balance: €20',
             r2: 'balance: €20',
@@ -317,14 +276,12 @@ const diagram: Diagram = {
         },
         {
           at: 167,
-          caption:
-            'The sequencer crashes. The client’s next command, a €5 deposit, gets no response.',
+          caption: 'The sequencer crashes. The client’s next command, a €5 deposit, gets no response.',
           shows: { sequencer: 'Crashed', 'client>sequencer': '+€5 (lost)' },
         },
         {
           at: 317,
-          caption:
-            'The sequencer stays silent, so the standby is **promoted**. The client retries there.',
+          caption: 'The sequencer stays silent, so the standby is **promoted**. The client retries there.',
           shows: { standby: 'now active', 'client>standby': '+€5' },
         },
         {
@@ -348,12 +305,7 @@ const diagram: Diagram = {
         text: 'Make the two replicas end with different balances.',
         hint: 'In step 1, drop #2 on its way to the standby and to Replica 2. Then crash the sequencer.',
         isMet: hasDiverged,
-        solution: [
-          0,
-          'drop sequencer>standby',
-          'drop sequencer>r2',
-          'crash sequencer',
-        ],
+        solution: [0, 'drop sequencer>standby', 'drop sequencer>r2', 'crash sequencer'],
       },
       steps: [
         {
@@ -384,8 +336,7 @@ const diagram: Diagram = {
         },
         {
           at: 197,
-          caption:
-            'Nothing failed, so the replicas agree. Go back to step 1 and cause some faults.',
+          caption: 'Nothing failed, so the replicas agree. Go back to step 1 and cause some faults.',
           shows: { r1: 'balance: €25', r2: 'balance: €25' },
         },
       ],
@@ -402,8 +353,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 127,
-          caption:
-            'With **gating**, the sequencer holds #2 back and sends it only to the standby.',
+          caption: 'With **gating**, the sequencer holds #2 back and sends it only to the standby.',
           shows: {
             sequencer: '#2 −€80 (pending)',
             'sequencer>standby': '#2 −€80',
@@ -417,8 +367,7 @@ const diagram: Diagram = {
         },
         {
           at: 147,
-          caption:
-            'Only now does the sequencer publish #2. Gating costs one round trip.',
+          caption: 'Only now does the sequencer publish #2. Gating costs one round trip.',
           shows: { 'sequencer>r1': '#2 −€80', 'sequencer>r2': '#2 −€80' },
         },
         {
@@ -428,16 +377,11 @@ const diagram: Diagram = {
         },
         {
           at: 177,
-          caption:
-            'The standby’s copy of #3 is lost, and the sequencer is about to crash.',
+          caption: 'The standby’s copy of #3 is lost, and the sequencer is about to crash.',
           shows: { 'sequencer>standby': '#3 +€5 (lost)' },
           predict: {
             question: 'What happens to the deposit?',
-            options: [
-              'It’s confirmed, but lost',
-              'Only one replica applies it',
-              'The client retries it',
-            ],
+            options: ['It’s confirmed, but lost', 'Only one replica applies it', 'The client retries it'],
             answer: 2,
           },
         },

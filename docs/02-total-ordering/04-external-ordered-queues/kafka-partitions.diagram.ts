@@ -5,7 +5,7 @@ import {
   type Diagram,
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import {
   consumerGroupSystem as system,
@@ -20,12 +20,9 @@ const [partitions, consumers] = [
   ['p0', 'p1'],
   ['c1', 'c2'],
 ];
-const nameOf = (id: string) =>
-  `${id.startsWith('p') ? 'Partition' : 'Consumer'} ${id.slice(1)}`;
+const nameOf = (id: string) => `${id.startsWith('p') ? 'Partition' : 'Consumer'} ${id.slice(1)}`;
 const assignment = (own: readonly number[]) =>
-  own.length === 0
-    ? 'no partition'
-    : `partition${own.length > 1 ? 's' : ''} ${own.join(' and ')}`;
+  own.length === 0 ? 'no partition' : `partition${own.length > 1 ? 's' : ''} ${own.join(' and ')}`;
 
 const partition = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
@@ -69,28 +66,16 @@ const recordsIn = (now: SystemSnapshot, id: string) =>
   now.state<PartitionState>(id).records.map(({ command }) => command);
 const assignedTo = (now: SystemSnapshot, id: string) =>
   partitionsIn(now.state<GroupConsumerState>(id).positions);
-const committedIn = (now: SystemSnapshot) =>
-  now.state<CoordinatorState>('coordinator').committed;
+const committedIn = (now: SystemSnapshot) => now.state<CoordinatorState>('coordinator').committed;
 /** Every record that was processed, even if its consumer has crashed since. */
 const processedIn = ({ frames, count }: SystemSnapshot) =>
   frames.trace.events
     .slice(0, count)
-    .flatMap((event) =>
-      event.kind === 'apply'
-        ? [{ by: event.node, value: event.command as string }]
-        : [],
-    );
+    .flatMap((event) => (event.kind === 'apply' ? [{ by: event.node, value: event.command as string }] : []));
 const repeatedIn = (now: SystemSnapshot) =>
-  processedIn(now).filter(
-    ({ value }, index, all) =>
-      all.findIndex((each) => each.value === value) < index,
-  );
+  processedIn(now).filter(({ value }, index, all) => all.findIndex((each) => each.value === value) < index);
 
-function rebalanceCause(
-  before: SystemSnapshot,
-  after: SystemSnapshot,
-  id: string,
-): string {
+function rebalanceCause(before: SystemSnapshot, after: SystemSnapshot, id: string): string {
   const other = nameOf(consumers.find((each) => each !== id)!);
   if (assignedTo(before, id).length === 0) return `${nameOf(id)} has joined it`;
   return assignedTo(after, id).length > assignedTo(before, id).length
@@ -170,11 +155,7 @@ const diagram: Diagram = {
     ...consumers
       .filter(now.isUp)
       .flatMap((id): DiagramArrow[] => [
-        ...assignedTo(now, id).map((each): DiagramArrow => [
-          `p${each}`,
-          id,
-          'read by',
-        ]),
+        ...assignedTo(now, id).map((each): DiagramArrow => [`p${each}`, id, 'read by']),
         [id, 'coordinator', 'commits'],
       ]),
   ],
@@ -192,8 +173,7 @@ const diagram: Diagram = {
       case 'commit':
         return {
           text: `commit ${message.offset}`,
-          retryReason:
-            'The coordinator hasn’t confirmed the commit, so the consumer retries it.',
+          retryReason: 'The coordinator hasn’t confirmed the commit, so the consumer retries it.',
         };
       case 'assign':
         return { text: 'assign' };
@@ -207,17 +187,11 @@ const diagram: Diagram = {
       recordsIn(after, id).flatMap((value, offset) =>
         offset < recordsIn(before, id).length
           ? []
-          : [
-              `${nameOf(id)} appends \`${value}\` at its next free offset, ${offset}.`,
-            ],
+          : [`${nameOf(id)} appends \`${value}\` at its next free offset, ${offset}.`],
       ),
     ),
     ...consumers
-      .filter(
-        (id) =>
-          before.isUp(id) &&
-          assignedTo(before, id).join() !== assignedTo(after, id).join(),
-      )
+      .filter((id) => before.isUp(id) && assignedTo(before, id).join() !== assignedTo(after, id).join())
       .map(
         (id) =>
           `The group **rebalances**, because ${rebalanceCause(before, after, id)}. ${nameOf(id)} now reads ${assignment(assignedTo(after, id))}.`,
@@ -225,9 +199,7 @@ const diagram: Diagram = {
     ...processedIn(after)
       .slice(processedIn(before).length)
       .map(({ by, value }) => {
-        const isRepeat = processedIn(before).some(
-          (each) => each.value === value,
-        );
+        const isRepeat = processedIn(before).some((each) => each.value === value);
         return isRepeat
           ? `${nameOf(by)} processes \`${value}\` **again**, because the offset after it was never committed.`
           : `${nameOf(by)} processes \`${value}\`, and only then commits the next offset.`;
@@ -235,25 +207,21 @@ const diagram: Diagram = {
     ...partitionsIn(committedIn(after))
       .filter((each) => committedIn(after)[each]! > committedIn(before)[each]!)
       .map((each) =>
-        routine(
-          `The committed offset of partition ${each} is now ${committedIn(after)[each]}.`,
-        ),
+        routine(`The committed offset of partition ${each} is now ${committedIn(after)[each]}.`),
       ),
   ],
   outcome(end) {
-    const repeated = [
-      ...new Set(repeatedIn(end).map(({ value }) => `\`${value}\``)),
-    ];
+    const repeated = [...new Set(repeatedIn(end).map(({ value }) => `\`${value}\``))];
     if (repeated.length > 0)
       return {
         kind: 'failed',
-        text: `The group processed ${joinPhrases(repeated)} more than once, because it resumed from an older committed offset. This is **at-least-once delivery**.`,
+        text: `The group processed ${formatList(repeated)} more than once, because it resumed from an older committed offset. This is **at-least-once delivery**.`,
       };
     const down = partitions.filter((id) => !end.isUp(id));
     if (down.length > 0)
       return {
         kind: 'stalled',
-        text: `${joinPhrases(down.map(nameOf))} can’t be written or read until you restart the broker. With a replication factor above 1, another broker would take over.`,
+        text: `${formatList(down.map(nameOf))} can’t be written or read until you restart the broker. With a replication factor above 1, another broker would take over.`,
       };
     if (!consumers.some(end.isUp))
       return {
@@ -327,11 +295,7 @@ const diagram: Diagram = {
     {
       name: 'Consumer crashes',
       system,
-      script: [
-        ...history,
-        'at 125ms crash c2',
-        'at 132ms client B sends Ana +€4 to p1',
-      ],
+      script: [...history, 'at 125ms crash c2', 'at 132ms client B sends Ana +€4 to p1'],
       steps: [
         {
           at: 160,
@@ -380,8 +344,7 @@ const diagram: Diagram = {
       goal: {
         text: 'Make the group process Ana’s €4 twice.',
         hint: 'In step 2, drop `commit 3`, and then crash Consumer 2.',
-        isMet: (end) =>
-          repeatedIn(end).some(({ value }) => value === 'Ana +€4'),
+        isMet: (end) => repeatedIn(end).some(({ value }) => value === 'Ana +€4'),
         solution: [1, 'drop c2>coordinator', 'crash c2'],
       },
       steps: [
@@ -392,8 +355,7 @@ const diagram: Diagram = {
         },
         {
           at: 157,
-          caption:
-            'It has processed the payment, but the committed offset is still 2.',
+          caption: 'It has processed the payment, but the committed offset is still 2.',
           shows: {
             c2: 'Ana +€4',
             'c2>coordinator': 'commit 3',
@@ -402,8 +364,7 @@ const diagram: Diagram = {
         },
         {
           at: 167,
-          caption:
-            'The commit arrived, so the payment was processed once. Go back and cause some faults.',
+          caption: 'The commit arrived, so the payment was processed once. Go back and cause some faults.',
           shows: { coordinator: 'partition 1: 3' },
         },
       ],

@@ -5,26 +5,14 @@ import {
   type Diagram,
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import {
-  describeNodes,
-  entryRange,
-  joinPhrases,
-} from '../../../src/figures/diagram/describe.ts';
-import type {
-  ClientSnapshot,
-  SystemSnapshot,
-} from '../../../src/figures/diagram/system-snapshot.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { formatEntryRange } from '../../../src/figures/message-summary.ts';
+import { describeNodes } from '../../../src/figures/diagram/describe.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { setTimer, type System } from '../../../src/sim/index.ts';
-import {
-  quorumMember,
-  type QuorumMemberState,
-} from '../../../src/systems/ordering/quorum/member.ts';
+import { quorumMember, type QuorumMemberState } from '../../../src/systems/ordering/quorum/member.ts';
 import type { QuorumMessage } from '../../../src/systems/ordering/quorum/messages.ts';
-import {
-  redirectTarget,
-  type Answer,
-  type RedirectReply,
-} from '../../../src/systems/ordering/request.ts';
+import { redirectTarget, type Answer, type RedirectReply } from '../../../src/systems/ordering/request.ts';
 import type { StateMachine } from '../../../src/systems/voting/index.ts';
 
 type Replica = QuorumMemberState<number, string, null>;
@@ -40,12 +28,7 @@ const account: StateMachine<number, string, null> = {
 const replicas = ['n1', 'n2', 'n3'];
 const member = quorumMember(account);
 
-const system: System<
-  Replica,
-  QuorumMessage,
-  string,
-  Answer<null> | RedirectReply
-> = {
+const system: System<Replica, QuorumMessage, string, Answer<null> | RedirectReply> = {
   nodes: replicas,
   program: () => ({
     ...member,
@@ -53,9 +36,7 @@ const system: System<
       const { state, effects } = member.step(before, input);
       // Heartbeats are rare enough that none crosses the write.
       const slower = effects.map((each) =>
-        each.kind === 'setTimer' && each.timer === 'beat'
-          ? setTimer('beat', 100)
-          : each,
+        each.kind === 'setTimer' && each.timer === 'beat' ? setTimer('beat', 100) : each,
       );
       return { state, effects: slower };
     },
@@ -65,11 +46,8 @@ const system: System<
 };
 
 function statusOf({ role, log, self }: Replica): string {
-  if (role.kind !== 'leader')
-    return role.kind === 'follower' ? 'Follower' : 'Taking over';
-  const copies = replicas.filter(
-    (id) => id === self || (role.counted.acknowledged[id] ?? 0) >= log.length,
-  );
+  if (role.kind !== 'leader') return role.kind === 'follower' ? 'Follower' : 'Taking over';
+  const copies = replicas.filter((id) => id === self || (role.counted.acknowledged[id] ?? 0) >= log.length);
   return `Leader, ${copies.length} of 3 copies`;
 }
 
@@ -97,19 +75,14 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   }),
 });
 
-const running = (now: SystemSnapshot) =>
-  replicas.filter(now.isUp).map((id) => now.state<Replica>(id));
+const running = (now: SystemSnapshot) => replicas.filter(now.isUp).map((id) => now.state<Replica>(id));
 const leaderOf = (now: SystemSnapshot) =>
   running(now)
     .filter(({ role }) => role.kind === 'leader')
     .sort((a, b) => b.term - a.term)[0];
-const isConfirmed = (now: SystemSnapshot) =>
-  now.client('client').done.length > 0;
+const isConfirmed = (now: SystemSnapshot) => now.client('client').done.length > 0;
 
-function* decisionsOf(
-  old: Replica,
-  { role, term, log, commit }: Replica,
-): Generator<string> {
+function* decisionsOf(old: Replica, { role, term, log, commit }: Replica): Generator<string> {
   const isLeader = role.kind === 'leader';
   if (role.kind === 'candidate' && old.role.kind !== 'candidate')
     yield 'hasn’t heard from a leader in time. To take over, it first asks the others for their logs.';
@@ -123,21 +96,14 @@ function* decisionsOf(
     yield `**commits** the log up to entry ${commit}, because a majority has stored it.`;
 }
 
-function* copiesOf(
-  old: Replica,
-  { role, log, commit }: Replica,
-): Generator<string> {
+function* copiesOf(old: Replica, { role, log, commit }: Replica): Generator<string> {
   if (role.kind === 'leader') return;
-  if (log.length > old.log.length)
-    yield `store(s) ${entryRange(old.log.length + 1, log.length)}.`;
+  if (log.length > old.log.length) yield `store(s) ${formatEntryRange(old.log.length + 1, log.length)}.`;
   if (commit > old.commit)
-    yield `appl(y|ies) ${entryRange(old.commit + 1, commit)}, which the leader has committed.`;
+    yield `appl(y|ies) ${formatEntryRange(old.commit + 1, commit)}, which the leader has committed.`;
 }
 
-const script = [
-  'at 10ms client setup sends +€100 to n1',
-  'at 122ms client client sends −€80 to n1',
-];
+const script = ['at 10ms client setup sends +€100 to n1', 'at 122ms client client sends −€80 to n1'];
 
 const diagram: Diagram = {
   title: 'Commit by majority',
@@ -150,11 +116,7 @@ const diagram: Diagram = {
       wide: [2, 48, 110, 52],
       narrow: [115, 2, 110, 48],
       show: ({ waiting, done }: ClientSnapshot) =>
-        waiting.length > 0
-          ? { status: 'waiting' }
-          : done.length > 0
-            ? { status: 'confirmed' }
-            : {},
+        waiting.length > 0 ? { status: 'waiting' } : done.length > 0 ? { status: 'confirmed' } : {},
     },
     replica('n1', [260, 2, 200, 144], [90, 100, 160, 144]),
     replica('n2', [2, 232, 200, 144], [2, 322, 160, 144]),
@@ -180,10 +142,7 @@ const diagram: Diagram = {
       ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
     ];
   },
-  label(
-    message: string | QuorumMessage | Answer | RedirectReply,
-    { from, to },
-  ) {
+  label(message: string | QuorumMessage | Answer | RedirectReply, { from, to }) {
     if (typeof message === 'string') return { text: message };
     if (!('kind' in message))
       return {
@@ -198,7 +157,7 @@ const diagram: Diagram = {
           ? { text: `commit ${commit}`, isIdle: true }
           : {
               text: `store ${count > 1 ? `${start + 1}–` : ''}${start + count}`,
-              retryReason: `${from} has no acknowledgment from ${to}, so it resends ${entryRange(start + 1, start + count)}.`,
+              retryReason: `${from} has no acknowledgment from ${to}, so it resends ${formatEntryRange(start + 1, start + count)}.`,
             };
       }
       case 'stored':
@@ -214,9 +173,7 @@ const diagram: Diagram = {
   changes: (before, after) => [
     ...describeNodes(replicas, before, after, decisionsOf),
     ...describeNodes(replicas, before, after, copiesOf).map(routine),
-    isConfirmed(after) &&
-      !isConfirmed(before) &&
-      routine('The client receives `OK`.'),
+    isConfirmed(after) && !isConfirmed(before) && routine('The client receives `OK`.'),
   ],
   outcome(end) {
     const leader = leaderOf(end);
@@ -230,13 +187,11 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: 'A majority is running, but the client is still waiting for a leader to respond.',
       };
-    const holders = running(end).filter(({ log }) =>
-      log.some(({ client }) => client === 'client'),
-    );
+    const holders = running(end).filter(({ log }) => log.some(({ client }) => client === 'client'));
     return holders.includes(leader)
       ? {
           kind: 'ok',
-          text: `The withdrawal is committed and confirmed. ${joinPhrases(holders.map(({ self }) => self))} have it, and ${leader.self} is the leader.`,
+          text: `The withdrawal is committed and confirmed. ${formatList(holders.map(({ self }) => self))} have it, and ${leader.self} is the leader.`,
         }
       : {
           kind: 'failed',
@@ -277,8 +232,7 @@ const diagram: Diagram = {
         },
         {
           at: 147,
-          caption:
-            'n2 stores the entry and acknowledges it. The message to n3 is slow.',
+          caption: 'n2 stores the entry and acknowledges it. The message to n3 is slow.',
           shows: { 'n2>n1': 'ack 2', 'n1>n3': 'store 2' },
         },
         {
@@ -293,14 +247,12 @@ const diagram: Diagram = {
         },
         {
           at: 177,
-          caption:
-            'The client already has its response when n3 stores the entry.',
+          caption: 'The client already has its response when n3 stores the entry.',
           shows: { client: 'confirmed', 'n3>n1': 'ack 2' },
         },
         {
           at: 205,
-          caption:
-            'The leader’s next heartbeat tells the followers that entry 2 is committed.',
+          caption: 'The leader’s next heartbeat tells the followers that entry 2 is committed.',
           shows: { 'n1>n2': 'commit 2', 'n1>n3': 'commit 2' },
         },
         {
@@ -314,17 +266,11 @@ const diagram: Diagram = {
     {
       name: 'Followers down',
       system,
-      script: [
-        ...script,
-        'at 121ms crash n2',
-        'at 121ms crash n3',
-        'at 280ms restart n2',
-      ],
+      script: [...script, 'at 121ms crash n2', 'at 121ms crash n3', 'at 280ms restart n2'],
       steps: [
         {
           at: 137,
-          caption:
-            'Both followers have crashed. The leader has the withdrawal safely on its own disk.',
+          caption: 'Both followers have crashed. The leader has the withdrawal safely on its own disk.',
           shows: { n1: '2 −€80 (pending)', n2: 'Crashed', n3: 'Crashed' },
           predict: {
             question: 'What does the leader tell the client?',
@@ -354,8 +300,7 @@ const diagram: Diagram = {
         },
         {
           at: 325,
-          caption:
-            'Two copies are a majority, so the leader commits and responds.',
+          caption: 'Two copies are a majority, so the leader commits and responds.',
           shows: { n1: ['Leader, 2 of 3 copies', '€20'], 'n1>client': 'OK' },
         },
         {
@@ -370,16 +315,11 @@ const diagram: Diagram = {
     {
       name: 'Leader crashes',
       system,
-      script: [
-        ...script,
-        'at 137ms lose message 4 from n1 to n3',
-        'at 165ms crash n1',
-      ],
+      script: [...script, 'at 137ms lose message 4 from n1 to n3', 'at 165ms crash n1'],
       steps: [
         {
           at: 157,
-          caption:
-            'Entry 2 never reached n3. The leader commits it with two copies and responds.',
+          caption: 'Entry 2 never reached n3. The leader commits it with two copies and responds.',
           shows: { 'n1>client': 'OK', n3: 'not 2 −€80 (pending)' },
         },
         {
@@ -401,8 +341,7 @@ const diagram: Diagram = {
         },
         {
           at: 366,
-          caption:
-            'n3 continues from the most up-to-date log, and replicates it.',
+          caption: 'n3 continues from the most up-to-date log, and replicates it.',
           shows: {
             n3: ['Leader, 1 of 3 copies', '2 −€80 (pending)'],
             'n3>n2': 'store 1–2',
@@ -415,8 +354,7 @@ const diagram: Diagram = {
         },
         {
           at: 386,
-          caption:
-            'The new leader applies the withdrawal and confirms it again.',
+          caption: 'The new leader applies the withdrawal and confirms it again.',
           shows: { n3: ['2 −€80', '€20'], 'n3>client': 'OK' },
         },
         {

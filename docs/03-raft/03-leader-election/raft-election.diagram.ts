@@ -5,10 +5,10 @@ import type {
   Diagram,
   Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
 import {
   highestTermLeader,
-  describeElections,
+  describeRaftChanges,
   raftMessageLabel,
   runningServers,
   serverBoxContent,
@@ -25,12 +25,7 @@ function showVotes(state: unknown): BoxContent {
   const server = readRaftState(state);
   if (!server) return {};
   const { role, votes, votedFor } = server;
-  const received =
-    role === 'leader'
-      ? 'majority'
-      : role === 'follower'
-        ? 'none'
-        : `${votes.length} of 3`;
+  const received = role === 'leader' ? 'majority' : role === 'follower' ? 'none' : `${votes.length} of 3`;
   return {
     ...serverBoxContent(state),
     sections: [
@@ -75,21 +70,17 @@ const diagram: Diagram = {
   arrows(now) {
     const leader = highestTermLeader(now)?.id;
     if (leader === undefined) return [];
-    return servers
-      .filter((id) => id !== leader)
-      .map((id): DiagramArrow => [leader, id, 'heartbeats']);
+    return servers.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, 'heartbeats']);
   },
   label(message: Parameters<typeof raftMessageLabel>[0], link) {
     // The logs aren't shown, so a new leader's no-op entry counts as a heartbeat.
     const kind = typeof message === 'string' ? undefined : message.kind;
     if (kind === 'AppendEntries') return { text: 'heartbeat', isIdle: true };
-    return kind === 'AppendEntriesReply'
-      ? null
-      : raftMessageLabel(message, link);
+    return kind === 'AppendEntriesReply' ? null : raftMessageLabel(message, link);
   },
   legend: { timer: 'election timer' },
 
-  changes: describeElections,
+  changes: (before, after) => describeRaftChanges(before, after, { showsLogs: false }),
   outcome(end) {
     const running = runningServers(end);
     const leader = highestTermLeader(end);
@@ -103,12 +94,10 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: 'The servers haven’t settled on a leader yet.',
       };
-    const followers = running
-      .filter(({ id }) => id !== leader.id)
-      .map(({ id }) => id);
+    const followers = running.filter(({ id }) => id !== leader.id).map(({ id }) => id);
     return {
       kind: 'ok',
-      text: `${leader.id} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${joinPhrases(followers)} from starting an election.`,
+      text: `${leader.id} is the leader of term ${leader.currentTerm}. Its heartbeats keep ${formatList(followers)} from starting an election.`,
     };
   },
 
@@ -137,8 +126,7 @@ const diagram: Diagram = {
         },
         {
           at: 440,
-          caption:
-            'The leader crashes. Without heartbeats, both timers run down, and n2’s is shorter.',
+          caption: 'The leader crashes. Without heartbeats, both timers run down, and n2’s is shorter.',
           shows: {
             n1: 'Crashed',
             n2: 'Follower, term 1',
@@ -185,14 +173,12 @@ const diagram: Diagram = {
       steps: [
         {
           at: 500,
-          caption:
-            'The leader has crashed, and n2 asks for votes. This time, its request to n3 is slow.',
+          caption: 'The leader has crashed, and n2 asks for votes. This time, its request to n3 is slow.',
           shows: { n2: 'Candidate, term 2', 'n2>n3': 'RequestVote' },
         },
         {
           at: 563,
-          caption:
-            'n3 times out before the request arrives. Now term 2 has two candidates.',
+          caption: 'n3 times out before the request arrives. Now term 2 has two candidates.',
           shows: { n2: 'Candidate, term 2', n3: 'Candidate, term 2' },
           predict: {
             question: 'Who wins term 2?',
@@ -202,26 +188,22 @@ const diagram: Diagram = {
         },
         {
           at: 573,
-          caption:
-            'Neither. A server has one vote per term, and n2 has voted for itself.',
+          caption: 'Neither. A server has one vote per term, and n2 has voted for itself.',
           shows: { n2: 'n2', 'n2>n3': 'vote: no' },
         },
         {
           at: 590,
-          caption:
-            'So has n3. This is a **split vote**: term 2 ends without a leader.',
+          caption: 'So has n3. This is a **split vote**: term 2 ends without a leader.',
           shows: { n2: '1 of 3', n3: '1 of 3', 'n3>n2': 'vote: no' },
         },
         {
           at: 846,
-          caption:
-            'Both candidates picked a new random timeout. n3’s expires first, and it starts term 3.',
+          caption: 'Both candidates picked a new random timeout. n3’s expires first, and it starts term 3.',
           shows: { n3: 'Candidate, term 3', n2: 'Candidate, term 2' },
         },
         {
           at: 856,
-          caption:
-            'n2 sees the higher term and becomes a follower. In the new term, it can vote again.',
+          caption: 'n2 sees the higher term and becomes a follower. In the new term, it can vote again.',
           shows: { n2: ['Follower, term 3', 'n3'], 'n2>n3': 'vote: yes' },
         },
         {
@@ -239,8 +221,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 563,
-          caption:
-            'n1 and n2 have crashed. n3 has the vote of every running server: its own.',
+          caption: 'n1 and n2 have crashed. n3 has the vote of every running server: its own.',
           shows: {
             n1: 'Crashed',
             n2: 'Crashed',
@@ -260,8 +241,7 @@ const diagram: Diagram = {
         },
         {
           at: 846,
-          caption:
-            'n2 restarts as a follower. n3 times out and tries again in term 3.',
+          caption: 'n2 restarts as a follower. n3 times out and tries again in term 3.',
           shows: { n2: 'Follower, term 1', n3: 'Candidate, term 3' },
         },
         {

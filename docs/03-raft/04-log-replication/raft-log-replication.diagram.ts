@@ -5,19 +5,15 @@ import {
   type Diagram,
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import { joinPhrases } from '../../../src/figures/diagram/describe.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
 import {
   highestTermLeader,
-  describeElections,
-  describeReplication,
+  describeRaftChanges,
   raftMessageLabel,
   runningServers,
   serverBoxContent,
 } from '../../../src/figures/diagram/raft-diagram-parts.ts';
-import type {
-  ClientSnapshot,
-  SystemSnapshot,
-} from '../../../src/figures/diagram/system-snapshot.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { reply } from '../../../src/sim/index.ts';
 import { raftSystem, type Cluster } from '../../../src/systems/raft/cluster.ts';
 import { slowTiming } from '../../../src/systems/raft/slow-timing.ts';
@@ -45,16 +41,11 @@ const withoutMajority: Cluster = {
       ...raft,
       step(before, input) {
         const { state, effects } = raft.step(before, input);
-        const others = effects.filter(
-          (effect) => effect.kind !== 'reply' || effect.reply.kind !== 'done',
-        );
-        const confirms =
-          input.kind === 'request' && state.role.kind === 'leader';
+        const others = effects.filter((effect) => effect.kind !== 'reply' || effect.reply.kind !== 'done');
+        const confirms = input.kind === 'request' && state.role.kind === 'leader';
         return {
           state,
-          effects: confirms
-            ? [...others, reply(input, { kind: 'done', output: null } as const)]
-            : others,
+          effects: confirms ? [...others, reply(input, { kind: 'done', output: null } as const)] : others,
         };
       },
     };
@@ -67,10 +58,8 @@ const script = [
   'at 160ms client c1 sends set x 1 to n1',
 ];
 
-const isAcknowledged = (now: SystemSnapshot) =>
-  now.client('c1').done.length > 0;
-const hasWrite = ({ machine }: { machine: unknown }) =>
-  (machine as KeyValues)['x'] === 1;
+const isAcknowledged = (now: SystemSnapshot) => now.client('c1').done.length > 0;
+const hasWrite = ({ machine }: { machine: unknown }) => (machine as KeyValues)['x'] === 1;
 function isWriteLost(end: SystemSnapshot): boolean {
   const leader = highestTermLeader(end);
   return isAcknowledged(end) && leader !== undefined && !hasWrite(leader);
@@ -87,11 +76,7 @@ const diagram: Diagram = {
       wide: [2, 48, 110, 52],
       narrow: [115, 2, 110, 48],
       show: ({ waiting, done }: ClientSnapshot) =>
-        waiting.length > 0
-          ? { status: 'waiting' }
-          : done.length > 0
-            ? { status: 'x=1 confirmed' }
-            : {},
+        waiting.length > 0 ? { status: 'waiting' } : done.length > 0 ? { status: 'x=1 confirmed' } : {},
     },
     server('n1', [260, 2, 200, 144], [90, 100, 160, 144]),
     server('n2', [2, 232, 200, 144], [2, 322, 160, 144]),
@@ -112,10 +97,7 @@ const diagram: Diagram = {
     const leader = highestTermLeader(now)?.id;
     if (leader === undefined) return [];
     const followers = servers.filter((id) => id !== leader);
-    return [
-      ['c1', leader, 'commands'],
-      ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
-    ];
+    return [['c1', leader, 'commands'], ...followers.map((id): DiagramArrow => [leader, id, 'replicates'])];
   },
   label: raftMessageLabel,
   legend: {
@@ -125,11 +107,8 @@ const diagram: Diagram = {
   },
 
   changes: (before, after) => [
-    ...describeElections(before, after),
-    ...describeReplication(before, after),
-    isAcknowledged(after) &&
-      !isAcknowledged(before) &&
-      routine('The client receives `OK`.'),
+    ...describeRaftChanges(before, after),
+    isAcknowledged(after) && !isAcknowledged(before) && routine('The client receives `OK`.'),
   ],
   outcome(end) {
     const running = runningServers(end);
@@ -157,7 +136,7 @@ const diagram: Diagram = {
     const applied = running.filter(hasWrite).map(({ id }) => id);
     return {
       kind: 'ok',
-      text: `${leader.id} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${joinPhrases(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
+      text: `${leader.id} is the leader of term ${leader.currentTerm}. The write \`x=1\` is committed, and ${formatList(applied)} ${applied.length === 1 ? 'has' : 'have'} applied it.`,
     };
   },
 
@@ -195,8 +174,7 @@ const diagram: Diagram = {
         },
         {
           at: 185,
-          caption:
-            'Each follower writes the entry to disk and acknowledges it.',
+          caption: 'Each follower writes the entry to disk and acknowledges it.',
           shows: {
             n2: '3 x=1 (pending)',
             n3: '3 x=1 (pending)',
@@ -235,11 +213,7 @@ const diagram: Diagram = {
     {
       name: 'Leader crashes',
       system,
-      script: [
-        ...script,
-        'at 175ms lose message 5 from n1 to n3',
-        'at 205ms crash n1',
-      ],
+      script: [...script, 'at 175ms lose message 5 from n1 to n3', 'at 205ms crash n1'],
       steps: [
         {
           at: 195,
@@ -254,8 +228,7 @@ const diagram: Diagram = {
         },
         {
           at: 360,
-          caption:
-            'The leader crashes. Without its heartbeats, the followers’ **election timers** run down.',
+          caption: 'The leader crashes. Without its heartbeats, the followers’ **election timers** run down.',
           shows: {
             n1: ['Crashed', 'erased'],
             c1: 'x=1 confirmed',
@@ -290,8 +263,7 @@ const diagram: Diagram = {
         },
         {
           at: 504,
-          caption:
-            'n2 is the new leader. It appends a no-op for its term and replicates it.',
+          caption: 'n2 is the new leader. It appends a no-op for its term and replicates it.',
           shows: {
             n2: ['Leader, term 3', '4 no-op (pending)'],
             'n2>n3': 'Append 4',
@@ -329,14 +301,12 @@ const diagram: Diagram = {
       steps: [
         {
           at: 165,
-          caption:
-            'This leader has a bug: it confirms a write without waiting for a majority.',
+          caption: 'This leader has a bug: it confirms a write without waiting for a majority.',
           shows: { 'c1>n1': 'x=1' },
         },
         {
           at: 175,
-          caption:
-            'It replies `OK` while the entry is still on its way to the followers.',
+          caption: 'It replies `OK` while the entry is still on its way to the followers.',
           shows: {
             'n1>c1': 'OK',
             'n1>n2': 'Append 3',

@@ -7,16 +7,11 @@ import {
   type DiagramPoint,
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
-import {
-  describeNodes,
-  joinPhrases,
-} from '../../../src/figures/diagram/describe.ts';
+import { formatList } from '../../../src/lib/text/format-list.ts';
+import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
-import {
-  isLeading,
-  type AeronMemberState,
-} from '../../../src/systems/aeron/consensus/state.ts';
+import { isLeading, type AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import type { LogEvent, Payload } from '../../../src/systems/aeron/log.ts';
 import type { ClusterMessage } from '../../../src/systems/aeron/messages.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
@@ -29,13 +24,10 @@ const system = {
 
 const priceIn = ({ says }: Payload) => /\d+/.exec(says)![0];
 /** Null for the entries that the cluster adds by itself, such as the start of a session or a term. */
-const bidIn = (event: LogEvent) =>
-  event.kind === 'SessionMessage' ? `bid ${priceIn(event.payload)}` : null;
-const bidsIn = ({ log }: AeronMemberState) =>
-  log.flatMap((entry) => bidIn(entry) ?? []);
+const bidIn = (event: LogEvent) => (event.kind === 'SessionMessage' ? `bid ${priceIn(event.payload)}` : null);
+const bidsIn = ({ log }: AeronMemberState) => log.flatMap((entry) => bidIn(entry) ?? []);
 const bestBidOf = ({ service }: AeronMemberState) =>
-  (service as { auction?: { bestPrice: number } } | null)?.auction?.bestPrice ??
-  0;
+  (service as { auction?: { bestPrice: number } } | null)?.auction?.bestPrice ?? 0;
 
 /** The top left corner of each member. On a phone, member 0 is upside down, so that the consensus modules face each other. */
 const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
@@ -45,21 +37,12 @@ const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
 ];
 const members = corners.map((_, id) => `m${id}`);
 
-function place(
-  id: number,
-  rect: Rect,
-  flippedTop = rect[1],
-): Record<DiagramLayout, Rect> {
+function place(id: number, rect: Rect, flippedTop = rect[1]): Record<DiagramLayout, Rect> {
   const [x, y, width, height] = rect;
   const { wide, narrow } = corners[id]!;
   return {
     wide: [wide[0] + x, wide[1] + y, width, height],
-    narrow: [
-      narrow[0] + x,
-      narrow[1] + (id === 0 ? flippedTop : y),
-      width,
-      height,
-    ],
+    narrow: [narrow[0] + x, narrow[1] + (id === 0 ? flippedTop : y), width, height],
   };
 }
 
@@ -86,9 +69,7 @@ const partsOf = (id: number): readonly DiagramBox[] => [
     kind: 'store',
     ...place(id, [4, 154, 77, 96], 24),
     show: (state: AeronMemberState) => ({
-      sections: [
-        { storage: 'disk', rows: bidsIn(state).map((text) => ({ text })) },
-      ],
+      sections: [{ storage: 'disk', rows: bidsIn(state).map((text) => ({ text })) }],
     }),
     write: (entry: LogEvent, key) => (key === 'log' ? bidIn(entry) : null),
   },
@@ -101,9 +82,7 @@ const partsOf = (id: number): readonly DiagramBox[] => [
     ...place(id, [84, 154, 80, 96], 24),
     show: (state: AeronMemberState) => ({
       status: 'your code',
-      sections: [
-        { storage: 'memory', label: 'Best bid', value: `€${bestBidOf(state)}` },
-      ],
+      sections: [{ storage: 'memory', label: 'Best bid', value: `€${bestBidOf(state)}` }],
     }),
     apply: bidIn,
   },
@@ -118,13 +97,8 @@ const leaderOf = (now: SystemSnapshot) =>
 const memberName = (id: string) => `Member ${id.slice(1)}`;
 const nameOf = ({ memberId }: AeronMemberState) => memberName(`m${memberId}`);
 
-function* decisionsOf(
-  old: AeronMemberState,
-  now: AeronMemberState,
-): Generator<string> {
-  const [was, is] = [old, now].map(
-    ({ electionState }) => electionState === 'CLOSED',
-  );
+function* decisionsOf(old: AeronMemberState, now: AeronMemberState): Generator<string> {
+  const [was, is] = [old, now].map(({ electionState }) => electionState === 'CLOSED');
   if (was && !is && now.electionState === 'CANVASS' && old.role !== 'candidate')
     yield old.role === 'leader'
       ? 'can no longer count on a majority, so it steps down and enters an **election**.'
@@ -139,17 +113,12 @@ function* decisionsOf(
     yield `applies the bid of €${bestBidOf(now)}, because a majority has recorded it.`;
 }
 
-function* copiesOf(
-  old: AeronMemberState,
-  now: AeronMemberState,
-): Generator<string> {
+function* copiesOf(old: AeronMemberState, now: AeronMemberState): Generator<string> {
   if (isLeading(now)) return;
   if (old.electionState !== 'CLOSED' && now.electionState === 'CLOSED')
     yield `now follow(s) Member ${now.leaderMemberId}.`;
-  if (bidsIn(now).length > bidsIn(old).length)
-    yield `record(s) \`${bidsIn(now).at(-1)}\`.`;
-  if (bestBidOf(now) > bestBidOf(old))
-    yield `appl(y|ies) the committed bid of €${bestBidOf(now)}.`;
+  if (bidsIn(now).length > bidsIn(old).length) yield `record(s) \`${bidsIn(now).at(-1)}\`.`;
+  if (bestBidOf(now) > bestBidOf(old)) yield `appl(y|ies) the committed bid of €${bestBidOf(now)}.`;
 }
 
 const script = [
@@ -211,9 +180,7 @@ const diagram: Diagram = {
     if (leader === undefined) return inside;
     return [
       ['client', leader, '1. bids'],
-      ...members
-        .filter((id) => id !== leader)
-        .map((id): DiagramArrow => [leader, id, '2. replicates']),
+      ...members.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, '2. replicates']),
       ...inside,
     ];
   },
@@ -255,7 +222,13 @@ const diagram: Diagram = {
           reason: `${memberName(from)} has heard from a majority, and none of them has a better log, so it asks for votes.`,
         };
       case 'Vote':
-        return { kind: 'reply', text: message.vote ? 'yes' : 'no' };
+        return {
+          kind: 'reply',
+          text: message.vote ? 'yes' : 'no',
+          reason: message.vote
+            ? `${memberName(from)} votes for ${memberName(to)}, because its own log isn’t ahead.`
+            : `${memberName(from)} denies the vote, because its log is ahead or it has already voted in that term.`,
+        };
       default:
         return null;
     }
@@ -282,12 +255,10 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: `${nameOf(leader)} is the leader, but the client is still waiting for a response.`,
       };
-    const current = running(end).filter(
-      (each) => bestBidOf(each) === bestBidOf(leader),
-    );
+    const current = running(end).filter((each) => bestBidOf(each) === bestBidOf(leader));
     return {
       kind: 'ok',
-      text: `${nameOf(leader)} is the leader, and the client has its response. The best bid is €${bestBidOf(leader)} on ${joinPhrases(current.map(nameOf))}.`,
+      text: `${nameOf(leader)} is the leader, and the client has its response. The best bid is €${bestBidOf(leader)} on ${formatList(current.map(nameOf))}.`,
     };
   },
 
@@ -311,8 +282,7 @@ const diagram: Diagram = {
         },
         {
           at: 567,
-          caption:
-            'The client bids €90. Its request, the **ingress**, goes to the leader.',
+          caption: 'The client bids €90. Its request, the **ingress**, goes to the leader.',
           shows: { 'client>m0': 'bid 90' },
         },
         {
@@ -355,8 +325,7 @@ const diagram: Diagram = {
         },
         {
           at: 617,
-          caption:
-            'Every service has a best bid of €90, because each one applied the same committed log.',
+          caption: 'Every service has a best bid of €90, because each one applied the same committed log.',
           shows: { service0: '€90', service1: '€90', service2: '€90' },
         },
       ],
@@ -368,8 +337,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 630,
-          caption:
-            'The leader has confirmed the bid of €90, and now it crashes.',
+          caption: 'The leader has confirmed the bid of €90, and now it crashes.',
           shows: { m0: 'Crashed', service0: 'erased' },
         },
         {
@@ -390,8 +358,7 @@ const diagram: Diagram = {
         },
         {
           at: 1243,
-          caption:
-            'Member 2 is the leader, and tells the client where to send its ingress.',
+          caption: 'Member 2 is the leader, and tells the client where to send its ingress.',
           shows: { m2: 'Leader, term 1', 'm2>client': 'new leader' },
         },
         {
@@ -418,8 +385,7 @@ const diagram: Diagram = {
             service1: '€90',
           },
           predict: {
-            question:
-              'Member 2 restarts. Which best bid does its service start with?',
+            question: 'Member 2 restarts. Which best bid does its service start with?',
             options: ['€0', '€50', '€90'],
             answer: 0,
           },
@@ -432,8 +398,7 @@ const diagram: Diagram = {
         },
         {
           at: 685,
-          caption:
-            'Member 2 **replays** the log from its own archive, and asks the leader for the rest.',
+          caption: 'Member 2 **replays** the log from its own archive, and asks the leader for the rest.',
           shows: {
             'm2>service2': 'bid 50',
             service2: '€50',

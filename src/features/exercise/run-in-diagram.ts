@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { joinPhrases } from '../../figures/diagram/describe.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import type { DiagramCase, Diagram, DiagramOutcome } from '../../figures/diagram/diagram.ts';
 import {
   scenarioWithFaults,
@@ -126,7 +126,7 @@ function resultOf(request: DiagramRunRequest, result: UnvalidatedSandboxOutput):
   const named = (message: string) => withBoxNames(request.diagram, message);
   if (unfinished.length > 0)
     return {
-      problem: `Your solution isn’t finished. Implement ${joinPhrases(unfinished.map((name) => `\`${name}\``))} first.`,
+      problem: `Your solution isn’t finished. Implement ${formatList(unfinished.map((name) => `\`${name}\``))} first.`,
     };
   if (error !== undefined) return { problem: `${messagePrefixes.threw} ${named(error)}` };
   if (trace.omitted > 0 || trace.events.length > drawingLimits.events) return tooLarge;

@@ -1,11 +1,8 @@
+import { formatList } from '../../lib/text/format-list.ts';
 import type { LogCell, SectionRow, BoxSection } from './diagram.ts';
 import type { BoxFrame, DiagramFrame, MessageFrame } from './frame.ts';
 import { rectContains } from './geometry.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
-
-/** "A", "A and B", "A, B and C". */
-export const joinPhrases = (items: readonly string[]): string =>
-  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
 export const boxName = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): string =>
   boxes.find((box) => box.id === id)?.name ?? id;
@@ -13,10 +10,6 @@ export const boxName = ({ boxes }: Pick<DiagramFrame, 'boxes'>, id: string): str
 /** A name inside a sentence: "n1", "Replica 1" and "Client A", but "the read model". */
 export const toNounPhrase = (name: string): string =>
   /\d| [A-Z]$/.test(name) ? name : `the ${name.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase())}`;
-
-/** Capitalizes the first word, unless it's a name such as `n1`. */
-export const toSentence = (text: string): string =>
-  text.replace(/^[a-z](?!\d)/, (first) => first.toUpperCase());
 
 /**
  * Builds sentences for `Diagram.changes` about the nodes that are running in both snapshots. Nodes with the same
@@ -50,13 +43,9 @@ export function describeNodes<State>(
     const conjugated = predicate
       .replaceAll('(s)', isPlural ? '' : 's')
       .replace(/\(([\w’]+)\|([\w’]+)\)/g, isPlural ? '$1' : '$2');
-    return `${isSame ? (isPlural ? 'They' : 'It') : joinPhrases(names)} ${conjugated}`;
+    return `${isSame ? (isPlural ? 'They' : 'It') : formatList(names)} ${conjugated}`;
   });
 }
-
-/** "entry 3" or "entries 3–4". */
-export const entryRange = (first: number, last: number): string =>
-  first === last ? `entry ${last}` : `entries ${first}–${last}`;
 
 export const sectionLabel = ({ label, storage }: BoxSection): string =>
   label ?? (storage === 'disk' ? 'Disk' : 'Memory');
@@ -78,7 +67,7 @@ export function describeFrame(frame: DiagramFrame): readonly string[] {
     ...frame.boxes.map(describeBox),
     ...frame.groups.map(({ name, wide }) => {
       const inside = frame.boxes.filter((box) => rectContains(wide, box.wide));
-      return `${name} consists of ${joinPhrases(inside.map((box) => box.name))}.`;
+      return `${name} consists of ${formatList(inside.map((box) => box.name))}.`;
     }),
     ...frame.arrows.map(([from, to, label]) => `Arrow ${link(from, to)}${label ? `: ${label}` : ''}.`),
     ...frame.cuts.map(([from, to]) => `The link ${link(from, to)} is cut.`),

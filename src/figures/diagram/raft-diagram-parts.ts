@@ -1,12 +1,16 @@
 import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { isUpToDate } from '../../systems/raft/election.ts';
+import { majorityOf } from '../../systems/ordering/quorum/majority.ts';
+import { lastIndex } from '../../systems/raft/log.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
 import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
+import { explainRaftStep, sentField, type RaftStep } from '../raft-reasons.ts';
 import { readRaftState, type RaftServerState } from '../raft-state.ts';
+import { clusterStateAfterEvents, messageFlightOfEvent } from '../trace-index.ts';
 import { routine, type BoxContent, type DiagramLabel, type Sentence } from './diagram.ts';
-import { describeNodes, entryRange } from './describe.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import { formatEntryRange } from '../message-summary.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
 
 /** The parts that all diagrams of a Raft cluster share. They work for a learner's servers, too. */
@@ -56,7 +60,7 @@ export function raftMessageLabel(
       const [first, last] = [message.prevLogIndex + 1, message.prevLogIndex + message.entries.length];
       return {
         text: `Append ${first === last ? '' : `${first}–`}${last}`,
-        retryReason: `${from} has no acknowledgment from ${to}, so it resends ${entryRange(first, last)}.`,
+        retryReason: `${from} has no acknowledgment from ${to}, so it resends ${formatEntryRange(first, last)}.`,
       };
     }
     case 'AppendEntriesReply':
@@ -91,112 +95,82 @@ export const highestTermLeader = (now: SystemSnapshot): RunningServer | undefine
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
 
-const describeEach = (
+/** The steps of the servers between two snapshots. */
+function raftStepsBetween({ count }: SystemSnapshot, after: SystemSnapshot): RaftStep[] {
+  const { frames } = after;
+  const { events, nodes } = frames.trace;
+  return frames.steps
+    .filter(({ start }) => start >= count && start < after.count)
+    .flatMap(({ start, end }) => {
+      const event = events[start]!;
+      if (event.kind !== 'deliver' && event.kind !== 'timer') return [];
+      const stateAt = (count: number, node: NodeId) =>
+        clusterStateAfterEvents(frames, count).nodes.get(node)?.state;
+      const { node } = event;
+      const [before, after] = [start, end].map((count) => readRaftState(stateAt(count, node)));
+      if (!before || !after) return [];
+      let input: RaftStep['input'];
+      if (event.kind === 'timer') input = { kind: 'timer', timer: event.timer };
+      else {
+        const { role, from, message } = messageFlightOfEvent(frames, start)!;
+        input = role === 'request' ? { kind: 'request', from } : { kind: 'message', from: [from], message };
+      }
+      const sent = events.slice(start, end).flatMap((each) => (each.kind === 'send' ? [each.message] : []));
+      return [{ node, before, after, input, sent, nodes, stateOf: (other: NodeId) => stateAt(end, other) }];
+    });
+}
+
+/** Whether a step is a decision about the leader, a decision about the log, a follower's routine work, or nothing to tell. */
+function topicOf(step: RaftStep): 'election' | 'log' | 'copy' | undefined {
+  const { before, after } = step;
+  const isNewElection = after.role === 'candidate' && after.currentTerm > before.currentTerm;
+  if (before.role !== after.role || isNewElection || sentField(step, 'voteGranted') !== undefined)
+    return 'election';
+  const isKept = before.log.entries.every(({ term }, index) => after.log.entries[index]?.term === term);
+  if (!isKept || sentField(step, 'success') === false) return 'log';
+  if (lastIndex(after.log) === lastIndex(before.log) && after.commitIndex === before.commitIndex)
+    return undefined;
+  return after.role === 'leader' ? 'log' : 'copy';
+}
+
+/** What the servers did between two snapshots, and why. Servers that did the same share a sentence. */
+export function describeRaftChanges(
   before: SystemSnapshot,
   after: SystemSnapshot,
-  changesOf: (old: RaftServerState, now: RunningServer) => Iterable<string>,
-): string[] =>
-  describeNodes(after.frames.trace.nodes, before, after, (oldState, state, id) => {
-    const [old, now] = [readRaftState(oldState), readRaftState(state)];
-    return old && now ? changesOf(old, { ...now, id }) : [];
-  });
-
-/** The RPCs that a server has answered between two snapshots, each with its reply. */
-function answeredBy(id: NodeId, before: SystemSnapshot, { frames, count }: SystemSnapshot) {
-  const { flights } = frames.index;
-  return flights.flatMap(({ from, to, message, end }) => {
-    if (to !== id || !end || end.lost || end.event < before.count || end.event >= count) return [];
-    const reply = flights.find(({ from, sent }) => from === id && sent > end.event && sent < count);
-    return reply?.to === from
-      ? [{ from, request: message as RaftMessage, reply: reply.message as RaftMessage }]
-      : [];
+  { showsLogs = true } = {},
+): readonly Sentence[] {
+  const hasMajority = runningServers(after).length >= majorityOf(after.frames.trace.nodes.length);
+  const groups = new Map<string, RaftStep[]>();
+  for (const step of raftStepsBetween(before, after)) {
+    const topic = topicOf(step);
+    if (topic !== 'election' && !(topic && showsLogs)) continue;
+    const key = explainRaftStep(step, ['*']);
+    if (key) groups.set(key, [...(groups.get(key) ?? []), step]);
+  }
+  return [...groups.values()].map((group) => {
+    const step = group[0]!;
+    if (!hasMajority && step.before.role === 'candidate' && step.input.kind === 'timer')
+      return `${step.node} can’t win a majority while the others are down, so it keeps starting new elections.`;
+    const names = group.map(({ node }) => node);
+    const text = describeTrigger(step, names) + explainRaftStep(step, names).replace(/“(.*?)”/g, '`$1`');
+    return topicOf(step) === 'copy' ? routine(text) : text + describeRetry(step);
   });
 }
 
-/** Timeouts, votes and changes of leader. A reason is given only if it's true, because a learner's server can be wrong. */
-export const describeElections = (before: SystemSnapshot, after: SystemSnapshot): readonly Sentence[] =>
-  describeEach(before, after, function* (old, { id, role, currentTerm: term, log }) {
-    const hasMajority = runningServers(after).length > after.frames.trace.nodes.length / 2;
-    if (role === 'candidate' && old.role !== role)
-      yield `heard from no leader before its election timer ran out, so it starts an election for term ${term}.`;
-    else if (role === 'candidate' && term > old.currentTerm)
-      yield hasMajority
-        ? `didn’t win a majority before its timer ran out, so it starts another election, for term ${term}.`
-        : 'can’t win a majority while the others are down, so it keeps starting new elections.';
-    if (role === 'leader' && old.role !== role)
-      yield `has the votes of a majority, so it becomes the **leader** of term ${term}.`;
-    if (role !== 'leader' && old.role === 'leader')
-      yield term > old.currentTerm
-        ? 'sees a higher term, so it steps down.'
-        : 'hasn’t heard from a majority for a whole election timeout, so it steps down.';
-
-    for (const { from, request, reply } of answeredBy(id, before, after)) {
-      if (request.kind !== 'RequestVote' || reply.kind !== 'RequestVoteReply') continue;
-      const votedFor = request.term === old.currentTerm ? old.votedFor : null;
-      const objection =
-        request.term < old.currentTerm
-          ? `term ${request.term} is over`
-          : votedFor !== null && votedFor !== from
-            ? `it has already voted for ${votedFor === id ? 'itself' : votedFor} in term ${term}`
-            : !isUpToDate(request, log) && 'its own log is more up to date';
-      if (!reply.voteGranted)
-        yield `reject(s) ${from}’s vote request${objection ? `, because ${objection}` : ''}.`;
-      else if (objection) yield `votes for ${from}, although ${objection}.`;
-      else
-        yield `vote(s) for ${from}, because (they|it) (haven’t|hasn’t) voted for anyone else in term ${term}, and ${from}’s log isn’t behind.`;
-    }
-  });
-
-/** Changes to the logs, and commits. What a follower copies from its leader is routine. */
-export function describeReplication(before: SystemSnapshot, after: SystemSnapshot): readonly Sentence[] {
-  const decisions = describeEach(before, after, function* (old, now) {
-    const { id, role, log, commitIndex } = now;
-    const { discarded, added } = logChanges(old, now);
-    if (discarded) yield `discard(s) ${discarded}, because the leader’s log is different there.`;
-    if (added && role === 'leader') yield describeAppend(log.entries, added);
-    if (role === 'leader' && commitIndex > old.commitIndex)
-      yield `**commits** the log up to entry ${commitIndex}, because a majority has stored it.`;
-    for (const { from, request, reply } of answeredBy(id, before, after)) {
-      if (request.kind !== 'AppendEntries' || reply.kind !== 'AppendEntriesReply' || reply.success) continue;
-      const { term, prevLogIndex, prevLogTerm } = request;
-      const isMissing = old.log.entries[prevLogIndex - old.log.after.index - 1]?.term !== prevLogTerm;
-      if (term < old.currentTerm) yield `reject(s) ${from}’s message, because term ${term} is over.`;
-      else if (isMissing)
-        yield `reject(s) ${from}’s message, because ${id} doesn’t have the entry before it, entry ${prevLogIndex}. The leader has to back up.`;
-      else yield `reject(s) ${from}’s message.`;
-    }
-  });
-  const copies = describeEach(before, after, function* (old, now) {
-    if (now.role === 'leader') return;
-    const { added } = logChanges(old, now);
-    if (added) yield `store(s) ${added}.`;
-    else if (now.commitIndex > old.commitIndex)
-      yield `learn(s) from the leader that the log is committed up to entry ${now.commitIndex}.`;
-  });
-  return [...decisions, ...copies.map(routine)];
+/** What led to a step, if the frame doesn't show it: a leader's silence, or the RPC that is rejected. */
+function describeTrigger(step: RaftStep, names: readonly string[]): string {
+  const { input, before } = step;
+  if (input.kind === 'timer' && before.role === 'follower') return 'No heartbeat arrives in time. ';
+  if (input.kind !== 'message' || (sentField(step, 'success') ?? sentField(step, 'voteGranted')) !== false)
+    return '';
+  return `${input.from[0]}’s \`${(input.message as RaftMessage).kind}\` reaches ${formatList(names)}. `;
 }
 
-/** The entries that a server has discarded and added, such as "entries 3–4", or false for none. */
-function logChanges({ log: old }: RaftServerState, { log }: RaftServerState) {
-  const conflict = old.entries.findIndex((entry, index) => log.entries[index]?.term !== entry.term);
-  const kept = conflict < 0 ? old.entries.length : conflict;
-  const upTo = (length: number) =>
-    length > kept && entryRange(log.after.index + kept + 1, log.after.index + length);
-  return { discarded: upTo(old.entries.length), added: upTo(log.entries.length) };
-}
-
-function describeAppend(entries: RaftServerState['log']['entries'], added: string): string {
-  const last = entries.at(-1)!;
-  if (last.kind === 'no-op')
-    return 'appends an empty entry (no-op), because it can commit older entries only along with one of its own term.';
-  const isRetry =
-    last.kind === 'command' &&
-    entries
-      .slice(0, -1)
-      .some(
-        (other) => other.kind === 'command' && other.client === last.client && other.request === last.request,
-      );
-  return isRetry
-    ? `appends the client’s retry as ${added}. It has the same request ID, so the command is applied only once.`
-    : `is the leader, so it appends \`${abbreviateCommand(formatEntry(last))}\` as ${added} and sends it to the followers.`;
+/** Explains why a command is in the log twice. */
+function describeRetry({ input, after: { log } }: RaftStep): string {
+  const requests = log.entries.map((entry) => entry.kind === 'command' && `${entry.client} ${entry.request}`);
+  const last = requests.pop();
+  return input.kind === 'request' && last && requests.includes(last)
+    ? ' The retry has the same request ID as the original, so it’s applied only once.'
+    : '';
 }

@@ -1,6 +1,6 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { Receiver } from '../../systems/ordering/sequenced/receiver.ts';
-import { joinPhrases } from './describe.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 
 // What the diagrams with a sequencer and its replicas share.
 
@@ -13,7 +13,7 @@ export const entryText = ({ sequence, command }: Command): string =>
   sequence === undefined ? String(command) : `#${sequence} ${command}`;
 
 export const quoteEntries = (entries: readonly Command[]): string =>
-  joinPhrases(entries.map((entry) => `\`${entryText(entry)}\``));
+  formatList(entries.map((entry) => `\`${entryText(entry)}\``));
 
 /** A predicate for `describeNodes` if a replica has just noticed that it's missing entries. */
 export function describeGap(old: Receiver | undefined, now: Receiver | undefined): string[] {

@@ -15,7 +15,7 @@ import {
 } from '../../systems/shop/bus-service.ts';
 import type { RowResponse, RowQuery } from '../../systems/shop/service-runtime.ts';
 import type { ShopRequest } from '../../systems/shop/protocol.ts';
-import { joinPhrases } from './describe.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import { diskSection, routine, type DiagramBox, type Diagram, type BoxSection } from './diagram.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
 
@@ -208,7 +208,7 @@ export const shopCaptions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
   },
   outcome(end) {
     const { status, parcel, address, copy } = factsOf(end);
-    const down = joinPhrases(Object.entries(names).flatMap(([id, name]) => (end.isUp(id) ? [] : [name])));
+    const down = formatList(Object.entries(names).flatMap(([id, name]) => (end.isUp(id) ? [] : [name])));
     if (shippedToStaleAddress(end))
       return {
         kind: 'failed',

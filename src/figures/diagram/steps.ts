@@ -11,7 +11,9 @@ import {
   type DiagramPrediction,
   type Sentence,
 } from './diagram.ts';
-import { joinPhrases, boxName, toNounPhrase, toSentence } from './describe.ts';
+import { capitalize } from '../../lib/text/capitalize.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import { boxName, toNounPhrase } from './describe.ts';
 import { buildDiagramFrame, type DiagramFrame, type MessageFrame } from './frame.ts';
 import {
   cancelsScriptedFaults,
@@ -77,7 +79,7 @@ export function buildDiagramSteps(
 const mergedCaptionLength = 220;
 
 const captionOf = (sentences: readonly Sentence[]) =>
-  sentences.map((each) => toSentence(typeof each === 'string' ? each : each.routine)).join(' ');
+  sentences.map((each) => capitalize(typeof each === 'string' ? each : each.routine)).join(' ');
 
 /** One step for each fault and each decision after `start`, and one for the outcome. */
 function generatedSteps(
@@ -111,7 +113,10 @@ function generatedSteps(
     const frame = buildDiagramFrame(architecture, now);
     if (fault) said.clear();
     if (fault) unreachable.delete(fault.target);
-    const fresh = frame.messages.filter(({ id }) => !frameBefore.messages.some((old) => old.id === id));
+    // A sentence about several messages is routine only if all of them are lost.
+    const fresh = frame.messages
+      .filter(({ id }) => !frameBefore.messages.some((old) => old.id === id))
+      .sort((a, b) => Number(a.isLost) - Number(b.isLost));
     const sentences = [
       fault?.kind === 'drop' && describeDrop(frameBefore, fault),
       ...statusChanges(frameBefore, frame),
@@ -248,6 +253,6 @@ function describeSend(frame: DiagramFrame, message: MessageFrame, isRetry: boole
   if (isRetry) return routine(`${nameOf(from)} still has no result, so it retries \`${text}\`.`);
   const receivers = frame.messages.filter((each) => each.from === from && each.text === text);
   return unlessLost(
-    `${nameOf(from)} sends \`${text}\` to ${joinPhrases(receivers.map(({ to }) => nameOf(to)))}.`,
+    `${nameOf(from)} sends \`${text}\` to ${formatList(receivers.map(({ to }) => nameOf(to)))}.`,
   );
 }
