@@ -1,5 +1,5 @@
 /**
- * A fuzz test: a learner's program can print a malformed trace, and the timeline must either draw it or
+ * A fuzz test: a learner's program can print a malformed trace, and the diagram must either draw it or
  * reject it with a clear error.
  */
 import fc from 'fast-check';
@@ -7,12 +7,9 @@ import { expect, it } from 'vitest';
 import { runSolution, systems, defaultScenarioOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/validate-trace.ts';
 import type { Trace } from '../sim/trace/trace.ts';
-import { playheadAfterEvents } from './playhead.ts';
-import { drawTimeline } from './timeline/drawing.ts';
-import { axisPosition, layOutTimeline } from './timeline/layout.ts';
-import { buildTimelineModel } from './timeline/view-model.ts';
-import { describeStep } from './timeline/describe-step.ts';
 import { describeEvent } from './describe-event.ts';
+import { buildSequence } from './sequence/build-sequence.ts';
+import { cellChanges } from './sequence/visible-state.ts';
 import { indexTrace } from './trace-index.ts';
 
 /** Invalid values to substitute into a trace. */
@@ -83,15 +80,18 @@ const withDuplicates = (events: readonly unknown[], place: number) => {
   return [...events.slice(0, at), ...events.slice(Math.max(0, at - 2))];
 };
 
-/** Runs every computation that a timeline needs. */
+/** Runs every computation that a sequence diagram needs. */
 function draw(trace: Trace): void {
   const indexedTrace = indexTrace(trace);
-  const model = buildTimelineModel(indexedTrace);
-  for (const isVertical of [false, true]) {
-    const layout = layOutTimeline(model, { width: 500, isVertical, open: 0 });
-    drawTimeline(model, layout);
-    axisPosition(layout, model, playheadAfterEvents(indexedTrace, 7));
-  }
-  indexedTrace.steps.forEach((_, step) => describeStep(model, step));
+  for (const showsAll of [undefined, true])
+    for (const row of buildSequence(indexedTrace, { showsMessage: () => showsAll }).rows) {
+      row.after.forEach((after, column) => cellChanges(row.before[column]!, after));
+      // React throws if it's given an object as text.
+      const texts = row.after.flatMap(({ text = '', cells = [] }) => [
+        text,
+        ...cells.map(({ label }) => label),
+      ]);
+      expect([row.caption, row.label, ...texts].filter((text) => typeof text !== 'string')).toEqual([]);
+    }
   trace.events.forEach((_, event) => describeEvent(indexedTrace, event));
 }

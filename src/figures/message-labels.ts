@@ -2,7 +2,7 @@ import { abbreviateCommand } from '../sim/trace/node-summary.ts';
 import type { MessageFlight } from './cluster-state.ts';
 import { abbreviateMessage } from './message-summary.ts';
 
-/** The label of a message on a timeline. */
+/** The label of a message in a diagram. */
 export interface MessageLabel {
   readonly words: string;
   /** What a Raft or Aeron message is, for code that must not depend on the wording of its label. */

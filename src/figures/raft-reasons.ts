@@ -149,7 +149,7 @@ function explainVote(
 /** The rule of the RequestVote receiver that forbids this vote, as a clause. */
 function objectionToVote(
   { currentTerm, votedFor, log }: RaftServerState,
-  { it, its, verb }: Subject,
+  { name, it, its, verb }: Subject,
   candidate: string,
   request: Candidacy,
   isPreVote: boolean,
@@ -158,7 +158,7 @@ function objectionToVote(
   if (request.term < currentTerm || (isPreVote && isSameTerm))
     return `${it} ${verb('is', 'are')} already in term ${currentTerm}`;
   if (isSameTerm && votedFor !== null && votedFor !== candidate)
-    return `${it} already voted for ${votedFor} in term ${currentTerm}`;
+    return `${it} already voted for ${votedFor === name ? 'itself' : votedFor} in term ${currentTerm}`;
   if (isUpToDate(request, log)) return undefined;
   return request.lastLogTerm === lastTerm(log)
     ? `${its} log is longer than ${candidate}’s`
@@ -181,7 +181,8 @@ function explainVoteCount(step: RaftStep, voters: readonly NodeId[], reply: Vote
       ? `With its own, ${node} has ${count} of ${size} ${noun}, a majority, so it becomes ${result}.`
       : `${node} becomes ${result}, although it has only ${count} of ${size} ${noun}.`;
   }
-  if (before.role === 'leader' && after.role === 'leader') return `${node} has already won.`;
+  if (before.role === 'leader' && after.role === 'leader')
+    return `${node} has already won, so the reply changes nothing.`;
   if (after.role !== (isPreVote ? 'pre-candidate' : 'candidate')) {
     if (after.currentTerm > before.currentTerm)
       return before.role === 'candidate' || before.role === 'leader'
@@ -193,7 +194,8 @@ function explainVoteCount(step: RaftStep, voters: readonly NodeId[], reply: Vote
     return `${node} ignores this reply from term ${reply.term}: it’s now in term ${after.currentTerm}.`;
   const count = new Set(after.votes).size;
   if (!after.votes.includes(node)) return '';
-  return `With its own, ${node} has ${count} of ${size} ${noun}. A majority is ${majorityOf(size)}.`;
+  const answer = `${formatList(voters)} said ${reply.voteGranted ? 'yes' : 'no'}.`;
+  return `${answer} With its own, ${node} has ${count} of ${size} ${noun}. A majority is ${majorityOf(size)}.`;
 }
 
 function explainAppend(
@@ -207,7 +209,7 @@ function explainAppend(
   const { term, prevLogIndex, prevLogTerm } = request;
   const isStale = term < before.currentTerm;
   if (sentField(step, 'success') === false) {
-    const rejects = `${name} ${verb('rejects')} it`;
+    const rejects = `${name} ${verb('rejects')} ${leader}’s message`;
     const ownTerm = termAt(before.log, prevLogIndex);
     if (isStale) return `${rejects}: ${it} ${verb('is', 'are')} already in term ${before.currentTerm}.`;
     if (prevLogIndex > lastIndex(before.log))
@@ -257,7 +259,7 @@ function explainRequest(step: RaftStep, who: Subject): string {
   }
   switch (sentField(step, 'kind')) {
     case 'not-leader':
-      return before.role === 'leader' ? '' : `${node} isn’t the leader, so it turns the request away.`;
+      return before.role === 'leader' ? '' : `${node} isn’t the leader, so it rejects the request.`;
     case 'AppendEntries':
       return `${node} appends nothing. Before it responds, it contacts its followers.`;
     case 'done':
@@ -287,7 +289,8 @@ function explainCommit(step: RaftStep, { name, verb }: Subject): string {
   const last = nameOfEntry(log, commitIndex);
   if (holders.length < majorityOf(members.length))
     return `${node} commits ${entries}, although only ${holders.length} of ${members.length} servers ${holders.length === 1 ? 'has' : 'have'} ${entries === last ? 'it' : last}.`;
-  const commits = `${node} now knows that a majority has ${last}, so it commits ${entries === last ? 'it' : entries}`;
+  const majority = members.includes(node) ? 'a majority' : `a majority of ${formatList(members)}`;
+  const commits = `${node} now knows that ${majority} has ${last}, so it commits ${entries === last ? 'it' : entries}`;
   if (term !== undefined && term < after.currentTerm)
     return `${commits}, although it’s from the earlier term ${term}.`;
   return after.role === 'follower' && !members.includes(node)

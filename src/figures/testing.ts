@@ -16,9 +16,14 @@ import { indexTrace, type IndexedTrace } from './trace-index.ts';
  * Runs a Raft cluster with this many servers. Every message takes 10 ms, unless the scenario lines change
  * that.
  */
-export function runRaftCluster(count: number, lines: string, options: RaftClusterOptions = {}): Trace {
+export function runRaftCluster(
+  count: number,
+  lines: string,
+  options: RaftClusterOptions = {},
+  seed = 1,
+): Trace {
   const system = raftSystem({ servers: serverNames(count), preVote: false, ...options });
-  const text = `seed 1\nlatency 10ms\n${lines}`;
+  const text = `seed ${seed}\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { buildTimelineModel } from '../figures/timeline/view-model.ts';
-import { indexTrace } from '../figures/trace-index.ts';
+import { buildSequence } from '../figures/sequence/build-sequence.ts';
+
 import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { ReplicaHistory } from './replica.ts';
 import { measureDowntimeAndThroughput } from './downtime-and-throughput.ts';
@@ -84,22 +84,18 @@ it('shows when a server crashes, becomes leader and restarts', () => {
   expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
   expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
   // The lab saw the new leader at 3,595 ms, but a command was stored earlier.
-  const { statusIntervals, indexedTrace } = buildTimelineModel(indexTrace(trace));
-  const statuses = statusIntervals
-    .filter(({ node }) => node.startsWith('n'))
-    .map(({ node, from, status, head }) => ({
-      at: indexedTrace.steps[from]!.at,
-      is: `${node} ${status === 'up' ? (head.says ?? head.role) : status}`,
-    }))
-    .toSorted((one, other) => one.at - other.at);
-  expect(statuses).toEqual([
-    { at: 0, is: 'n2 leader' },
-    { at: 0, is: 'n3 follows' },
-    { at: 0, is: 'n1 follows' },
-    { at: 495, is: 'n2 down' },
-    { at: 3_504, is: 'n3 leader' },
-    { at: 3_700, is: 'n2 follows' },
+  const { rows, initial, columnOf } = buildSequence(trace);
+  expect(['n1', 'n2', 'n3'].map((node) => initial[columnOf.get(node)!]!.role)).toEqual([
+    'follower',
+    'leader',
+    'follower',
   ]);
+  const changes = rows.flatMap(({ at, steps }) =>
+    steps.flatMap(({ node, before, after }) =>
+      before === after ? [] : `${at} ${node} ${after.status ?? after.role}`,
+    ),
+  );
+  expect(changes).toEqual(['495 n2 down', '3504 n3 leader', '3700 n2 follower']);
 });
 
 it('measures the gap after the kill, and the throughput outside it', () => {

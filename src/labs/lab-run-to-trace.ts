@@ -4,7 +4,7 @@ import { serverNumbers } from './engine-interface.ts';
 import type { AppliedEntry } from './replica.ts';
 import type { ServerEvent, LabRunHistory } from './run-with-faults.ts';
 
-/** How many commands the timeline shows around each point of interest. */
+/** How many commands the diagram shows around each point of interest. */
 const commandsPerSample = 4;
 
 const client = 'client';
@@ -32,7 +32,7 @@ interface LeaderPeriod {
 }
 
 /**
- * Converts a run to a simulator trace, for the timeline. Times were measured at the client, at the replicas,
+ * Converts a run to a simulator trace, for the diagram. Times were measured at the client, at the replicas,
  * and when the lab killed or started a server. The lab can't observe when the leader stored a command, so the
  * trace uses the earliest evidence.
  */
@@ -154,7 +154,7 @@ function eventGroupsOf(event: ServerEvent, at: number): readonly EventGroup[] {
       case 'start':
         return start(node, at, 'follower');
       case 'level':
-        return { at, events: [{ kind: 'note', node, at, text: 'it has caught up' }] };
+        return { at, events: [{ kind: 'note', node, at, text: 'has caught up' }] };
     }
   });
 }

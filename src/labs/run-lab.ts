@@ -136,7 +136,7 @@ function formatResult(
         ]
       : []),
     ...(audit?.messages ?? []),
-    `To see this run on a timeline (needs npm start): ${devServerUrl()}/operations/choosing-an-engine/${labRunHashPrefix}${engine}`,
+    `To see this run in a diagram (needs npm start): ${devServerUrl()}/operations/choosing-an-engine/${labRunHashPrefix}${engine}`,
     formatLabSummaryLine(engine, acknowledged, verdict),
   ];
 }

@@ -20,8 +20,7 @@ const figureTags: readonly unknown[] = [
   'LiveExample',
   'LogGrid',
 ];
-/** These components hide only part of themselves: the output, or the rest of the run. */
-const selfHidingTags: readonly unknown[] = ['LiveExample', 'ScenarioFigure'];
+
 const taskTags: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];
 
 /**
@@ -75,7 +74,8 @@ function predictionOf(demo: string): string | undefined {
 
 function hideUntilAnswered(tree: Parent, answer: Element, id: unknown): void {
   const answers = { type: 'mdxJsxAttribute', name: 'answers', value: id };
-  if (selfHidingTags.includes(answer.name)) answer.attributes!.push(answers);
+  // A live example hides only its output.
+  if (answer.name === 'LiveExample') answer.attributes!.push(answers);
   else
     tree.children[tree.children.indexOf(answer)] = {
       type: 'mdxJsxFlowElement',

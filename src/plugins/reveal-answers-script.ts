@@ -1,7 +1,7 @@
 import type { Plugin } from '@docusaurus/types';
 import { storeKeyPrefix } from '../features/progress/versioned-store.ts';
 
-const revealedStyle = '{--ls-answer:visible;--ls-answer-height:none;--ls-question:hidden;--ls-cover:none}';
+const revealedStyle = '{--ls-answer:visible;--ls-answer-height:none;--ls-cover:none}';
 
 /**
  * Before the first paint, uncovers the answers (src/components/lessons/Answer.tsx) to predictions that the reader has

@@ -103,7 +103,7 @@ describe('a buggy solution on the command line', () => {
       { [exercise]: buggy },
       await createNodeProgramRunner(),
     );
-    const [text, hash] = result!.split(`\nSee this run on a timeline: /exercises/${exercise}/`);
+    const [text, hash] = result!.split(`\nSee this run in a diagram: /exercises/${exercise}/`);
     expect(text)
       .toBe(`What this breaks in a separate, simulated run: n2 voted twice in term 1: for n2, and for n1.
 Minimal reproduction:

@@ -27,7 +27,7 @@ import {
   results,
   testResult,
   testResultHeading,
-  timeSlider,
+  sequenceDiagram,
   verdict,
   workspace,
 } from './support/locators.ts';
@@ -194,9 +194,9 @@ test(
     await expect(testResult(page)).toContainText(twoLeaders, rendered);
     await expect(heading).toHaveText(headline);
     await expect(failingLine(page)).toHaveCount(0);
-    await expect(timeSlider(testResult(page))).toBeHidden();
+    await expect(sequenceDiagram(testResult(page))).toBeHidden();
     await button(testResult(page), 'Show the run').click();
-    await expect(timeSlider(testResult(page))).toBeInViewport();
+    await expect(sequenceDiagram(testResult(page))).toBeInViewport();
     for (const width of [390, 1024, 1440]) {
       await page.setViewportSize({ width, height: 900 });
       await expectAccessibleLayout(page, 'main', 'a failing run');

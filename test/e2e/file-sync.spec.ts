@@ -14,15 +14,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import { downloadFrom, freePort, loadEditor, open, replaceCode, storedText } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
-import {
-  button,
-  clusterLab,
-  codeEditor,
-  liveExample,
-  testResult,
-  timeSlider,
-  workspace,
-} from './support/locators.ts';
+import { button, clusterLab, codeEditor, liveExample, testResult, workspace } from './support/locators.ts';
 import { lessonWithDiagram } from './support/lessons.ts';
 import { exercisePath } from './support/paths.ts';
 
@@ -291,7 +283,7 @@ test('the lesson on engines shows the learner’s lab reports', async ({ page })
   await expect(page.getByRole('table', { name: 'Your latest run of the lab on each engine' })).toContainText(
     '2,345',
   );
-  await expect(timeSlider(page.getByRole('region', { name: 'Run: The run on Raft' }))).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Sequence diagram: The run on Raft' })).toBeVisible();
   expect(await horizontalOverflow(page)).toBe(0);
   expect(await axeViolations(page, 'main')).toEqual([]);
 });

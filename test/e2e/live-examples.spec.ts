@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
-import { describeEvent } from '../../src/figures/describe-event.ts';
-import { indexTrace } from '../../src/figures/trace-index.ts';
+import { buildSequence } from '../../src/figures/sequence/build-sequence.ts';
+
 import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -17,7 +17,7 @@ import {
   storedText,
 } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
-import { button, codeEditor, consoleOutput, liveExample } from './support/locators.ts';
+import { button, codeEditor, consoleOutput, liveExample, sequenceDiagram } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
 const examples = readExamples();
@@ -199,27 +199,26 @@ test.describe('an example that answers a prediction', () => {
 });
 
 test('a printed trace is drawn below the console, and an invalid one is reported', async ({ page }) => {
-  // The text description shows up to 30 events at a time.
   const { lesson, title, files, entry } = examples.find(({ expectation }) =>
     /^A run of [12]?\d events .* drawn below\.$/m.test(readText(expectation)),
   )!;
   const messages = await (await openWorkerPool()).run(files, entry);
   const { trace } = messages.find(({ type }) => type === 'trace') as { trace: Trace };
-  const frames = indexTrace(trace);
-  const eventsInNode = trace.events.map((_, event) => describeEvent(frames, event));
+  const { rows } = buildSequence(trace, { showsMessage: () => true });
 
   const example = await openExample(page, lessonPath(lesson), title);
-  // Each run replaces the figure and closes its panels, so they're reopened on every attempt.
-  const describedEvents = async () => {
-    for (const control of [
-      example.getByRole('button', { name: 'Everything', expanded: false }),
-      example.getByRole('tab', { name: 'Text description' }),
-    ])
-      await control.evaluateAll((found: HTMLElement[]) => found[0]?.click());
-    return example.getByRole('tabpanel').getByRole('listitem').getByRole('button').allInnerTexts();
-  };
-  await expect(consoleOutput(example)).toContainText(`A run of ${eventsInNode.length} events`);
-  await expect.poll(describedEvents).toEqual(eventsInNode);
+  await expect(consoleOutput(example)).toContainText(`A run of ${trace.events.length} events`);
+  await example.getByRole('checkbox', { name: 'All messages' }).check();
+  const steps = sequenceDiagram(example).getByRole('list');
+  const earlier = example.getByRole('button', { name: 'Earlier' });
+  while (await earlier.isEnabled()) await earlier.click();
+  const captions: string[] = [];
+  for (let shown = 0; shown < rows.length; shown += 12) {
+    const first = Number(await steps.getAttribute('start')) - 1;
+    captions.splice(first, Infinity, ...(await steps.locator('li b + span').allTextContents()));
+    await example.getByRole('button', { name: 'Later' }).dispatchEvent('click');
+  }
+  expect(captions).toEqual(rows.map(({ at, caption }) => `At ${at} ms: ${caption}`));
 
   await run(
     example,

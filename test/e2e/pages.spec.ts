@@ -108,7 +108,9 @@ const scrollThrough = (page: Page): Promise<string[]> =>
         )
         .map((region) => [region, region.getAttribute('aria-label') ?? 'The editor'] as const),
       ...[...document.querySelectorAll('[data-run-figure], [data-lab], [data-architectures]')]
-        .filter((figure) => !figure.querySelector('input[type="range"], [role="slider"], [data-ready]'))
+        .filter(
+          (figure) => !figure.querySelector('input[type="range"], [role="slider"], [data-ready], textarea'),
+        )
         .map((figure) => [figure, `Figure: ${figure.textContent.slice(0, 60)}`] as const),
       ...[...document.querySelectorAll('main > [role="status"]')]
         .filter(({ textContent }) => textContent.endsWith(' is running…'))

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import { boxOf, open } from './support/actions.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
-import { timeSlider } from './support/locators.ts';
+import { button, sequenceDiagram } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
 const lesson = lessonPath('docs/05-events/09-choosing-an-event-architecture/index.mdx');
@@ -23,8 +23,9 @@ const waitForRuns = (shop: Locator) => shop.locator('[data-ready]').waitFor();
 const tab = (shop: Locator, name: string) => shop.getByRole('tab', { name, exact: true });
 const fault = (shop: Locator, name: string) => shop.getByRole('switch', { name });
 const orderService = (shop: Locator) => shop.getByRole('region', { name: 'orders', exact: true });
+const steps = (shop: Locator) => sequenceDiagram(shop).getByRole('list').getByRole('button');
 const timeOf = async (shop: Locator) =>
-  parseInt((await timeSlider(shop).getAttribute('aria-valuetext'))!, 10);
+  Number(/At (\d+) ms/.exec((await shop.locator('[aria-current="step"]').textContent())!)![1]);
 const metricRow = (shop: Locator, metric: string) =>
   shop
     .getByRole('table')
@@ -52,11 +53,12 @@ test('the comparison measures a fault, switches architectures and replays', smok
   });
 
   await test.step('another tab keeps the time', async () => {
+    await steps(shop).first().click();
     const time = await timeOf(shop);
     await tab(shop, 'Command sourcing').click();
     await expect(orderService(shop)).toContainText('4 place-order: order 4', rendered);
     await expect(orderService(shop)).toContainText('rejected', rendered);
-    expect(Math.abs((await timeOf(shop)) - time)).toBeLessThan(15);
+    expect(await timeOf(shop)).toBeLessThanOrEqual(time);
     await tab(shop, 'Notification').click();
     await expect.poll(() => timeOf(shop)).toBe(time);
   });
@@ -90,8 +92,10 @@ test('the comparison works by keyboard, validates the seed, and is accessible', 
   await page.keyboard.press('ArrowRight');
   await expect(tab(shop, 'Carried state')).toBeFocused();
   const time = await timeOf(shop);
-  for (let step = 0; step < 4; step++) await timeSlider(shop).press('ArrowRight');
-  await expect.poll(() => timeOf(shop)).toBeGreaterThan(time);
+  const crash = steps(shop).filter({ hasText: 'Orders crashes' });
+  while ((await crash.count()) === 0) await button(shop, 'Earlier').press('Enter');
+  await crash.press('Enter');
+  await expect.poll(() => timeOf(shop)).toBeLessThan(time);
   await expect(orderService(shop)).toContainText('down', rendered);
 
   const seed = shop.getByRole('spinbutton', { name: 'Seed' });
@@ -122,6 +126,7 @@ test('the URL restores the settings on a phone, where the tabs and the table fit
   await toggleFault(shop, 'user service is down');
   await tab(shop, 'CQRS').click();
   await toggleFault(shop, 'messages get lost');
+  await steps(shop).first().click();
   await expect(page).toHaveURL(/#shop=cqrs&faults=loss&at=\d+$/);
   const responseTimes = (await metricRow(shop, 'Longest response time').textContent())!;
 

@@ -12,7 +12,7 @@ import {
   setHash,
 } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { button, testResult, timeSlider, workspace } from './support/locators.ts';
+import { button, testResult, sequenceDiagram, workspace } from './support/locators.ts';
 import { exercisePath } from './support/paths.ts';
 
 const id = 'total-ordering/quorum-commit';
@@ -66,7 +66,7 @@ test('a forged trace is rejected, and doesn’t break later visits if the learne
   await button(workspace(page), 'Close').click();
   await clickToolbar(workspace(page), 'Reset');
   await expect(editor).toContainText('unfinished');
-  await expect(timeSlider(testResult(page))).toBeVisible();
+  await expect(sequenceDiagram(testResult(page))).toBeVisible();
 });
 
 /** A solution that posts a forged result with these fields. */
@@ -123,7 +123,7 @@ test('code doesn’t run automatically after a visit whose run never finished', 
   await next.reload();
   await expect(button(next, 'Run the code')).toBeVisible();
   await loadEditor(workspace(next));
-  await expect(timeSlider(testResult(next))).toHaveCount(0);
+  await expect(sequenceDiagram(testResult(next))).toHaveCount(0);
   await button(next, 'Run the code').click();
-  await expect(timeSlider(testResult(next))).toBeVisible();
+  await expect(sequenceDiagram(testResult(next))).toBeVisible();
 });

@@ -1,18 +1,17 @@
 import { useEffect, useState } from 'react';
 import { labHashPrefix } from '../../systems/raft/lab-link.ts';
-import type { Time, Trace } from '../../sim/index.ts';
+import type { Trace } from '../../sim/index.ts';
 import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
 import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
-import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import styles from './FeedbackPanel.module.css';
 
 interface Replay {
   readonly trace: Trace;
-  /** The simulated time that the link points to. */
-  readonly at: Time;
+  readonly violation: string | undefined;
 }
 
 /** Replays the cluster run of a failed test. `to` is its link to the cluster lab. */
@@ -28,7 +27,7 @@ export function FailedClusterReplay({ to }: { readonly to: string }) {
     return <p className={styles.whole}>{replay ?? 'Rerunning this cluster…'}</p>;
   return (
     <div ref={reveal}>
-      <Timeline isQuiet isCompact title="The cluster in this test" {...replay} />
+      <TraceDiagram title="The cluster in this test" {...replay} />
     </div>
   );
 }
@@ -54,7 +53,11 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
     const { time = scenario.until ?? 0 } = link;
     const engine = selectEngineFactory(solutions)((run) => {
       if ('sentence' in run) return onResult(run.sentence);
-      onResult({ trace: run.recording.trace, at: time });
+      const { trace } = run.recording;
+      const violation = run.judged.find((status) => status.kind === 'broken');
+      // The engine can run ahead, and the diagram must end where the test failed.
+      const events = trace.events.filter(({ at }) => at <= time);
+      onResult({ trace: { ...trace, events }, violation: violation?.sentence });
     });
     close = engine.close;
     engine.runUntil(scenario, time);

@@ -14,7 +14,7 @@ import {
 } from '../../features/exercise/simulate.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
-import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
 import { SharedCodePreview } from './SharedCodePreview.tsx';
 import { useSharedRun } from './useSharedRun.ts';
@@ -38,7 +38,7 @@ interface SolutionSimulationProps {
 }
 
 /**
- * Simulates the learner's solution at each pause in typing, and shows the run on a timeline. A check searches
+ * Simulates the learner's solution at each pause in typing, and draws the run. A check searches
  * for the shortest run that violates an invariant. That counterexample is then replayed after every edit.
  */
 export function SolutionSimulation(props: SolutionSimulationProps) {
@@ -127,21 +127,20 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
   useEffect(() => onFeedback(feedback), [onFeedback, feedback]);
   useEffect(() => () => onFeedback(undefined), [onFeedback]);
 
-  const referenceTrace = shown?.run.checkResult.kind === 'broken' ? shown.run.referenceTrace : undefined;
+  const violation = shown?.run.checkResult.kind === 'broken' ? shown.run.checkResult.sentence : undefined;
   return (
     <>
       {shown && (
-        <ErrorBoundary resetKey={shown} message="The timeline for this run can’t be displayed.">
+        <ErrorBoundary resetKey={shown} message="The diagram of this run can’t be displayed.">
           <Suspense fallback={null}>
-            <Timeline
-              // The timeline keeps its position while the learner edits, and resets when the outcome changes.
+            <TraceDiagram
+              // The diagram keeps its position while the learner edits, and resets when the outcome changes.
               key={shown.kind + shown.run.checkResult.kind}
-              isQuiet
-              isCompact
+
               trace={shown.run.trace}
               title={system?.about ?? exercise.title}
-              at={shown.run.trace.events.at(-1)?.at}
-              behind={referenceTrace && { name: 'expected', trace: referenceTrace }}
+              violation={violation}
+              referenceTrace={violation === undefined ? undefined : shown.run.referenceTrace}
             />
           </Suspense>
         </ErrorBoundary>

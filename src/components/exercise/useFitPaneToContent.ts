@@ -2,8 +2,8 @@ import { useEffect, useRef } from 'react';
 
 /** The parts of a failure's explanation. */
 const texts = '[data-fit]';
-/** A compact timeline, or the call playground's table. The full list of events is meant to scroll. */
-const figures = '[data-low]:not([data-down]), table';
+/** The call playground's table. A sequence diagram is meant to scroll. */
+const figures = 'table';
 
 /**
  * Sets `--result-needed` on the exercise page's grid to the height at which the result pane needn't scroll. The value

@@ -66,41 +66,6 @@ export function AnswerCover({ answer, revealLabel, onReveal = answer.open, child
   );
 }
 
-interface PausedUntilAnsweredProps {
-  readonly answer: ReturnType<typeof useAnswerVisibility>;
-  readonly children: ReactNode;
-}
-
-/**
- * Wraps a run that is paused at the prediction's moment, with later events hidden. It becomes interactive
- * once the reader has chosen.
- */
-export function PausedUntilAnswered({ answer, children }: PausedUntilAnsweredProps) {
-  const content = useRef<HTMLDivElement>(null);
-  if (answer.name === undefined) return children;
-  return (
-    <div className={styles.answer} data-answer={answer.name} data-open={answer.isOpen || undefined}>
-      <div ref={content} inert={!answer.isOpen} tabIndex={-1}>
-        {children}
-      </div>
-      {!answer.isOpen && (
-        <p className={styles.paused}>
-          What happens next? Choose an answer above to see it.{' '}
-          <Button
-            look="link"
-            onClick={() => {
-              flushSync(answer.open);
-              content.current?.focus({ preventScroll: true });
-            }}
-          >
-            Show the answer
-          </Button>
-        </p>
-      )}
-    </div>
-  );
-}
-
 /**
  * A figure or a paragraph that answers a prediction. src/plugins/remark-answers.ts sets `answers` to the
  * prediction's ID.

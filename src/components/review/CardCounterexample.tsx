@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
 import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { exerciseIdOfCard, bugIdOf } from '../../features/review/card.ts';
-import { Timeline } from '../figures/Timeline/Timeline.tsx';
+import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import {
   simulateSolution,
   searchForCounterexample,
@@ -53,12 +53,10 @@ export function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
   return (
     <section className={styles.run}>
       <h2>{isFix ? 'What the old code did' : 'What this code does'}</h2>
-      <p>{shown.run.checkResult.sentence}</p>
-      <Timeline
-        isQuiet
+      <TraceDiagram
         trace={shown.run.trace}
         title="A run that violates the guarantee"
-        at={shown.run.trace.events.at(-1)?.at}
+        violation={shown.run.checkResult.sentence}
       />
     </section>
   );

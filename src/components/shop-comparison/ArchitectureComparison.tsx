@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useId, useState } from 'react';
 import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
-import type { ShopRun } from '../../systems/shop/run.ts';
+
 import type { Time } from '../../sim/index.ts';
 import type { MeasuredRun } from '../../features/shop-comparison/comparison.ts';
 import { shopHash } from '../../features/shop-comparison/settings-url-hash.ts';
@@ -24,10 +24,10 @@ import {
 import { FaultSwitch } from './FaultSwitch.tsx';
 import { FaultsPanel } from './FaultsPanel.tsx';
 import { CollapsibleSection } from './CollapsibleSection.tsx';
-import { Timeline } from '../figures/Timeline/Timeline.tsx';
+
 import { MetricsTable } from './MetricsTable.tsx';
 import { LogReplayPanel } from './LogReplayPanel.tsx';
-import { useShopInspectorPanels } from './useShopInspectorPanels.tsx';
+import { WorkloadRun } from './WorkloadRun.tsx';
 import { useComparison } from './useComparison.ts';
 import { ShippingDelayChart } from './ShippingDelayChart.tsx';
 import styles from './ArchitectureComparison.module.css';
@@ -82,7 +82,7 @@ export function ArchitectureComparison({ initial, isLinked, notice }: Comparison
             <div id={id} role="tabpanel" aria-labelledby={`${id}${architectureTitles[architecture]}`}>
               <p className={styles.about}>{architectureDescriptions[architecture]}</p>
               <div className={styles.run}>
-                {shown && <WorkloadRun run={shown.run} at={initial.at ?? undefined} onTime={onTime} />}
+                {shown && <WorkloadRun run={shown.run} at={setting.at ?? undefined} onTime={onTime} />}
               </div>
             </div>
           </Panel>
@@ -107,27 +107,6 @@ export function ArchitectureComparison({ initial, isLinked, notice }: Comparison
     </>
   );
 }
-
-interface WorkloadRunProps {
-  readonly run: ShopRun;
-  readonly at: Time | undefined;
-  readonly onTime: (time: Time) => void;
-}
-
-function WorkloadRun({ run: { architecture, trace }, at, onTime }: WorkloadRunProps) {
-  const panels = useShopInspectorPanels(architecture, trace);
-  return (
-    <Timeline
-      {...{ trace, at, hidden, panels, onTime }}
-      title={`The workload with ${architectureTitles[architecture.name]}`}
-    />
-  );
-}
-
-/**
- * The timeline has room only for the clients with the most requests. The "Requests" panel lists all of them.
- */
-const hidden = ['cem', 'zoe', 'admin'];
 
 /** What a screen reader announces after a change: the setting, and the first answer of the table. */
 function announcement({ faults }: ShopSettings, { run, answers }: MeasuredRun): string {

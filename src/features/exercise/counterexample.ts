@@ -6,7 +6,7 @@ import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts'
 
 /**
  * Describes the shortest simulated run in which a solution violates an invariant. The last line is a link to
- * its timeline.
+ * its diagram.
  *
  * @returns undefined if the default scenario violates nothing, or can't run
  */

@@ -7,7 +7,7 @@ import { collectSolutions, type SolutionSources } from './run-in-sandbox.ts';
 import { startModelCheck, type ModelCheckReport } from './model-check.ts';
 import { runScenarioInSandbox } from './run-scenario.ts';
 
-/** Which run the exercise page's timeline shows, and why. */
+/** Which run the exercise page's diagram shows, and why. */
 export interface SimulationRequest {
   /**
    * `fault-free`: no faults, up to the first unimplemented function. `checked`: the default faults.

@@ -134,11 +134,11 @@ it('shows an on-request simulation only for a run link or extra faults', () => {
   const page = { isHunt: false, hasRunLink: false };
   const linked = { ...page, hasRunLink: true };
   expect(selectResultPaneView(after(), exercise, page)).toBe('text');
-  expect(selectResultPaneView(after(), exercise, linked)).toBe('timeline');
+  expect(selectResultPaneView(after(), exercise, linked)).toBe('simulation');
   expect(selectResultPaneView(after({ type: 'faultsChanged', scenario: '' }), exercise, page)).toBe(
-    'timeline',
+    'simulation',
   );
-  expect(selectResultPaneView(after(), { ...exercise, runsOnRequest: false }, page)).toBe('timeline');
+  expect(selectResultPaneView(after(), { ...exercise, runsOnRequest: false }, page)).toBe('simulation');
   expect(selectResultPaneView(after(), { ...exercise, hasSystem: false }, linked)).toBe('text');
   expect(selectResultPaneView(after(), exercise, { ...page, isHunt: true })).toBe('hunt');
 });

@@ -169,7 +169,7 @@ export function selectShownTestResults(sources: VerdictSelectionState): ShownTes
 }
 
 /**
- * What the result pane shows below its headline: a bug hunt's run, a simulation's timeline, or text.
+ * What the result pane shows below its headline: a bug hunt's run, a simulation's diagram, or text.
  *
  * @param hasRunLink whether the page's URL links to a run
  */
@@ -177,8 +177,8 @@ export function selectResultPaneView(
   { faultScenario }: WorkspaceState,
   exercise: Pick<ExercisePageData, 'hasSystem' | 'hasOrders' | 'runsOnRequest'>,
   { isHunt, hasRunLink }: { readonly isHunt: boolean; readonly hasRunLink: boolean },
-): 'hunt' | 'timeline' | 'text' {
+): 'hunt' | 'simulation' | 'text' {
   if (isHunt) return 'hunt';
   const isWanted = !exercise.runsOnRequest || hasRunLink || faultScenario !== undefined;
-  return (exercise.hasSystem || exercise.hasOrders) && isWanted ? 'timeline' : 'text';
+  return (exercise.hasSystem || exercise.hasOrders) && isWanted ? 'simulation' : 'text';
 }

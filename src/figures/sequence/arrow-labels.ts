@@ -15,6 +15,8 @@ export function arrowLabel(flight: MessageFlight): string {
   if (type === 'voteGranted' || type === 'voteDenied')
     return `${(flight.message as { kind: string }).kind === 'PreVoteReply' ? 'pre-vote' : 'vote'} ${words}`;
   if (flight.role === 'request' && words.endsWith('?')) return `get ${words.slice(0, -1)}`;
+  const { server } = (flight.message ?? {}) as { readonly server?: unknown };
+  if (flight.role === 'request' && typeof server === 'string') return `${words.split('-')[0]} ${server}`;
   if (flight.role === 'reply' && /^-?\d+$/.test(words)) return `result ${words}`;
   // An arrow has more room than a cell.
   if (words.endsWith('…')) return abbreviateMessage(flight.message, 36);

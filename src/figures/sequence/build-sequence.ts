@@ -1,12 +1,13 @@
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
+import { messageLabel } from '../message-labels.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { arrowLabel, isReply } from './arrow-labels.ts';
 import { captionOf } from './captions.ts';
 import { columnsOf, withDisplayNames, type Columns } from './columns.ts';
 import { groupIntoRows, type Occurrence } from './group.ts';
 import { emptyColumn, nodeStepsOf } from './node-steps.ts';
-import { delayedMessages, notesOf, selectMessages } from './select.ts';
+import { delayedMessages, selectMessages } from './select.ts';
 import type {
   ColumnStates,
   NodeStep,
@@ -118,7 +119,7 @@ function occurrencesOf(
     } else if (kind in faultLabels) {
       const label = kind === 'start' && step.stateBefore === undefined ? 'starts' : faultLabels[kind]!;
       occurrences.push({ kind: kind as RowKind, index, at, label, step });
-    } else if (note || before !== after || notesOf(step).length > 0 || startsElection(step)) {
+    } else if (note || before !== after || step.notes.length > 0 || startsPreVote(step)) {
       occurrences.push({
         kind: 'local',
         index,
@@ -140,5 +141,6 @@ function occurrencesOf(
 }
 
 /** A repeated pre-vote changes no state, but its timeout explains the messages that follow. */
-const startsElection = ({ event, effects }: NodeStep): boolean =>
-  event.kind === 'timer' && /elect/i.test(event.timer) && effects.some(({ kind }) => kind === 'send');
+const startsPreVote = ({ event, effects }: NodeStep): boolean =>
+  event.kind === 'timer' &&
+  effects.some((effect) => effect.kind === 'send' && messageLabel(effect).type === 'PreVote');

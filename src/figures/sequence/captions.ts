@@ -9,12 +9,11 @@ import { countWithNoun } from '../describe-event.ts';
 import { messageLabel } from '../message-labels.ts';
 import { formatEntryRange, summarizeMessage } from '../message-summary.ts';
 import { explainRaftStep, type RaftStep } from '../raft-reasons.ts';
-import { readRaftState } from '../raft-state.ts';
+import { nodeRole, readRaftState } from '../raft-state.ts';
 import { clusterStateAfterEvents, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
 import { arrowLabel } from './arrow-labels.ts';
 import { withDisplayNames, type Columns } from './columns.ts';
-import { notesOf } from './select.ts';
-import type { NodeStep, SequenceRow, VisibleCell } from './types.ts';
+import type { NodeStep, SequenceArrow, SequenceRow, VisibleCell } from './types.ts';
 import { cellChanges } from './visible-state.ts';
 
 interface Context {
@@ -43,7 +42,8 @@ function describeSteps(context: Context): string[] {
   if (steps.length > 1 && steps.every(({ node }) => node === first.node)) {
     // Equal replies are explained as one step.
     const effects = steps.flatMap((step) => step.effects);
-    const whole = { ...last, effects, stateBefore: first.stateBefore, before: first.before };
+    const notes = steps.flatMap((step) => step.notes);
+    const whole = { ...last, effects, notes, stateBefore: first.stateBefore, before: first.before };
     const senders = steps.map(({ message }) => message!.from).toSorted();
     return [describeStep(context, whole, [context.nameOf(first.node)], senders)];
   }
@@ -66,7 +66,7 @@ function describeStep(
   senders: readonly NodeId[],
 ): string {
   const who = subjectOf(names);
-  const fault = describeFault(step, who);
+  const fault = describeFault(context, step, who);
   if (fault) return fault;
   const { message, effects } = step;
   const raftStep = raftStepOf(context, step, senders);
@@ -104,14 +104,19 @@ function raftStepOf(
   };
 }
 
-function describeFault(step: NodeStep, who: Subject): string | undefined {
+function describeFault(context: Context, step: NodeStep, who: Subject): string | undefined {
   const { event, before } = step;
   const { name, it, its, verb } = who;
   const leader = before.role === 'leader' ? `${name}, the leader,` : name;
   switch (event.kind) {
     case 'crash': {
       const { effects, lost } = event;
-      const when = effects && effects.done < effects.of ? ' in the middle of a step' : '';
+      const isInterrupted = effects !== null && effects.done < effects.of;
+      const executed = context.indexedTrace.trace.events.slice(step.index - (effects?.done ?? 0), step.index);
+      const hasSent = executed.some(({ kind }) => kind === 'send' || kind === 'lose');
+      const when = isInterrupted
+        ? ` in the middle of a step${hasSent ? '' : `, before ${it} ${verb('sends')} anything`}`
+        : '';
       const loss = lost.length > 0 ? `, and ${verb('loses')} the writes that ${it} hadn’t synced` : '';
       return `${leader} ${verb('crashes', 'crash')}${when}${loss}.`;
     }
@@ -194,26 +199,28 @@ function describeChanges(step: NodeStep, { verb }: Subject, subject: string): st
   const list = (cells: readonly VisibleCell[]) =>
     cells.length > 3 ? `${cells.length} entries` : formatList(cells.map(({ label }) => `“${label}”`));
   // A note explains a change of role better.
-  const hasNotes = notesOf(step).length > 0;
+  const hasNotes = step.notes.length > 0;
   const term =
     !hasNotes && after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
   const role = !hasNotes && after.role !== before.role && after.role;
+  const isRepeated =
+    added.length === 1 && after.cells!.filter(({ label }) => label === added[0]!.label).length > 1;
   const changes = [
     role ? `${verb('becomes')} ${verb(`${role === 'leader' ? 'the' : 'a'} ${role}`, `${role}s`)}${term}` : '',
     !role && term ? `${verb('is', 'are')} now${term}` : '',
     deleted.length > 0 ? `${verb('deletes')} ${list(deleted)}` : '',
-    added.length > 0 ? `now ${verb('has', 'have')} ${list(added)}` : '',
+    added.length > 0 ? `now ${verb('has', 'have')} ${isRepeated ? 'another ' : ''}${list(added)}` : '',
     committed.length > 0 ? `${verb('marks')} ${list(committed)} as committed` : '',
   ].filter(Boolean);
   const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.position] : []));
-  if (changes.length === 0 && applied.length > 0)
+  if (changes.length === 0 && applied.length > 0 && after.role === undefined)
     return `${subject} ${verb('applies', 'apply')} ${formatEntryRange(applied[0]!, applied.at(-1)!)}.`;
   return changes.length > 0 ? `${subject} ${formatList(changes)}.` : '';
 }
 
 /** A note is a verb phrase (`drops the entry`), a state with a reason (`CANVASS: no leader`), or any other text. */
 function describeNotes(step: NodeStep, { name, it, verb }: Subject): readonly string[] {
-  const notes = notesOf(step).map((note) => note.replace(/\.$/, ''));
+  const notes = step.notes.map((note) => note.replace(/\.$/, ''));
   const isState = (note: string) => /^[A-Z_]{4,}(:|$)/.test(note);
   return notes.flatMap((note, at) => {
     // Of the states that one step passes through, only the last matters.
@@ -225,34 +232,44 @@ function describeNotes(step: NodeStep, { name, it, verb }: Subject): readonly st
   });
 }
 
-function describeLateness({ row: { arrows, sentAt, before }, nameOf }: Context): string {
+function describeLateness({ row, indexedTrace, nameOf }: Context): string {
+  const { arrows, sentAt, before } = row;
   if (sentAt === undefined) return '';
   const { message, from } = arrows[0]!;
   if (message.copy) return `A duplicate of a message sent at ${sentAt} ms.`;
-  const isDown = before[from]!.status === 'down' && arrows.every((arrow) => arrow.from === from);
-  return `Sent at ${sentAt} ms${isDown ? `, before ${nameOf(message.from)} went down` : ''}.`;
+  const [sent, sender] = [`Sent at ${sentAt} ms`, nameOf(message.from)];
+  if (arrows.some((arrow) => arrow.from !== from)) return `${sent}.`;
+  const { status, role } = before[from]!;
+  if (status === 'down') return `${sent}, before ${sender} went down.`;
+  const then = clusterStateAfterEvents(indexedTrace, message.sent).nodes.get(message.from)?.state;
+  const isDeposed = role !== undefined && role !== 'leader' && nodeRole(then) === 'leader';
+  return isDeposed ? `${sent}, while ${sender} was still the leader.` : `${sent}.`;
 }
 
 /** Says which of the row's messages are lost or delayed, and why. */
 function describeUndelivered({ row, nameOf }: Context): string[] {
-  const fateOf = ({ end, message }: SequenceRow['arrows'][number]) =>
-    end === 'lost' ? message.end!.lost! : end;
+  function fateOf({ end, message, to }: SequenceArrow): Fate {
+    if (end === 'lost') return message.end!.lost!;
+    return row.before[to]!.status === 'paused' ? 'paused' : 'delayed';
+  }
   const undelivered = row.arrows.filter(({ end }) => end !== 'arrived');
   return unique(undelivered.map(fateOf)).map((fate) => {
     const messages = undelivered.filter((arrow) => fateOf(arrow) === fate).map(({ message }) => message);
     const senders = formatList(unique(messages.map(({ from }) => nameOf(from))));
-    const receivers = subjectOf(unique(messages.map(({ to }) => nameOf(to))));
+    const { name, verb } = subjectOf(unique(messages.map(({ to }) => nameOf(to))));
     const what = row.steps.length > 0 ? 'The message' : `“${row.label}” from ${senders}`;
-    const reasons: Record<LossReason | 'delayed' | 'arrived', string> = {
-      arrived: '',
+    const reasons: Record<Fate, string> = {
       delayed: 'is delayed',
+      paused: `has to wait: ${name} ${verb('is', 'are')} paused`,
       loss: 'is lost in the network',
       cut: `is lost: the ${messages.length > 1 ? 'links are' : 'link is'} cut`,
-      down: `is lost: ${receivers.name} ${receivers.verb('is', 'are')} down`,
+      down: `is lost: ${name} ${verb('is', 'are')} down`,
     };
-    return `${what} to ${receivers.name} ${reasons[fate]}.`;
+    return `${what} to ${name} ${reasons[fate]}.`;
   });
 }
+
+type Fate = LossReason | 'delayed' | 'paused';
 
 /** The directed links that a `cut` or `heal` row changes. */
 export const linksOf = ({ steps, kind }: SequenceRow): readonly (readonly [NodeId, NodeId])[] =>

@@ -20,7 +20,7 @@ export const emptyColumn: ColumnState = {};
 export function nodeStepsOf(
   indexedTrace: IndexedTrace,
   { columnOf }: Columns,
-  { until = Infinity, state: show = (standard) => standard }: SequenceOptions,
+  { until = Infinity, showsNotes = true, state: show = (standard) => standard }: SequenceOptions,
 ): readonly NodeStep[] {
   const { events } = indexedTrace.trace;
   const states = new Map<NodeId, unknown>();
@@ -46,11 +46,12 @@ export function nodeStepsOf(
     }
 
     const message = kind === 'deliver' ? messageFlightOfEvent(indexedTrace, index) : undefined;
-    if (message && isFromLeader(message.message, stateBefore)) heardAt.set(node, at);
+    if (message?.role === 'message' && isFromLeader(message.message, stateBefore)) heardAt.set(node, at);
     const effects = events.slice(index + 1, end);
+    const notes = effects.flatMap((effect) => (showsNotes && effect.kind === 'note' ? [effect.text] : []));
     const lastHeardFromLeaderAt = heardAt.get(node);
     steps.push({
-      ...{ node, event, index, effects, message },
+      ...{ node, event, index, effects, notes, message },
       ...{ stateBefore, stateAfter, before, after, lastHeardFromLeaderAt },
     });
   }

@@ -39,20 +39,23 @@ export function selectMessages(
 
   const kinds = new Set([...selected].map(kindOf));
   const broadcasts = new Set([...selected].map(broadcastOf));
-  const lastLoss = new Map<string, MessageFlight>();
+  const arrived = new Set(index.flights.filter(({ end }) => end?.lost === null).map(broadcastOf));
+  const failingLinks = new Set<string>();
   for (const flight of index.flights) {
     const link = `${flight.from} ${flight.to} ${kindOf(flight)}`;
     if (flight.end === null) add(flight, false);
-    else if (flight.end.lost === null) lastLoss.delete(link);
+    else if (flight.end.lost === null) failingLinks.delete(link);
     else {
       const { lost } = flight.end;
       const { type } = messageLabel(flight);
       const isRoutine = type === 'ack' || (type === 'heartbeat' && lost !== 'cut');
-      const isFirst = !lastLoss.has(link) && !isRoutine && (type !== undefined || kinds.has(kindOf(flight)));
+      const isFirst =
+        !failingLinks.has(link) && !isRoutine && (type !== undefined || kinds.has(kindOf(flight)));
       // That a server which is down misses a broadcast goes without saying.
-      const isRelevant = broadcasts.has(broadcastOf(flight)) ? lost !== 'down' : isFirst;
+      const isObvious = lost === 'down' && arrived.has(broadcastOf(flight));
+      const isRelevant = !isObvious && (isFirst || broadcasts.has(broadcastOf(flight)));
       add(flight, isRelevant || flight.role !== 'message');
-      lastLoss.set(link, flight);
+      failingLinks.add(link);
     }
   }
   return selected;
@@ -64,7 +67,7 @@ const kindOf = (flight: MessageFlight): string => {
 };
 
 /** The same for all messages of one broadcast. */
-export const broadcastOf = (flight: MessageFlight): string =>
+const broadcastOf = (flight: MessageFlight): string =>
   `${flight.from} ${flight.sentAt} ${messageLabel(flight).words}`;
 
 /** Tests whether the scenario or the reader dropped, delayed or duplicated a message. */
@@ -84,18 +87,14 @@ function isAlwaysRelevant(flight: MessageFlight): boolean {
 /** Whether a step changes what the reader sees, or takes its node closer to a decision. */
 function hasEffect(step: NodeStep): boolean {
   const { before, after, stateBefore, stateAfter, message } = step;
-  if (before !== after || notesOf(step).length > 0) return true;
-  if (step.effects.some(({ kind }) => kind === 'apply') && !readRaftState(stateAfter)) return true;
+  if (before !== after || step.notes.length > 0) return true;
+  if (step.effects.some(({ kind }) => kind === 'apply') && after.role === undefined) return true;
   if (stateBefore === stateAfter || !message) return false;
   const [old, server] = [readRaftState(stateBefore), readRaftState(stateAfter)];
   if (!old || !server) return summarizeNode(stateBefore).digest !== summarizeNode(stateAfter).digest;
   const { success, matchIndex } = (message.message ?? {}) as AppendEntriesReply & { matchIndex: number };
   return success && matchIndex > Math.max(old.commitIndex, old.matchIndex?.[message.from] ?? Infinity);
 }
-
-/** What the node's program says about a step. */
-export const notesOf = ({ effects }: NodeStep): readonly string[] =>
-  effects.flatMap((effect) => (effect.kind === 'note' ? [effect.text] : []));
 
 /** Tests whether a message takes so much longer than most that the diagram shows its sending too. */
 export function delayedMessages({ trace, index }: IndexedTrace): (flight: MessageFlight) => boolean {

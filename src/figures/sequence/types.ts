@@ -39,6 +39,8 @@ export interface SequenceOptions {
   readonly showsMessage?: ((message: MessageFlight) => boolean | undefined) | undefined;
   /** Gives a step without an arrow (such as a `timer` or an `invoke`) a row, with this text on its lifeline. */
   readonly note?: (event: TraceEvent) => string | undefined;
+  /** Whether captions include the `note` effects of the nodes' programs, which they do by default. */
+  readonly showsNotes?: boolean;
   /** Replaces a row's caption. `row.caption` is the standard one, which undefined keeps. */
   readonly caption?: (row: SequenceRow) => string | undefined;
 }
@@ -128,6 +130,8 @@ export interface NodeStep {
   /** The index of `event` in the trace. Its effects are the events after it. */
   readonly index: number;
   readonly effects: readonly TraceEvent[];
+  /** What the node's program says about the step. */
+  readonly notes: readonly string[];
   /** The message that arrives. */
   readonly message: MessageFlight | undefined;
   /** The node's whole state before and after the step. */

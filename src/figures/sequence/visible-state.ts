@@ -12,13 +12,12 @@ export function visibleStateOf(state: unknown): VisibleState {
   const server = readRaftState(state);
   if (server) return visibleRaftState(server);
   const { role, says, term, rows } = summarizeNode(state);
+  const text = says === 'candidate' || /^leader(, term|$)/.test(says ?? '') ? undefined : says;
   return {
     role: role && (nodeRole(state) ?? roles[role]),
-    term,
-    text:
-      says === 'candidate' || /^leader(, term|$)/.test(says ?? '')
-        ? undefined
-        : says && withDisplayNames(says),
+    // During an Aeron election, the term is still the old one.
+    term: text === undefined ? term : undefined,
+    text: text && withDisplayNames(text),
     cells: rows.flatMap(({ name, cells }) =>
       cells.map(({ words, isUnsure }) => ({
         label: name === undefined ? words : `${name}: ${words}`,

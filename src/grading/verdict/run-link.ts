@@ -8,4 +8,4 @@ export const simulationHashPrefix = '#simulation=';
  * compression is asynchronous and tests build this line synchronously.
  */
 export const runLink = (exercise: ExerciseId, scenario: string): string =>
-  `See this run on a timeline: /exercises/${exercise}/${simulationHashPrefix}0.${encodeURIComponent(JSON.stringify({ scenario }))}`;
+  `See this run in a diagram: /exercises/${exercise}/${simulationHashPrefix}0.${encodeURIComponent(JSON.stringify({ scenario }))}`;

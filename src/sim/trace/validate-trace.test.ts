@@ -30,7 +30,7 @@ describe('readTrace', () => {
     [
       'more nodes than a diagram can show',
       { nodes: Array.from({ length: 300_000 }, (_, nth) => `n${nth}`) },
-      'This trace has 300000 nodes and clients, but a timeline can show at most 50.',
+      'This trace has 300000 nodes and clients, but a diagram can show at most 50.',
     ],
     ['no script', { script: null }, 'missing its seed or its script'],
     [

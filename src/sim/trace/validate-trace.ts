@@ -40,7 +40,7 @@ export function readTrace(data: unknown, bounds = defaultTraceSizeLimits): Trace
   const names = nodes.length + clients.length;
   if (names > maxParticipants)
     throw new TypeError(
-      `This trace has ${names} nodes and clients, but a timeline can show at most ${maxParticipants}.`,
+      `This trace has ${names} nodes and clients, but a diagram can show at most ${maxParticipants}.`,
     );
   if (!isListOf([...nodes, ...clients], isName))
     throw new TypeError(`A name in this trace is not a string of 1 to ${maxNameLength} characters.`);

@@ -38,4 +38,5 @@ export const timeField = (scope: Scope) => scope.getByRole('spinbutton', { name:
 export const invariant = (scope: Scope, name: string) =>
   scope.getByRole('list', { name: 'Invariants' }).getByText(name);
 export const timeSlider = (scope: Scope) => scope.getByRole('slider', { name: 'Time' });
+export const sequenceDiagram = (scope: Scope) => scope.getByRole('region', { name: /^Sequence diagram: / });
 export const playButton = (scope: Scope) => scope.locator('[data-play]').first();

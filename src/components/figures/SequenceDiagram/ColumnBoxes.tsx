@@ -65,7 +65,7 @@ export function StateChange({
   );
 }
 
-const maxCells = 4;
+const maxCells = 3;
 
 function Cells({ cells, isDeleted }: { readonly cells: readonly VisibleCell[]; readonly isDeleted?: true }) {
   const shown = cells.length > maxCells ? cells.slice(1 - maxCells) : cells;

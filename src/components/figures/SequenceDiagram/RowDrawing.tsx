@@ -2,6 +2,7 @@
 import clsx from 'clsx';
 import { memo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
 import { linksOf } from '../../../figures/sequence/captions.ts';
+import { displayName } from '../../../figures/sequence/columns.ts';
 import type { ColumnStates, Sequence, SequenceArrow } from '../../../figures/sequence/types.ts';
 import type { RowProps } from './Caption.tsx';
 import { StateChange } from './ColumnBoxes.tsx';
@@ -119,12 +120,14 @@ function Labels({ row, columnOf, handle }: RowDrawingProps) {
   );
   if (kind === 'cut' || kind === 'heal') {
     const ends = columnsOf(linksOf(row).flat());
-    const many = kind === 'cut' ? 'network partition' : 'links healed';
+    const [from, to] = linksOf(row)[0]!.map(displayName);
+    const direction = linksOf(row).length === 1 ? '→' : '–';
+    const many = kind === 'cut' ? 'links cut' : 'links healed';
     return (
       <div className={styles.labels}>
         <i className={styles.link} style={between(...ends)} />
         <div className={styles.centered} style={between(...ends)}>
-          {pill(ends.length > 2 ? many : label)}
+          {pill(ends.length > 2 ? many : `${from}${direction}${to} ${label}`)}
         </div>
       </div>
     );

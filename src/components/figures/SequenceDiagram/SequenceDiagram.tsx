@@ -44,6 +44,8 @@ export interface SequenceDiagramProps {
   readonly outcome?: SequenceOutcome | undefined;
   /** Controls for the selection. They appear below the diagram, and stay in view. */
   readonly children?: ReactNode;
+  /** Adds a Close button to those controls. */
+  readonly onClose?: () => void;
   /** More controls, beside Earlier and Later. */
   readonly toolbar?: ReactNode;
 }
@@ -63,7 +65,7 @@ export interface SequenceOutcome {
  */
 export function SequenceDiagram(props: SequenceDiagramProps) {
   const { sequence, title, currentRow, selectedMessage, handle, outcome, toolbar, children } = props;
-  const { onSelectRow, onSelectMessage } = props;
+  const { onSelectRow, onSelectMessage, onClose } = props;
   const { columns, columnOf } = sequence;
   const count = Math.min(props.rowCount ?? Infinity, sequence.rows.length);
   const { first, end, pageSize, moveTo } = usePage(props, count);
@@ -130,7 +132,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
             />
           )}
         </div>
-        <ol className={styles.captions} start={first + 1}>
+        <ol tabIndex={-1} data-next className={styles.captions} start={first + 1}>
           {rows.map((row, at) => (
             <Caption key={row.id} {...{ row, onSelectRow }} index={first + at} time={timeOf(first + at)} />
           ))}
@@ -159,6 +161,21 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
             </ButtonRow>
           )}
           {children}
+          {onClose && (
+            <Button
+              look="link"
+              onClick={({ currentTarget }) => {
+                // This button is about to disappear.
+                currentTarget
+                  .closest('section')!
+                  .querySelector<HTMLElement>('[aria-current] button')
+                  ?.focus({ preventScroll: true });
+                onClose();
+              }}
+            >
+              Close
+            </Button>
+          )}
         </div>
       )}
     </section>
@@ -173,15 +190,14 @@ function usePage({ pageSize = 12, initialRow, currentRow }: SequenceDiagramProps
   const lastPage = Math.max(0, count - pageSize);
   const clamp = (row: number) => Math.max(0, Math.min(row, lastPage));
   // Undefined follows the end of the run.
-  const [wanted, setWanted] = useState(initialRow);
+  const [wanted, setWanted] = useState(initialRow ?? (currentRow === undefined ? undefined : 0));
   const [followed, setFollowed] = useState<number>();
   let first = clamp(wanted ?? lastPage);
   if (currentRow !== followed) {
     setFollowed(currentRow);
     if (currentRow !== undefined) {
-      const from = wanted === undefined ? 0 : first;
-      first = clamp(Math.min(Math.max(from, currentRow + 1 - pageSize), currentRow));
-      setWanted(first);
+      const nearest = clamp(Math.min(Math.max(first, currentRow + 1 - pageSize), currentRow));
+      if (nearest !== first) setWanted((first = nearest));
     }
   }
   const moveTo = (row: number) => setWanted(clamp(row));

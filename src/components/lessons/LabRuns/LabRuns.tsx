@@ -8,7 +8,7 @@ import type {
   LabReportClient as RunsOnDisk,
 } from '../../../features/progress/file-sync-client.ts';
 import lesson from '../lesson.module.css';
-import { LoggedTraceTimeline } from '../../figures/LoggedTraceTimeline.tsx';
+import { LoggedTrace } from '../../figures/LoggedTrace.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Notice } from '../../ui/Notice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
@@ -16,13 +16,13 @@ import { toResultColumn, resultRowLabels, engineTitle } from './result-columns.t
 import styles from './LabRuns.module.css';
 
 /**
- * Shows the learner's latest lab run on each engine, and its timeline. Renders nothing before the first run, or on a
+ * Shows the learner's latest lab run on each engine, and its sequence diagram. Renders nothing before the first run, or on a
  * built site.
  */
 export function LabRuns() {
   const { runs, open } = useLabRuns();
   const [shown, setShown] = useState<LabReport | { readonly problem: string }>();
-  const timeline = useRef<HTMLElement>(null);
+  const diagram = useRef<HTMLElement>(null);
   const { hash } = useLocation();
   const columns = runs.map(toResultColumn);
 
@@ -33,7 +33,7 @@ export function LabRuns() {
   useEffect(() => {
     if (hash.startsWith(labRunHashPrefix)) void show(hash.slice(labRunHashPrefix.length));
   }, [hash, show]);
-  useEffect(() => timeline.current?.scrollIntoView({ block: 'nearest' }), [shown]);
+  useEffect(() => diagram.current?.scrollIntoView({ block: 'nearest' }), [shown]);
 
   if (runs.length === 0 && !shown) return null;
   return (
@@ -60,7 +60,7 @@ export function LabRuns() {
             </tr>
           ))}
           <tr>
-            <th scope="row">Timeline</th>
+            <th scope="row">Diagram</th>
             {columns.map(({ engine }) => (
               <td key={engine}>
                 <Button
@@ -77,12 +77,11 @@ export function LabRuns() {
       </table>
       {shown && 'problem' in shown && <Notice role="alert">{shown.problem}</Notice>}
       {shown && 'trace' in shown && (
-        <Panel ref={timeline} className={styles.picture}>
-          <LoggedTraceTimeline
+        <Panel ref={diagram} className={styles.picture}>
+          <LoggedTrace
             key={shown.engine}
             trace={shown.trace}
             label={`The run on ${engineTitle(shown.engine)}`}
-            find="crashes"
           />
         </Panel>
       )}

@@ -29,7 +29,7 @@ import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/His
 import { useSavedCode } from '../../progress/History/useSavedCode.ts';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
-import { LoggedTraceTimeline } from '../../figures/LoggedTraceTimeline.tsx';
+import { LoggedTrace } from '../../figures/LoggedTrace.tsx';
 import { useNearViewport } from '../../ui/useNearViewport.ts';
 import { useSharedCode } from './useSharedCode.ts';
 import { useTypeErrors } from './useTypeErrors.ts';
@@ -133,7 +133,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
       uncover();
       clearTimeout(timer.current);
       if (!asTyped || !mayRun()) return;
-      // Redrawing a timeline is slower than printing output and would delay the next keystroke, so wait
+      // Redrawing a diagram is slower than printing output and would delay the next keystroke, so wait
       // longer.
       timer.current = setTimeout(runNow, runner.draws ? 200 : 50, true);
     },
@@ -284,7 +284,7 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
       </div>
       {(runner.draws || runner.trace) && (
         <AnswerCover answer={answer}>
-          <LoggedTraceTimeline trace={runner.trace} label={title} />
+          <LoggedTrace trace={runner.trace} label={title} />
         </AnswerCover>
       )}
     </Panel>

@@ -1,28 +1,114 @@
-import type { ComponentType } from 'react';
-import {
-  LazyScenarioFigure,
-  type ScenarioFigureModules,
-  type ScenarioFigureProps,
-} from './LazyScenarioFigure.tsx';
-import type { FaultInjectionTimelineProps } from '../../figures/Timeline/FaultInjectionTimeline.tsx';
+import { useMemo, useRef, useState } from 'react';
+import type { ScenarioTextRun } from '../../../systems/run-scenario-text.ts';
+import { Button } from '../../ui/Button.tsx';
+import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
+import { Notice } from '../../ui/Notice.tsx';
+import { Panel } from '../../ui/Panel.tsx';
+import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
+import { useLazyLoad } from '../../ui/useLazyLoad.ts';
+import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
+import lesson from '../lesson.module.css';
+import type { ScenarioExcerpt } from './ScenarioDiagram.tsx';
+import { ScenarioErrors, ScenarioPanel } from './ScenarioPanel.tsx';
+import { ServerRenderedFigure } from './ServerRenderedFigure.tsx';
+import { useLinkedRun } from './useLinkedRun.ts';
+import styles from './ScenarioFigure.module.css';
 
-/** An interactive timeline of a scenario's run. The simulator and the timeline load on demand. */
-export const ScenarioFigure = (props: ScenarioFigureProps) => <LazyScenarioFigure {...props} load={load} />;
+export interface ScenarioFigureProps extends ScenarioExcerpt {
+  /** Summarizes the figure for readers who can't see it. */
+  readonly alt: string;
+  /** The scenario. From src/plugins/remark-lesson-files.ts. */
+  readonly source: string;
+}
 
-const load = () =>
-  withSystems(
-    import(/* webpackChunkName: "lockstep-run" */ '../../figures/Timeline/FaultInjectionTimeline.tsx').then(
-      ({ FaultInjectionTimeline }) => FaultInjectionTimeline,
-    ),
-  );
-
-/** Loads the timeline together with every system that a lesson's scenario can name. */
-async function withSystems(
-  picture: Promise<ComponentType<FaultInjectionTimelineProps>>,
-): Promise<ScenarioFigureModules> {
-  const [Picture, { runRegisteredScenario: runText, errorMessages: sentencesOf }] = await Promise.all([
-    picture,
+/** The diagram and the simulator, with every system that a lesson's scenario can name. */
+async function load() {
+  const [{ ScenarioDiagram }, { runRegisteredScenario, errorMessages }] = await Promise.all([
+    import(/* webpackChunkName: "lockstep-run" */ './ScenarioDiagram.tsx'),
     import(/* webpackChunkName: "lockstep-systems" */ '../../../systems/registry.ts'),
   ]);
-  return { Picture, runText, sentencesOf };
+  return { ScenarioDiagram, runRegisteredScenario, errorMessages };
+}
+
+/** A scenario that runs in the page, as a sequence diagram. The reader can change it, run it, and share it. */
+export function ScenarioFigure({ alt, source, title, from, until, hide, show }: ScenarioFigureProps) {
+  const excerpt = { title, from, until, hide, show };
+  const figure = useRef<HTMLElement>(null);
+  useFocusRecovery(figure);
+  const modules = useLazyLoad(figure, load);
+  const [edits, setEdits] = useState<readonly string[]>([]);
+  const edit = (text: string) => setEdits([...edits, text]);
+  const linked = useLinkedRun(title, figure);
+  const text = edits.at(-1) ?? linked.text ?? source;
+  const { run, errors } = useRun(modules, text);
+
+  return (
+    <figure ref={figure} className={lesson.figure} data-run-figure={title}>
+      <VisuallyHidden>{alt}</VisuallyHidden>
+      {(linked.sentence !== undefined || linked.text !== undefined) && (
+        <Notice role="status">
+          {linked.sentence ?? 'This run was opened from a link.'}{' '}
+          <Button
+            onClick={() => {
+              setEdits([]);
+              linked.leave();
+            }}
+          >
+            {linked.sentence === undefined ? 'Show the original run' : 'Close'}
+          </Button>
+        </Notice>
+      )}
+      {!run && errors.length > 0 && <ScenarioErrors sentences={errors} />}
+      <Panel className={styles.panel}>
+        {modules && run ? (
+          <ErrorBoundary
+            resetKey={run}
+            message="This run cannot be drawn. Change its scenario, or reload the page."
+          >
+            <modules.ScenarioDiagram
+              {...excerpt}
+              run={run}
+              onText={edit}
+              toolbar={
+                edits.length > 0 && (
+                  <Button data-next onClick={() => setEdits(edits.slice(0, -1))}>
+                    Undo
+                  </Button>
+                )
+              }
+            />
+          </ErrorBoundary>
+        ) : (
+          <ServerRenderedFigure of={{ text: source, ...excerpt }} />
+        )}
+        <details className={styles.details}>
+          <summary>Scenario</summary>
+          {run && (
+            <ScenarioPanel
+              {...{ text, source }}
+              figure={title}
+              checkResult={run.checkResult}
+              sentences={errors}
+              onRun={edit}
+            />
+          )}
+        </details>
+      </Panel>
+      <figcaption>{title}</figcaption>
+    </figure>
+  );
+}
+
+/** Runs a scenario. While its text has errors, the last successful run stays on screen. */
+function useRun(modules: Awaited<ReturnType<typeof load>> | undefined, text: string) {
+  const last = useRef<ScenarioTextRun>(undefined);
+  const { run, errors } = useMemo(() => {
+    try {
+      return { run: modules?.runRegisteredScenario(text), errors: [] };
+    } catch (error) {
+      return { run: undefined, errors: modules!.errorMessages(error) };
+    }
+  }, [modules, text]);
+  if (run) last.current = run;
+  return { run: last.current, errors };
 }

@@ -3,12 +3,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { demos, diagrams, puzzles, scenes } from '@generated/lockstep-figures/default/all';
 import { runShop } from '../../../systems/shop/run.ts';
 import { allShops } from '../../../systems/shop/shops.ts';
-import { initialPlayhead } from '../../../figures/playhead.ts';
 import { runRegisteredScenario } from '../../../systems/registry.ts';
-import { describeEvent } from '../../../figures/describe-event.ts';
-import { indexTrace } from '../../../figures/trace-index.ts';
-import { buildTimelineModel } from '../../../figures/timeline/view-model.ts';
-import { formatCheckResult } from '../../../sim/check-result.ts';
 import { measureRun } from '../../../features/shop-comparison/comparison.ts';
 import {
   initialFault,
@@ -21,15 +16,9 @@ import { SceneView } from '../Scene/SceneView.tsx';
 import { MetricsTable } from '../../shop-comparison/MetricsTable.tsx';
 import { ShippingDelayChart } from '../../shop-comparison/ShippingDelayChart.tsx';
 import { SideBySideDiagrams } from '../../figures/LiveDiagram/DiagramView.tsx';
-import { StaticTimeline } from '../../figures/Timeline/StaticTimeline.tsx';
+import { ScenarioDiagram, type ScenarioExcerpt } from './ScenarioDiagram.tsx';
 
-export interface StaticRunOptions {
-  readonly text: string;
-  readonly hidden: readonly string[];
-  readonly at?: number;
-  readonly find?: string;
-  readonly isPaused: boolean;
-}
+type StaticRunOptions = ScenarioExcerpt & { readonly text: string };
 
 /**
  * Renders the HTML that is shown without JavaScript and until the interactive figure has loaded, in a wide
@@ -79,18 +68,8 @@ const inBothWidths = (draw: (width: number, name: string) => ReactNode) => (
   </>
 );
 
-function renderRun({ text, at, find, hidden, isPaused }: StaticRunOptions): string {
-  const { scenario, trace, checkResult } = runRegisteredScenario(text);
-  const broken = checkResult.kind === 'broken' ? formatCheckResult(checkResult) : undefined;
-  const frames = indexTrace(trace, undefined, scenario.until ?? 0);
-  const now = initialPlayhead(frames, at, find, (event) => describeEvent(frames, event), isPaused);
-  const model = buildTimelineModel(frames, { hidden });
-  return renderToStaticMarkup(
-    inBothWidths((width, name) => (
-      <StaticTimeline {...{ model, now, width, broken, isPaused }} isVertical={name === 'narrow'} />
-    )),
-  );
-}
+const renderRun = ({ text, ...excerpt }: StaticRunOptions): string =>
+  renderToStaticMarkup(<ScenarioDiagram {...excerpt} run={runRegisteredScenario(text)} />);
 
 /** The comparison's results are computed at build time, so that readers without JavaScript see them too. */
 function renderComparison(): string {

@@ -188,7 +188,7 @@ it(
   {
     meta: {
       requirement: 1,
-      hint: 'Is all of your state in `bank`, and does the report point to your Raft server? Open the timeline, and find the first step at which two servers differ, or follow the request that is still waiting.',
+      hint: 'Is all of your state in `bank`, and does the report point to your Raft server? Open the diagram, and find the first step at which two servers differ, or follow the request that is still waiting.',
     },
   },
   checkProperties('raft', 'liveness'),

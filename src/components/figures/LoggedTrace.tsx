@@ -2,29 +2,23 @@ import { Suspense } from 'react';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
-import styles from './LoggedTraceTimeline.module.css';
+import styles from './LoggedTrace.module.css';
 
-const Timeline = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-run" */ './Timeline/Timeline.tsx').then(({ Timeline }) => Timeline),
+const TraceDiagram = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-run" */ './SequenceDiagram/TraceDiagram.tsx').then(
+    ({ TraceDiagram }) => TraceDiagram,
+  ),
 );
 
-interface LoggedTraceTimelineProps {
+interface LoggedTraceProps {
   /** Undefined until the program has logged a trace. */
   readonly trace: Trace | undefined;
   /** The name of the program that produced the trace. */
   readonly label: string;
-  /**
-   * The timeline opens after the first step whose description contains this text. By default, it opens at the
-   * end.
-   */
-  readonly find?: string;
 }
 
-/**
- * Shows the timeline of a trace that a program logged, below its console. The timeline's code is loaded
- * lazily.
- */
-export function LoggedTraceTimeline({ trace, label, find }: LoggedTraceTimelineProps) {
+/** Draws a trace that a program logged, below its console. The diagram's code is loaded lazily. */
+export function LoggedTrace({ trace, label }: LoggedTraceProps) {
   return (
     <div className={styles.slot}>
       {trace === undefined ? (
@@ -37,7 +31,7 @@ export function LoggedTraceTimeline({ trace, label, find }: LoggedTraceTimelineP
           message="This run cannot be drawn. The console still has what the program printed."
         >
           <Suspense fallback={<p className={styles.note}>Drawing the run…</p>}>
-            <Timeline trace={trace} title={label} hasWindow {...(find !== undefined && { at: 0, find })} />
+            <TraceDiagram trace={trace} title={label} opensAt="first-fault" />
           </Suspense>
         </ErrorBoundary>
       )}
