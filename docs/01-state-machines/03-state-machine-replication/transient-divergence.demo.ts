@@ -1,4 +1,5 @@
-import type { LaneStateBand, Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -11,49 +12,37 @@ const tableA: Table = { ordered: { pay: 'paid' }, paid: { pack: 'packed' }, pack
 const tableB: Table = { ...tableA, ordered: { pay: 'paid', pack: 'packed' } };
 
 /** In hours. */
-const startAt = 7;
+const time = [7, 25] as const;
 const midnight = 24;
-const end = 28;
 
 /** Two replicas that differ in one transition, and are compared only once a day. */
 export default {
   title: 'Two replicas, compared only at midnight',
   description:
     'Two replicas track Bob’s order for a lamp. It must go from ordered to paid to packed to shipped, and a command that comes out of turn is rejected. Replica B has a bug: it also lets an unpaid order be packed. A check compares their states at midnight.',
-  time: [startAt, end],
+  time,
   timeOf: (at) => `${Math.floor(at) % 24}:${at % 1 === 0 ? '00' : '30'}`,
   prediction: {
-    id: 'when-different',
+    id: 'when-equal-again',
     question:
-      'Both replicas start at “ordered” and receive the commands pack, pay, pack, ship. After which commands are they in different states?',
-    at: startAt + 1,
+      'Only replica B accepted the early “pack”, so the replicas differ. Next come Bob’s payment, another “pack”, and “ship”. When are they in the same state again?',
+    at: 13,
     answers: [
       {
-        id: 'after-the-first',
-        answer: 'Only after the first',
-        reason: 'They still differ after “pay”: A moves to paid, while B rejects it and stays at packed.',
+        id: 'after-pay',
+        answer: 'After “pay”',
+        reason: 'They still differ: A moves to paid, while B rejects the payment and stays at packed.',
       },
       {
-        id: 'after-the-first-two',
-        answer: 'After the first two',
-        reason:
-          'The third command, “pack”, moves A to the packed state. B is already in that state, so they match again.',
+        id: 'after-pack',
+        answer: 'After the second “pack”',
+        reason: 'It moves A to packed. B is already in that state, so they match again.',
         isRight: true,
       },
       {
-        id: 'after-the-first-three',
-        answer: 'After the first three',
-        reason: 'The third command moves A to the packed state, and B is already in that state.',
-      },
-      {
-        id: 'after-all-four',
-        answer: 'After all four',
-        reason: 'B gets ahead, but it rejects the next two commands, so A catches up.',
-      },
-      {
-        id: 'after-none-the-check-found-nothing',
-        answer: 'After none, or the midnight check would have noticed',
-        reason: 'The check only sees the final states, and the replicas differed earlier in the day.',
+        id: 'never',
+        answer: 'Never, so the midnight check finds the bug',
+        reason: 'B got ahead, but it rejects the next two commands, so A catches up.',
       },
     ],
   },
@@ -86,7 +75,7 @@ export default {
       if (isFixed && stateA !== stateB) halt();
     }
     // END DISPLAYED CODE
-    const history: StateAfterCommand[] = [{ at: startAt, name: '', stateA, stateB }];
+    const history: StateAfterCommand[] = [{ at: time[0], name: '', stateA, stateB }];
     for (const { name, at } of commands) {
       if (isStopped) break;
       apply(name);
@@ -107,8 +96,8 @@ export default {
               why: 'Bob paid before the first “pack”, so B’s extra transition was never used.',
             }
           : {
-              headline: 'The lamp is shipped, and Bob is refunded.',
-              why: 'Replica B rejected Bob’s payment. By midnight the replicas agree again, so the check finds nothing.',
+              headline: 'The lamp is shipped without payment.',
+              why: 'Replica B accepted “pack” before Bob paid, and so rejected his payment. The second “pack” made the replicas equal again, so the midnight check finds nothing.',
             }),
       draw: () => lanesOf(history, isStopped),
     };
@@ -124,31 +113,32 @@ interface StateAfterCommand {
 }
 
 function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lanes {
-  const states = (stateIn: (history: StateAfterCommand) => string): readonly LaneStateBand[] => {
-    const changes = history.filter(
-      (each, index) => index === 0 || stateIn(each) !== stateIn(history[index - 1]!),
-    );
-    return changes.map((each, index) => ({
-      from: each.at,
-      to: changes[index + 1]?.at ?? end,
-      words: stateIn(each),
-    }));
-  };
-  const commands = history.slice(1).map(({ at, name }, index): LaneStateBand => ({
-    from: at,
-    to: history[index + 2]?.at ?? at + 3,
-    words: name,
-  }));
-  const check: LaneStateBand = isStopped
-    ? { from: history.at(-1)!.at, to: end, words: 'diverged: halt', tone: 'good' }
-    : { from: midnight, to: end, words: 'equal' };
+  const statesOfB = history.map(({ at, stateA, stateB }): LaneChange => [
+    at,
+    stateA === stateB ? stateB : { words: `${stateB} while unpaid`, tone: 'wrong' },
+  ]);
+  const check = isStopped
+    ? { at: history.at(-1)!.at, words: 'check: they differ, halt' }
+    : { at: midnight, words: 'midnight check: equal' };
   return {
     messages: [],
     lanes: [
-      { name: 'Commands', bands: commands },
-      { name: 'Replica A', bands: states(({ stateA }) => stateA) },
-      { name: 'Replica B', bands: states(({ stateB }) => stateB) },
-      { name: 'Check', bands: [check] },
+      {
+        name: 'Commands',
+        moments: [check],
+        bands: eventsFrom(
+          time,
+          history.map(({ at, name }) => [at, name]),
+        ),
+      },
+      {
+        name: 'Replica A',
+        bands: bandsFrom(
+          time,
+          history.map(({ at, stateA }) => [at, stateA]),
+        ),
+      },
+      { name: 'Replica B', bands: bandsFrom(time, statesOfB) },
     ],
   };
 }

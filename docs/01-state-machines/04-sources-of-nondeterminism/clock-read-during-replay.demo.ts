@@ -1,11 +1,12 @@
-import type { LaneStateBand, Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './clock-read-during-replay.demo.json' with { type: 'json' };
 
 /** In minutes after 20:00. */
-const [startAt, end] = [-4, 21];
+const time = [-3, 21] as const;
 
 interface Command {
   readonly who: string;
@@ -30,14 +31,13 @@ export default {
   title: 'Replaying a log with the current time',
   description:
     'Ana reserves a seat for ten minutes and leaves. After her hold expires, Ben reserves the seat, and he pays at 20:17. Whenever the server restarts, it rebuilds its state by applying the logged commands again.',
-  legend: { off: 'restarting' },
-  time: [startAt, end],
+  time,
   timeOf: clockTime,
   fault: {
-    label: 'Server restarts',
+    label: 'Server restarts and replays',
     instruction: 'Drag the handle to find a restart time at which Ben keeps his seat.',
     sign: 'event',
-    on: 'Seat A1',
+    on: 'Seat is held for',
     start: 13,
     from: -1,
     to: 16,
@@ -63,11 +63,13 @@ export default {
       isBroken: isTaken,
       headline: isTaken ? 'Ben loses his seat to Ana’s expired hold.' : 'Ben keeps his seat.',
       why: isTaken
-        ? `The server replayed Ana’s command at ${clockTime(at)} and read the clock, so her ten minutes started again.`
+        ? `The server replayed Ana’s command at ${clockTime(at)} and read the clock, so her ten minutes started again. Ben’s reservation then found the seat taken.`
         : isFixed
           ? 'The server reads the same timestamps from the log before and after the restart.'
-          : 'The restart was early enough that Ana’s hold still expired before Ben arrived.',
-      draw: () => lanesOf(log, history, at),
+          : at < first
+            ? 'The server restarted before Ana reserved, so it had nothing to replay.'
+            : 'The restart was early enough that Ana’s hold still expired before Ben arrived.',
+      draw: () => lanesOf(log, history),
     };
   },
 } satisfies Demo;
@@ -87,7 +89,7 @@ function runWithRestart(
     const now = timeOf(command, { now: () => at });
     return hold && now < hold.until ? hold : { who: command.who, until: now + 10 };
   };
-  const history: SeatState[] = [{ at: startAt, hold: undefined }];
+  const history: SeatState[] = [{ at: time[0], hold: undefined }];
   const applyLive = (command: Command) =>
     history.push({ at: command.timestamp, hold: apply(history.at(-1)!.hold, command, command.timestamp) });
   const before = log.filter(({ timestamp }) => timestamp <= restart);
@@ -101,34 +103,20 @@ function runWithRestart(
   return history;
 }
 
-function lanesOf(log: readonly Command[], history: readonly SeatState[], restart: Time): Lanes {
-  const requests = [
-    ...log.map(({ who, timestamp }) => ({ who, words: `${who} reserves`, at: timestamp })),
-    { who: 'Ben', words: 'Ben pays', at: payAt },
-  ];
-  const isLost = history.at(-1)!.hold?.who !== 'Ben';
+function lanesOf(log: readonly Command[], history: readonly SeatState[]): Lanes {
+  const holds = history.flatMap(({ at, hold }, index): LaneChange[] => {
+    if (!hold || hold.until <= at) return [[at, undefined]];
+    const isExtended = hold.who === 'Ana' && hold.until > log[1]!.timestamp;
+    const words = hold.who === 'Ana' ? `Ana, until ${clockTime(hold.until)}` : hold.who;
+    const held: LaneChange = [at, { words, tone: isExtended ? 'wrong' : undefined }];
+    return hold.until < (history[index + 1]?.at ?? Infinity) ? [held, [hold.until, undefined]] : [held];
+  });
+  const requests = log.map(({ who, timestamp }): LaneChange => [timestamp, `${who} reserves`]);
   return {
     messages: [],
     lanes: [
-      {
-        name: 'Requests',
-        bands: requests.map(({ who, words, at }, index): LaneStateBand => ({
-          from: at,
-          to: Math.min(at + 7, requests[index + 1]?.at ?? end),
-          words,
-          tone: who === 'Ana' ? undefined : 'filled',
-        })),
-      },
-      {
-        name: 'Seat A1',
-        downtime: [[restart - 0.4, restart]],
-        bands: history.flatMap(({ at, hold }, index): LaneStateBand[] => {
-          const to = Math.min(hold?.until ?? at, history[index + 1]?.at ?? end);
-          if (!hold || at >= to) return [];
-          const tone = isLost && at >= restart ? 'wrong' : hold.who === 'Ana' ? undefined : 'filled';
-          return [{ from: at, to, words: `held for ${hold.who}`, tone }];
-        }),
-      },
+      { name: 'Commands', bands: eventsFrom(time, [...requests, [payAt, 'Ben pays']]) },
+      { name: 'Seat is held for', bands: bandsFrom(time, holds) },
     ],
   };
 }

@@ -1,4 +1,5 @@
-import type { LaneStateBand, Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -7,7 +8,7 @@ import precomputed from './snapshot-without-idempotency-keys.demo.json' with { t
 
 const days = ['Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday'];
 /** In days. */
-const [startAt, end] = [-0.1, 4.85];
+const time = [-0.1, 4.95] as const;
 
 interface Payment {
   readonly at: Time;
@@ -15,23 +16,22 @@ interface Payment {
   readonly euros: number;
 }
 
+const billId = 2;
 /** Ana's commands, without the retry of the second one. */
 const week: readonly Payment[] = [
-  { at: 0.1, id: 1, euros: 100 },
-  { at: 0.6, id: 2, euros: -30 },
+  { at: -0.1, id: 1, euros: 100 },
+  { at: 0.6, id: billId, euros: -30 },
   { at: 1.4, id: 3, euros: 20 },
   { at: 2.4, id: 4, euros: -10 },
-  { at: 4.4, id: 5, euros: 5 },
 ];
 
 /** A snapshot that contains the balance, but not the idempotency keys. */
 export default {
   title: 'Restarting from a snapshot that holds only the balance',
   description:
-    'Three replicas keep Ana’s balance, and ignore any payment whose ID they’ve already seen. She pays €30 on Monday, and her phone retries on Thursday. Replica 3 restarts from a snapshot once during the week.',
-  legend: { off: 'restarting' },
-  time: [startAt, end],
-  timeOf: weekdayFormatter(days),
+    'Three replicas keep Ana’s balance, and ignore any payment whose ID they’ve already seen. She pays a €30 bill on Monday, and her phone retries on Thursday. Replica 3 restarts from a snapshot once during the week.',
+  time,
+  timeOf: weekdayFormatter(days.map((day) => day.slice(0, 3))),
   fault: {
     label: 'Replica 3 restarts',
     instruction: 'Drag the handle to find a restart time at which the €30 is paid only once.',
@@ -60,21 +60,21 @@ export default {
       return ledger;
     }
     // END DISPLAYED CODE
-    const expected = balancesOf(payments);
-    const restarted = balancesOf(payments, at, restore);
-    const isTwice = restarted.at(-1) !== expected.at(-1);
+    const expected = statesOf(payments);
+    const restarted = statesOf(payments, at, restore);
+    const isTwice = restarted.at(-1)!.balance !== expected.at(-1)!.balance;
     const day = days[Math.floor(retryAt)];
     return {
       isBroken: isTwice,
       headline: isTwice ? 'Replica 3 pays Monday’s bill again.' : 'The bill is paid once.',
       why: isTwice
-        ? `The snapshot didn’t contain the IDs. Replica 3 agreed with the others until the retry on ${day}, which it took for a new payment.`
+        ? `The snapshot didn’t contain the IDs, so the restart erased the bill’s ID. Replica 3 took the retry on ${day} for a new payment.`
         : isFixed
           ? 'The snapshot contains the IDs, so replica 3 still recognizes the retry.'
           : at < bill.at
             ? 'Replica 3 restarted before the payment, so it didn’t lose that payment’s ID.'
             : 'Replica 3 lost the payment’s ID, but only after the retry had arrived.',
-      draw: () => lanesOf(payments, [expected, expected, restarted], at),
+      draw: () => lanesOf(payments, expected, restarted),
     };
   },
 } satisfies Demo;
@@ -91,53 +91,56 @@ class Ledger {
   }
 }
 
-/** The balance after each payment. */
-function balancesOf(
+interface LedgerState {
+  readonly at: Time;
+  readonly balance: number;
+  readonly remembersBill: boolean;
+}
+
+/** The state after each payment, and after the restart. */
+function statesOf(
   payments: readonly Payment[],
   restart: Time = Infinity,
   restore = (saved: Ledger) => saved,
-): readonly number[] {
+): readonly LedgerState[] {
   let ledger = new Ledger();
-  return payments.map((payment, index) => {
-    if (restart < payment.at && restart > (payments[index - 1]?.at ?? 0)) ledger = restore(ledger);
-    ledger.apply(payment);
-    return ledger.balance;
-  });
+  return [...payments, { at: restart }]
+    .toSorted((one, other) => one.at - other.at)
+    .map((input) => {
+      if ('id' in input) ledger.apply(input);
+      else ledger = restore(ledger);
+      return { at: input.at, balance: ledger.balance, remembersBill: ledger.seen.has(billId) };
+    });
 }
 
 function lanesOf(
   payments: readonly Payment[],
-  replicas: readonly (readonly number[])[],
-  restart: Time,
+  expected: readonly LedgerState[],
+  restarted: readonly LedgerState[],
 ): Lanes {
-  const bands = (bandOf: (index: number) => Pick<LaneStateBand, 'words' | 'tone'>) =>
-    payments.map(({ at }, index): LaneStateBand => ({
-      from: at,
-      to: payments[index + 1]?.at ?? end,
-      ...bandOf(index),
-    }));
-  const expected = replicas[0]!;
-  const off = [[restart, restart + 0.1]] as const;
+  const paidAt = payments.find(({ id }) => id === billId)!.at;
+  const commands = payments.slice(1).map(({ at, id, euros }): LaneChange => {
+    const amount = `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}`;
+    return [at, id === billId ? `${at === paidAt ? 'bill' : 'retry'}: ${amount}` : amount];
+  });
+  const balances = (states: readonly LedgerState[]) =>
+    states.map(({ at, balance }): LaneChange => {
+      const isWrong = balance !== expected.findLast((state) => state.at <= at)!.balance;
+      return [at, { words: `€${balance}`, tone: isWrong ? 'wrong' : undefined }];
+    });
+  const memory = restarted
+    .filter(({ at }) => at >= paidAt)
+    .map(({ at, remembersBill }): LaneChange => [
+      at,
+      remembersBill ? 'yes' : { words: 'no', tone: 'filled' },
+    ]);
   return {
     messages: [],
     lanes: [
-      {
-        name: 'Commands',
-        bands: bands((index) => {
-          const { id, euros } = payments[index]!;
-          const amount = euros > 0 ? `+${euros}` : `−${-euros}`;
-          const isRetry = payments.findIndex((payment) => payment.id === id) < index;
-          return { words: isRetry ? `${amount} retry` : amount, tone: id === 2 ? 'filled' : undefined };
-        }),
-      },
-      ...replicas.map((balances, index) => ({
-        name: `Replica ${index + 1}`,
-        ...(index === 2 && { downtime: off }),
-        bands: bands((index) => ({
-          words: `€${balances[index]}`,
-          tone: balances[index] === expected[index] ? undefined : 'wrong',
-        })),
-      })),
+      { name: 'Commands', bands: eventsFrom(time, commands) },
+      { name: 'Replicas 1 and 2', bands: bandsFrom(time, balances(expected)) },
+      { name: 'Replica 3', bands: bandsFrom(time, balances(restarted)) },
+      { name: 'Replica 3 remembers the bill’s ID', bands: bandsFrom(time, memory) },
     ],
   };
 }

@@ -208,7 +208,7 @@ function MessageArrow({ message, start, end, isLost }: LaneArrow) {
   );
 }
 
-function Text({ words, size, kind, role, pointsTo, x, y, width, height }: LaneLabel) {
+function Text({ words, size, kind, role, band, pointsTo, x, y, width, height }: LaneLabel) {
   const nearest = pointsTo && {
     x: Math.min(x + width, Math.max(x, pointsTo.x)),
     y: Math.min(y + height, Math.max(y, pointsTo.y)),
@@ -216,7 +216,7 @@ function Text({ words, size, kind, role, pointsTo, x, y, width, height }: LaneLa
   return (
     <>
       {nearest && <path className={styles.pointer} d={`M${formatPoint(nearest)}L${formatPoint(pointsTo)}`} />}
-      {kind !== 'band' && (
+      {(kind !== 'band' || band?.isEvent) && (
         <rect
           className={styles.backing}
           {...{ y, height }}
