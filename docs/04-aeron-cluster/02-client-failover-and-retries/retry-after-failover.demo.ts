@@ -1,3 +1,4 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time, type TraceEvent } from '../../../src/sim/index.ts';
 import { bufferOf, bytesOf, byteLengthOf, type Bytes } from '../../../src/systems/aeron/buffer.ts';
@@ -13,8 +14,7 @@ import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluste
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './retry-after-failover.demo.json' with { type: 'json' };
 
-const startAt = 595;
-const end = 990;
+const time = [560, 1_190] as const;
 /** Short timeouts, so that the crash and the election fit in one figure. */
 const timings = {
   ...quick,
@@ -28,17 +28,17 @@ const timings = {
 export default {
   title: 'A retry after a failover',
   description:
-    'Ana bids €110 in an auction that runs on three members (m1 isn’t shown). The leader, m0, crashes. If her client has no response, it resends the bid to the new leader, m2.',
-  time: [startAt, end],
+    'Ana bids €110 in an auction that runs on three members (Member 1 isn’t shown). The leader, Member 0, crashes. If her client has no response, it resends the bid to the new leader.',
+  time,
   fault: {
-    label: 'm0 crashes',
+    label: 'Member 0 crashes',
     instruction: 'Drag the handle to find a crash time at which Ana is told that her bid was accepted.',
     sign: 'crash',
-    on: 'm0',
-    start: 634,
-    from: 622,
-    to: 654,
-    step: 4,
+    on: 'Member 0',
+    start: 690,
+    from: 650,
+    to: 740,
+    step: 10,
   },
   precomputed,
   play({ at, isFixed }) {
@@ -48,7 +48,7 @@ export default {
         const service = auction.service();
         const attempt = service.onSessionMessage.bind(service);
         const responses = new Map<number, Bytes>();
-        service.onSessionMessage = (session, time, buffer, offset, length, header) => {
+        service.onSessionMessage = (session, timestamp, buffer, offset, length, header) => {
           // BEGIN DISPLAYED CODE
           function onBid(id: number) {
             if (isFixed && responses.has(id)) return send(id);
@@ -65,7 +65,7 @@ export default {
                 return 1;
               },
             } as ClientSession;
-            attempt(recordingSession, time, buffer, offset, length, header);
+            attempt(recordingSession, timestamp, buffer, offset, length, header);
             return response;
           }
           const id = buffer.getLong(offset);
@@ -90,26 +90,32 @@ export default {
       isBroken,
       headline: isBroken ? 'Ana’s bid is rejected: the best bid is already €110.' : 'Ana’s bid is accepted.',
       why: isBroken
-        ? 'That €110 is her own. Her bid was committed, but m0 crashed before responding, and m2 processed the retry as a second bid.'
+        ? 'That €110 is her own. Member 0 replicated her bid, but crashed before responding. Member 2 kept the bid, and processed the retry as a second one.'
         : isRepeated
-          ? 'm2 recognizes the request ID and resends the response that it stored for the original bid.'
-          : 'm0 sent the response before it crashed, so the client didn’t retry.',
-      draw: () =>
-        lanesFromTrace(trace, {
-          names: { ana: 'Ana', client: 'client', m0: 'm0', m2: 'm2' },
-          time: [startAt, end],
-          labelMessage(message, { role, changesLane }) {
+          ? 'Member 2 recognizes the request ID and resends the response that it stored for the original bid.'
+          : 'Member 0 sent the response before it crashed, so the client didn’t retry.',
+      draw() {
+        const { lanes, messages } = lanesFromTrace(trace, {
+          names: { client: 'Ana’s client', m0: 'Member 0', m2: 'Member 2' },
+          time,
+          roles: 'bands',
+          labelMessage(message, { to, changesLane }) {
             const { kind } = message as ClusterMessage;
-            if (role === 'request' || kind === 'SessionMessage') return '€110';
-            if (role === 'reply' || kind === 'SessionEgress') return { words: '', isReply: true };
-            return kind === 'Log' && changesLane ? '' : undefined;
+            if (kind === 'SessionMessage') return to === 'm0' ? 'bid €110' : 'retry';
+            if (kind === 'SessionEgress') return { words: '', isReply: true };
+            return kind === 'Log' && changesLane ? 'copy' : undefined;
           },
           cellsOfState: (state) => bidsOf(state as AeronNodeState),
-          cellOfReply: (reply) => {
-            const words = String(reply).split(',')[0]!;
-            return { words, tone: words === 'accepted' ? 'good' : 'wrong' };
-          },
-        }),
+        });
+        const bands = bandsFrom(time, [
+          [messages[0]!.at[0], { words: 'waits', isUnsure: true }],
+          [
+            messages.find(({ isReply }) => isReply)!.at[1],
+            isBroken ? { words: 'rejected', tone: 'wrong' } : { words: 'accepted', tone: 'good' },
+          ],
+        ]);
+        return { lanes: lanes.with(0, { name: 'Ana’s client', bands }), messages };
+      },
     };
   },
 } satisfies Demo;
@@ -118,15 +124,17 @@ export default {
 const isOffer = (event: TraceEvent): boolean =>
   event.kind === 'send' && (event.message as ClusterMessage).kind === 'SessionMessage';
 
-/** The client’s pending bid, or the bids in a member’s log. */
+/** The bids in a member’s log. */
 function bidsOf(state: AeronNodeState): string {
-  if (!isMember(state)) return state.open.length > 0 ? 'bid pending' : '';
+  if (!isMember(state)) return '';
   const count = state.log.filter(({ kind }) => kind === 'SessionMessage').length;
-  return count === 0 ? '' : count === 1 ? 'bid €110' : 'bid twice';
+  return count === 0 ? '' : count === 1 ? 'bid' : 'second bid';
 }
 
 const scriptOf = (crashAt: Time): string => `
   seed 18
   latency 10ms
   at 600ms client ana sends "bid 110 by 7" to client
-  at ${crashAt}ms crash m0`;
+  at 605ms latency 30ms
+  at ${crashAt}ms crash m0
+  at 800ms latency 10ms`;

@@ -1,4 +1,5 @@
-import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneMessage, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import { BACK_PRESSURED, CLOSED } from '../../../src/systems/aeron/index.ts';
@@ -7,10 +8,11 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './back-pressure-retry.demo.json' with { type: 'json' };
 
 const end = 200;
+const time = [0, end] as const;
 /** Network latency, in ms. */
 const delay = 10;
 /** The pause between two attempts. */
-const idleTime = 10;
+const idleTime = 20;
 const responseLength = 33;
 const bids = [
   { by: 'Ben', at: 15 },
@@ -25,7 +27,7 @@ export default {
   title: 'Retrying under back-pressure',
   description:
     'Ben and then Ana bid in an auction. Ben’s client reads slowly, so its buffer has no room for the leader’s response. While the leader retries, the client stops reading altogether, but stays connected.',
-  time: [0, end],
+  time,
   fault: {
     label: 'Ben’s client stops reading',
     instruction: 'Drag the handle to find a time at which Ana gets a response.',
@@ -46,10 +48,10 @@ export default {
       isBroken,
       headline: isBroken ? 'Ana’s bid gets no response.' : 'Ana gets her response.',
       why: isBroken
-        ? 'The leader retries Ben’s response forever, and processes nothing else.'
+        ? 'Ben’s buffer stays full, so the leader retries his response forever. It handles one bid at a time, and never gets to Ana’s.'
         : outcome.Ben === undefined
           ? 'After three attempts, the leader drops Ben’s response and is free for Ana’s bid.'
-          : 'Ben’s client freed its buffer before it stopped reading.',
+          : 'Ben’s client freed its buffer before it stopped reading, so the leader could respond to him and move on.',
       draw: () => draw(at, readsAt, outcome),
     };
   },
@@ -96,37 +98,33 @@ function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
 
 function draw(stopsAt: Time, readsAt: Time, { Ben, Ana, retriesUntil }: ResponseTimes): Lanes {
   const [bensBid, anasBid] = bids.map(({ at }) => at + delay) as [Time, Time];
-  const hasRoom = readsAt < stopsAt;
+  const buffer: LaneChange[] = [
+    [0, 'buffer full, reads slowly'],
+    readsAt < stopsAt
+      ? [readsAt, 'buffer has room']
+      : [stopsAt, { words: 'buffer stays full', tone: 'filled' }],
+  ];
+  const leader: LaneChange[] = [
+    [bensBid, Ana ? 'retries' : { words: 'retries its response to Ben', tone: 'wrong' }],
+    [retriesUntil, Ben ? 'free' : 'gives up, and is free'],
+  ];
+  const ana: LaneChange[] = [
+    [anasBid - delay, { words: 'waits', isUnsure: true }],
+    [Ana ? Ana + delay : end, { words: 'accepted', tone: 'good' }],
+  ];
+  const response = (to: string, at: Time | undefined): LaneMessage[] =>
+    at ? [{ from: 'Leader', to, at: [at, at + delay], isReply: true }] : [];
   return {
     lanes: [
-      {
-        name: 'Ben',
-        bands: [
-          { from: 0, to: hasRoom ? readsAt : end, words: 'buffer is full' },
-          ...(hasRoom ? [{ from: readsAt, to: end, words: 'has room' }] : []),
-        ],
-        statuses: [{ at: stopsAt, words: 'stops reading' }],
-      },
-      {
-        name: 'leader',
-        bands: [
-          { from: bensBid, to: retriesUntil, words: 'retries', tone: Ana ? undefined : 'wrong' },
-          ...(Ana ? [{ from: retriesUntil, to: end, words: 'available', tone: 'good' as const }] : []),
-        ],
-      },
-      {
-        name: 'Ana',
-        bands: [
-          { from: anasBid - delay, to: Ana ? Ana + delay : end, words: 'waits', isUnsure: true },
-          ...(Ana ? [{ from: Ana + delay, to: end, words: 'accepted', tone: 'good' as const }] : []),
-        ],
-      },
+      { name: 'Ben', bands: bandsFrom(time, buffer) },
+      { name: 'Leader', bands: bandsFrom(time, leader) },
+      { name: 'Ana', bands: bandsFrom(time, ana) },
     ],
     messages: [
-      { from: 'Ben', to: 'leader', at: [bensBid - delay, bensBid], words: 'bid €110' },
-      { from: 'Ana', to: 'leader', at: [anasBid - delay, anasBid], words: 'bid €120' },
-      ...(Ben ? [{ from: 'leader', to: 'Ben', at: [Ben, Ben + delay] as const }] : []),
-      ...(Ana ? [{ from: 'leader', to: 'Ana', at: [Ana, Ana + delay] as const }] : []),
+      { from: 'Ben', to: 'Leader', at: [bensBid - delay, bensBid], words: 'bid' },
+      { from: 'Ana', to: 'Leader', at: [anasBid - delay, anasBid], words: 'bid' },
+      ...response('Ben', Ben),
+      ...response('Ana', Ana),
     ],
   };
 }

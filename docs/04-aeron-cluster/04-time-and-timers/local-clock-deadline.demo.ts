@@ -1,3 +1,4 @@
+import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -8,9 +9,10 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './local-clock-deadline.demo.json' with { type: 'json' };
 
 const startAt = 940;
-const end = 1_060;
+const time = [startAt, 1_060] as const;
 const noon = 1_020;
 const ben = 8;
+const [leader, followers] = ['Member 0 (leader)', 'Members 1 and 2'];
 /** The clock of the member that runs the service. */
 const clock = () => Date.now();
 
@@ -18,9 +20,9 @@ const clock = () => Date.now();
 export default {
   title: 'A deadline checked against local clocks',
   description:
-    'An auction closes at noon, and Ben outbids Ana at the last moment. Each member checks the deadline against its own, perfectly accurate clock. A member’s row shows who it thinks is winning.',
-  time: [startAt, end],
-  timeOf: (at) => timeOf(at),
+    'An auction closes at noon, and Ben outbids Ana at the last moment. Each member checks the deadline against its own, perfectly accurate clock. It does so when it applies the bid, once it knows that the bid is committed.',
+  time,
+  timeOf: (at) => (at === noon ? 'noon' : `${at < noon ? '−' : '+'}${Math.abs(at - noon)} ms`),
   fault: {
     label: 'Ben bids',
     instruction: 'Drag the handle to find a time at which all three members agree on the winner.',
@@ -72,29 +74,44 @@ export default {
           : `All three members agree that ${[...winners][0]} wins.`,
       why: isFixed
         ? `The leader timestamped Ben’s bid ${timeOf(bidTimestamp)}, and every member uses that timestamp.`
-        : `The leader applies Ben’s bid ${timeOf(first)}. The followers learn of the commit later, and apply it ${timeOf(last)}.`,
+        : `The leader applies Ben’s bid ${timeOf(first)}, ${verdict(first)}. The followers learn of the commit later, and apply it ${timeOf(last)}, ${verdict(last)}.`,
       draw() {
         const committed = positionOfLastBid(world.state('m0'));
-        const { lanes, messages } = lanesFromTrace(world.trace(), {
-          names: { ben: 'Ben', m0: 'leader m0', m1: 'm1', m2: 'm2' },
-          time: [startAt, end],
+        const { messages } = lanesFromTrace(world.trace(), {
+          names: { ben: 'Ben', m0: leader, m1: followers },
+          time,
           via: 'client',
-          labelMessage: (message) => labelOf(message as ClusterMessage, committed),
-          cellsOfState: (state) => bestIn(state as AeronNodeState),
-          roles: 'none',
+          // The leader repeats its commit position with every heartbeat.
+          labelMessage: (message, { sentAt }) =>
+            sentAt <= first ? labelOf(message as ClusterMessage, committed) : undefined,
         });
-        const clocks = [
-          { from: startAt, to: noon, words: '11:59' },
-          { from: noon, to: end, words: '12:00' },
-        ];
+        const winnerOn = (member: string, appliedAt: Time) => {
+          const winner = bestIn(world.state(member));
+          const words = winner === 'Ben' ? 'in time: Ben wins' : 'too late: Ana wins';
+          const tone = winner === bestIn(world.state('m0')) ? 'filled' : 'wrong';
+          return bandsFrom(time, [
+            [startAt, 'Ana is winning'],
+            [appliedAt, { words, tone }],
+          ]);
+        };
         return {
-          lanes: lanes.map((lane) => (lane.name === 'Ben' ? { ...lane, bands: clocks } : lane)),
+          lanes: [
+            {
+              name: 'Ben',
+              bands: eventsFrom(time, [[at, 'bids']]),
+              moments: [{ at: noon, words: 'auction closes' }],
+            },
+            { name: leader, bands: winnerOn('m0', first) },
+            { name: followers, bands: winnerOn('m1', last) },
+          ],
           messages,
         };
       },
     };
   },
 } satisfies Demo;
+
+const verdict = (at: Time) => (at < noon ? 'in time' : 'too late');
 
 function timeOf(at: Time): string {
   if (at === noon) return 'at noon';
@@ -116,10 +133,10 @@ function positionOfLastBid(state: AeronNodeState): number | undefined {
 
 /** @param committed the position at which Ben’s bid ends */
 function labelOf(message: ClusterMessage, committed: number | undefined): string | undefined {
-  if (message.kind === 'SessionMessage') return 'bid €120';
-  if (message.kind === 'CommitPosition' && message.logPosition === committed) return 'commit';
+  if (message.kind === 'SessionMessage') return '';
+  if (message.kind === 'CommitPosition' && message.logPosition === committed) return 'committed';
   const isBid = message.kind === 'Log' && message.entries.some(({ kind }) => kind === 'SessionMessage');
-  return isBid ? '' : undefined;
+  return isBid ? 'copy' : undefined;
 }
 
 const scriptOf = (bids: Time, seed: number): string => `

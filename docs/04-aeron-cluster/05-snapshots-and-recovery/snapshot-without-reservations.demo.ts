@@ -1,5 +1,6 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
-import type { Tone } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -10,8 +11,7 @@ import { boxOfficeProtocol, type Reservation } from '../../../src/systems/aeron/
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './snapshot-without-reservations.demo.json' with { type: 'json' };
 
-const startAt = 600;
-const end = 5_900;
+const time = [750, 6_200] as const;
 const benRequestsAt = 5_000;
 const delay = 40;
 const soldOut = 'sold out';
@@ -26,12 +26,12 @@ export default {
   title: 'Restarting from an incomplete snapshot',
   description:
     'Ana reserves the last seat and never pays, so a timer should release it after three seconds. Meanwhile, all members take a snapshot and restart from it. Then Ben requests a seat.',
-  time: [startAt, end],
+  time,
   fault: {
     label: 'All members restart',
     instruction: 'Drag the handle to find a restart time at which Ben gets the seat.',
     sign: 'crash',
-    on: 'service',
+    on: 'Seat',
     start: 2_500,
     from: 2_000,
     to: 4_500,
@@ -49,7 +49,7 @@ export default {
     };
     const system = clusterSystem(application, { retries: true, timings });
     const world = startScenario(system, parseScenario(scriptOf(at, reserves), system), { checks: false });
-    world.run({ until: end });
+    world.run({ until: time[1] });
     const trace = world.trace();
     const isBroken = trace.events.some((event) => event.kind === 'return' && event.reply === soldOut);
     return {
@@ -61,23 +61,27 @@ export default {
           ? 'The snapshot includes Ana’s reservation, so the service releases it when the timer fires.'
           : 'Ana’s reservation expired before the snapshot was taken.',
       draw() {
-        const lanes = (names: Readonly<Record<string, string>>, holds: (state: AeronMemberState) => string) =>
+        const laneOf = (name: string, cellOf: (state: AeronMemberState) => string | LaneCell) =>
           lanesFromTrace(trace, {
-            ...{ names, time: [startAt, end], roles: 'none', labelMessage: () => undefined },
-            cellsOfState: (state) => holds(state as AeronMemberState),
-            cellOfReply: (reply) => String(reply),
-          }).lanes;
-        const [service, ben] = lanes({ m0: 'service', ben: 'Ben' }, seatIn);
-        const [engine] = lanes({ m0: 'cluster' }, ({ timers }) => (timers.length > 0 ? 'timer' : ''));
-        const fires = engine!.bands[0]!.to;
+            names: { m0: name },
+            time,
+            roles: 'none',
+            cellsOfState: (state) => cellOf(state as AeronMemberState),
+          }).lanes[0]!;
+        const timer = laneOf('Timer', ({ timers }) => (timers.length > 0 ? 'running' : ''));
+        const anasTimer = timer.bands[0]!;
+        const result: LaneCell = isBroken
+          ? { words: soldOut, tone: 'wrong' }
+          : { words: 'reserved', tone: 'good' };
         return {
-          lanes: [engine!, service!, ben!].map((lane) => ({
-            ...lane,
-            bands: lane.bands.map((band) => ({ ...band, tone: tones[band.words] })),
-          })),
+          lanes: [
+            { ...timer, bands: [anasTimer] },
+            laneOf('Seat', seatIn),
+            { name: 'Ben', bands: bandsFrom(time, [[benRequestsAt, result]]) },
+          ],
           messages: [
-            { from: 'cluster', to: 'service', at: [fires, fires + delay], words: 'timer fires' },
-            { from: 'Ben', to: 'service', at: [benRequestsAt, benRequestsAt + delay], words: 'request' },
+            { from: 'Timer', to: 'Seat', at: [anasTimer.to, anasTimer.to + delay], words: 'fires' },
+            { from: 'Ben', to: 'Seat', at: [benRequestsAt, benRequestsAt + delay], words: 'request' },
           ],
         };
       },
@@ -85,20 +89,15 @@ export default {
   },
 } satisfies Demo;
 
-const tones: Readonly<Record<string, Tone>> = { taken: 'wrong', [soldOut]: 'wrong', reserved: 'good' };
-
 /** The status of the only seat, according to the service. */
-function seatIn({ service }: AeronMemberState): string {
+function seatIn({ service }: AeronMemberState): string | LaneCell {
   const office = service as {
     readonly seatsLeft: number;
     readonly reservations: readonly (readonly [number, Reservation])[];
   };
   const [reservation] = office.reservations;
-  return reservation
-    ? `held for ${nameOf(reservation[1].customerId)}`
-    : office.seatsLeft > 0
-      ? 'free'
-      : 'taken';
+  if (reservation) return `held for ${nameOf(reservation[1].customerId)}`;
+  return office.seatsLeft > 0 ? 'free' : { words: 'taken, but the reservation is lost', tone: 'wrong' };
 }
 
 /** The box office of the exercise, with one seat and a snapshot of its own. */

@@ -1,6 +1,5 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
-import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
@@ -11,12 +10,13 @@ import precomputed from './stalled-aeron-election.demo.json' with { type: 'json'
 
 const crashAt = 700;
 const decideAt = 3_500;
-const time = [500, 5_000] as const;
+const time = [1_350, 5_000] as const;
 /** When the operator checks the status. */
-const statusCheckTimes: readonly Time[] = [1_350, 2_050, 2_750, 3_450];
+const statusCheckTimes: readonly Time[] = [1_350, 2_050, 2_750];
+const lastCheckAt = 4_150;
 
 const incidents = [
-  { name: 'Incident A', truth: 'm0 and m1 are partitioned.', trouble: 'partition m0 | m1' },
+  { name: 'Incident A', truth: 'The link between the members is cut.', trouble: 'partition m0 | m1' },
   { name: 'Incident B', truth: 'The network is slow.', trouble: 'latency 60ms' },
 ] as const;
 
@@ -24,32 +24,32 @@ const incidents = [
 export default {
   title: 'Two stalled elections',
   description:
-    'In two incidents, an Aeron cluster’s leader crashes, and the survivors, m0 and m1, fail to elect a new one. Both times, m1’s status is “canvass”: it’s checking who would vote for it before it runs for leader. Each time m1 does run, its term rises.',
+    'In two incidents, an Aeron cluster’s leader crashes, and Members 0 and 1 fail to elect a new one. Both times, Member 1’s status is “canvass”: it’s checking who would vote for it. Each time it does run for leader, its term rises.',
   time,
   prediction: {
     id: 'which-night',
-    question: 'In one of the incidents, no messages get through between m0 and m1. Which one?',
+    question: 'In one of the incidents, no messages get through between Members 0 and 1. Which one?',
     at: decideAt,
     answers: [
       {
         id: 'tonight-m1-has-tried-term-after-term-and',
-        answer: 'Incident B: m1 starts term after term and never wins',
+        answer: 'Incident B: Member 1 starts term after term and never wins',
         reason:
           'That’s how basic Raft behaves. An Aeron member first checks who would vote for it, and doesn’t start a term if it can’t reach a majority.',
-        on: 'm1, Incident B',
+        on: 'Term, Incident B',
       },
       {
         id: 'a-month-ago-m1-has-not-even-tried',
-        answer: 'Incident A: m1 never becomes a candidate',
+        answer: 'Incident A: Member 1 never becomes a candidate',
         reason:
-          'A member starts a term only when it knows that a majority could vote for it, and m1 has received nothing from m0.',
+          'A member starts a term only when it knows that a majority could vote for it, and Member 1 has received nothing from Member 0.',
         isRight: true,
-        on: 'm1, Incident A',
+        on: 'Term, Incident A',
       },
       {
         id: 'you-cannot-tell-both-are-without-a-leader',
         answer: 'You can’t tell: neither has a leader',
-        reason: 'That’s all that clients can see, but m1’s term tells the two apart.',
+        reason: 'That’s all that clients can see, but the term tells the two apart.',
       },
     ],
   },
@@ -72,23 +72,25 @@ export default {
         at ${crashAt}ms stop m2
         at ${crashAt}ms ${trouble}`;
       const world = startScenario(system, parseScenario(script, system), { checks: false });
-      const statuses = statusCheckTimes.map((at) => {
+      const checkStatus = (at: Time) => {
         world.run({ until: at });
         const { electionState, candidateTermId } = world.state('m1') as AeronMemberState;
-        return { at, words: status({ state: electionState.toLowerCase(), candidateTermId }) };
-      });
+        const words = status({ state: electionState.toLowerCase(), candidateTermId });
+        return { at, words, term: candidateTermId };
+      };
+      const statuses = statusCheckTimes.map(checkStatus);
       world.run({ until: decideAt });
       const repairsLink = isFixed ? statuses.at(-1)!.words.endsWith(' 0') : action === 0;
       if (repairsLink) world.do({ kind: 'heal-all' });
       else timings.electionTimeout = 400;
       const hasLeader = () =>
         ['m0', 'm1'].some((name) => (world.state(name) as AeronMemberState).role === 'leader');
-      world.run({ until: time[1], stopIf: () => (hasLeader() ? 'led' : undefined) });
-      if (hasLeader()) statuses.push({ at: world.now, words: 'elected' });
+      const last = checkStatus(lastCheckAt);
       const isBroken = !hasLeader();
-      world.run({ until: time[1] });
+      if (!isBroken) last.words = 'leader elected';
       return {
-        ...{ name, truth, isBroken, seen: statuses, trace: world.trace() },
+        ...{ name, truth, isBroken, seen: [...statuses, last] },
+        action: repairsLink ? 'link repaired' : 'timeout raised',
         outcome: isBroken ? 'Still no leader.' : 'A leader is elected.',
       };
     };
@@ -98,7 +100,7 @@ export default {
       ...(incidentB.isBroken
         ? {
             headline: 'Repairing the link doesn’t help in incident B.',
-            why: 'The status is the same in both incidents. But in B the link works, and the votes arrive after the ballot has timed out.',
+            why: 'In A, the term stayed at 0 because the canvass couldn’t reach a majority. In B, it keeps rising: the link works, but the votes arrive after each ballot has timed out.',
           }
         : incidentA.isBroken
           ? {
@@ -107,22 +109,32 @@ export default {
             }
           : {
               headline: 'With the term in the status, you can fix both incidents.',
-              why: 'If candidateTermId stays at 0, m1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
+              why: 'If candidateTermId stays at 0, Member 1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackScenarios(decideAt, [incidentA, incidentB], ({ trace, seen: statuses }) => {
-          const { lanes, messages } = lanesFromTrace(trace, {
-            names: { m1: 'm1' },
-            time,
-            level: {
-              name: 'term',
-              legend: 'm1’s term (candidateTermId)',
-              of: (state) => Math.max(0, (state as AeronMemberState).candidateTermId),
-              max: 24,
+        stackScenarios(decideAt, [incidentA, incidentB], ({ seen, action }) => ({
+          messages: [],
+          lanes: [
+            {
+              name: 'Term',
+              moments: [{ at: decideAt, words: action }],
+              bands: bandsFrom(
+                time,
+                seen.map(({ at, term }) => [at, `term ${term}`]),
+              ),
             },
-          });
-          return { lanes: [...lanes, { name: 'm1’s status', bands: bandsOf(statuses) }], messages };
-        }),
+            {
+              name: 'Status',
+              bands: bandsFrom(
+                time,
+                seen.map(({ at, words }) => [
+                  at,
+                  { words, tone: words === 'leader elected' ? 'good' : undefined },
+                ]),
+              ),
+            },
+          ],
+        })),
     };
   },
 } satisfies Demo;
@@ -131,14 +143,3 @@ interface Member {
   readonly state: string;
   readonly candidateTermId: number;
 }
-
-/** One band for each status, until it changes. */
-const bandsOf = (
-  statuses: readonly { readonly at: Time; readonly words: string }[],
-): readonly LaneStateBand[] =>
-  statuses
-    .filter(({ words }, index) => words !== statuses[index - 1]?.words)
-    .map(({ at, words }, index, all) => ({
-      ...{ from: at, to: all[index + 1]?.at ?? time[1], words },
-      ...(words === 'elected' ? { tone: 'good' } : { isUnsure: true }),
-    }));

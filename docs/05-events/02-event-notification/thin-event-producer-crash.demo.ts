@@ -1,4 +1,4 @@
-import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
 import { notification } from '../../../src/systems/shop/notification.ts';
@@ -6,7 +6,9 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './thin-event-producer-crash.demo.json' with { type: 'json' };
 
 const shop = notification.system({});
-const time = [100, 390] as const;
+const [orders, shipping] = ['Order service', 'Shipping service'];
+const outage = 100;
+const time = [90, 370] as const;
 
 /** A thin event makes its consumer depend on the producer's availability. */
 export default {
@@ -14,12 +16,11 @@ export default {
   description:
     'Ana pays for a lamp. The order service publishes OrderPaid, which contains only the order ID, and then crashes for 100 ms. The shipping service stays up.',
   time,
-  legend: { pending: 'waiting for a response' },
   prediction: {
     id: 'producer-is-down',
     question:
       'The shipping service has received OrderPaid, and the order service is down. When does the lamp ship?',
-    at: 165,
+    at: 160,
     answers: [
       {
         id: 'immediately',
@@ -43,8 +44,8 @@ export default {
     label: 'Order service crashes',
     instruction: 'Drag the crash to a time at which the lamp ships without a delay.',
     sign: 'crash',
-    on: 'orders',
-    start: 160,
+    on: orders,
+    start: 150,
     from: 150,
     to: 210,
     step: 5,
@@ -62,7 +63,7 @@ export default {
         at 130ms client ana sends pay 7 to orders
         ${seed === 0 ? '' : 'at 139ms latency 5ms to 25ms'}
         at ${at}ms crash orders
-        after 100ms restart orders
+        after ${outage}ms restart orders
         until ${time[1]}ms`,
         shop,
       ),
@@ -75,44 +76,49 @@ export default {
       isBroken: isLate,
       headline: isLate ? 'The lamp ships late.' : 'The lamp ships without a delay.',
       why: isLate
-        ? `Shipping is healthy, but it has to query the order service ${queries === 2 ? 'twice' : `${queries} times`} before it gets a response.`
+        ? 'The event has only the order ID, so shipping has to query the order service. That query is lost in the crash, and shipping waits until the order service is back.'
         : 'The order service responded to the query before it crashed.',
-      draw: () => {
+      draw() {
         const { lanes, messages } = lanesFromTrace(trace, {
-          names: { users: 'users', shipping: 'shipping', orders: 'orders' },
+          names: { orders, shipping },
           time,
           via: 'bus',
-          labelMessage: (message) => {
-            const { kind, about, event } = message as ShopMessage;
-            if (kind === 'ask') return about!.startsWith('order') ? 'get order' : 'get user';
-            return kind === 'answer' ? '' : event?.type === 'OrderPaid' ? 'OrderPaid' : undefined;
+          roles: 'none',
+          cellsOfState: () => '',
+          labelMessage(message, { sentAt }) {
+            const { kind, event } = message as ShopMessage;
+            if (kind === 'ask') return 'query';
+            if (kind === 'answer') return { words: 'details', isReply: true };
+            return event?.type === 'OrderPaid' && sentAt < at + outage ? 'OrderPaid' : undefined;
           },
         });
-        return { lanes: lanes.map(withWaiting), messages };
+        const notifiedAt = messages[0]!.at[1];
+        const hasDetailsAt = messages.find(({ isReply, isLost }) => isReply && !isLost)?.at[1] ?? time[1];
+        const bands = bandsFrom(time, [
+          [time[0], 'idle'],
+          [notifiedAt, isLate ? 'waits for the order’s details' : undefined],
+          [hasDetailsAt, isLate ? { words: 'ships late', tone: 'wrong' } : { words: 'ships', tone: 'good' }],
+        ]);
+        return {
+          lanes: [
+            {
+              ...lanes[0]!,
+              bands: bandsFrom(time, [
+                [time[0], 'up'],
+                [at, undefined],
+                [at + outage, 'up'],
+              ]),
+            },
+            { name: shipping, bands },
+          ],
+          messages,
+        };
       },
     };
   },
 } satisfies Demo;
 
-/** Adds a band for the time during which a service waits for a response. */
-function withWaiting(lane: Lane): Lane {
-  const { bands: holds, statuses: says = [] } = lane;
-  const waits = says.flatMap(({ at, words }, index): LaneStateBand[] =>
-    words === 'has to ask' && at < time[1]
-      ? [{ from: at, to: says[index + 1]?.at ?? time[1], words: 'waiting', isUnsure: true }]
-      : [],
-  );
-  return {
-    ...lane,
-    bands: [...holds, ...waits].map((band) => ({ ...band, words: withoutPrefix(band.words) })),
-  };
-}
-
-/** `Kiel` for `ana: Kiel`. */
-const withoutPrefix = (words: string): string => words.replace(/^.*: /, '');
-
 interface ShopMessage {
   readonly kind?: string;
-  readonly about?: string;
   readonly event?: { readonly type: string };
 }

@@ -1,4 +1,5 @@
-import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './temporal-query.demo.json' with { type: 'json' };
 
@@ -12,7 +13,7 @@ const events = [
 ];
 const move = events[1]!;
 
-const time = [-8, 32] as const;
+const time = [-8, 36] as const;
 const lampLeaves = 10;
 const days: readonly Day[] = Array.from({ length: time[1] - time[0] }, (_, index) => time[0] + index);
 const dateOf = (day: Day): string => (day > 0 ? `March ${day}` : `February ${day + 28}`);
@@ -24,14 +25,14 @@ const recordedBy = (day: Day): string => events.findLast(({ recordedOn }) => rec
 export default {
   title: 'Replaying the event log to a past date',
   description:
-    'Ana moves to Bonn on March 1, but reports it only on March 20, after her lamp has shipped to Berlin. The code below should return the address that the shop had on file on a given date.',
+    'Ana moves to Bonn on March 1, but reports it only on March 20, after her lamp has shipped to Berlin. A replay of the event log should return the address that the shop had on file on a given date.',
   time,
   timeOf: dateOf,
   fault: {
     label: 'Date to query',
     instruction: 'Drag the date to find the days for which the replay is correct.',
     sign: 'request',
-    on: 'replay result',
+    on: 'Replay returns',
     start: lampLeaves,
     from: -5,
     to: 30,
@@ -52,56 +53,35 @@ export default {
     const known = addressOn(at);
     const isBroken = known !== recordedBy(at);
     const date = dateOf(at);
-    const resultLane: Lane = isFixed
-      ? laneOf('replay result', addressOn)
-      : {
-          name: 'replay result',
-          bands: [
-            { from: time[0], to: move.recordedOn, words: known, tone: 'wrong' },
-            { from: move.recordedOn, to: time[1], words: known, tone: toneOf(known) },
-          ],
-        };
     return {
       isBroken,
       headline: isBroken
         ? `The replay says ${known}, but on ${date} the shop had ${recordedBy(at)}.`
         : `On ${date}, the shop’s address for Ana was ${known}.`,
       why: isBroken
-        ? `The code replays the whole log, including the move, which wasn’t recorded until ${dateOf(move.recordedOn)}.`
+        ? `The replay applies the whole log, including the move, which wasn’t recorded until ${dateOf(move.recordedOn)}.`
         : known === livedIn(at)
-          ? 'That is also where Ana lived.'
-          : `Ana lived in ${livedIn(at)}, but hadn’t reported it yet.`,
+          ? `${isFixed ? 'The replay stops at that date' : 'The whole log had been recorded by then'}, and that’s also where Ana lived.`
+          : `The replay stops at that date. Ana already lived in ${livedIn(at)}, but hadn’t reported it yet.`,
       draw: () => ({
-        lanes: [laneOf('Ana lived in', livedIn), resultLane],
-        messages: [
+        messages: [],
+        lanes: [
           {
-            from: 'replay result',
-            to: 'Ana lived in',
-            at: [lampLeaves, lampLeaves + 4],
-            words: 'lamp',
-            tone: toneOf(recordedBy(lampLeaves)),
+            ...laneOf('Ana lived in', livedIn),
+            moments: [{ at: move.recordedOn, words: 'move recorded' }],
           },
-          {
-            from: 'Ana lived in',
-            to: 'replay result',
-            at: [move.recordedOn - 4, move.recordedOn],
-            words: 'new address',
-            tone: toneOf(move.city),
-          },
+          laneOf('Shop had on file', recordedBy),
+          laneOf('Replay returns', addressOn, (day) => addressOn(day) !== recordedBy(day)),
         ],
       }),
     };
   },
 } satisfies Demo;
 
-const toneOf = (city: string) => (city === move.city ? ('filled' as const) : undefined);
-
-const laneOf = (name: string, cityOn: (day: Day) => string): Lane => ({
-  name,
-  bands: days
-    .filter((day) => day === time[0] || cityOn(day) !== cityOn(day - 1))
-    .map((from, index, starts): LaneStateBand => {
-      const city = cityOn(from);
-      return { from, to: starts[index + 1] ?? time[1], words: city, tone: toneOf(city) };
-    }),
-});
+function laneOf(name: string, cityOn: (day: Day) => string, isWrong?: (day: Day) => boolean): Lane {
+  const changes = days.map((day): LaneChange => {
+    const words = cityOn(day);
+    return [day, { words, tone: isWrong?.(day) ? 'wrong' : words === move.city ? 'filled' : undefined }];
+  });
+  return { name, bands: bandsFrom(time, changes) };
+}

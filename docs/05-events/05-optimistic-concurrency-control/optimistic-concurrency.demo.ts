@@ -1,4 +1,5 @@
-import type { Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lane, LaneMessage, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import {
@@ -17,7 +18,7 @@ import {
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './optimistic-concurrency.demo.json' with { type: 'json' };
 
-const end = 150;
+const time = [0, 160] as const;
 const delay = 8;
 const anaReadsAt = 15;
 /** The time between the read and the append of Bob’s request. */
@@ -41,13 +42,12 @@ export default {
   title: 'Two requests race for the last lamp',
   description:
     'One lamp is left. Ana’s and Bob’s requests each read the stock, and append a LampSold event if they saw a lamp.',
-  legend: { pending: 'not sold' },
-  time: [0, end],
+  time,
   fault: {
     label: 'Bob’s request reads',
     instruction: 'Drag Bob’s read to a time at which the lamp is sold only once.',
     sign: 'request',
-    on: 'Bob’s request',
+    on: 'Stock',
     start: 35,
     from: 20,
     to: 85,
@@ -67,9 +67,9 @@ export default {
       isBroken,
       headline: isBroken ? 'One lamp, sold to two people.' : 'The lamp is sold once.',
       why: isBroken
-        ? 'Both requests read a stock of 1. The second append is based on a stale read, and nothing checks it.'
+        ? 'Bob’s request read the stock before Ana’s sale was recorded, so both saw one lamp. Nothing checks that the second append is based on a stale read.'
         : sales.some(({ result }) => result === 'no')
-          ? 'The stream has changed since the second request read it, so its append fails with a version conflict.'
+          ? `The stock changed after ${sales[1]!.customer}’s request had read it, so that append fails with a version conflict.`
           : 'Bob’s request read the stock after Ana’s sale was recorded.',
       draw: () => draw(sales),
     };
@@ -124,49 +124,45 @@ function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[]
 }
 
 function draw(sales: readonly Sale[]): Lanes {
-  const left = [0, ...sales.flatMap(({ result, writes }) => (result === 'sold' ? [writes + delay] : []))];
-  const isOversold = left.length > 2;
+  const sold = sales.filter(({ result }) => result === 'sold');
   const laneOf = (name: Customer): Lane => {
-    const { reads, writes, result } = sales.find(({ customer }) => customer === name)!;
-    const respondedAt = result ? writes + 2 * delay : reads + delay;
-    return {
-      name: `${name}’s request`,
-      bands: [
-        ...(result ? [{ from: reads + delay, to: respondedAt, words: 'read 1' }] : []),
-        result === 'sold'
-          ? { from: respondedAt, to: end, words: 'sold', tone: isOversold ? 'wrong' : 'good' }
-          : { from: respondedAt, to: end, words: 'rejected', isUnsure: true },
-      ],
-    };
+    const sale = sales.find(({ customer }) => customer === name)!;
+    const { reads, writes, result } = sale;
+    const outcome: LaneChange[1] =
+      result === 'no'
+        ? 'version conflict'
+        : sale === sold[0]
+          ? 'sold'
+          : { words: 'sold again', tone: 'wrong' };
+    const changes: LaneChange[] = result
+      ? [
+          [reads + delay, 'saw 1 lamp'],
+          [writes + delay, outcome],
+        ]
+      : [[reads + delay, 'saw 0 lamps: out of stock']];
+    return { name, bands: bandsFrom(time, changes) };
   };
+  const stockLevels = sold.map(({ writes }, index): LaneChange => [
+    writes + delay,
+    index === 0 ? '0' : { words: '−1', tone: 'wrong' },
+  ]);
   return {
     lanes: [
       laneOf('Ana'),
-      {
-        name: 'stock',
-        bands: left.map((from, sold) => ({
-          ...{ from, to: left[sold + 1] ?? end, words: ['1 lamp', '0 lamps', '−1 lamps'][sold]! },
-          tone: ([undefined, 'filled', 'wrong'] as const)[sold],
-        })),
-      },
+      { name: 'Stock', bands: bandsFrom(time, [[0, '1 lamp'], ...stockLevels]) },
       laneOf('Bob'),
     ],
-    messages: sales.flatMap(({ customer, reads, writes, stockRead, result }): LaneMessage[] => {
-      const lane = `${customer}’s request`;
-      const read = { from: 'stock', to: lane, at: [reads, reads + delay], words: String(stockRead) } as const;
-      if (!result) return [read];
-      const arrives = writes + delay;
-      return [
-        read,
-        { from: lane, to: 'stock', at: [writes, arrives], words: 'append' },
-        {
-          from: 'stock',
-          to: lane,
-          at: [arrives, arrives + delay],
-          words: result === 'no' ? 'conflict' : '',
-          ...(result === 'no' && { tone: 'wrong' }),
-        },
-      ];
+    messages: sales.flatMap(({ customer, reads, writes, result }): LaneMessage[] => {
+      const read = {
+        from: 'Stock',
+        to: customer,
+        at: [reads, reads + delay],
+        words: 'read',
+        isReply: true,
+      } as const;
+      return result
+        ? [read, { from: customer, to: 'Stock', at: [writes, writes + delay], words: 'append' }]
+        : [read];
     }),
   };
 }

@@ -20,9 +20,9 @@ import {
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './side-effect-on-replay.demo.json' with { type: 'json' };
 
-const restartAt = 3_000;
+const restartAt = 3_300;
 const decideAt = 4_000;
-const time = [500, 6_000] as const;
+const time = [1_000, 5_500] as const;
 
 const scenarios = [
   { name: 'Scenario 1', truth: 'The shop crashed right before the charge.', crash: 'crash shop before send' },
@@ -50,7 +50,7 @@ export default {
       const script = `
         seed 1
         latency 50ms
-        at 1s client bob sends 100 to shop
+        at 500ms client bob sends 100 to shop
         at 1500ms ${crash}
         at ${restartAt}ms restart shop`;
       const world = startScenario(system, parseScenario(script, system), { checks: false });
@@ -68,7 +68,7 @@ export default {
       ...(after.isBroken
         ? {
             headline: 'Scenario 2: Bob is charged twice.',
-            why: 'Sending the charge is right in scenario 1. In scenario 2, the bank had already processed it, and the new key makes it look like a new charge.',
+            why: 'Sending the charge is right in scenario 1. In scenario 2, the bank had already processed it, and can’t recognize the duplicate, which has a new idempotency key.',
           }
         : before.isBroken
           ? {
@@ -82,11 +82,11 @@ export default {
       draw: () =>
         stackScenarios(decideAt, [before, after], ({ trace }) =>
           lanesFromTrace(trace, {
-            names: { bank: 'bank', shop: 'shop' },
+            names: { bank: 'Bank', shop: 'Shop' },
             time,
             roles: 'none',
             cellsOfState: labelOf,
-            labelMessage: () => '',
+            labelMessage: () => 'charge',
           }),
         ),
     };
@@ -121,7 +121,7 @@ const book: RuleVersions<null, number, number> = [
   },
 ];
 
-/** Logs each command, and charges the customer a second later. Only the log survives a restart. */
+/** Logs each command, and charges the customer a little later. Only the log survives a restart. */
 const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, number> => ({
   init: () => ({ journal: emptyJournal }),
   step(state, input) {
@@ -141,7 +141,7 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
       }
       case 'request': {
         const journal = appendCommand(state.journal, input.command, 1);
-        return { state: { journal }, effects: [persist('journal', journal), setTimer('charge', 1_000)] };
+        return { state: { journal }, effects: [persist('journal', journal), setTimer('charge', 1_750)] };
       }
       default:
         return {
@@ -169,7 +169,7 @@ const bank: Program<Bank, Charge, number> = {
 /** What Bob has paid, or what the shop has logged. */
 function labelOf(state: unknown): LaneCell | string {
   const { paid, journal } = state as Partial<Shop & Bank>;
-  if (paid !== undefined)
-    return paid === 0 ? '' : { words: `€${paid}`, tone: paid > 116 ? 'wrong' : undefined };
-  return journal!.entries.length === 0 ? '' : 'order logged';
+  if (paid === undefined) return journal!.entries.length === 0 ? '' : 'order logged';
+  if (paid === 0) return 'not charged';
+  return paid > 116 ? { words: 'charged twice', tone: 'wrong' } : { words: 'charged once', tone: 'filled' };
 }

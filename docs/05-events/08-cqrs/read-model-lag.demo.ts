@@ -1,3 +1,5 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
+import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { cqrs } from '../../../src/systems/shop/cqrs.ts';
@@ -6,35 +8,35 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './read-model-lag.demo.json' with { type: 'json' };
 
 const shop = cqrs.system({ release: 1 });
-const page = 'browser';
+const page = 'Browser';
 type Done = ShopReply & { readonly kind: 'done' };
 const savedAt = 120;
-const end = 245;
+const [startAt, end] = [85, 255];
 
 /** A client queries an asynchronously updated read model right after its own write. */
 export default {
   title: 'A query right after a write',
   description:
     'Ana changes her address from Berlin to Bonn. The write model saves it and sends an event to the read model, which serves the page that she loads next.',
-  time: [90, end],
+  time: [startAt, end],
   prediction: {
     id: 'one-database',
     question:
       'Ana’s browser has received “saved”, and now queries the read model. Can the response still say Berlin?',
-    at: 124,
+    at: 140,
     answers: [
       {
         id: 'yes-even-then',
         answer: 'Yes, even after “saved”',
         reason: '“Saved” means that the write model has the change. The read model is updated separately.',
         isRight: true,
-        on: 'read model',
+        on: 'Read model',
       },
       {
         id: 'no-the-new-address-is-in-the-same',
         answer: 'No, because the new address has been saved',
         reason: 'It’s saved in the write model. The query goes to the read model, which has its own copy.',
-        on: 'write model',
+        on: 'Write model',
       },
       {
         id: 'only-if-two-requests-overtake-each-other',
@@ -48,7 +50,7 @@ export default {
     instruction: 'Drag the query to a time at which the page says Bonn.',
     sign: 'request',
     on: page,
-    start: 125,
+    start: 140,
     from: 125,
     to: 200,
     step: 5,
@@ -91,26 +93,50 @@ export default {
       headline: city === 'Bonn' ? 'The page says Bonn.' : `Stale read: the page still says ${city}.`,
       why:
         city !== 'Bonn'
-          ? 'The read model responded before it had received the event.'
+          ? 'The query reached the read model before the event did, so the read model responded from its old copy.'
           : isFixed
             ? `The write returned position ${done.position}. The query includes it, so the read model responds only once it has reached that position.`
-            : `The browser waited ${waited} ms after “saved”, which was long enough in this run.`,
-      draw: () =>
-        lanesFromTrace(world.trace(), {
-          names: { ana: page, users: 'write model', 'user-list': 'read model' },
-          time: [90, Math.max(end, shownAt + 10)],
-          labelMessage(_, { role, from, to }) {
-            if (role === 'message') return from === 'users' ? 'event' : undefined;
-            if (to === 'users') return 'Bonn';
-            if (role === 'request') return isFixed ? `query ≥ ${done.position}` : 'query';
-            if (from !== 'users') return '';
-            return isFixed ? `saved: ${done.position}` : 'saved';
-          },
-          cellOfReply: (reply) => {
-            const words = cityIn(reply);
-            return words === 'Berlin' ? { words, tone: 'wrong' } : words;
-          },
-        }),
+            : `The browser waited ${waited} ms after “saved”, so the event reached the read model before the query did.`,
+      draw() {
+        const labels: Readonly<Record<string, string>> = {
+          'move-user': 'move',
+          'list-users': isFixed ? `query from ${done.position}` : 'query',
+          done: isFixed ? `position ${done.position}` : '',
+          facts: 'event',
+          answer: '',
+        };
+        const { lanes, messages } = lanesFromTrace(world.trace(), {
+          names: { ana: page, users: 'Write model', 'user-list': 'Read model' },
+          time: [startAt, end],
+          roles: 'none',
+          labelMessage: (message) => labels[(message as { readonly kind: string }).kind],
+        });
+        const shown = { words: `shows ${city}`, tone: city === 'Bonn' ? 'good' : 'wrong' } as const;
+        const models = lanes.slice(1).map((lane): Lane => ({
+          ...lane,
+          bands: lane.bands.map((band) =>
+            band.words.includes('Bonn')
+              ? { ...band, words: 'Bonn', tone: 'filled' }
+              : { ...band, words: 'Berlin' },
+          ),
+        }));
+        return {
+          lanes: [
+            {
+              name: page,
+              bands: bandsFrom(
+                [startAt, end],
+                [
+                  [savedAt, 'saved'],
+                  [shownAt, shown],
+                ],
+              ),
+            },
+            ...models,
+          ],
+          messages,
+        };
+      },
     };
   },
 } satisfies Demo;

@@ -1,3 +1,4 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { allShops, runShop, parseWorkload } from '../../../src/systems/shop/index.ts';
@@ -5,43 +6,36 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './address-change-by-architecture.demo.json' with { type: 'json' };
 
 const paidAt = 450;
-const begin = 400;
-const end = 560;
+const time = [400, 560] as const;
+const [earliest, latest, step] = [paidAt - 40, paidAt + 65, 5];
 
 /** Ana pays for a lamp and moves. Each architecture reads her address at a different time, so her move reaches some of them too late. */
 export default {
   title: 'When each architecture reads the address',
   description:
-    'Ana pays for a lamp at 0 ms, and changes her address from Berlin to Bonn. Each row below hers shows when one implementation of the shop ships the lamp, and where to.',
-  time: [begin, end],
+    'Ana pays for a lamp, and changes her address from Berlin to Bonn. Each row is one implementation of the shop, and shows until when her change still arrives in time for the lamp.',
+  time,
   timeOf: (at) => `${at - paidAt} ms`.replace('-', '−'),
   fault: {
     label: 'Ana changes her address',
     instruction: 'Drag the address change, and watch which lamps go to Bonn.',
     sign: 'event',
-    on: 'Ana',
+    on: 'Ana’s address',
     start: paidAt + 15,
-    from: paidAt - 40,
-    to: paidAt + 65,
-    step: 5,
+    from: earliest,
+    to: latest,
+    step,
   },
   precomputed,
   play({ at }) {
-    const workload = parseWorkload(
-      [50, 'ana', 'create ana in Berlin, DE'],
-      [200, 'ana', 'order 1: lamp for 40.00 by ana'],
-      [paidAt, 'ana', 'pay 1'],
-      [at, 'ana', 'move ana to Bonn'],
-    );
-    const lamps = allShops.map((shop) => {
-      const [lamp] = runShop(shop, { workload, seed: 3 }).outcome.orders[0]!.parcels;
-      return { shop: shop.name.replace('-', ' ').replace('cqrs', 'CQRS'), to: lamp!.address, at: lamp!.at };
-    });
-    const late = lamps.filter(({ to }) => to !== 'Bonn');
-    const after =
-      at < paidAt
-        ? `She changed her address ${paidAt - at} ms before paying.`
-        : `She changed her address ${at - paidAt} ms after paying.`;
+    const lamps = (cutoffs ??= allShops.map(cutoffOf));
+    const late = lamps.filter(({ cutoff }) => at > cutoff);
+    const when =
+      at === paidAt
+        ? 'as she paid'
+        : `${Math.abs(at - paidAt)} ms ${at < paidAt ? 'before' : 'after'} paying`;
+    const lateShops =
+      late.length === lamps.length ? 'every implementation' : formatList(late.map(({ shop }) => shop));
     return {
       isBroken: late.length > 0,
       headline:
@@ -51,32 +45,50 @@ export default {
             ? 'All five lamps go to Berlin.'
             : `${late.length === 1 ? 'One lamp goes' : `${late.length} of 5 lamps go`} to Berlin.`,
       why:
-        late.length === 0 || late.length === lamps.length
-          ? after
-          : `${after} ${formatSubject(late.map(({ shop }) => shop))} used the old address.`,
+        late.length === 0
+          ? `She changed her address ${when}. Every implementation reads it after the change has arrived.`
+          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % lamps.length > 1 ? '' : 's'} the address before the change arrives.`,
       draw: () => ({
         messages: [],
         lanes: [
-          {
-            name: 'Ana',
-            bands: [
-              { from: begin, to: at, words: 'Berlin' },
-              { from: at, to: end, words: 'Bonn' },
-            ],
-          },
-          ...lamps.map(({ shop, to, at }): Lane => ({
-            // A phone has room for half of the longest word.
-            name: shop.replace('notification', 'notifi\u00adcation'),
-            bands: [{ from: at, to: end, words: to, tone: to === 'Bonn' ? 'good' : 'wrong' }],
+          ...lamps.map(({ shop, cutoff }, index): Lane => ({
+            name: shop[0]!.toUpperCase() + shop.slice(1),
+            moments: index === 0 ? [{ at: paidAt, words: 'Ana pays' }] : [],
+            bands: bandsFrom(time, [
+              [time[0], at < cutoff ? { words: 'in time: to Bonn', tone: 'good' } : 'in time'],
+              [cutoff, at > cutoff ? { words: 'too late: to Berlin', tone: 'wrong' } : 'too late'],
+            ]),
           })),
+          {
+            name: 'Ana’s address',
+            bands: bandsFrom(time, [
+              [time[0], 'Berlin'],
+              [at, { words: 'Bonn', tone: 'filled' }],
+            ]),
+          },
         ],
       }),
     };
   },
 } satisfies Demo;
 
-/** `Carried state and command sourcing` */
-const formatSubject = (names: readonly string[]): string => {
-  const words = formatList(names);
-  return words[0]!.toUpperCase() + words.slice(1);
-};
+/** The same for every position of the handle, so it's computed once. */
+let cutoffs: readonly ReturnType<typeof cutoffOf>[] | undefined;
+
+/** Bisects for the time after which an address change is too late. It lies between two positions of the handle. */
+function cutoffOf(shop: (typeof allShops)[number]) {
+  let [inTime, tooLate] = [earliest - step, latest + step];
+  while (tooLate - inTime > step) {
+    const movesAt = inTime + Math.floor((tooLate - inTime) / step / 2) * step;
+    const workload = parseWorkload(
+      [50, 'ana', 'create ana in Berlin, DE'],
+      [200, 'ana', 'order 1: lamp for 40.00 by ana'],
+      [paidAt, 'ana', 'pay 1'],
+      [movesAt, 'ana', 'move ana to Bonn'],
+    );
+    const [lamp] = runShop(shop, { workload, seed: 3 }).outcome.orders[0]!.parcels;
+    if (lamp!.address === 'Bonn') inTime = movesAt;
+    else tooLate = movesAt;
+  }
+  return { shop: shop.name.replace('-', ' ').replace('cqrs', 'CQRS'), cutoff: inTime + step / 2 };
+}

@@ -114,9 +114,11 @@ export function placeLabels(
   );
 
   for (const { at, words } of lanes.flatMap(({ moments = [] }) => moments)) {
+    // A label under the handle would seem to belong to it.
+    const sides = marker && marker.x > layout.along(at) ? [-1, 1] : [1, -1];
     const centers = (width: number) =>
       layout.lanes.flatMap(({ y }) =>
-        [1, -1]
+        sides
           .map((side) => ({ x: layout.along(at) + side * (width / 2 + 5), y: y - 10 }))
           .filter(({ x }) => left <= x - width / 2 && x + width / 2 <= right),
       );

@@ -22,7 +22,7 @@ export interface LanesLayout {
 const narrowWidth = 560;
 /** The font size of a lane's name, and the most room that it gets beside its lane. */
 export const nameSize = 13;
-const [narrowNameWidth, wideNameWidth] = [62, 120];
+const [narrowNameWidth, wideNameWidth] = [66, 120];
 const layerHeight = 19;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
