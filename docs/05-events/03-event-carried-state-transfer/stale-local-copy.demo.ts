@@ -4,7 +4,7 @@ import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './stale-local-copy.demo.json' with { type: 'json' };
 
-const time = [70, 260] as const;
+const time = [70, 280] as const;
 const moveAt = 100;
 const payAt = 130;
 
@@ -64,7 +64,7 @@ export default {
           {
             name: 'Shipping service',
             bands: stackRows(
-              addresses(at, 'local copy: '),
+              addresses(at, 'copy: '),
               bandsFrom(time, [
                 [orderArrives, 'waits'],
                 [shipsAt, { words: `ships to ${address}`, tone: isBroken ? 'wrong' : 'good' }],
