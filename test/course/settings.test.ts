@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { compile } from '@mdx-js/mdx';
 import { afterAll, describe, expect, it, vi } from 'vitest';
+import { chapterFolders, withoutNumber } from '../../src/grading/cli/catalogue.ts';
 import { parseSettings, type CourseSettings } from '../../src/grading/cli/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -39,6 +40,16 @@ it('docs/course.json is valid', () => {
   expect(() =>
     parseSettings(readText(`${repoRoot}/docs/course.json`), 'docs/course.json', repoRoot),
   ).not.toThrow();
+});
+
+it.runIf(process.env['LOCKSTEP_UPSTREAM'])('a release has the settings that its tests use', () => {
+  const released: unknown = JSON.parse(readText(`${repoRoot}/docs/course.json`));
+  expect(released).toEqual({ ...defaults, chapters: chapterFolders(repoRoot).map(withoutNumber) });
+});
+
+it('the example in “Adapting this course” is valid', () => {
+  const [, example] = /```json\n([^`]+)/.exec(readText(`${repoRoot}/docs/adapting/index.mdx`))!;
+  expect(() => parseSettings(example!, 'the example', repoRoot)).not.toThrow();
 });
 
 describe('an error names the file and the field', () => {

@@ -2,11 +2,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { movedPageRedirects } from '../../src/features/course/renamed-lessons.ts';
+import { ownPages } from '../course/house-style.ts';
 import { axeViolations, horizontalOverflow, setTheme, touchProblems } from './support/accessibility.ts';
 import { recordRequests, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
 import { layoutShifts, recordLayoutShifts } from './support/layout-shift.ts';
-import { buildFolder, filesIn } from './support/paths.ts';
+import { buildFolder, filesIn, lessonPath } from './support/paths.ts';
 
 const files = filesIn(buildFolder);
 const redirected = new Set(movedPageRedirects().map(({ from }) => from));
@@ -174,7 +175,9 @@ for (const [index, chapter] of [...new Set(staticPages.map(chapterOf))].entries(
   });
 
 test('every lesson’s HTML has its text, highlighted code and figures', smoke, async ({ page }) => {
-  const paths = lessons.filter((path) => chapterOf(path) !== 'hunts');
+  const paths = ownPages
+    .map(lessonPath)
+    .filter((path) => lessons.includes(path) && chapterOf(path) !== 'hunts');
   let withFigures = 0;
   for (const path of paths) {
     const { text, unhighlighted, figures } = await page.evaluate(
