@@ -1,8 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
-import { labPath, labHash, uncompressedLinkPrefix } from '../../src/systems/raft/lab-link.ts';
-import { simulationHashPrefix } from '../../src/grading/verdict/run-link.ts';
-import { exercisePath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { clusterDiagram, clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
+import { labPath, labHash } from '../../src/systems/raft/lab-link.ts';
+import { clusterHistory, clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
 import { framesIn, median } from './frames.ts';
 
 /** Seven servers, and a client with many requests: about two hundred messages on their way at a time. */
@@ -22,22 +20,11 @@ export async function labFrames(browser: Browser, origin: string, width: number)
   const lab = clusterLab(page);
   // The lab's default run has fewer servers.
   await lab.getByRole('button', { name: /^n7\b/ }).first().waitFor();
-  await clusterDiagram(lab).waitFor();
-  const count = await lab.locator('svg *').count();
+  // The history is rendered last.
+  await clusterHistory(lab).getByRole('button').first().waitFor();
+  const count = await lab.locator('*').count();
   await playButton(lab).click();
   const told = `${count} elements: ${await framesIn(page)}`;
-  await page.close();
-  return told;
-}
-
-/** Frames of a learner's answer in its system, on the page of its exercise, while the run plays. */
-export async function ownRunFrames(browser: Browser, origin: string, width: number): Promise<string> {
-  const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
-  await page.goto(
-    `${origin}${exercisePath('raft/request-vote')}${simulationHashPrefix}${uncompressedLinkPrefix}{}`,
-  );
-  await playButton(page.locator('[data-column-start]')).click();
-  const told = await framesIn(page);
   await page.close();
   return told;
 }

@@ -1,5 +1,5 @@
 /**
- * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frame rate of playback with seven
+ * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frame rate of the cluster lab with seven
  * servers and over 200 messages in flight. It needs Chromium and the built site (run `npm run build` first, with the same
  * LOCKSTEP_BASE_URL). Headless Chromium renders without a GPU, so a reader's browser can reach a higher frame rate.
  */
@@ -11,12 +11,10 @@ import { describeLatestStep } from '../../src/figures/describe-event.ts';
 import { runRaftCluster } from '../../src/figures/testing.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { launchChromium } from '../e2e/support/chromium.ts';
-import { playButton } from '../e2e/support/locators.ts';
 import { basePath, buildFolder } from '../e2e/support/paths.ts';
-import { busyRun, showTimeline } from '../e2e/support/timeline-page.ts';
 import { checkTarget } from './exit-code.ts';
-import { framesIn, median } from './frames.ts';
-import { labFrames, ownRunFrames } from './lab.ts';
+import { median } from './frames.ts';
+import { labFrames } from './lab.ts';
 
 if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
 
@@ -49,20 +47,9 @@ for (const [name, ms, targetMs] of rows)
   );
 
 const browser = await launchChromium();
-for (const width of [800, 390]) {
-  const page = await browser.newPage({ viewport: { width, height: 1000 } });
-  await showTimeline(page, busyRun());
-  const parts = await page.locator('svg *').count();
-  await playButton(page).click();
-  console.log(`${width} px, ${parts} elements: ${await framesIn(page)}`);
-  await page.close();
-}
-
 const served = await serveFolder(buildFolder, { base: basePath });
 const site = served.origin + basePath.slice(0, -1);
-for (const width of [1_440, 390]) {
+for (const width of [1_440, 390])
   console.log(`${width} px, cluster lab, ${await labFrames(browser, site, width)}`);
-  console.log(`${width} px, the learner's own run: ${await ownRunFrames(browser, site, width)}`);
-}
 await browser.close();
 served.close();

@@ -1,21 +1,24 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLabHash, readLabHash } from '../../src/features/cluster-lab/lab-hash-codec.ts';
-import { readStub } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
 import { loadEditor, openExercise, pressKeys, storeBeforeLoad, submit } from './support/actions.ts';
+import { performSolution, seek, serverButton } from './support/lab-controls.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
 import {
   button,
   checkButton,
   clusterDiagram,
+  clusterHistory,
   clusterLab,
   invariant,
+  playButton,
   results,
   testResult,
   testResultHeading,
-  timeField,
   timeSlider,
   verdict,
   workspace,
@@ -34,30 +37,16 @@ async function openLab(page: Page, url = 'lab/'): Promise<Locator> {
 const choosePreset = (page: Page, title: string) =>
   page.getByRole('navigation', { name: 'Scenarios' }).getByRole('button', { name: title }).click();
 
-/**
- * Moves the playhead, and takes the focus out of the field so that the lab's shortcuts work. It retries because the
- * playhead can't move ahead of the simulation, or at all right after an action.
- */
-async function seek(lab: Locator, time: number) {
-  await expect(async () => {
-    await timeField(lab).fill(String(time));
-    expect(await timeSlider(lab).getAttribute('aria-valuenow')).toBe(String(time));
-  }).toPass();
-  await lab.focus();
-}
-
 /** The slider's text has the current time and describes the latest step. */
 const expectStep = (lab: Locator, text: RegExp | string) =>
   expect(timeSlider(lab)).toHaveAttribute('aria-valuetext', text);
-const expectTime = (lab: Locator, time: number) =>
-  expect(timeSlider(lab)).toHaveAttribute('aria-valuenow', String(time));
+const expectTime = (lab: Locator, time: number) => expect(timeSlider(lab)).toHaveValue(String(time));
 const comparedRuns = (lab: Locator) => lab.getByRole('group', { name: 'Compared runs' });
 const selectedRun = (lab: Locator) => comparedRuns(lab).getByRole('button', { pressed: true });
 
 test('a preset opens its own run at its opening time, and the seed can be retyped', async ({ page }) => {
   const lab = await openLab(page);
-  await expectTime(lab, 555);
-  await seek(lab, 565);
+  await expectTime(lab, 565);
   await expectStep(lab, /n1 crashes/);
   await choosePreset(page, 'A split vote');
   await expectTime(lab, 105);
@@ -95,22 +84,45 @@ for (const width of widths)
     const lab = await openLab(page);
     const drawing = clusterDiagram(lab).locator('[data-layout]:visible');
     const server = (name: string) => drawing.locator('[data-kind="service"]', { hasText: name });
-    await expect(server('n1')).toContainText('Leader, term 1');
-    await seek(lab, 565);
     await expect(server('n1')).toContainText('Crashed');
+    await seek(lab, 555);
+    await expect(server('n1')).toContainText('Leader, term 1');
     await seek(lab, 187);
     await expect(server('n1')).toContainText('Candidate, term 1');
-    await expect(drawing.locator('[data-kind="vote"]')).toHaveAttribute('d', /M/);
+    await expect(drawing.locator('[data-moving] [data-traffic="requests"]')).toHaveAttribute('d', /M/);
 
-    const faults = clusterDiagram(lab).getByRole('group', { name: 'Faults' });
     const partitions = drawing.locator('[data-cuts]');
     await expect(partitions).toHaveAttribute('d', '');
-    await faults.getByRole('combobox').selectOption('n2');
-    await faults.getByRole('button', { name: 'Isolate n2' }).click();
+    await serverButton(lab, 'n2').click();
+    await button(lab, 'Isolate').click();
     await expect(partitions).toHaveAttribute('d', /M/);
-    await drawing.getByRole('button', { name: 'Crash n3' }).click();
+    await expect(clusterDiagram(lab)).toContainText('Cut links: n2 ↔ n1, n3, n4, n5.');
+    await serverButton(lab, 'n3').click();
+    await button(lab, 'Crash').click();
     await expect(server('n3')).toContainText('Crashed');
   });
+
+test('a message that is selected in the diagram can be delayed by any time', async ({ page }) => {
+  const lab = await openLab(page);
+  await clusterDiagram(lab).locator('[data-selectable]', { hasText: 'heartbeat' }).locator('text').click();
+  await lab.getByRole('spinbutton', { name: 'Delay in milliseconds' }).fill('25');
+  await button(lab, 'Delay').click();
+  await button(lab, 'More').click();
+  await lab.getByRole('tab', { name: 'Script' }).click();
+  await expect(lab.getByRole('tabpanel').getByRole('textbox')).toHaveValue(
+    /delay message \d+ from n1 to n4 by 25ms/,
+  );
+});
+
+test('the run plays smoothly, and pauses when the reader steps', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const lab = await openLab(page);
+  await expectTime(lab, 565);
+  await button(lab, 'Play').click();
+  await expect(serverButton(lab, 'n5')).toHaveAccessibleName('n5 leader');
+  await button(lab, 'Back').click();
+  await expect(playButton(lab)).toHaveText('Play');
+});
 
 test('a fault at an earlier time forks the run, and every panel is accessible', async ({ page }) => {
   const lab = await openLab(page);
@@ -122,11 +134,11 @@ test('a fault at an earlier time forks the run, and every panel is accessible', 
   await expect(selectedRun(lab)).toHaveText('Changed run');
   await expectStep(lab, /n5 crashes/);
   await expect(lab.getByText(/^Original run, \d+ ms: .+ Changed run, 700 ms: n5 crashes\./)).toBeVisible();
-  await seek(lab, 900);
-  await expect(timeSlider(lab).locator('svg')).toContainText('Original run: ');
+  await button(lab, 'Original run').click();
+  await expect(serverButton(lab, 'n5')).not.toHaveAccessibleName('n5 down');
 
   await button(lab, 'More').click();
-  const tabs = ['Events', 'Selection', 'State', 'Script', 'My server', 'Shortcuts'];
+  const tabs = ['Events', 'Latest event', 'Selection', 'Script', 'My server', 'Shortcuts'];
   for (const name of tabs) {
     await lab.getByRole('tab', { name, exact: true }).click();
     await expectAccessibleLayout(page, name === tabs[0] ? 'main' : 'main [role="tabpanel"]', name);
@@ -159,18 +171,18 @@ test('the URL restores a forked run at the same moment', async ({ page, newSessi
   await expectStep(restored, step);
   await expect(selectedRun(restored)).toHaveText('Changed run');
   await seek(restored, 310);
-  await expect(button(restored, /^n2 paused/)).toHaveCount(1);
+  await expect(button(restored, /^n2 .*paused/)).toHaveCount(1);
 });
 
 test('a damaged link shows an error and the default run', async ({ page }) => {
   const lab = await openLab(page, 'lab/#lab=0.%7B%22scenario%22:%22explode%22%7D');
   await expect(page.getByText(/^The run in this link was not opened: /)).toBeVisible();
-  await expectTime(lab, 555);
+  await expectTime(lab, 565);
 });
 
 test('the lab works by keyboard', async ({ page }) => {
   const lab = await openLab(page);
-  // The side panels load after the timeline.
+  // The side panels load after the diagram.
   await expect(lab.getByLabel('Run a scenario command')).toBeVisible();
   await pressKeys(page, 'End', 'Home');
   await expectStep(lab, /Nothing has happened yet\./);
@@ -196,18 +208,25 @@ test('the lab works by keyboard', async ({ page }) => {
   await expectStep(lab, /requests “x\?”/);
 });
 
-test('on a phone, a server’s actions are in a bottom sheet until their panel is in view', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 900 });
-  const lab = await openLab(page);
-  await button(lab, /^n3 /).first().press('Enter');
-  const sheet = page.getByRole('complementary', { name: 'Actions for the selection' });
-  await button(sheet, 'Crash').click();
-  await expectStep(lab, /n3 crashes/);
-  await lab.getByText('Run a scenario command').scrollIntoViewIfNeeded();
-  await expect(sheet).toHaveCount(0);
-  await expect(button(lab, 'Restart')).toHaveCount(1);
+test.describe('on a phone', () => {
+  test.use(phone);
+
+  test('the diagram and its controls are on screen together', async ({ page }) => {
+    const lab = await openLab(page);
+    await expectTime(lab, 565);
+    await lab.evaluate((element) => element.scrollIntoView());
+    await serverButton(lab, 'n3').tap();
+    await button(lab, 'Crash').tap();
+    await expectStep(lab, /n3 crashes/);
+    const parts = [
+      playButton(lab),
+      timeSlider(lab),
+      serverButton(lab, 'n1'),
+      serverButton(lab, 'n5'),
+      button(lab, 'Restart'),
+    ];
+    for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
+  });
 });
 
 test.describe('the learner’s own server', () => {
@@ -281,13 +300,31 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
   });
 });
 
+for (const hunt of hunts)
+  test(`the bug hunt ${hunt.name} can be solved with the lab’s controls`, async ({ page }) => {
+    const id = `hunts/${hunt.name}` as const;
+    await openExercise(page, id);
+    await page.getByRole('button', { name: 'Run it in the lab' }).click();
+    const lab = clusterLab(page);
+    await performSolution(lab, hunt, readReferenceSolution(id, repoRoot));
+    await expect(button(lab, 'Go to the violation').first()).toBeVisible();
+    await button(lab, 'Use as my solution').click();
+    await expect(page.getByText('The scenario from the lab is now your solution.')).toBeVisible();
+    await checkButton(page).click();
+    await expect(
+      results(page)
+        .getByRole('status')
+        .filter({ hasText: /^Solved/ }),
+    ).toBeVisible();
+  });
+
 test('a bug hunt is solved in the lab, and the run becomes the solution', smoke, async ({ page }) => {
   await openExercise(page, 'hunts/ticket-office');
   await page.getByRole('button', { name: 'Run it in the lab' }).click();
   const lab = clusterLab(page);
   const send = async (command: string) => {
     await lab.getByLabel(/^Send a command as client c\d$/).fill(command);
-    await button(lab, 'Send').click();
+    await button(lab, /^Send to /).click();
   };
   const hunt = lab.getByRole('group', { name: 'Bug hunt' });
   await expect(hunt.getByText('Bug hunt: The ticket office')).toBeVisible();

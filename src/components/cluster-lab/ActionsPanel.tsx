@@ -1,136 +1,176 @@
-import { useEffect, useRef, type ReactNode, type RefObject } from 'react';
-import { createPortal } from 'react-dom';
-import type { CutLink } from '../../figures/cluster-state.ts';
-import type { Intervention, NodeId, Scenario } from '../../sim/index.ts';
-import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
+import { useState } from 'react';
 import {
-  serverFaultActions,
-  messageFaultActions,
-  serverAdminActions,
+  clientRequestIntervention,
+  injectedDelayMs,
   linkToggleIntervention,
+  messageFaultActions,
+  nextIdleClientName,
+  serverAdminActions,
+  serverFaultActions,
+  type LabAction,
 } from '../../features/cluster-lab/actions.ts';
-import { ClientCommandForm, ScenarioCommandForm } from './CommandForms.tsx';
-import type { ResolvedSelection } from './selection.ts';
-import { Button, JoinedButtonPair, ButtonRow, Select } from '../ui/Button.tsx';
-import { Panel } from '../ui/Panel.tsx';
-import { FaultActionButtons } from '../figures/Timeline/FaultMenu.tsx';
-import { useInView, useIsBelowViewport } from '../ui/useInView.ts';
+import { wouldActionForkRun } from '../../features/cluster-lab/lab-state.ts';
+import { parseLabCommand } from '../../features/cluster-lab/parse-command.ts';
+import { formatFlight } from '../../figures/cluster/format.ts';
+import type { NodeId } from '../../sim/index.ts';
+import { systemFor } from '../../systems/raft/systems.ts';
+import { Button, ButtonRow, JoinedButtonPair, Select } from '../ui/Button.tsx';
+import { Field } from '../ui/Field.tsx';
+import { CommandForm } from './CommandForm.tsx';
+import { waitingClients } from './selection.ts';
+import type { LabController } from './useLabController.ts';
+import type { LabViewState } from './useLabViewState.ts';
 import styles from './Lab.module.css';
 
-interface ActionsPanelProps {
-  readonly chosen: ResolvedSelection;
-  readonly act: (what: readonly Intervention[]) => void;
-  readonly nodes: readonly NodeId[];
-  readonly cuts: readonly CutLink[];
-  /** Whether an action now would branch the run. */
-  readonly forks: boolean;
-  readonly system: Scenario;
-  /** The client that sends the reader’s next request. */
-  readonly client: NodeId;
-  /** A description of the reader's last action, or an empty string. */
-  readonly done: string;
-  readonly onUndo?: () => void;
-  readonly lab: RefObject<Element | null>;
-  /** Clears the selection. */
-  readonly onClose: () => void;
+interface ActionsProps {
+  readonly controller: LabController;
+  readonly view: LabViewState;
 }
 
-/** The actions available at the playhead, for the selection and for the whole cluster. */
-export function ActionsPanel(props: ActionsPanelProps) {
-  const { chosen: selection, act, nodes, cuts, forks, system, client, done, onUndo, lab, onClose } = props;
-  const to = selection?.kind === 'server' ? selection.server.node : null;
-  const place = useRef<HTMLDivElement>(null);
-  const isBelow = useIsBelowViewport(place);
-  const isSheet = useInView(lab) && isBelow && selection !== null;
-  // Scroll the lab to the top, so that the bottom sheet doesn't cover the selection.
-  useEffect(() => {
-    if (isSheet && lab.current!.getBoundingClientRect().top > 0) lab.current!.scrollIntoView();
-  }, [isSheet, lab]);
+/** The most common actions, for the selected server or message. They stay close to the diagram. */
+export function SelectionActions({ controller, view }: ActionsProps) {
+  const { server, message, messages, playback, select, act, done } = view;
+  const [delay, setDelay] = useState(String(injectedDelayMs));
+  const delayMs = Math.max(1, Math.round(Number(delay)));
+  const actions = message
+    ? messageFaultActions(message.flight, delayMs)
+    : serverFaultActions(server).filter(({ key }) => key !== shutDownKey);
   return (
-    <Panel className={styles.controls}>
-      <div ref={place} className={styles.chosen}>
-        {selection === null || isSheet ? (
-          <NetworkActions act={act} anyCut={cuts.length > 0} />
-        ) : (
-          <SelectionActions {...{ chosen: selection, nodes, cuts, act }} />
+    <div className={styles.selection} role="group" aria-label="Actions for the selection">
+      <ButtonRow role="group" aria-label={message ? 'Selected message' : server.node}>
+        {!message && <b aria-hidden>{server.node}</b>}
+        <ActionButtons {...{ actions, act }} />
+        {message && (
+          <span>
+            <Field
+              type="number"
+              min={1}
+              aria-label="Delay in milliseconds"
+              value={delay}
+              onChange={({ currentTarget }) => setDelay(currentTarget.value)}
+            />{' '}
+            ms
+          </span>
         )}
-      </div>
-      {isSheet && (
-        <Sheet onClose={onClose}>
-          <SelectionActions {...{ chosen: selection, nodes, cuts, act }} />
-        </Sheet>
-      )}
-      <ClientCommandForm {...{ nodes, act, to, system, client }} />
-      <ScenarioCommandForm {...{ nodes, act, system }} />
+      </ButtonRow>
+      <Select
+        aria-label="Message in flight"
+        value={message?.flight.number ?? ''}
+        // The list changes all the time while the run plays.
+        onFocus={() => playback.seek()}
+        onChange={({ currentTarget: { value } }) =>
+          select(value ? { kind: 'message', number: Number(value) } : null)
+        }
+      >
+        <option value="">
+          {message ? `Back to ${server.node}` : `Select a message (${messages.length} in flight)`}
+        </option>
+        {(playback.isPlaying ? messages.filter((each) => each === message) : messages).map(
+          ({ flight, fate }) => (
+            <option key={flight.number} value={flight.number}>
+              {formatFlight(flight, fate)}
+            </option>
+          ),
+        )}
+      </Select>
       <p className={styles.last}>
-        {forks ? (
-          <>Acting at this earlier time starts a second run. You can compare it with the original.</>
+        {wouldActionForkRun(controller.lab) ? (
+          'Acting at this earlier time starts a second run. You can compare it with the original.'
         ) : done === '' ? (
-          <>Actions take effect at the current time.</>
+          'Select a server or a message in the diagram. Actions take effect at the current time.'
         ) : (
-          <span role="status">Last action: {done}.</span>
+          <span role="status">Last action: {done}</span>
         )}{' '}
-        {onUndo && (
-          <Button look="link" onClick={onUndo}>
+        {controller.canUndo && (
+          <Button look="link" onClick={controller.undo}>
             Undo
           </Button>
         )}
       </p>
-    </Panel>
+    </div>
   );
 }
 
-/** A bottom sheet for the selection's actions, used while their place in the panel is below the viewport. */
-const Sheet = ({ onClose, children }: { readonly onClose: () => void; readonly children: ReactNode }) =>
-  createPortal(
-    <aside className={styles.sheet} aria-label="Actions for the selection">
-      {children}
-      <Button className={styles.close} onClick={onClose}>
-        Close
-      </Button>
-    </aside>,
-    document.body,
-  );
+/** Shutting down is rare, and a phone has room for only four buttons in a row. */
+const shutDownKey = 's';
 
-function SelectionActions({
-  chosen: selection,
-  nodes,
-  cuts,
-  act,
-}: { readonly chosen: NonNullable<ResolvedSelection> } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
-  if (selection.kind === 'message')
-    return (
-      <>
-        <p className={styles.title}>{selection.words}</p>
-        <FaultActionButtons actions={messageFaultActions(selection.message)} onAct={act} hasKeys />
-      </>
-    );
+/** Client commands, scenario commands, and the less common actions for the selected server and the network. */
+export function OtherActions({ controller, view }: ActionsProps) {
+  const { server, frame, act } = view;
+  const { node, nodes } = server;
+  const client = nextIdleClientName('c', waitingClients(frame));
+  const commandReader = () => systemFor(controller.scenario).readCommand;
   return (
-    <>
-      <p className={styles.title}>
-        <b>{selection.server.node}</b> {selection.words}
-      </p>
-      <FaultActionButtons actions={serverFaultActions(selection.server)} onAct={act} hasKeys />
+    <div className={styles.controls}>
+      <CommandForm
+        label={`Send a command as client ${client}`}
+        field="command"
+        initial="set x 1"
+        submitLabel={`Send to ${node}`}
+        onSubmit={(command) => {
+          commandReader()?.(command);
+          act([clientRequestIntervention(client, command, node)]);
+        }}
+      />
+      <CommandForm
+        label="Run a scenario command"
+        field="line"
+        placeholder="crash n1 after persist"
+        submitLabel="Apply"
+        onSubmit={(line) => act([parseLabCommand(line, { nodes, readCommand: commandReader() })])}
+      />
       <details>
-        <summary>Links, disk, snapshots and membership</summary>
-        <FaultActionButtons actions={serverAdminActions(selection.server)} onAct={act} hasKeys />
-        <LinkToggles node={selection.server.node} {...{ nodes, cuts, act }} />
+        <summary>Links, disk, snapshots and membership of {node}</summary>
+        <LinkToggles view={view} />
         <ButtonRow>
-          <SettingMenu label="Set disk latency" lines={diskLatenciesOf(selection.server.node)} act={act} />
+          <ActionButtons
+            actions={[
+              ...serverFaultActions(server).filter(({ key }) => key === shutDownKey),
+              ...serverAdminActions(server),
+            ]}
+            act={act}
+          />
+          <SettingMenu label="Set disk latency" lines={diskLatenciesOf(node)} act={act} />
         </ButtonRow>
       </details>
-    </>
+      <ButtonRow>
+        <SettingMenu label="Set network latency" lines={latencies} act={act} />
+        <SettingMenu label="Set message loss" lines={losses} act={act} />
+        <Button
+          aria-keyshortcuts="h"
+          aria-disabled={frame.cuts.length === 0}
+          onClick={() => act([{ kind: 'heal-all' }])}
+        >
+          Restore all links
+        </Button>
+        <Button onClick={controller.runOn} title="Simulate five more seconds">
+          Extend run
+        </Button>
+      </ButtonRow>
+    </div>
   );
 }
 
-/** Both directions of each link of a server. */
-function LinkToggles({
-  node,
-  nodes,
-  cuts,
+const ActionButtons = ({
+  actions,
   act,
-}: { readonly node: NodeId } & Pick<ActionsPanelProps, 'nodes' | 'cuts' | 'act'>) {
-  const cut = new Set(cuts.map(({ from, to }) => `${from} ${to}`));
+}: { readonly actions: readonly LabAction[] } & Pick<LabViewState, 'act'>) =>
+  actions.map(({ label, key, description, interventions }, index) => (
+    // The key is the position, so that Restart replaces Crash and keeps its focus.
+    <Button
+      key={index}
+      aria-keyshortcuts={key}
+      title={description}
+      onClick={() => act(interventions, description)}
+    >
+      {label}
+    </Button>
+  ));
+
+/** Both directions of each link of a server. */
+function LinkToggles({ view: { server, frame, act } }: Pick<ActionsProps, 'view'>) {
+  const { node, nodes } = server;
+  const cut = new Set(frame.cuts.map(({ from, to }) => `${from} ${to}`));
   const toggle = (from: NodeId, to: NodeId) => {
     const isCut = cut.has(`${from} ${to}`);
     return (
@@ -162,27 +202,6 @@ const diskLatenciesOf = (node: NodeId) =>
   ['0ms', '100ms', '900ms'].map((time) => `syncs take ${time} on ${node}`);
 const losses = ['loss 0%', 'loss 10%', 'loss 30%'];
 
-function NetworkActions({
-  act,
-  anyCut,
-}: {
-  readonly act: (what: readonly Intervention[]) => void;
-  readonly anyCut: boolean;
-}) {
-  return (
-    <>
-      <p className={styles.title}>Select a server or a message in the timeline for more actions.</p>
-      <ButtonRow>
-        <SettingMenu label="Set network latency" lines={latencies} act={act} />
-        <SettingMenu label="Set message loss" lines={losses} act={act} />
-        <Button aria-keyshortcuts="h" aria-disabled={!anyCut} onClick={() => act([{ kind: 'heal-all' }])}>
-          Restore all links
-        </Button>
-      </ButtonRow>
-    </>
-  );
-}
-
 /** A menu whose options are commands in the scenario language. */
 function SettingMenu({
   label,
@@ -191,7 +210,7 @@ function SettingMenu({
 }: {
   readonly label: string;
   readonly lines: readonly string[];
-  readonly act: (what: readonly Intervention[]) => void;
+  readonly act: LabViewState['act'];
 }) {
   return (
     <Select

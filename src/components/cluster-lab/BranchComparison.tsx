@@ -2,10 +2,11 @@ import { useMemo } from 'react';
 import { findDivergence } from '../../features/cluster-lab/run-divergence.ts';
 import type { ForkedBranches } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { branchLabels } from './LabTimeline.tsx';
 import type { LabController } from './useLabController.ts';
 import { Button, JoinedButtonPair } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
+
+const branchLabels = { first: 'Original run', second: 'Changed run' };
 
 interface BranchComparisonProps {
   readonly futures: ForkedBranches;

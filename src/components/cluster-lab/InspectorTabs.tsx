@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
+import { playheadAfterEvents } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { labShortcuts } from '../../features/cluster-lab/shortcuts.ts';
-import { ClusterStateTables } from './ClusterStateTables.tsx';
 import { SelectionDetails } from '../figures/inspector/SelectionDetails.tsx';
 import { EventList } from '../figures/inspector/EventList.tsx';
 import { Panel } from '../ui/Panel.tsx';
@@ -23,8 +23,12 @@ interface InspectorTabsProps {
 export function InspectorTabs({ controller, view, indexedTrace, page }: InspectorTabsProps) {
   const { moment } = controller.lab;
   const { event } = moment;
-  const { selected, select, goTo } = view;
-  const toEvent = useCallback((event: number) => goTo(event + 1), [goTo]);
+  const { selected } = view;
+  const { clock } = controller;
+  const toEvent = useCallback(
+    (event: number) => clock.settle(playheadAfterEvents(indexedTrace, event + 1)),
+    [clock, indexedTrace],
+  );
   return (
     <Panel className={styles.inspector}>
       <Tabs
@@ -41,15 +45,20 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
             ),
           },
           {
-            name: 'Selection',
+            name: 'Latest event',
             show: () => (
-              <SelectionDetails {...{ indexedTrace, selected }} playhead={moment} onEvent={toEvent} />
+              <SelectionDetails
+                indexedTrace={indexedTrace}
+                selected={null}
+                playhead={moment}
+                onEvent={toEvent}
+              />
             ),
           },
           {
-            name: 'State',
+            name: 'Selection',
             show: () => (
-              <ClusterStateTables {...{ indexedTrace, selected }} playhead={moment} onSelect={select} />
+              <SelectionDetails {...{ indexedTrace, selected }} playhead={moment} onEvent={toEvent} />
             ),
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Trace } from '../../sim/index.ts';
+import type { Recording } from '../../sim/index.ts';
 import type { ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
 import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
@@ -27,8 +27,8 @@ export interface LabProps {
 /** The cluster lab: a run that the reader can inspect and change at any moment. */
 export function Lab({ opening, learnerCode, page = false, focused = false }: LabProps) {
   const controller = useLabController(opening, learnerCode);
-  const first = useIndexedTrace(controller.run?.recording.trace);
-  const second = useIndexedTrace(controller.other?.recording.trace);
+  const first = useIndexedTrace(controller.run?.recording);
+  const second = useIndexedTrace(controller.other?.recording);
   useSaveLabToUrl(controller.lab, controller.own !== null, page);
   const [problem, setProblem] = useState<string>();
   useEffect(() => setProblem(controller.problem), [controller.problem]);
@@ -63,14 +63,15 @@ export function Lab({ opening, learnerCode, page = false, focused = false }: Lab
  * Indexes a trace incrementally as it grows. The indexes of both branches are cached, so that switching
  * between them is fast.
  */
-function useIndexedTrace(trace: Trace | undefined): IndexedTrace | undefined {
-  const cache = useRef(new WeakMap<Trace, IndexedTrace>());
+function useIndexedTrace(recording: Recording | undefined): IndexedTrace | undefined {
+  const cache = useRef(new WeakMap<Recording, IndexedTrace>());
   const last = useRef<IndexedTrace>(undefined);
   return useMemo(() => {
-    if (!trace) return undefined;
-    const indexedTrace = cache.current.get(trace) ?? indexTrace(trace, last.current);
-    cache.current.set(trace, indexedTrace);
+    if (!recording) return undefined;
+    const indexedTrace =
+      cache.current.get(recording) ?? indexTrace(recording.trace, last.current, recording.until);
+    cache.current.set(recording, indexedTrace);
     last.current = indexedTrace;
     return indexedTrace;
-  }, [trace]);
+  }, [recording]);
 }

@@ -71,6 +71,6 @@ const AboutHunt = ({ id }: { readonly id: ExerciseId }) => (
   <>
     This is the cluster from the bug hunt <Link to={exercisePath(id)}>{useExerciseTitle(id)}</Link>. Its
     servers have a bug. Crash them, cut links, delay messages and send commands until the run violates one of
-    the invariants below the timeline. Then click “Use as my solution”.
+    the invariants below the history. Then click “Use as my solution”.
   </>
 );

@@ -1,18 +1,14 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
-import { nextIdleClientName } from '../../features/cluster-lab/actions.ts';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
-import { wouldActionForkRun } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { resolveSelection, waitingClients } from './selection.ts';
-import { ActionsPanel } from './ActionsPanel.tsx';
-import { ClusterDiagramPanel } from './ClusterDiagramPanel.tsx';
+import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
+import { OtherActions, SelectionActions } from './ActionsPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
 import { InvariantStatusList } from './InvariantStatusList.tsx';
 import { HuntPanel } from './HuntPanel.tsx';
 import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
-import { LabTimeline } from './LabTimeline.tsx';
 import { useLabViewState } from './useLabViewState.ts';
 import { useLabShortcuts } from './useLabShortcuts.ts';
 import type { LabController } from './useLabController.ts';
@@ -32,26 +28,25 @@ interface LabWorkspaceProps {
 /** Before the run starts, no invariant is violated. */
 const initialResults = createInvariantMonitor().statuses();
 
-/** The lab's layout: the timeline, the cluster diagram, the actions and the details of the run. */
+/** The lab's layout: the live diagram, the actions, the history and the details of the run. */
 export function LabWorkspace({ controller, indexedTrace, other, page, focused }: LabWorkspaceProps) {
-  const view = useLabViewState(controller, indexedTrace, other);
-  const { element, frame, selected, select, goTo, act, done } = view;
+  const view = useLabViewState(controller, indexedTrace);
+  const { element, playback, selected, select, goTo } = view;
   const { lab, run, scenario } = controller;
   const { branches: futures } = lab;
   const judged = run?.judged ?? initialResults;
   const violations = useMemo(() => violationsIn(judged), [judged]);
   const first = violations[0];
   const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
-  const chosen = resolveSelection(frame, selected);
   const hunted = useMemo(() => findActiveHunt(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
-  // Renders everything except the timeline in a second pass. A single pass would block input on a phone for
+  // Renders everything except the diagram in a second pass. A single pass would block input on a phone for
   // too long.
   const isSecondPass = useDeferredValue(true, false);
   useEffect(() => {
     if (focused) element.current?.focus({ preventScroll: true });
   }, [focused, element]);
-  const onKeyDown = useLabShortcuts({ controller, view, chosen, violations, page });
+  const onKeyDown = useLabShortcuts({ controller, view, violations, page });
   return (
     // The section takes the focus when something in it is clicked, so that its keys work.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
@@ -62,32 +57,26 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
       tabIndex={-1}
       onKeyDown={onKeyDown}
     >
-      <Panel>
-        {futures.kind === 'two' && (
-          <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
-        )}
-        <div className={styles.views}>
-          <LabTimeline {...{ controller, view, other }} />
-          {isSecondPass && <ClusterDiagramPanel {...{ controller, view }} />}
+      <Panel className={styles.views} aria-busy={lab.pendingSeek !== null}>
+        <div className={styles.live}>
+          <ClusterPlayer {...{ playback, selected }} onSelect={select}>
+            <SelectionActions {...{ controller, view }} />
+          </ClusterPlayer>
+          {futures.kind === 'two' && (
+            <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
+          )}
         </div>
-        {isSecondPass && <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />}
+        <div className={styles.history}></div>
+        {isSecondPass && (
+          <>
+            <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />
+            <OtherActions {...{ controller, view }} />
+          </>
+        )}
       </Panel>
       {isSecondPass && (
         <>
-          <div className={styles.side}>
-            <ActionsPanel
-              {...{ chosen, act, done }}
-              lab={element}
-              onClose={() => select(null)}
-              nodes={indexedTrace.trace.nodes}
-              cuts={frame.cuts}
-              forks={wouldActionForkRun(lab)}
-              system={scenario}
-              client={nextIdleClientName('c', waitingClients(frame))}
-              onUndo={controller.canUndo ? controller.undo : undefined}
-            />
-            {hunted && <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />}
-          </div>
+          {hunted && <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />}
           <div className={styles.more}>
             <p>
               <Button aria-expanded={hasMore} onClick={() => setMore(!hasMore)}>

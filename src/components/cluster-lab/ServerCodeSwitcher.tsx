@@ -14,8 +14,8 @@ export function ServerCodeSwitcher({ controller }: { readonly controller: LabCon
     return (
       <p className={styles.aside}>
         These servers run the course’s code. Once you’ve started the exercise{' '}
-        <code>{raftNodeExerciseId}</code>, you can run your own code here, with the same timeline and
-        invariant checks. <Link to="/progress/">Go to the exercises</Link>
+        <code>{raftNodeExerciseId}</code>, you can run your own code here, with the same diagram and invariant
+        checks. <Link to="/progress/">Go to the exercises</Link>
       </p>
     );
   return (

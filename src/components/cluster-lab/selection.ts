@@ -1,41 +1,20 @@
-import { leaderOf, findNode, type ClusterFrame } from '../../figures/cluster/frame.ts';
-import { formatFlight, formatRole } from '../../figures/cluster/format.ts';
-import type { MessageFlight } from '../../figures/cluster-state.ts';
+import { leaderOf, type ClusterFrame } from '../../figures/cluster/frame.ts';
 import {
   findElectionTimerName,
   nextIdleClientName,
   type SelectedServer,
 } from '../../features/cluster-lab/actions.ts';
-import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
+import type { NodeId } from '../../sim/index.ts';
 
-export type ResolvedSelection =
-  | { readonly kind: 'server'; readonly server: SelectedServer; readonly words: string }
-  | { readonly kind: 'message'; readonly message: MessageFlight; readonly words: string }
-  | null;
-
-/**
- * Looks up the selected server or message in a frame. Null if nothing is selected, or if the message isn't in
- * flight.
- */
-export function resolveSelection(
-  frame: ClusterFrame,
-  selected: InspectorSelection | null,
-): ResolvedSelection {
-  if (selected === null || selected.kind === 'event') return null;
-  if (selected.kind === 'message') {
-    const found = frame.flights.find(({ flight }) => flight.number === selected.number);
-    return found && found.fate !== 'lost'
-      ? { kind: 'message', message: found.flight, words: formatFlight(found.flight, found.fate) }
-      : null;
-  }
-  const node = findNode(frame, selected.name);
-  if (!node) return null;
+/** Looks up a server in a frame. Without a name, or if the cluster has no such server, it's the first one. */
+export function resolveServer(frame: ClusterFrame, name: NodeId | undefined): SelectedServer {
+  const node = frame.nodes.find((each) => each.name === name) ?? frame.nodes[0]!;
   const nodes = frame.nodes.map(({ name }) => name);
   const leader = leaderOf(frame.nodes);
   const members = leader?.server?.members ?? null;
   const cut = new Set(frame.cuts.map(({ from, to }) => `${from} ${to}`));
   const others = nodes.filter((name) => name !== node.name);
-  const server: SelectedServer = {
+  return {
     node: node.name,
     nodes,
     status: node.status,
@@ -47,8 +26,6 @@ export function resolveSelection(
     administrator: nextIdleClientName('admin', waitingClients(frame)),
     timer: findElectionTimerName(node.timers.map((timer) => timer.name)),
   };
-  const term = node.server && node.status !== 'down' ? ` in term ${node.server.currentTerm}` : '';
-  return { kind: 'server', server, words: `${formatRole(node)}${term}` };
 }
 
 /** The clients that are waiting for a response. */

@@ -3,7 +3,6 @@ import type { Intervention, Scenario, Time } from '../../sim/index.ts';
 import type { EngineFailure, EngineRunProgress } from '../../features/cluster-lab/simulation-engine.ts';
 import * as labs from '../../features/cluster-lab/lab-state.ts';
 import type { ClusterLabState, BranchName } from '../../features/cluster-lab/lab-state.ts';
-import type { Playhead } from '../../figures/playhead.ts';
 import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
 import {
   createAnimatedStore,
@@ -77,7 +76,6 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
 
   const actions = useMemo(
     () => ({
-      look: (moment: Playhead) => store.settle(labs.withPlayhead(store.now(), moment)),
       act(what: readonly Intervention[]) {
         const now = recording.current;
         if (now) change((lab) => labs.applyAction(lab, now, what));

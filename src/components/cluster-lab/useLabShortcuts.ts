@@ -1,6 +1,5 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
 import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
-import { playheadAfterKey } from '../../figures/timeline/keyboard-navigation.ts';
 import {
   serverFaultActions,
   messageFaultActions,
@@ -9,14 +8,12 @@ import {
 } from '../../features/cluster-lab/actions.ts';
 import type { MonitoredViolation } from '../../features/cluster-lab/invariant-monitor.ts';
 import { areSingleKeyShortcutsEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
-import type { ResolvedSelection } from './selection.ts';
 import type { LabViewState } from './useLabViewState.ts';
 import type { LabController } from './useLabController.ts';
 
 interface ShortcutContext {
   readonly controller: LabController;
   readonly view: LabViewState;
-  readonly chosen: ResolvedSelection;
   readonly violations: readonly MonitoredViolation[];
   /** Whether keys also work when nothing has the focus. */
   readonly page: boolean;
@@ -61,16 +58,14 @@ const mayHandleKey = (target: EventTarget | null, key: string): boolean =>
   !(target instanceof Element) ||
   !(
     (key === ' ' && target.closest('button, a, summary')) ||
-    (key.startsWith('Arrow') && target.closest('[role="tabpanel"], [role="tablist"]'))
+    (/^(Arrow|Page)/.test(key) && target.closest('[role="tabpanel"], [role="tablist"]'))
   );
 
 /** Runs a key's action. Returns false if it has none. */
 function runShortcut(key: string, lab: ShortcutContext): boolean {
-  const { view, controller } = lab;
-  const to = playheadAfterKey(key, view.model, controller.clock.now());
-  if (to) controller.clock.settle(to);
-  else if (key === ' ') view.element.current?.querySelector<HTMLButtonElement>('[data-play]')?.click();
-  else if (key === 'Escape') view.select(null);
+  const { view } = lab;
+  if (view.playback.pressKey(key)) return true;
+  if (key === 'Escape') view.select(null);
   else if (/^[1-9]$/.test(key)) return chooseServer(Number(key), lab);
   else return runLetterShortcut(key.toLowerCase(), lab);
   return true;
@@ -83,9 +78,9 @@ function chooseServer(number: number, { view: { frame, select } }: ShortcutConte
 }
 
 function runLetterShortcut(letter: string, lab: ShortcutContext): boolean {
-  const action = actionsOn(lab.chosen).find(({ key }) => key === letter);
+  const action = actionsOn(lab.view).find(({ key }) => key === letter);
   if (action) {
-    lab.view.act(action.interventions);
+    lab.view.act(action.interventions, action.description);
     return true;
   }
   switch (letter) {
@@ -111,18 +106,14 @@ function runLetterShortcut(letter: string, lab: ShortcutContext): boolean {
   }
 }
 
-function actionsOn(chosen: ResolvedSelection): readonly LabAction[] {
-  if (chosen === null) return [];
-  return chosen.kind === 'message'
-    ? messageFaultActions(chosen.message)
-    : [...serverFaultActions(chosen.server), ...serverAdminActions(chosen.server)];
-}
+const actionsOn = ({ message, server }: LabViewState): readonly LabAction[] =>
+  message
+    ? messageFaultActions(message.flight)
+    : [...serverFaultActions(server), ...serverAdminActions(server)];
 
-function chooseMessage({ view: { frame, selected, select } }: ShortcutContext): boolean {
-  const numbers = frame.flights.filter(({ fate }) => fate !== 'lost').map(({ flight }) => flight.number);
-  const at = selected?.kind === 'message' ? numbers.indexOf(selected.number) : -1;
-  const next = numbers[(at + 1) % Math.max(1, numbers.length)];
-  if (next !== undefined) select({ kind: 'message', number: next });
+function chooseMessage({ view: { messages, message, select } }: ShortcutContext): boolean {
+  const next = messages[messages.findIndex((each) => each === message) + 1] ?? messages[0];
+  if (next) select({ kind: 'message', number: next.flight.number });
   return next !== undefined;
 }
 

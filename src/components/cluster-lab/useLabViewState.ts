@@ -1,42 +1,48 @@
-import { useCallback, useMemo, useRef, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { clusterFrameAt } from '../../figures/cluster/frame.ts';
 import { playheadAfterEvents } from '../../figures/playhead.ts';
-import { buildTimelineModel } from '../../figures/timeline/view-model.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { describeIntervention, type Intervention } from '../../sim/index.ts';
+import { describeIntervention, type Intervention, type NodeId } from '../../sim/index.ts';
+import { useClusterPlayback } from '../figures/ClusterPlayer/useClusterPlayback.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
+import { resolveServer } from './selection.ts';
 import type { LabController } from './useLabController.ts';
 
-/** The reader’s position in a run, their selection, and their last action. */
-export function useLabViewState(
-  controller: LabController,
-  indexedTrace: IndexedTrace,
-  other: IndexedTrace | null,
-) {
-  const { lab, run, look, act: applyAction } = controller;
-  const { moment } = lab;
+/**
+ * The reader’s position in a run, their selection, and their last action. One server is always selected. A message can
+ * be selected too, for as long as it's in flight, and then the actions apply to it.
+ */
+export function useLabViewState(controller: LabController, indexedTrace: IndexedTrace) {
   const element = useRef<HTMLDivElement>(null);
-  const [selected, select] = useState<InspectorSelection | null>(null);
+  const isEndless = controller.run?.recording.halted !== true;
+  const playback = useClusterPlayback(indexedTrace, controller.clock, element, isEndless);
+  const { now, seek } = playback;
+  const frame = useMemo(() => clusterFrameAt(indexedTrace, now), [indexedTrace, now]);
+  const [serverName, setServerName] = useState<NodeId>();
+  const [messageNumber, setMessageNumber] = useState<number>();
   const [done, setDone] = useState('');
-  const frame = useMemo(() => clusterFrameAt(indexedTrace, moment), [indexedTrace, moment]);
-  const model = useMemo(
-    () => buildTimelineModel(indexedTrace, { behind: other ? buildTimelineModel(other) : undefined }),
-    [indexedTrace, other],
-  );
-  const goTo = useCallback(
-    (event: number) => {
-      if (run) look(playheadAfterEvents(run.recording, event));
-    },
-    [run, look],
-  );
-  const act = useCallback(
-    (what: readonly Intervention[]) => {
-      setDone(what.map(describeIntervention).join('; '));
-      applyAction(what);
-    },
-    [applyAction],
-  );
-  return { element, frame, model, selected, select, done, goTo, act };
+
+  const server = resolveServer(frame, serverName);
+  const messages = frame.flights.filter(({ fate }) => fate !== 'lost');
+  const message = messages.find(({ flight }) => flight.number === messageNumber);
+  const selected: InspectorSelection = message
+    ? { kind: 'message', number: message.flight.number }
+    : { kind: 'node', name: server.node };
+
+  /** Null clears the selected message. */
+  function select(what: InspectorSelection | null) {
+    if (what?.kind === 'node') setServerName(what.name);
+    if (what?.kind === 'message') seek();
+    setMessageNumber(what?.kind === 'message' ? what.number : undefined);
+  }
+  /** @param description what the action means, as a sentence */
+  function act(what: readonly Intervention[], description = '') {
+    setDone(`${what.map(describeIntervention).join('; ')}. ${description}`);
+    setMessageNumber(undefined);
+    controller.act(what);
+  }
+  const goTo = (event: number) => seek(playheadAfterEvents(indexedTrace, event));
+  return { element, playback, frame, server, messages, message, selected, select, done, goTo, act };
 }
 
 export type LabViewState = ReturnType<typeof useLabViewState>;

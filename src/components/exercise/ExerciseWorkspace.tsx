@@ -77,10 +77,8 @@ const CallPlayground = lazyComponent(() =>
   ),
 );
 
-const HuntTimeline = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-systems" */ './HuntTimeline.tsx').then(
-    ({ HuntTimeline }) => HuntTimeline,
-  ),
+const HuntRun = lazyComponent(() =>
+  import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx').then(({ HuntRun }) => HuntRun),
 );
 
 /** A production build has no files to sync with, so the bundler leaves this code out. */
@@ -340,7 +338,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
               {(isHunt ? canRun : canSimulate) && showsRun && (
                 <Suspense fallback={null}>
                   {isHunt ? (
-                    <HuntTimeline text={text} onFeedback={onRunFeedback} />
+                    <HuntRun text={text} onFeedback={onRunFeedback} />
                   ) : (
                     <SolutionSimulation
                       {...{ exercise, text, faultScenario }}

@@ -21,7 +21,7 @@ export function nextIdleClientName(of: 'c' | 'admin', waiting: readonly NodeId[]
   }
 }
 
-/** How long a message is delayed, in milliseconds. A duplicate arrives after half that time. */
+/** How long a message is delayed by default, in milliseconds. A duplicate arrives after half that time. */
 export const injectedDelayMs = 60;
 
 /** Finds the election timer by name, because a learner's server can name it differently. */
@@ -140,17 +140,27 @@ interface InFlightMessage {
   readonly nth: number;
 }
 
-export const messageFaultActions = ({ from, to, nth }: InFlightMessage): LabAction[] => [
-  { label: 'Drop', key: 'l', interventions: [{ kind: 'lose', from, to, nth }] },
+export const messageFaultActions = (
+  { from, to, nth }: InFlightMessage,
+  delayMs = injectedDelayMs,
+): LabAction[] => [
   {
-    label: `Delay by ${injectedDelayMs} ms`,
-    key: 'd',
-    interventions: [{ kind: 'delay', from, to, nth, by: injectedDelayMs }],
+    label: 'Drop',
+    key: 'l',
+    description: 'It never arrives.',
+    interventions: [{ kind: 'lose', from, to, nth }],
   },
   {
     label: 'Duplicate',
     key: 'u',
+    description: `A copy arrives ${injectedDelayMs / 2} ms after it.`,
     interventions: [{ kind: 'duplicate', from, to, nth, after: injectedDelayMs / 2 }],
+  },
+  {
+    label: 'Delay',
+    key: 'd',
+    description: `It arrives ${delayMs} ms later.`,
+    interventions: [{ kind: 'delay', from, to, nth, by: delayMs }],
   },
 ];
 

@@ -39,7 +39,6 @@ describe('a preset', () => {
   });
 
   it.each([
-    ['leader-crash', 565, /n1 crashes/],
     ['split-vote', 105, /votes for n2/],
     ['isolated-leader', 716, /^c1 receives response “1”/],
     ['late-follower', 833, /snapshot/],
@@ -50,6 +49,11 @@ describe('a preset', () => {
     const lead = time - readClusterLabPreset(id).at;
     expect(lead).toBeGreaterThanOrEqual(0);
     expect(lead).toBeLessThan(100);
+  });
+
+  it('opens right after the crash, as lesson 3.13 says: leader-crash', () => {
+    const crash = play('leader-crash').trace.events.find(({ kind }) => kind === 'crash');
+    expect(readClusterLabPreset('leader-crash').at).toBe(crash!.at);
   });
 
   it('is rejected with a message if it has no title, or does not say what to watch', () => {

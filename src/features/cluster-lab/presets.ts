@@ -12,11 +12,11 @@ export interface LabPreset {
 }
 
 /**
- * The presets in menu order, each with the simulated time at which it opens, such as just before a crash. The
+ * The presets in menu order, each with the simulated time at which it opens, such as just after a crash. The
  * first is the default.
  */
 const openingTimes = {
-  'leader-crash': 555,
+  'leader-crash': 565,
   'split-vote': 105,
   'isolated-leader': 643,
   'divergent-logs': 700,

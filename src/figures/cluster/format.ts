@@ -1,6 +1,5 @@
-import type { MessageFlight } from '../cluster-state.ts';
+import type { CutLink, MessageFlight, PendingRequest } from '../cluster-state.ts';
 import { formatMessageName, summarizeMessage } from '../message-summary.ts';
-import type { RaftServerState } from '../raft-state.ts';
 import type { FlightFrame } from './message-positions.ts';
 import type { NodeFrame } from './frame.ts';
 
@@ -23,16 +22,27 @@ export function formatFlight(
   return `${what}${how}${says}`;
 }
 
-/** Summarizes a log by term: `1–3 of term 1, 4 of term 2`. */
-export function formatLogTerms({ log: { after, entries } }: RaftServerState): string {
-  const runs: { readonly from: number; to: number; readonly term: number }[] = [];
-  entries.forEach(({ term }, at) => {
-    const index = after.index + at + 1;
-    const run = runs.at(-1);
-    if (run?.term === term) run.to = index;
-    else runs.push({ from: index, to: index, term });
-  });
-  const words = runs.map(({ from, to, term }) => `${from === to ? from : `${from}–${to}`} of term ${term}`);
-  if (after.index > 0) words.unshift(`up to ${after.index} in a snapshot`);
-  return words.length === 0 ? 'empty' : words.join(', ');
+/** Lists cut links by sender: `n1 ↔ n2, n3; n4 → n2`. */
+export function formatCuts(cuts: readonly CutLink[]): string {
+  const receivers = new Map<string, string[]>();
+  const listed = new Set<CutLink>();
+  for (const cut of cuts) {
+    const reverse = cuts.find(({ from, to }) => from === cut.to && to === cut.from);
+    if (reverse && listed.has(reverse)) continue;
+    listed.add(cut);
+    const sender = `${cut.from} ${reverse ? '↔' : '→'}`;
+    receivers.set(sender, [...(receivers.get(sender) ?? []), cut.to]);
+  }
+  return [...receivers].map(([sender, names]) => `${sender} ${names.join(', ')}`).join('; ');
+}
+
+const maxListedRequests = 3;
+
+/** Lists the oldest requests: `c1 (set x 1), c2 (get x), c3 (get y) and 4 more`. */
+export function formatPendingRequests(requests: readonly PendingRequest[]): string {
+  const listed = requests
+    .slice(0, maxListedRequests)
+    .map(({ client, command }) => `${client} (${String(command)})`);
+  const more = requests.length - listed.length;
+  return `${listed.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { messagesOf, spansOf, stateOf, type Trace } from '../../sim/index.ts';
 import { startOfRun, playheadAfterEvents, playheadAt } from '../playhead.ts';
 import { faultFreeScript, indexedRaftTrace, runRaftCluster, faultyScript } from '../testing.ts';
-import { buildTimelineModel } from '../timeline/view-model.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
 import { clusterFrameAt, findNode, type ClusterFrame } from './frame.ts';
 
@@ -153,13 +152,6 @@ describe('a server', () => {
     expect(follows.timers.map(({ name }) => name)).toEqual(['election']);
   });
 
-  it('has a timer whose length shows its time: the shortest fires first', () => {
-    const { nodes } = frame(indexedTrace, 50);
-    const byPortion = [...nodes].sort((a, b) => a.timers[0]!.portion - b.timers[0]!.portion);
-    const byTime = [...nodes].sort((a, b) => a.timers[0]!.due - b.timers[0]!.due);
-    expect(byPortion.map(({ name }) => name)).toEqual(byTime.map(({ name }) => name));
-  });
-
   it('written by a learner may store its role as a string and its log as a list', () => {
     const state = {
       role: 'leader',
@@ -236,7 +228,7 @@ describe('a message', () => {
     expect(frame(indexedTrace, 181).flights.filter(({ fate }) => fate === 'waits')).toEqual([]);
   });
 
-  it('is queued while its receiver syncs, and the timeline shows its later effects', () => {
+  it('is queued while its receiver syncs', () => {
     const slow = 'at 300ms syncs take 100ms on n1\nat 400ms client d sends set z 3 to n1\n';
     const indexedTrace = indexedRaftTrace(
       3,
@@ -246,15 +238,6 @@ describe('a message', () => {
     expect(asked(frame(indexedTrace, 435))).toMatchObject([
       { progress: 1, fate: 'waits', flight: { from: 'e' } },
     ]);
-    const { syncs, messages } = buildTimelineModel(indexedTrace);
-    const at = (step: number) => indexedTrace.steps[step]?.at;
-    expect(syncs.map(({ node, from, until }) => [node, at(from), at(until)])).toEqual([
-      ['n1', 410, 510],
-      ['n1', 510, undefined],
-    ]);
-    expect(messages.map(({ words, flight }) => `${flight.sentAt} ${words}`)).toContain(
-      '510 AppendEntries z=3',
-    );
   });
 
   it('that the network duplicates is shown twice', () => {

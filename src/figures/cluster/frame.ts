@@ -36,12 +36,8 @@ export interface NodeFrame {
 }
 
 export interface TimerFrame extends RunningTimer {
-  /**
-   * `left` is the milliseconds until it fires. `portion` is that as a fraction of the longest timeout that
-   * any node set for this timer.
-   */
+  /** The milliseconds until it fires. */
   readonly left: Time;
-  readonly portion: number;
 }
 
 export function clusterFrameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
@@ -66,7 +62,7 @@ export function buildClusterFrame(
   return {
     event,
     time,
-    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time, index.maxTimeouts)),
+    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time)),
     flights: positionMessagesInFlight(flights, state, time, typicalLatency),
     cuts: [...state.cuts.values()],
     pendingRequests: [...state.pendingRequests.values()],
@@ -84,12 +80,7 @@ function recentlyLost(
   return lost.slice(from, to);
 }
 
-function nodeFrame(
-  name: NodeId,
-  { status, state, timers }: NodeState,
-  time: Time,
-  longest: ReadonlyMap<string, Time>,
-): NodeFrame {
+function nodeFrame(name: NodeId, { status, state, timers }: NodeState, time: Time): NodeFrame {
   const server = readRaftState(state);
   return {
     name,
@@ -97,10 +88,7 @@ function nodeFrame(
     state,
     server,
     role: status === 'down' ? null : (server?.role ?? nodeRole(state)),
-    timers: timers.map((timer) => {
-      const left = Math.max(0, timer.due - time);
-      return { ...timer, left, portion: Math.min(1, left / (longest.get(timer.name) || 1)) };
-    }),
+    timers: timers.map((timer) => ({ ...timer, left: Math.max(0, timer.due - time) })),
   };
 }
 

@@ -34,6 +34,7 @@ export const failingLine = (page: Page) => page.locator('.cm-blamedLine');
 
 export const clusterLab = (page: Page) => page.getByRole('region', { name: 'Cluster lab' });
 export const clusterDiagram = (scope: Scope) => scope.getByRole('region', { name: 'Cluster diagram' });
+export const clusterHistory = (scope: Scope) => scope.getByRole('region', { name: 'History' });
 export const timeField = (scope: Scope) => scope.getByRole('spinbutton', { name: 'Time in milliseconds' });
 export const invariant = (scope: Scope, name: string) =>
   scope.getByRole('list', { name: 'Invariants' }).getByText(name);

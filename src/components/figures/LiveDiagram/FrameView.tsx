@@ -30,8 +30,10 @@ interface FrameViewProps {
   /** Each action gets a button on its box or message. */
   readonly actions?: readonly DiagramAction[];
   readonly onAction?: (action: DiagramAction) => void;
-  /** Drawn over each layout, and below the buttons. */
-  readonly overlay?: (layout: DiagramLayout) => ReactNode;
+  /** Drawn on top of the frame. */
+  readonly overlay?: ReactNode;
+  /** The only layout to render, for a frame that changes often. It must be the one that fits the container. */
+  readonly only?: DiagramLayout;
 }
 
 /**
@@ -41,7 +43,7 @@ interface FrameViewProps {
 export const FrameView = (props: FrameViewProps) => (
   <div className={styles.frame}>
     <VisuallyHidden>{describeFrame(props.frame).join(' ')}</VisuallyHidden>
-    {diagramLayouts.map((layout) => (
+    {(props.only ? [props.only] : diagramLayouts).map((layout) => (
       <FrameDrawing key={layout} layout={layout} {...props} />
     ))}
   </div>
@@ -95,7 +97,7 @@ function FrameDrawing({
           />
         ))}
       </svg>
-      {overlay?.(layout)}
+      {overlay}
       {actions.map((action) => {
         const target =
           action.kind === 'drop'

@@ -55,7 +55,7 @@ export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: 
   if (shown === null)
     return (
       <p className={styles.aside} data-nothing>
-        Nothing has happened yet. Select something on the timeline, or click Step.
+        Nothing has happened yet. Click Next or Play.
       </p>
     );
   return <EventDetails key={shown} {...{ indexedTrace, onEvent, event }} selected={shown} />;

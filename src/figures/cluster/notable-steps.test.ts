@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { describeLatestStep } from '../describe-event.ts';
+import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
+import { faultFreeScript, indexedRaftTrace } from '../testing.ts';
+import {
+  notableStepsOf,
+  playheadAfterMove,
+  playheadAfterPlaying,
+  type PlayheadMove,
+} from './notable-steps.ts';
+
+const run = indexedRaftTrace(
+  3,
+  `${faultFreeScript}at 600ms crash n3\nat 700ms restart n3\nat 800ms pause n2\nuntil 900ms`,
+);
+const steps = notableStepsOf(run);
+const move = (from: Playhead, how: PlayheadMove) => playheadAfterMove(run, steps, from, how);
+const caption = ({ event }: Playhead) => describeLatestStep(run, event);
+
+describe('moving through a run', () => {
+  it('skips heartbeats, but no fault or restart', () => {
+    const crash = move(playheadAt(run, 450), 'next');
+    expect(caption(crash)).toMatch(/^n3 crashes/);
+    expect(caption(move(crash, 'next'))).toMatch(/^n3 (re)?starts/);
+  });
+
+  it('goes back through the same steps', () => {
+    let now = startOfRun;
+    for (const _step of steps) {
+      const next = move(now, 'next');
+      expect(next.event).toBeGreaterThan(now.event);
+      expect(move(next, 'back')).toEqual(now);
+      now = next;
+    }
+    expect(move(now, 'next')).toEqual(move(now, 'end'));
+  });
+
+  it('finds the next fault, and the first one after the last', () => {
+    const times = [0, 600, 800].map((time) => move(playheadAt(run, time), 'next-fault').time);
+    expect(times).toEqual([600, 800, 600]);
+  });
+
+  it('plays more slowly just before a notable step', () => {
+    const advance = (time: number) =>
+      playheadAfterPlaying(run, steps, playheadAt(run, time), 100).time - time;
+    expect(advance(595)).toBeGreaterThan(0);
+    expect(advance(450)).toBeGreaterThan(4 * advance(595));
+  });
+});
