@@ -2,6 +2,7 @@ import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
+import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
 import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
 import { OtherActions, SelectionActions } from './ActionsPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
@@ -66,7 +67,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
             <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
           )}
         </div>
-        <div className={styles.history}></div>
+        <div className={styles.history}>{isSecondPass && <ClusterHistory {...{ playback, selected }} onSelect={select} seen={lab.seen} />}</div>
         {isSecondPass && (
           <>
             <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />

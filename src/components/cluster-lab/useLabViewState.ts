@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState } from 'react';
+import { useCallback, useMemo, useRef, useState } from 'react';
 import { clusterFrameAt } from '../../figures/cluster/frame.ts';
 import { playheadAfterEvents } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
@@ -30,11 +30,11 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
     : { kind: 'node', name: server.node };
 
   /** Null clears the selected message. */
-  function select(what: InspectorSelection | null) {
+  const select = useCallback((what: InspectorSelection | null) => {
     if (what?.kind === 'node') setServerName(what.name);
     if (what?.kind === 'message') seek();
     setMessageNumber(what?.kind === 'message' ? what.number : undefined);
-  }
+  }, [seek]);
   /** @param description what the action means, as a sentence */
   function act(what: readonly Intervention[], description = '') {
     setDone(`${what.map(describeIntervention).join('; ')}. ${description}`);

@@ -4,9 +4,11 @@ import { runRegisteredScenario } from '../../systems/registry.ts';
 import type { RunFeedback } from '../../features/exercise/feedback.ts';
 import { playheadAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
+import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
 import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
 import { useClusterPlayback } from '../figures/ClusterPlayer/useClusterPlayback.ts';
 import { createAnimatedStore } from '../figures/inspector/animated-store.ts';
+import styles from './FeedbackPanel.module.css';
 
 interface HuntRunProps {
   readonly text: string;
@@ -40,7 +42,7 @@ function Playback({ run: { trace, scenario, checkResult } }: { readonly run: Sce
   return (
     <section ref={element} aria-label="Run: Your scenario on the buggy cluster">
       <ClusterPlayer playback={playback} isQuiet />
-    </section>
+<div className={styles.history}><ClusterHistory playback={playback} /></div>    </section>
   );
 }
 

@@ -1,6 +1,4 @@
-import { useMemo } from 'react';
-import { latestNotableStep } from '../../../figures/cluster/notable-steps.ts';
-import { describeEvent } from '../../../figures/describe-event.ts';
+import { completedRowCount } from '../../../figures/cluster/playback.ts';
 import { playheadAt } from '../../../figures/playhead.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
@@ -15,12 +13,9 @@ interface ClusterPlayerProps extends ClusterDiagramProps {
 
 /** The live diagram of a Raft cluster's run, with the controls that move through it and a caption. */
 export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProps) {
-  const { run, steps, now, isPlaying, seek, move, toggle, pressKey } = diagram.playback;
-  const step = latestNotableStep(steps, now);
-  const caption = useMemo(
-    () => (step ? describeEvent(run, step.start, step.end) : 'Nothing has happened yet.'),
-    [run, step],
-  );
+  const { run, sequence, now, isPlaying, seek, move, toggle, pressKey } = diagram.playback;
+  const row = sequence.rows[completedRowCount(sequence.rows, now.event) - 1];
+  const caption = row?.caption ?? 'Nothing has happened yet.';
   const time = Math.floor(now.time);
   return (
     <div className={styles.player}>
@@ -54,8 +49,8 @@ export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProp
           ms
         </span>
       </div>
-      <p className={styles.caption}>
-        {step && <span>{step.at} ms </span>}
+      <p className={styles.caption} data-playing={isPlaying || undefined}>
+        {row && <span>{row.endsAt} ms </span>}
         {caption}
       </p>
       <ClusterDiagram {...diagram} />

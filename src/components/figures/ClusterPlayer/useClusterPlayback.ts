@@ -1,11 +1,11 @@
-import { useEffect, useMemo, useRef, useState, type RefObject } from 'react';
+import { useCallback, useEffect, useMemo, useRef, useState, type RefObject } from 'react';
 import {
-  notableStepsOf,
   playheadAfterMove,
   playheadAfterPlaying,
   type PlayheadMove,
-} from '../../../figures/cluster/notable-steps.ts';
+} from '../../../figures/cluster/playback.ts';
 import { isAtEndOfRun, startOfRun, type Playhead } from '../../../figures/playhead.ts';
+import { buildSequence } from '../../../figures/sequence/build-sequence.ts';
 import type { IndexedTrace } from '../../../figures/trace-index.ts';
 import { useAnimationFrames } from '../../ui/useAnimationFrames.ts';
 import { useInView } from '../../ui/useInView.ts';
@@ -39,7 +39,8 @@ export function useClusterPlayback(
   element: RefObject<Element | null>,
   isEndless: boolean,
 ) {
-  const steps = useMemo(() => notableStepsOf(run), [run]);
+  const sequence = useMemo(() => buildSequence(run), [run]);
+  const { rows } = sequence;
   const now = useSettledState(clock);
   const [isWanted, setIsWanted] = useState(false);
   const isOver = !isEndless && isAtEndOfRun(run, now);
@@ -49,13 +50,13 @@ export function useClusterPlayback(
 
   useEffect(() => {
     if (!isRunning || !isMotionReduced) return;
-    const timer = setInterval(() => clock.settle(playheadAfterMove(run, steps, clock.now(), 'next')), stepMs);
+    const timer = setInterval(() => clock.settle(playheadAfterMove(run, rows, clock.now(), 'next')), stepMs);
     return () => clearInterval(timer);
-  }, [isRunning, isMotionReduced, run, steps, clock]);
+  }, [isRunning, isMotionReduced, run, rows, clock]);
 
   const sinceSettled = useRef(0);
   useAnimationFrames(isRunning && !isMotionReduced, (elapsedMs) => {
-    const to = playheadAfterPlaying(run, steps, clock.now(), elapsedMs);
+    const to = playheadAfterPlaying(run, rows, clock.now(), elapsedMs);
     sinceSettled.current += elapsedMs;
     if (sinceSettled.current < settleMs) return clock.animateTo(to);
     sinceSettled.current = 0;
@@ -63,11 +64,11 @@ export function useClusterPlayback(
   });
 
   /** Pauses at a position, or at the current one. */
-  function seek(to?: Playhead) {
-    setIsWanted(false);
-    clock.settle(to);
-  }
-  const move = (how: PlayheadMove) => seek(playheadAfterMove(run, steps, clock.now(), how));
+  const seek = useCallback((to?: Playhead) => {
+ setIsWanted(false);
+ clock.settle(to);
+ }, [clock]);
+  const move = (how: PlayheadMove) => seek(playheadAfterMove(run, rows, clock.now(), how));
   function toggle() {
     clock.settle(isOver ? startOfRun : undefined);
     setIsWanted(!isPlaying);
@@ -79,7 +80,7 @@ export function useClusterPlayback(
     else if (key === ' ') toggle();
     return how !== undefined || key === ' ';
   }
-  return { run, clock, steps, now, isPlaying, seek, move, toggle, pressKey };
+  return { run, clock, sequence, now, isPlaying, seek, move, toggle, pressKey };
 }
 
 export type ClusterPlayback = ReturnType<typeof useClusterPlayback>;

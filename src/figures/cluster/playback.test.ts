@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { describeLatestStep } from '../describe-event.ts';
 import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
+import { buildSequence } from '../sequence/build-sequence.ts';
 import { faultFreeScript, indexedRaftTrace } from '../testing.ts';
 import {
-  notableStepsOf,
   playheadAfterMove,
   playheadAfterPlaying,
   type PlayheadMove,
-} from './notable-steps.ts';
+} from './playback.ts';
 
 const run = indexedRaftTrace(
   3,
   `${faultFreeScript}at 600ms crash n3\nat 700ms restart n3\nat 800ms pause n2\nuntil 900ms`,
 );
-const steps = notableStepsOf(run);
-const move = (from: Playhead, how: PlayheadMove) => playheadAfterMove(run, steps, from, how);
+const { rows } = buildSequence(run);
+const move = (from: Playhead, how: PlayheadMove) => playheadAfterMove(run, rows, from, how);
 const caption = ({ event }: Playhead) => describeLatestStep(run, event);
 
 describe('moving through a run', () => {
@@ -26,7 +26,7 @@ describe('moving through a run', () => {
 
   it('goes back through the same steps', () => {
     let now = startOfRun;
-    for (const _step of steps) {
+    for (const _end of new Set(rows.map(({ eventCount }) => eventCount))) {
       const next = move(now, 'next');
       expect(next.event).toBeGreaterThan(now.event);
       expect(move(next, 'back')).toEqual(now);
@@ -40,9 +40,9 @@ describe('moving through a run', () => {
     expect(times).toEqual([600, 800, 600]);
   });
 
-  it('plays more slowly just before a notable step', () => {
+  it('plays more slowly just before a row', () => {
     const advance = (time: number) =>
-      playheadAfterPlaying(run, steps, playheadAt(run, time), 100).time - time;
+      playheadAfterPlaying(run, rows, playheadAt(run, time), 100).time - time;
     expect(advance(595)).toBeGreaterThan(0);
     expect(advance(450)).toBeGreaterThan(4 * advance(595));
   });
