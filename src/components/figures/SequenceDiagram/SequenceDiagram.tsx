@@ -26,6 +26,8 @@ export interface SequenceDiagramProps {
   readonly currentRow?: number | undefined;
   /** Shows only this many rows of the run, and none of its future. */
   readonly rowCount?: number | undefined;
+  /** Leaves out the state of each column before and after the rows, if a live diagram already shows it. */
+  readonly hidesBoxes?: boolean;
   /** Makes the rows selectable, by a click on the drawing or with the caption's button. */
   readonly onSelectRow?: ((row: SequenceRow, index: number) => void) | undefined;
   /**
@@ -113,7 +115,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
               ))}
             </div>
           </div>
-          <ColumnBoxes {...{ columns }} states={rows[0]?.before ?? sequence.initial} isTop />
+          {props.hidesBoxes ? <div className={styles.namesRoom} /> : <ColumnBoxes {...{ columns }} states={rows[0]?.before ?? sequence.initial} isTop />}
           {rows.map((row, at) => (
             <RowDrawing
               key={first + at === handle?.row ? 'handle' : row.id}
@@ -124,7 +126,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
               handle={first + at === handle?.row ? handle.props : undefined}
             />
           ))}
-          {rows.length > 0 && (
+          {rows.length > 0 && !props.hidesBoxes && (
             <ColumnBoxes
               {...{ columns }}
               states={rows.at(-1)!.after}
