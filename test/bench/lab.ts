@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
 import { labPath, labHash } from '../../src/systems/raft/lab-link.ts';
-import { clusterHistory, clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
+import { clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
 import { framesIn, median } from './frames.ts';
 
 /** Seven servers, and a client with many requests: about two hundred messages on their way at a time. */
@@ -20,8 +20,8 @@ export async function labFrames(browser: Browser, origin: string, width: number)
   const lab = clusterLab(page);
   // The lab's default run has fewer servers.
   await lab.getByRole('button', { name: /^n7\b/ }).first().waitFor();
-  // The history is rendered last.
-  await clusterHistory(lab).getByRole('button').first().waitFor();
+  // This appears once the whole run has been simulated.
+  await lab.getByText('All invariants hold.').waitFor();
   const count = await lab.locator('*').count();
   await playButton(lab).click();
   const told = `${count} elements: ${await framesIn(page)}`;

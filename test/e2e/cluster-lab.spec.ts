@@ -47,7 +47,7 @@ const selectedRun = (lab: Locator) => comparedRuns(lab).getByRole('button', { pr
 test('a preset opens its own run at its opening time, and the seed can be retyped', async ({ page }) => {
   const lab = await openLab(page);
   await expectTime(lab, 565);
-  await expectStep(lab, /n1 crashes/);
+  await expectStep(lab, /n1, the leader, crashes/);
   await choosePreset(page, 'A split vote');
   await expectTime(lab, 105);
   await expectStep(lab, /votes for n2/);
@@ -114,6 +114,22 @@ test('a message that is selected in the diagram can be delayed by any time', asy
   );
 });
 
+test('selecting a row of the history seeks, and a selected message can be dropped', async ({ page }) => {
+  const lab = await openLab(page);
+  const history = clusterHistory(lab);
+  await expectTime(lab, 565);
+  await expect(history.getByRole('listitem')).toHaveCount(12);
+  await history.getByRole('button', { name: /store “x\+4”/ }).click();
+  await expectTime(lab, 469);
+  await button(history, 'n1 to n3').press('Enter');
+  await expectTime(lab, 459);
+  await expect(button(history, 'n1 to n3')).toBeFocused();
+  await button(lab, 'Drop').click();
+  await expect(selectedRun(lab)).toHaveText('Changed run');
+  await seek(lab, 480);
+  await expect(history).toContainText(/to n3 is lost in the network/);
+});
+
 test('the run plays smoothly, and pauses when the reader steps', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   const lab = await openLab(page);
@@ -132,7 +148,7 @@ test('a fault at an earlier time forks the run, and every panel is accessible', 
   await page.keyboard.press('5');
   await button(lab, 'Crash').click();
   await expect(selectedRun(lab)).toHaveText('Changed run');
-  await expectStep(lab, /n5 crashes/);
+  await expectStep(lab, /n5.* crashes/);
   await expect(lab.getByText(/^Original run, \d+ ms: .+ Changed run, 700 ms: n5 crashes\./)).toBeVisible();
   await button(lab, 'Original run').click();
   await expect(serverButton(lab, 'n5')).not.toHaveAccessibleName('n5 down');
@@ -205,7 +221,7 @@ test('the lab works by keyboard', async ({ page }) => {
   await expect(button(lab, /^n3 down/)).toHaveCount(1);
   await page.keyboard.press('w');
   await page.keyboard.type('get x\n');
-  await expectStep(lab, /requests “x\?”/);
+  await expect(clusterDiagram(lab)).toContainText(/Waiting for a response: c\d \(get x\)/);
 });
 
 test.describe('on a phone', () => {

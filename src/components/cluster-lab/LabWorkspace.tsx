@@ -67,7 +67,9 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
             <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
           )}
         </div>
-        <div className={styles.history}>{isSecondPass && <ClusterHistory {...{ playback, selected }} onSelect={select} seen={lab.seen} />}</div>
+        <div className={styles.history}>
+          {isSecondPass && <ClusterHistory {...{ playback, selected }} onSelect={select} seen={lab.seen} />}
+        </div>
         {isSecondPass && (
           <>
             <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />

@@ -156,7 +156,9 @@ function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
   const isReady =
     fresh &&
     (lab.pendingSeek === null || labs.hasReachedSeekTarget(fresh.recording, lab.pendingSeek, lab.moment));
-  if (isReady) last.current = fresh;
+  // Each version of a run is indexed and described anew, so skip the progress reports of one that is already shown.
+  const isProgress = fresh?.running && fresh.scenario === last.current?.scenario && lab.pendingSeek === null;
+  if (isReady && !isProgress) last.current = fresh;
   const { branches } = lab;
   const otherRun =
     branches.kind === 'two'

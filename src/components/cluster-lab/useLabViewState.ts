@@ -30,11 +30,14 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
     : { kind: 'node', name: server.node };
 
   /** Null clears the selected message. */
-  const select = useCallback((what: InspectorSelection | null) => {
-    if (what?.kind === 'node') setServerName(what.name);
-    if (what?.kind === 'message') seek();
-    setMessageNumber(what?.kind === 'message' ? what.number : undefined);
-  }, [seek]);
+  const select = useCallback(
+    (what: InspectorSelection | null) => {
+      if (what?.kind === 'node') setServerName(what.name);
+      if (what?.kind === 'message') seek();
+      setMessageNumber(what?.kind === 'message' ? what.number : undefined);
+    },
+    [seek],
+  );
   /** @param description what the action means, as a sentence */
   function act(what: readonly Intervention[], description = '') {
     setDone(`${what.map(describeIntervention).join('; ')}. ${description}`);

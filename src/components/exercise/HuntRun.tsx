@@ -42,7 +42,10 @@ function Playback({ run: { trace, scenario, checkResult } }: { readonly run: Sce
   return (
     <section ref={element} aria-label="Run: Your scenario on the buggy cluster">
       <ClusterPlayer playback={playback} isQuiet />
-<div className={styles.history}><ClusterHistory playback={playback} /></div>    </section>
+      <div className={styles.history}>
+        <ClusterHistory playback={playback} />
+      </div>{' '}
+    </section>
   );
 }
 

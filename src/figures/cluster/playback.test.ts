@@ -3,11 +3,7 @@ import { describeLatestStep } from '../describe-event.ts';
 import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
 import { buildSequence } from '../sequence/build-sequence.ts';
 import { faultFreeScript, indexedRaftTrace } from '../testing.ts';
-import {
-  playheadAfterMove,
-  playheadAfterPlaying,
-  type PlayheadMove,
-} from './playback.ts';
+import { playheadAfterMove, playheadAfterPlaying, type PlayheadMove } from './playback.ts';
 
 const run = indexedRaftTrace(
   3,
@@ -41,8 +37,7 @@ describe('moving through a run', () => {
   });
 
   it('plays more slowly just before a row', () => {
-    const advance = (time: number) =>
-      playheadAfterPlaying(run, rows, playheadAt(run, time), 100).time - time;
+    const advance = (time: number) => playheadAfterPlaying(run, rows, playheadAt(run, time), 100).time - time;
     expect(advance(595)).toBeGreaterThan(0);
     expect(advance(450)).toBeGreaterThan(4 * advance(595));
   });

@@ -40,9 +40,12 @@ export function playheadAfterMove(
   }
 }
 
+/** The reader can't follow more than this. */
+const maxRowsPerSecond = 4;
+
 /**
- * The playhead after playing for `elapsedMs` of real time. A simulated second takes about half a minute around the rows,
- * so that the reader can follow the messages, and five seconds in between.
+ * The playhead after playing for `elapsedMs` of real time. A simulated second takes five seconds while nothing happens,
+ * and about half a minute around a row, so that the reader can follow the messages. A burst of rows takes longer still.
  */
 export function playheadAfterPlaying(
   run: IndexedTrace,
@@ -50,7 +53,11 @@ export function playheadAfterPlaying(
   now: Playhead,
   elapsedMs: number,
 ): Playhead {
-  const untilNext = (rows[completedRowCount(rows, now.event)]?.at ?? Infinity) - now.time;
-  const simulatedMsPerSecond = clamp(3 * untilNext, 30, 200);
+  const next = completedRowCount(rows, now.event);
+  const timeUntil = (row: number) => (rows[row]?.at ?? Infinity) - now.time;
+  const simulatedMsPerSecond = Math.min(
+    clamp(3 * timeUntil(next), 30, 200),
+    Math.max(3, timeUntil(next + maxRowsPerSecond)),
+  );
   return playheadAt(run, now.time + (simulatedMsPerSecond * elapsedMs) / 1_000);
 }

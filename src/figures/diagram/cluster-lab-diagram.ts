@@ -1,12 +1,11 @@
 import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
 import type { NodeId } from '../../sim/index.ts';
-import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
-import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { CutLink, MessageFlight } from '../cluster-state.ts';
 import type { FlightFrame } from '../cluster/message-positions.ts';
-import { summarizeMessage } from '../message-summary.ts';
 import type { Playhead } from '../playhead.ts';
+import { entryLabel } from '../raft-reasons.ts';
 import { readRaftState } from '../raft-state.ts';
+import { arrowLabel, isReply } from '../sequence/arrow-labels.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import {
   layoutWidths,
@@ -109,7 +108,7 @@ function showServer(id: NodeId, state: unknown, timer: string, layout: DiagramLa
           const index = log.after.index + offset + 1;
           const { term } = entry;
           const content = showsCommands
-            ? { term, text: truncateWithEllipsis(abbreviateCommand(formatEntry(entry)), 5) }
+            ? { term, text: truncateWithEllipsis(entryLabel(entry), 5) }
             : { text: String(term) };
           return { index, ...content, isPending: index > commitIndex };
         }),
@@ -192,9 +191,6 @@ export function drawLinks(
 const tipFraction = ({ progress, fate }: FlightFrame): number =>
   fate === 'lost' ? Math.max(0.25, Math.min(progress, 0.9)) : 0.25 + 0.73 * progress;
 
-const isReply = ({ message, role }: MessageFlight): boolean =>
-  ['granted', 'refused'].includes(summarizeMessage(message, role).kind);
-
 export const trafficParts = ['requests', 'replies', 'arrowheads', 'crosses'] as const;
 export type TrafficPaths = Record<(typeof trafficParts)[number], string>;
 
@@ -226,13 +222,6 @@ export interface MessageTarget {
 /** More messages than this are too close together to be read or clicked. */
 const maxLabeledMessages = 24;
 
-function shortName({ message, role }: MessageFlight): string {
-  const { kind, name } = summarizeMessage(message, role);
-  if (kind === 'refused') return 'rejected';
-  if (kind === 'granted') return name.includes('Vote') ? 'granted' : 'ack';
-  return name;
-}
-
 /** Where the reader can click each message between servers, with a label that covers no box, arrowhead or label. */
 export function placeMessageLabels(places: ClusterLayout, flights: readonly FlightFrame[]): MessageTarget[] {
   const drawn = flights.filter(({ flight, fate }) => fate !== 'lost' && isDrawn(places, flight));
@@ -240,7 +229,7 @@ export function placeMessageLabels(places: ClusterLayout, flights: readonly Flig
   const tips = drawn.map((each) => places.pointOn(each.flight, tipFraction(each)));
   const taken = [...places.rects, ...tips.map((tip) => rectAround(tip, 12, 12))];
   return drawn.map(({ flight }, index) => {
-    const [text, tip] = [shortName(flight), tips[index]!];
+    const [text, tip] = [arrowLabel(flight).replace(/, term \d+$/, ''), tips[index]!];
     const [width, height] = [6 * text.length + 4, 14];
     const aside = width / 2 + 8;
     const rect = [0, -15, 15]

@@ -41,6 +41,11 @@ export function buildSequence(run: Trace | IndexedTrace, options: SequenceOption
     step ? !isInitial(step) : at >= from && at <= until,
   );
 
+  function finalCaptionOf(row: SequenceRow): string {
+    const caption = captionOf(row, indexedTrace, columns);
+    return options.caption?.({ ...row, caption }) ?? caption;
+  }
+
   const rows: SequenceRow[] = [];
   for (const group of groupIntoRows(occurrences)) {
     const [{ index: id, kind, at, label, sentAt }] = group;
@@ -57,8 +62,14 @@ export function buildSequence(run: Trace | IndexedTrace, options: SequenceOption
       after: statesAfter(before, rowSteps, columns),
       caption: '',
     };
-    row.caption = captionOf(row, indexedTrace, columns);
-    rows.push({ ...row, caption: options.caption?.(row) ?? row.caption });
+    // A long run has thousands of rows, and only a few are ever shown.
+    let caption: string | undefined;
+    rows.push({
+      ...row,
+      get caption() {
+        return (caption ??= finalCaptionOf(row));
+      },
+    });
   }
   return { columns: columns.names, columnOf: columns.columnOf, initial, rows };
 }

@@ -42,6 +42,7 @@ function visibleRaftState(server: RaftServerState): VisibleState {
 
 /** Most steps change neither the log nor the commit index, and a log can be long. */
 const cellCache = new WeakMap<readonly Entry<unknown>[], { key: string; cells: readonly VisibleCell[] }>();
+const labelCache = new WeakMap<Entry<unknown>, string>();
 
 function raftCells({ log: { after, entries }, commitIndex }: RaftServerState): readonly VisibleCell[] {
   const key = `${after.index} ${commitIndex}`;
@@ -49,7 +50,8 @@ function raftCells({ log: { after, entries }, commitIndex }: RaftServerState): r
   if (cached?.key === key) return cached.cells;
   const cells = entries.map((entry, at) => {
     const index = after.index + at + 1;
-    return { label: entryLabel(entry), isCommitted: index <= commitIndex, index, term: entry.term };
+    if (!labelCache.has(entry)) labelCache.set(entry, entryLabel(entry));
+    return { label: labelCache.get(entry)!, isCommitted: index <= commitIndex, index, term: entry.term };
   });
   cellCache.set(entries, { key, cells });
   return cells;

@@ -64,10 +64,13 @@ export function useClusterPlayback(
   });
 
   /** Pauses at a position, or at the current one. */
-  const seek = useCallback((to?: Playhead) => {
- setIsWanted(false);
- clock.settle(to);
- }, [clock]);
+  const seek = useCallback(
+    (to?: Playhead) => {
+      setIsWanted(false);
+      clock.settle(to);
+    },
+    [clock],
+  );
   const move = (how: PlayheadMove) => seek(playheadAfterMove(run, rows, clock.now(), how));
   function toggle() {
     clock.settle(isOver ? startOfRun : undefined);

@@ -115,7 +115,11 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
               ))}
             </div>
           </div>
-          {props.hidesBoxes ? <div className={styles.namesRoom} /> : <ColumnBoxes {...{ columns }} states={rows[0]?.before ?? sequence.initial} isTop />}
+          {props.hidesBoxes ? (
+            <div className={styles.namesRoom} />
+          ) : (
+            <ColumnBoxes {...{ columns }} states={rows[0]?.before ?? sequence.initial} isTop />
+          )}
           {rows.map((row, at) => (
             <RowDrawing
               key={first + at === handle?.row ? 'handle' : row.id}
