@@ -51,7 +51,7 @@ export function LabPage() {
           {about?.watch ?? (run.hunt ? <AboutHunt id={run.hunt} /> : aboutLink(run))}
         </p>
       </header>
-      <div className={styles.pageRoom}>
+      <div className={styles.room}>
         {isMounted ? (
           <Suspense fallback={<LabPlaceholder />}>
             <LabLoader source={source} onOpen={setRun} />
