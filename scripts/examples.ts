@@ -8,7 +8,7 @@ import type { Demo } from '../src/demos/demo.ts';
 import { precomputeDemoJson } from '../src/demos/failing-seeds.ts';
 import { recordClusterMetrics } from '../src/systems/alert-data/record-metrics.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
-import { demoFiles } from '../test/course/demos.ts';
+import { demoFiles, recordCaptions } from '../test/course/demos.ts';
 import { readExamples } from '../test/course/examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
@@ -22,12 +22,18 @@ const isSelected = (path: string) => filters.length === 0 || filters.some((part)
 
 const recorded = 'src/systems/alert-data/recorded.json';
 if (isSelected(recorded)) write(recorded, recordClusterMetrics(), 'The data for the alert exercise');
-for (const { name, source, json } of demoFiles()) {
+for (const { name, source, json, captions } of demoFiles()) {
   if (!isSelected(source)) continue;
   // A new demo imports this file before it has been written.
   if (!existsSync(json)) writeFileSync(json, '{ "code": "", "fixLine": -1, "failingSeeds": {} }\n');
   const { default: demo } = (await import(`../${source}`)) as { readonly default: Demo };
-  write(json, precomputeDemoJson(demo, readText(source)), `The demo ${name}`);
+  const precomputed = precomputeDemoJson(demo, readText(source));
+  write(json, precomputed, `The demo ${name}`);
+  write(
+    captions,
+    recordCaptions({ ...demo, precomputed: JSON.parse(precomputed) }),
+    `The captions of ${name}`,
+  );
 }
 const lessons = lessonFiles(repoRoot).filter(isSelected);
 const workers = await openWorkerPool();

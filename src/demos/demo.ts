@@ -1,4 +1,5 @@
 import type { Lanes, TimeRange } from '../figures/lanes/lanes.ts';
+import type { Sequence } from '../figures/sequence/types.ts';
 import type { Time } from '../sim/index.ts';
 
 /**
@@ -7,12 +8,12 @@ import type { Time } from '../sim/index.ts';
  */
 export interface Demo {
   /** The figure's title: what it shows, in standard terms. */
-  readonly title?: string;
+  readonly title: string;
   /** Which part of the real algorithm the demo leaves out, in one sentence. Shown before the question. */
   readonly simplification?: string;
   /** The situation, in one or two sentences that don't give the result away. Shown under the title. */
   readonly description: string;
-  /** The start and end of the time axis. */
+  /** The start and end of the time axis, or of the part of a sequence diagram that is played. */
   readonly time: TimeRange;
   /** Formats a time. By default `125 ms`, or `1.5 s` on an axis of several seconds. */
   readonly timeOf?: (at: Time) => string;
@@ -54,12 +55,15 @@ export interface DemoInput {
 export interface DemoResult {
   /** Whether the failure occurred in this run. */
   readonly isBroken: boolean;
-  /** The outcome in at most 70 characters, shown above the lanes. */
+  /** The outcome in at most 70 characters, shown above the figure. */
   readonly headline: string;
-  /** Its cause, shown below them. */
+  /** Its cause, shown below it. */
   readonly why: string;
-  /** Only called for a run that the reader sees. */
-  readonly draw: () => Lanes;
+  /**
+   * Only called for a run that the reader sees. Use a sequence diagram (`buildSequence`) if the point is the order of
+   * messages, and lanes if it's how long something took or what each node held.
+   */
+  readonly draw: () => Lanes | Sequence;
 }
 
 /** A prediction. Its answers are listed under the figure. */
@@ -101,10 +105,9 @@ export interface DraggableFault {
   readonly label: string;
   /** The task: "Drag the crash to a time at which Ana keeps her seat." */
   readonly instruction: string;
-  /** The mark on the lane: a cross for `crash`, a slash for `cut`, and otherwise a dot. */
-  readonly sign: 'request' | 'crash' | 'event' | 'reconnect' | 'cut';
-  /** The name of a lane. */
-  readonly on: string;
+  /** In lanes, the mark on the lane `on`: a cross for `crash`, a slash for `cut`, and otherwise a dot. */
+  readonly sign?: 'request' | 'crash' | 'event' | 'reconnect' | 'cut';
+  readonly on?: string;
   /** The handle's initial time. It moves between `from` and `to`, in multiples of `step`. */
   readonly start: Time;
   readonly from: Time;

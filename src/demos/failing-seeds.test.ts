@@ -27,6 +27,7 @@ it('the other runs keep their order in the stored bits', () => {
   const run = { headline: '', why: '', draw: () => ({ lanes: [], messages: [] }) };
   const demo: Demo = {
     ...{
+      title: 'A demo',
       description: '',
       time: [0, 10],
       seedVariation: 'They differ.',

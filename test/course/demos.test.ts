@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { PrecomputedDemoData } from '../../src/demos/demo.ts';
+import type { Demo, DemoInput, DemoResult, PrecomputedDemoData } from '../../src/demos/demo.ts';
 import { importDemos } from './figure-definitions.ts';
 import {
   extractDisplayedCode,
@@ -14,11 +14,14 @@ import {
   splitComparedScenarios,
   truncateLanes,
   type Lane,
+  type Lanes,
 } from '../../src/figures/lanes/lanes.ts';
 import { layOutLanes as geometryOf, visibleTimeRange } from '../../src/figures/lanes/layout.ts';
+import type { Sequence } from '../../src/figures/sequence/types.ts';
+import { expectTrueCaptions, expectWellFormedCaptions } from './demo-captions.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { demoFiles } from './demos.ts';
+import { demoFiles, recordCaptions } from './demos.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 
 const demos = await importDemos();
@@ -33,14 +36,37 @@ const visibleUntil = ({ bands, level, statuses = [], downtime = [] }: Lane, unti
   off: downtime.filter(([from]) => from < until),
 });
 
-describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
+type Run = DemoResult & { readonly picture: Lanes | Sequence };
+
+/** Plays and draws each run of a demo only once, for all of its tests. */
+function memoizeRuns(demo: Demo): (input: DemoInput) => Run {
+  const runs = new Map<string, Run>();
+  return (input) => {
+    const key = `${input.at} ${input.isFixed} ${input.seed}`;
+    if (!runs.has(key)) {
+      const { draw, ...result } = demo.play(input);
+      const picture = draw();
+      runs.set(key, { ...result, picture, draw: () => picture });
+    }
+    return runs.get(key)!;
+  };
+}
+
+describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) => {
   const demo = demos[name]!;
   const { prediction, choice, fault, seedVariation, time } = demo;
   const positions = faultHandlePositions(demo);
+  const play = memoizeRuns(demo);
   const start = fault?.start ?? 0;
-  const firstRun = (at: number, isFixed = false) => demo.play({ at, isFixed, seed: 0 });
+  const firstRun = (at: number, isFixed = false) => play({ at, isFixed, seed: 0 });
   const failsAt = (at: number) => seedFailureFlagsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
   const hasCode = demo.precomputed.code !== '';
+  /** The first run at every position, and three of the others at some, without and with the fix. */
+  const inputs = (seedVariation === undefined ? [0] : [0, 1, 50, seedsPerDemo]).flatMap((seed) =>
+    (hasCode ? [false, true] : [false]).flatMap((isFixed) =>
+      (seed === 0 ? positions : sampleOf(positions)).map((at) => ({ at, isFixed, seed })),
+    ),
+  );
 
   it('fails at first, and passes with the fix', () => {
     expect(positions).toContain(start);
@@ -65,7 +91,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
     'has a node that cannot tell two scenarios apart, and each action fails in one of them',
     () => {
       const fails = positions.map((action) => {
-        const { lanes, branches } = firstRun(action).draw();
+        const { lanes, branches } = firstRun(action).picture as Lanes;
         const [one, other] = lanes
           .filter((_, index) => isObserverLane(index, lanes))
           .map((lane) => visibleUntil(lane, choice!.at));
@@ -82,27 +108,37 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
       [source, json, 'src/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
         const sample = sampleOf(positions);
+        // These runs are played anyway, so their captions cost nothing to check.
+        const results: Omit<DemoResult, 'draw'>[] = [];
+        const recording: Demo = {
+          ...demo,
+          play(input) {
+            const { isBroken, headline, why, draw } = demo.play(input);
+            results.push({ isBroken, headline, why });
+            return { isBroken, headline, why, draw };
+          },
+        };
         const stored = JSON.parse(read(json)) as PrecomputedDemoData;
         const advice = 'Run npm run maintain -- examples, and read the difference';
         expect(stored, advice).toEqual({
           ...extractDisplayedCode(read(source)),
-          failingSeeds: { ...stored.failingSeeds, ...findFailingSeeds(demo, false, sample) },
+          failingSeeds: { ...stored.failingSeeds, ...findFailingSeeds(recording, false, sample) },
         });
         expect(Object.keys(stored.failingSeeds).toSorted(), advice).toEqual(
           seedVariation === undefined ? [] : positions.map(String).toSorted(),
         );
         if (hasCode)
-          for (const [at, fails] of Object.entries(findFailingSeeds(demo, true, sample)))
+          for (const [at, fails] of Object.entries(findFailingSeeds(recording, true, sample)))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
+        expectWellFormedCaptions(results);
       },
     );
   });
 
   it('has a prediction with one right answer, and a reason for each', () => {
     if (!prediction) return;
-    const names = firstRun(start)
-      .draw()
-      .lanes.map(({ name }) => name);
+    const { picture } = firstRun(start);
+    const names = 'lanes' in picture ? picture.lanes.map(({ name }) => name) : [];
     expect(prediction.answers.filter(({ isRight }) => isRight)).toHaveLength(1);
     expect(prediction.answers.length).toBeGreaterThan(1);
     for (const { on, reason } of prediction.answers) {
@@ -111,8 +147,22 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
     }
   });
 
-  it('has a title', () => {
-    expect(demo.title).toBeTruthy();
+  it.runIf(prediction)('shows what leads up to its prediction', () => {
+    const { picture } = firstRun(start);
+    const { at: now } = prediction!;
+    if ('rows' in picture) {
+      expect(picture.rows.filter(({ at }) => at <= now).length).toBeGreaterThan(2);
+      expect(picture.rows.at(-1)!.at).toBeGreaterThan(now);
+      return;
+    }
+    const { lanes } = truncateLanes(picture, now);
+    const bands = lanes.flatMap(({ bands }) => bands);
+    const changes = [
+      ...bands.map(({ from }) => from),
+      ...lanes.flatMap(({ level, downtime = [] }) => [...(level?.at ?? []), ...downtime].map(([at]) => at)),
+      ...picture.messages.map(({ at }) => at[0]),
+    ].filter((at) => at > time[0] && at < now);
+    expect(changes.length, 'Too little has happened by `prediction.at`').toBeGreaterThan(1);
   });
 
   it.each([356, 756])('has room for every label, %i px wide', (width) => {
@@ -122,11 +172,15 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
         [false, hasCode].map((isFixed) => ({ run: firstRun(at, isFixed), now: time[1] })),
       ),
     ];
-    for (const { run, now } of frames)
-      for (const part of splitComparedScenarios(run.draw())) {
+    for (const {
+      run: { picture },
+      now,
+    } of frames) {
+      if ('rows' in picture) continue;
+      for (const part of splitComparedScenarios(picture)) {
         const { labels, footnotes } = placeLabels(
           truncateLanes(part, now),
-          geometryOf(part, visibleTimeRange(time, now), width),
+          geometryOf(part, visibleTimeRange(time, now), width, picture.lanes),
           now,
           undefined,
           demo.legend?.off,
@@ -141,6 +195,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
           'These labels overlap or are clipped',
         ).toEqual([]);
       }
+    }
   });
 
   it('has code and a handle label that fit their boxes', () => {
@@ -148,28 +203,34 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json }) => {
     expect(fault?.label ?? '').toMatch(/^.{0,32}$/);
   });
 
-  it('has short sentences and well-formed lanes at every handle position', () => {
-    for (const seed of seedVariation === undefined ? [0] : [0, 1, 50, seedsPerDemo])
-      for (const isFixed of hasCode ? [false, true] : [false])
-        for (const at of seed === 0 ? positions : sampleOf(positions)) {
-          const run = demo.play({ at, isFixed, seed });
-          // A longer headline would wrap to a third line on a phone, and shift the lanes while the reader
-          // drags.
-          expect(run.headline).toMatch(/^\S.{5,68}[.?!”"]$/);
-          expect(run.why.length, run.why).toBeLessThanOrEqual(260);
-          const { lanes, messages } = run.draw();
-          expect(lanes.length).toBeGreaterThan(0);
-          const names = lanes.map(({ name }) => name);
-          for (const { from, to, at } of messages) {
-            expect(names).toEqual(expect.arrayContaining([from, to]));
-            expect(at[0]).toBeLessThanOrEqual(at[1]);
-          }
-          for (const { bands } of lanes)
-            for (const { from, to } of bands) {
-              expect(from).toBeLessThan(to);
-              expect(from).toBeGreaterThanOrEqual(time[0]);
-              expect(to).toBeLessThanOrEqual(time[1]);
-            }
-        }
+  it('has the recorded captions', () => {
+    expect(
+      recordCaptions({ ...demo, play }),
+      'Run npm run maintain -- examples, and read the difference',
+    ).toBe(read(captions));
+  });
+
+  it('has captions that agree with the figure, at every handle position', () => {
+    expectWellFormedCaptions(inputs.map(play));
+    for (const input of inputs) expectTrueCaptions(demo, input, play(input));
+  });
+
+  it('has well-formed lanes at every handle position, and a time axis that stays in place', () => {
+    const axisStarts = new Set<number>();
+    for (const { picture } of inputs.map(play)) {
+      if ('rows' in picture) continue;
+      const { lanes, messages } = picture;
+      axisStarts.add(geometryOf(picture, time, 356).along(time[0]));
+      const names = lanes.map(({ name }) => name);
+      const isInside = (from: number, to: number) => time[0] <= from && from < to && to <= time[1];
+      expect(
+        messages.filter(({ from, to, at }) => !names.includes(from) || !names.includes(to) || at[0] > at[1]),
+      ).toEqual([]);
+      expect(lanes.flatMap(({ bands }) => bands).filter(({ from, to }) => !isInside(from, to))).toEqual([]);
+    }
+    expect(
+      axisStarts.size,
+      'Some runs have a status beside a lane’s name, and others have none',
+    ).toBeLessThan(2);
   });
 });

@@ -1,68 +1,66 @@
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
-import {
-  kafkaSystem,
-  type Acks,
-  type BrokerState,
-} from '../../../src/systems/ordering/index.ts';
+import type { MessageFlight } from '../../../src/figures/cluster-state.ts';
+import { buildSequence } from '../../../src/figures/sequence/build-sequence.ts';
+import { displayName } from '../../../src/figures/sequence/columns.ts';
+import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
+import type { Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
+import { subjectOf } from '../../../src/lib/text/subject.ts';
+import { parseScenario, startScenario, type Trace } from '../../../src/sim/index.ts';
+import { kafkaSystem, type Acks, type BrokerState } from '../../../src/systems/ordering/index.ts';
+import type { KafkaMessage } from '../../../src/systems/ordering/kafka/messages.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './kafka-acks.demo.json' with { type: 'json' };
 
 const [startAt, end] = [1_030, 1_800];
-const restartAt = 1_600;
+const [lastCrashAt, restartAt] = [1_200, 1_600];
 const withdrawal = '−80';
+/** The deposit has offset 0. */
+const withdrawalOffset = 1;
+const brokers = ['b1', 'b2', 'b3'];
+
+const isWithdrawal = ({ value }: { readonly value: unknown }) =>
+  (value as { readonly command: string }).command === withdrawal;
+const hasWithdrawal = (broker: unknown) => (broker as BrokerState).partitions[0]!.records.some(isWithdrawal);
 
 /** With acks=1, a leader acknowledges a record that no follower has fetched, and crashes. */
 export default {
   title: 'A Kafka leader crashes after acknowledging a record',
   description:
-    'After a deposit of €100, an ATM writes an €80 withdrawal with acks=1 (only the leader has to store it). The leader, broker b1, stores and acknowledges it, then crashes, and b2 becomes the leader. Each broker’s row shows the records in its log.',
+    'An ATM writes an €80 withdrawal to Kafka with acks=1: only the leader has to store it. The leader, Broker 1, acknowledges it and then crashes.',
   time: [startAt, end],
-  legend: { pending: 'not yet committed', message: 'fetch response' },
   prediction: {
     id: 'comes-back',
-    question:
-      'b1 restarts with the withdrawal (−80) still in its log. What happens to that record?',
+    question: 'Broker 1 restarts with the withdrawal (−€80) still in its log. What happens to that record?',
     at: restartAt,
     answers: [
       {
         id: 'b1-gives-it-to-the-others',
-        answer: 'b1 sends it to the other brokers',
+        answer: 'Broker 1 sends it to the other brokers',
         reason:
-          'That would preserve the withdrawal. But records flow only from the leader, and b2 could already have given the same offset to another record.',
-        on: 'b2',
+          'That would preserve the withdrawal. But records flow only from the leader, and Broker 2 could already have given the same offset to another record.',
       },
       {
         id: 'b1-leads-again-because-it-has-the-longest',
-        answer:
-          'b1 keeps it and becomes the leader again, because it has the longest log',
+        answer: 'Broker 1 keeps it and becomes the leader again, because it has the longest log',
         reason:
-          'A longer log doesn’t make b1 the leader. It rejoins as a follower, and has to match b2’s log.',
-        on: 'b1',
+          'A longer log doesn’t make Broker 1 the leader. It rejoins as a follower, and has to match Broker 2’s log.',
       },
       {
         id: 'b1-deletes-it-and-then-nobody-has-it',
-        answer: 'b1 deletes it, and no broker has it anymore',
-        reason:
-          'A follower truncates any records that its leader doesn’t have.',
+        answer: 'Broker 1 deletes it, and no broker has it anymore',
+        reason: 'A follower truncates any records that its leader doesn’t have.',
         isRight: true,
-        on: 'b1',
       },
     ],
   },
   fault: {
-    label: 'b1 crashes',
-    instruction:
-      'Drag the handle to find a crash time at which the withdrawal survives.',
-    sign: 'crash',
-    on: 'b1',
+    label: 'Broker 1 crashes',
+    instruction: 'Drag the handle to find a crash time at which the withdrawal survives.',
     start: 1_100,
     from: 1_080,
-    to: 1_200,
+    to: lastCrashAt,
     step: 10,
   },
-  seedVariation:
-    'In those runs, a message between two brokers takes 20 to 150 ms.',
+  seedVariation: 'In those runs, a message between two brokers takes 20 to 150 ms.',
   precomputed,
   play({ at, isFixed, seed }) {
     // BEGIN DISPLAYED CODE
@@ -96,33 +94,89 @@ export default {
     );
     world.run({ until: 2_500 });
     const trace = world.trace();
-    const isPaid = trace.events.some(
-      (event) => event.kind === 'return' && event.node === 'atm',
-    );
-    const isStored = ['b1', 'b2', 'b3'].every((name) =>
-      (world.state(name) as BrokerState).partitions[0]!.records.some(
-        ({ value }) =>
-          (value as { readonly command: string }).command === withdrawal,
-      ),
-    );
+    const isPaid = trace.events.some((event) => event.kind === 'return' && event.node === 'atm');
+    const isStored = brokers.every((name) => hasWithdrawal(world.state(name)));
     const isBroken = isPaid && !isStored;
     return {
       isBroken,
-      headline: isBroken
-        ? 'An acknowledged withdrawal is lost.'
-        : 'All three brokers have the withdrawal.',
+      headline: isBroken ? 'An acknowledged withdrawal is lost.' : 'All three brokers have the withdrawal.',
       why: isBroken
-        ? 'b1 acknowledged the record before the next leader had fetched it. After its restart, b1 truncated its log to match.'
+        ? 'Broker 1 acknowledged the record before the next leader had fetched it. After its restart, Broker 1 truncated its log to match.'
         : isFixed
           ? 'The record is acknowledged only when every in-sync replica has it. Until then, the producer retries.'
-          : 'b1 happened to crash after the next leader had fetched the record.',
-      draw: () =>
-        lanesFromTrace(trace, {
-          names: { atm: 'ATM', b1: 'b1', b2: 'b2', b3: 'b3' },
-          time: [startAt, end],
-          roles: 'bands',
-          cellOfReply: () => 'pays €80',
-        }),
+          : 'Broker 1 happened to send the record to the next leader before it crashed.',
+      draw: () => sequenceOf(trace, isFixed),
     };
   },
 } satisfies Demo;
+
+const nameOf = (node: string) => (brokers.includes(node) ? displayName(node) : 'ATM');
+
+/** The text on the arrow of a message that concerns the withdrawal, and undefined for any other. */
+function labelOf(flight: MessageFlight): string | undefined {
+  const message = flight.message as KafkaMessage;
+  switch (message.kind) {
+    case 'produce':
+      return isWithdrawal(message.record) ? 'write −€80' : undefined;
+    case 'produced':
+      return message.offset === withdrawalOffset ? 'acknowledged' : undefined;
+    case 'fetch':
+      return flight.end?.lost && flight.sentAt < lastCrashAt && message.offset === withdrawalOffset
+        ? 'fetch'
+        : undefined;
+    case 'fetched':
+      if (message.diverging) return 'truncate your log';
+      return message.records.some(isWithdrawal) ? '−€80' : undefined;
+    default:
+      return undefined;
+  }
+}
+
+function sequenceOf(trace: Trace, isFixed: boolean): Sequence {
+  const sequence = buildSequence(trace, {
+    columns: Object.fromEntries(['producer', ...brokers].map((node) => [node, nameOf(node)])),
+    from: startAt,
+    state: ({ role }, state, node) =>
+      brokers.includes(node) ? { role, cells: hasWithdrawal(state) ? [{ label: '−€80' }] : [] } : {},
+    label: labelOf,
+    showsMessage: (flight) => labelOf(flight) !== undefined,
+    caption: (row) => captionOf(row, isFixed),
+  });
+  // Messages between brokers are slow, but one row for each is enough. Of the writes, only the accepted one matters.
+  return omitRows(
+    sequence,
+    ({ kind, label, arrows }) =>
+      kind === 'local' ||
+      label === 'write −€80' ||
+      label === 'truncate your log' ||
+      arrows.some(({ end }) => end === 'delayed'),
+  );
+}
+
+function captionOf(
+  { kind, label, arrows, steps, before }: SequenceRow,
+  isFixed: boolean,
+): string | undefined {
+  const senders = subjectOf([...new Set(arrows.map(({ message }) => nameOf(message.from)))]);
+  const who = subjectOf(steps.map(({ node }) => nameOf(node)));
+  const copies = before.filter(({ cells }) => cells?.length).length;
+  const hasCopy = Boolean(steps[0]?.before.cells?.length);
+  if (kind === 'crash')
+    return `${who.name} crashes${hasCopy && copies === 1 ? ', while it has the only stored copy of the withdrawal' : ''}.`;
+  if (kind === 'start')
+    return `${who.name} restarts as a follower, ${hasCopy ? 'with' : 'without'} the withdrawal in its log.`;
+  if (steps.some(({ before, after }) => after.role === 'leader' && before.role !== 'leader'))
+    return `The controller (not shown) makes ${who.name} the leader. It ${hasCopy ? 'has' : 'doesn’t have'} the withdrawal.`;
+  if (steps.length === 0)
+    return label === 'fetch'
+      ? `${senders.name} ${senders.verb('asks')} for new records, but too late.`
+      : undefined;
+  return {
+    'write −€80': `The ATM writes the withdrawal, and ${who.name}, the leader, stores it.`,
+    acknowledged: isFixed
+      ? `Every in-sync replica has it, so ${senders.name} acknowledges it. The ATM pays out.`
+      : `With acks=1, ${senders.name} acknowledges it without waiting for a follower. The ATM pays out.`,
+    '−€80': `${who.name} ${who.verb('fetches', 'fetch')} the withdrawal from ${senders.name}.`,
+    'truncate your log': `A follower’s log must match the leader’s, so ${who.name} ${who.verb('deletes')} the withdrawal.`,
+  }[label];
+}

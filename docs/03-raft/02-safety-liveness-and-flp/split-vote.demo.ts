@@ -1,5 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
+import type { LaneCell, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -12,8 +12,7 @@ const timeout = 200;
 /** Three healthy servers with the same election timeout split the vote in every term. */
 export default {
   title: 'Three servers with the same election timeout',
-  simplification:
-    'Raft picks each election timeout at random, but here it’s always 200 ms.',
+  simplification: 'Raft picks each election timeout at random, but here it’s always 200 ms.',
   description:
     'Three servers have no leader. When its election timer expires, a server votes for itself and requests the others’ votes. It needs two of the three to win.',
   time,
@@ -43,14 +42,10 @@ export default {
     const system = raftSystem({ preVote: false, electionTimeout: [min, max] });
     const world = startScenario(
       system,
-      parseScenario(
-        `seed ${seed + 1}\nlatency ${delay}ms\nat ${at}ms fire election of n2`,
-        system,
-      ),
+      parseScenario(`seed ${seed + 1}\nlatency ${delay}ms\nat ${at}ms fire election of n2`, system),
       { checks: false },
     );
-    const servers = () =>
-      system.nodes.map((name) => world.state(name) as Server<unknown, unknown>);
+    const servers = () => system.nodes.map((name) => world.state(name) as Server<unknown, unknown>);
     const leader = () => servers().find(({ role }) => role.kind === 'leader');
     world.run({ until: time[1] });
     const trace = world.trace();
@@ -58,16 +53,14 @@ export default {
     const winner = leader();
     return {
       isBroken: !winner,
-      headline: winner
-        ? `${winner.self} is the leader.`
-        : 'Every election ends in a split vote.',
+      headline: winner ? `${winner.self} is the leader.` : 'Every election ends in a split vote.',
       why: !winner
         ? 'Each server votes for itself before another’s request arrives, so none gets a second vote.'
         : isFixed
           ? 'Each timeout is now random, so sooner or later one request arrives before the other timers expire.'
-          : `n2 times out ${timeout - at} ms before the others, and its request takes ${delay} ms.`,
-      draw: () =>
-        lanesFromTrace(trace, {
+          : `n2 times out at ${at} ms, and its request takes ${delay} ms. It arrives before the other timers expire at ${timeout} ms.`,
+      draw() {
+        const { lanes, messages } = lanesFromTrace(trace, {
           names: Object.fromEntries(system.nodes.map((name) => [name, name])),
           time,
           roles: 'none',
@@ -79,16 +72,19 @@ export default {
               term: number;
               voteGranted?: boolean;
             };
-            if (kind === 'RequestVote')
-              return from === 'n2' && term === 1 ? 'request' : undefined;
-            if (
-              kind !== 'RequestVoteReply' ||
-              !(voteGranted || (to === 'n2' && term === 1))
-            )
+            if (kind === 'RequestVote') return from === 'n2' && term === 1 ? 'request' : undefined;
+            if (kind !== 'RequestVoteReply' || !(voteGranted || (to === 'n2' && term === 1)))
               return undefined;
             return { words: voteGranted ? 'yes' : 'no', isReply: true };
           },
-        }),
+        });
+        // A winner is a candidate too briefly for the word to fit.
+        const isBrief = ({ tone, from, to }: LaneStateBand) => tone === 'candidate' && to - from < 50;
+        return {
+          messages,
+          lanes: lanes.map((lane) => ({ ...lane, bands: lane.bands.filter((band) => !isBrief(band)) })),
+        };
+      },
     };
   },
 } satisfies Demo;
@@ -101,10 +97,7 @@ const cellsOf = ({
   currentTerm,
 }: Server<unknown, unknown>): readonly LaneCell[] => [
   {
-    words:
-      votedFor === null
-        ? 'no vote'
-        : `votes for ${votedFor === self ? 'itself' : votedFor}`,
+    words: votedFor === null ? 'no vote' : `votes for ${votedFor === self ? 'itself' : votedFor}`,
   },
   {
     words: currentTerm > 0 ? `${kind}, term ${currentTerm}` : kind,

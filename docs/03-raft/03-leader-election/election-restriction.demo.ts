@@ -1,57 +1,47 @@
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { buildSequence } from '../../../src/figures/sequence/build-sequence.ts';
+import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
+import type { Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
+import { subjectOf } from '../../../src/lib/text/subject.ts';
+import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { isUpToDate } from '../../../src/systems/raft/election.ts';
-import {
-  raftSystem,
-  type Candidacy,
-  type Server,
-} from '../../../src/systems/raft/index.ts';
+import { raftSystem, type Candidacy, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './election-restriction.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const crashAt = 418;
+/** Entry 1 is n1's no-op. */
+const depositIndex = 2;
 const time = [300, 690] as const;
 
 /** Without the election restriction, the server that missed a deposit also missed the heartbeats, so it times out first and wins. */
 export default {
   title: 'An election without the election restriction',
-  simplification:
-    'Real Raft voters compare logs. These don’t: each votes for the first candidate that asks.',
+  simplification: 'Real Raft voters compare logs. These don’t: each votes for the first candidate that asks.',
   description:
-    'The link from the leader, n1, to n5 fails. The other four servers store Ana’s €50 deposit, and n1 confirms it and crashes. Each follower starts an election when its timer runs out.',
+    'Ana deposits €50 while the link from the leader, n1, to n5 is failing. Then n1 crashes. A follower starts an election when it hasn’t received a heartbeat for a while.',
   time,
   prediction: {
     id: 'first-to-ask',
-    question:
-      'n1 has crashed, and voters don’t compare logs. Which server becomes the leader?',
+    question: 'n1 has crashed, and voters don’t compare logs. Which server becomes the leader?',
     at: crashAt + 6,
     answers: [
       ...['n2', 'n3', 'n4'].map((name) => ({
         id: name,
         answer: `${name}, which has the deposit`,
         reason: `${name} would be a safe choice, but its timer is still running when n5 requests its vote.`,
-        on: name,
       })),
       {
         id: 'n5',
         answer: 'n5, which doesn’t have the deposit',
-        reason:
-          'n5 has received no heartbeat since its link failed, so its election timer expires first.',
+        reason: 'n5 has received no heartbeat since its link failed, so its election timer expires first.',
         isRight: true,
-        on: 'n5',
       },
     ],
   },
   fault: {
     label: 'Link n1–n5 fails',
     instruction: 'Drag the link failure to save the deposit.',
-    sign: 'cut',
-    on: 'n5',
     start: 350,
     from: 310,
     to: 400,
@@ -72,62 +62,78 @@ export default {
             return votedFor === null;
           }
           // END DISPLAYED CODE
-          return (
-            candidate.term >= currentTerm &&
-            (votedFor === name || grantVote(candidate))
-          );
+          return candidate.term >= currentTerm && (votedFor === name || grantVote(candidate));
         },
       },
     });
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, seed), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     world.run({ until: 1_500 });
     const trace = world.trace();
     const firstTimeout = trace.events.find(
-      (event) =>
-        event.kind === 'timer' &&
-        event.timer === 'election' &&
-        event.at > crashAt,
+      (event) => event.kind === 'timer' && event.timer === 'election' && event.at > crashAt,
     );
-    const first =
-      firstTimeout && 'node' in firstTimeout ? firstTimeout.node : '';
+    const first = firstTimeout && 'node' in firstTimeout ? firstTimeout.node : '';
     const elected = trace.events.find(
       (event) =>
-        'state' in event &&
-        event.at > crashAt &&
-        (event.state as Member | undefined)?.role.kind === 'leader',
-    ) as { readonly node: string; readonly state: Member };
+        'state' in event && event.at > crashAt && (event.state as Member | undefined)?.role.kind === 'leader',
+    ) as { readonly at: Time; readonly node: string; readonly state: Member };
     const isLost = !hasDeposit(elected.state);
     const { node: leader } = elected;
     return {
       isBroken: isLost,
-      headline: isLost
-        ? 'Ana’s confirmed deposit is lost.'
-        : 'Ana’s deposit survives.',
+      headline: isLost ? 'Ana’s confirmed deposit is lost.' : 'Ana’s deposit survives.',
       why: isLost
-        ? `${leader} doesn’t have the deposit, but it times out first and wins. The others then copy its log.`
+        ? `${leader} doesn’t have the deposit, but it ${first === leader ? 'times out first and ' : ''}wins. The others then copy its log.`
         : first === leader
           ? `${leader} times out first and wins, and it has the deposit.`
           : `${first} times out first but doesn’t get three votes. ${leader} wins, and it has the deposit.`,
-      draw: () =>
-        lanesFromTrace(trace, {
-          names: Object.fromEntries(servers.map((name) => [name, name])),
-          time,
-          roles: 'bands',
-          cellsOfState: (state) =>
-            hasDeposit(state as Member) ? 'has the deposit' : '',
-        }),
+      draw: () => sequenceOf(trace, elected.at + 20),
     };
   },
 } satisfies Demo;
 
 type Member = Server<unknown, unknown>;
 
-const hasDeposit = ({ log }: Member): boolean =>
-  log.entries.some(({ kind }) => kind === 'command');
+const hasDeposit = ({ log }: Member): boolean => log.entries.some(({ kind }) => kind === 'command');
+
+function sequenceOf(trace: Trace, until: Time): Sequence {
+  const sequence = buildSequence(trace, {
+    columns: Object.fromEntries(servers.map((name) => [name, name])),
+    from: time[0],
+    until,
+    state({ role }, state, node) {
+      const server = state as Member;
+      const isCommitted = node === 'n1' && server.commitIndex >= depositIndex;
+      return { role, cells: hasDeposit(server) ? [{ label: '€50', isCommitted }] : [] };
+    },
+    label(flight) {
+      const message = flight.message as Message<unknown, unknown>;
+      if (message.kind === 'RequestVote') return 'RequestVote';
+      if (message.kind !== 'AppendEntries') return undefined;
+      if (flight.from !== 'n1') return 'copy my log';
+      return message.entries.length > 0 ? 'append €50' : 'heartbeat';
+    },
+    // Of n1's heartbeats, only a lost one matters.
+    showsMessage: ({ from, message, end }) =>
+      from === 'n1' && !end?.lost && (message as { entries?: unknown[] }).entries?.length === 0
+        ? false
+        : undefined,
+    note: (event) => (event.kind === 'deliver' && event.from === 'ana' ? 'deposit' : undefined),
+    caption: captionOf,
+  });
+  // What the new leader sends matters only if it deletes the deposit.
+  return omitRows(sequence, ({ at, label }) => at > crashAt && !/vote|timeout/i.test(label));
+}
+
+function captionOf({ label, caption, steps }: SequenceRow): string {
+  if (label === 'deposit') return 'Ana deposits €50. n1 appends the deposit to its log.';
+  if (steps.some(({ before, after }) => after.cells?.[0]?.isCommitted && !before.cells?.[0]?.isCommitted))
+    return 'A majority has the deposit, so n1 commits it and confirms it to Ana.';
+  const deleting = steps.filter(({ before, after }) => before.cells!.length > after.cells!.length);
+  if (deleting.length === 0) return caption.replaceAll('“ana+50”', 'the deposit');
+  const who = subjectOf(deleting.map(({ node }) => node).toSorted());
+  return `A follower’s log must match the leader’s, so ${who.name} ${who.verb('deletes')} the deposit.`;
+}
 
 const scriptOf = (cut: Time, seed: number): string => `
   seed ${seed === 0 ? 4 : seed + 4}

@@ -1,15 +1,12 @@
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { buildSequence } from '../../../src/figures/sequence/build-sequence.ts';
+import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
-import {
-  raftSystem,
-  termAt,
-  type Server,
-} from '../../../src/systems/raft/index.ts';
+import { raftSystem, termAt, type Message, type Server } from '../../../src/systems/raft/index.ts';
+import type { MessageFlight } from '../../../src/figures/cluster-state.ts';
+import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
+import { subjectOf } from '../../../src/lib/text/subject.ts';
+import type { NodeStep, Sequence, SequenceRow, VisibleState } from '../../../src/figures/sequence/types.ts';
+import { lastTerm } from '../../../src/systems/raft/log.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './commit-from-earlier-term.demo.json' with { type: 'json' };
 
@@ -20,19 +17,19 @@ const booking = 2;
 const startAt = 178;
 const end = 300;
 
+type RaftMessage = Message<unknown, unknown>;
+
 /** Figure 8 of the Raft paper: a leader counts replicas of an entry from an earlier term, and the entry is lost. */
 export default {
   title: 'Committing an entry from an earlier term',
   simplification:
     'Unlike in real Raft, this leader commits any entry that a majority has stored, whatever its term.',
   description:
-    'Ana’s booking (seat=14) dates from term 1, the first leadership period. n1, now leading term 3 over failing links, copies it to a third server and crashes. Then n5, which lacks it, requests votes. A server votes for n5 unless its “last term”, that of its last entry, is higher than n5’s.',
+    'Ana’s booking is an entry from term 1. n1 now leads term 3, can’t reach n4, and copies the booking to a third server. A server’s “last term” is that of its last log entry: it denies its vote to a candidate whose last term is lower.',
   time: [startAt, end],
   fault: {
     label: 'n1 crashes',
     instruction: 'Drag n1’s crash later to save the booking.',
-    sign: 'crash',
-    on: 'n1',
     start: 225,
     from: 220,
     to: 245,
@@ -53,27 +50,21 @@ export default {
             return replicas(index) > servers.length / 2;
           }
           // END DISPLAYED CODE
-          const replicas = (index: number) =>
-            reached.filter((last) => last >= index).length;
+          const replicas = (index: number) => reached.filter((last) => last >= index).length;
           let last = log.after.index + log.entries.length;
           while (last > commitIndex && !canCommit(last)) last--;
           return Math.max(last, commitIndex);
         },
       },
     });
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, seed), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     const n1 = () => world.state('n1') as Server<unknown, unknown>;
     world.run({ until: at });
     const isCommitted = n1().commitIndex >= booking;
     world.run({ until: end + 30 });
     const { events } = world.trace();
     const votes = events.flatMap((event) => {
-      if (event.kind !== 'send' || event.to !== 'n5' || event.at < at)
-        return [];
+      if (event.kind !== 'send' || event.to !== 'n5' || event.at < at) return [];
       const { kind, voteGranted } = event.message as {
         kind: string;
         voteGranted?: boolean;
@@ -81,13 +72,8 @@ export default {
       return kind === 'RequestVoteReply' && voteGranted ? [event.node] : [];
     });
     const leads = servers.find((name) => {
-      const { role, currentTerm } = world.state(name) as Server<
-        unknown,
-        unknown
-      >;
-      return (
-        world.status(name) === 'up' && role.kind === 'leader' && currentTerm > 3
-      );
+      const { role, currentTerm } = world.state(name) as Server<unknown, unknown>;
+      return world.status(name) === 'up' && role.kind === 'leader' && currentTerm > 3;
     });
     const isLost = leads === 'n5';
     const voters = formatList([...new Set(votes)].toSorted());
@@ -105,23 +91,125 @@ export default {
             }
         : {
             headline: 'Ana’s booking survives.',
-            why: 'n5 doesn’t get three votes, because n2 and n3 both have n1’s entry from term 3.',
+            why: ['n2', 'n3'].every((name) => lastTermOf(world.state(name)) === 3)
+              ? 'n5 doesn’t get three votes, because n2 and n3 both have n1’s entry from term 3.'
+              : 'n5 doesn’t win its election in this run, so nothing overwrites the booking.',
           }),
-      draw: () =>
-        lanesFromTrace(world.trace(), {
-          names: Object.fromEntries(servers.map((name) => [name, name])),
-          time: [startAt, end],
-          cellsOfState: (state) => summaryOf(state as Server<unknown, unknown>),
-        }),
+      draw: () => sequenceOf(world.trace()),
     };
   },
 } satisfies Demo;
 
 /** The two facts about a log that decide the outcome: its last term, which voters compare, and whether it has the booking. */
-const summaryOf = ({ log }: Server<unknown, unknown>): readonly string[] => [
-  `last term ${log.entries.at(-1)?.term ?? 0}`,
-  termAt(log, booking) === 1 ? 'has the booking' : '',
-];
+const summaryOf = ({ log, role, commitIndex }: Server<unknown, unknown>): VisibleState => ({
+  text: `last term ${lastTerm(log)}`,
+  cells:
+    termAt(log, booking) === 1
+      ? [{ label: 'booking', isCommitted: role.kind === 'leader' && commitIndex >= booking }]
+      : [],
+});
+
+const lastTermOf = (state: unknown) => lastTerm((state as Server<unknown, unknown>).log);
+const messageOf = ({ message }: { readonly message: unknown }) => message as RaftMessage;
+const deletesBooking = ({ before, after }: NodeStep) => before.cells!.length > after.cells!.length;
+
+function sequenceOf(trace: Trace): Sequence {
+  // n5's timer fires twice in a row, because its first term may already be taken. Only the last try is drawn.
+  const { term } = messageOf(
+    trace.events
+      .filter((event) => event.kind === 'send')
+      .findLast((event) => messageOf(event).kind === 'RequestVote')!,
+  );
+  const labelOf = (flight: MessageFlight): string | undefined => {
+    const message = messageOf(flight);
+    if (flight.end?.lost === 'down') return undefined;
+    switch (message.kind) {
+      case 'AppendEntries': {
+        const entryTerm = message.entries[0]?.term;
+        if (entryTerm === undefined) return undefined;
+        return entryTerm === 1 ? 'append booking' : `append term-${entryTerm} entry`;
+      }
+      case 'AppendEntriesReply':
+        return message.success && flight.from === 'n3' && flight.to === 'n1' ? 'ack' : undefined;
+      case 'RequestVote':
+        return message.term === term ? `RequestVote, last term ${message.lastLogTerm}` : undefined;
+      case 'RequestVoteReply':
+        return message.term === term ? `vote ${message.voteGranted ? 'granted' : 'denied'}` : undefined;
+      default:
+        return undefined;
+    }
+  };
+  const sequence = buildSequence(trace, {
+    columns: Object.fromEntries(servers.map((name) => [name, name])),
+    from: startAt,
+    state: ({ role }, state) => ({ role, ...summaryOf(state as Server<unknown, unknown>) }),
+    label: labelOf,
+    showsMessage: (flight) => labelOf(flight) !== undefined,
+    caption: captionOf,
+  });
+  // The figure ends with the loss of the booking, or with the election if there is none.
+  const isLast = ({ label, steps }: SequenceRow) => label.startsWith('vote') || steps.some(deletesBooking);
+  const rows = sequence.rows.slice(0, sequence.rows.findLastIndex(isLast) + 1);
+  // An append that changes nothing matters only if it's the one that would have saved the booking.
+  const missed = rows.find(
+    ({ label, arrows }) => label === 'append term-3 entry' && arrows[0]!.end === 'lost',
+  );
+  return omitRows(
+    { ...sequence, rows },
+    (row) => row.kind === 'local' || (row.label.startsWith('append') && row !== missed),
+  );
+}
+
+function captionOf({ kind, label, steps, after }: SequenceRow): string | undefined {
+  const subject = (test: (step: NodeStep) => boolean) => {
+    const names = steps.filter(test).map(({ node }) => node);
+    return names.length > 0 ? subjectOf(names.toSorted()) : undefined;
+  };
+  const losers = subject(deletesBooking);
+  if (losers)
+    return `${losers.name} must match the new leader’s log, so ${losers.it} ${losers.verb('deletes')} the booking.`;
+  if (kind === 'start') return 'n5 restarts. It has an entry from term 2, but not the booking.';
+  if (label === '' && steps[0]!.before.role === 'candidate' && steps[0]!.message?.from === 'n1')
+    return 'A last message from n1 reaches n5, which becomes a follower again.';
+  if (label === 'timeout') return 'n5’s election timer fires, so it asks for votes.';
+  if (label === 'append booking')
+    return `n3 stores the booking. ${after.filter(({ cells }) => cells!.length > 0).length} of 5 servers now have it.`;
+  if (label === 'ack') {
+    const { commitIndex } = steps[0]!.stateAfter as Server<unknown, unknown>;
+    if (commitIndex < booking)
+      return 'A majority has the booking, but it’s from term 1, so n1 doesn’t commit it yet.';
+    return commitIndex === booking
+      ? 'A majority has the booking, so n1 commits it, although it’s from term 1.'
+      : 'A majority has the entry from term 3, so n1 commits it, and with it everything before it.';
+  }
+  if (label.startsWith('append')) {
+    const storing = subject(({ before, after }) => before.text !== after.text);
+    if (steps.length === 0) return 'n1’s entry from term 3 never reaches n3, whose last term stays 1.';
+    if (!storing) return undefined;
+    const lacking = subject(
+      ({ node, before, after }) => node === 'n3' && before === after && label.includes('3'),
+    );
+    return `${storing.name} ${storing.verb('stores')} the entry.${lacking ? ' n3 can’t yet: it lacks the booking, which comes first.' : ''}`;
+  }
+  const votes = ({ effects }: NodeStep) =>
+    effects.some(
+      (effect) => effect.kind === 'send' && (effect.message as { voteGranted?: boolean }).voteGranted,
+    );
+  // The standard caption explains a vote that the last terms don't decide.
+  if (
+    !label.startsWith('RequestVote') ||
+    steps.some((step) => votes(step) !== lastTermOf(step.stateAfter) < 2)
+  )
+    return undefined;
+  const [voters, deniers] = [subject(votes), subject((step) => !votes(step))];
+  return [
+    deniers &&
+      `${deniers.name} ${deniers.verb('denies', 'deny')} the vote: ${deniers.its} last term, 3, is higher than n5’s.`,
+    voters && `${voters.name} ${voters.verb('votes')} for n5: ${voters.its} last term, 1, is lower.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
 
 /** The script of the lesson's own example (docs/03-raft/05-safety/figure-8.ts). */
 const scriptOf = (crashAt: Time, seed: number): string => `

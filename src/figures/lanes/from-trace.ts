@@ -1,7 +1,6 @@
 import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { spansOf } from '../../sim/trace/fault-spans.ts';
 import { messagesOf, type TracedMessage } from '../../sim/trace/messages.ts';
-import { readRaftState } from '../raft-state.ts';
 import { summarizeNode } from '../node-summaries.ts';
 import { bandsFrom, toCells, within } from './bands.ts';
 import type { Lane, LaneCell, LaneMessage, Lanes, LaneStateBand, Role, TimeRange } from './lanes.ts';
@@ -25,8 +24,6 @@ interface LanesOptions {
   readonly roles?: 'bands' | 'status' | 'none';
   /** A number in each node's state, such as its term, to plot instead of bands. */
   readonly level?: LevelOptions;
-  /** Whether the logs of Raft servers are also shown as a grid. */
-  readonly logs?: boolean;
 }
 
 interface MessageContext extends Pick<TracedMessage, 'from' | 'to' | 'role' | 'sentAt'> {
@@ -59,7 +56,7 @@ interface LaneState {
  * (sim/trace/node-summary.ts), so a system needs no drawing code of its own.
  */
 export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
-  const { names, time, cellOfReply, roles, level, logs } = options;
+  const { names, time, cellOfReply, roles, level } = options;
   const isClient = (node: NodeId) => trace.clients.includes(node);
   const statesOf = new Map(
     Object.keys(names).map((node) => {
@@ -93,30 +90,10 @@ export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
           ? [{ to: names[span.receiver]!, during: span.during }]
           : [],
       ),
-      ...(logs && { log: logOf(trace.events, node) }),
       ...(level && !isClient(node) && { level: stepFunction(states, level, time) }),
     };
   });
   return { lanes, messages: labeledMessages(trace, lanes, options) };
-}
-
-/** The log of a Raft server after each step. Empty for any other node. */
-function logOf(events: readonly TraceEvent[], node: NodeId): NonNullable<Lane['log']> {
-  let terms: readonly number[] = [];
-  return events.flatMap((event) => {
-    const server = 'state' in event && event.node === node && readRaftState(event.state);
-    if (!server) return [];
-    const { after, entries } = server.log;
-    // A snapshot keeps only the term of its last entry.
-    const compacted = Array.from({ length: after.index }, (_, position) => terms[position] ?? after.term);
-    terms = [...compacted, ...entries.map(({ term }) => term)];
-    const cells = summarizeNode(event.state).rows[0]!.cells.slice(after.index > 0 ? 1 : 0);
-    const labels = [
-      ...compacted.map(() => ''),
-      ...entries.map(({ kind }, position) => (kind === 'no-op' ? kind : cells[position]!.words)),
-    ];
-    return [{ at: event.at, terms, labels, committed: server.commitIndex, snapshot: after.index }];
-  });
 }
 
 const roleOfSummary = { leads: 'leader', stands: 'candidate', follows: 'follower' } as const;

@@ -7,6 +7,7 @@ import {
   interpolatePoint,
   bandBox,
   cutLinkLines,
+  levelLabelHeight,
   nameSize,
   type LaneArrow,
   type CutLinkLine,
@@ -137,9 +138,7 @@ export function placeLabels(
         : 5;
     const room = box.width - inset;
     // On the band, then wrapped or in smaller type, then running over its end into empty space.
-    // A role can also do without its term.
-    const wordings = band.tone && words.startsWith(`${band.tone},`) ? [words, band.tone] : [words];
-    const layouts = wordings.flatMap((text) =>
+    const layouts = wordingsOf(band).flatMap((text) =>
       [size, 11].flatMap((size) => {
         const lines = wrapText(text, room, size);
         const fits =
@@ -167,7 +166,7 @@ export function placeLabels(
     return true;
   });
 
-  lanes.forEach(({ downtime = [], statuses, level }, index) => {
+  lanes.forEach(({ downtime = [], statuses }, index) => {
     const lane = layout.lanes[index]!;
     const words = statuses?.some(({ words }) => words === 'paused') ? 'paused' : downtimeLabel;
     const width = estimateTextWidthPx(words, size);
@@ -185,17 +184,6 @@ export function placeLabels(
         .filter((box) => width + 8 <= period.width && isFree(box, marks));
       const box = boxes.find((box) => isFree(box, shapes)) ?? boxes[0];
       if (box) labels.push({ ...box, words, size, kind: 'band' });
-    }
-    // Lanes that plot the same quantity share one label.
-    if (level && level.name !== lanes[index - 1]?.level?.name) {
-      const centers = (width: number) =>
-        [1, 0, 0.5].map((fraction) => ({
-          x: lane.x + width / 2 + fraction * (lane.width - width),
-          y: lane.y - 9,
-        }));
-      const label = { words: `height: ${level.name}`, kind: 'status' } as const;
-      if (!place(label, centers, 3))
-        footnote({ of: lanes[index]!.name, at: layout.time[0], words: label.words });
     }
   });
 
@@ -249,13 +237,13 @@ export function placeLabels(
 
   const labeled = new Set(labels.map(({ band }) => band));
   for (const { lane, nth: index, band, box } of crowded) {
-    const words = bandLabel(band);
+    const words = wordingsOf(band).at(-1)!;
     // A lane that repeats a label, such as "waits", needs it only once.
     const isRepeat = bands.some(
       (each) =>
         each.lane === lane &&
         labeled.has(each.band) &&
-        bandLabel(each.band) === words &&
+        wordingsOf(each.band).at(-1) === words &&
         each.band.tone === band.tone,
     );
     if (isRepeat) continue;
@@ -281,7 +269,7 @@ export function placeLabels(
   return { labels, footnotes };
 }
 
-/** The name of a lane and its current status: in one line above the lane, or wrapped beside it. */
+/** The name of a lane and its current status: in one line above the lane, or wrapped beside it. The name of its level is always above it. */
 function headerLabels(
   lane: Lanes['lanes'][number],
   box: Box,
@@ -299,11 +287,23 @@ function headerLabels(
       isAbove ? [part] : wrapText(part.words, box.x - 18, part.size).map((words) => ({ ...part, words })),
     )
     .map((part) => ({ ...part, width: estimateTextWidthPx(part.words, part.size), height: 16 }));
-  return lines.map((part, index) => ({
+  const labels = lines.map((part, index): LaneLabel => ({
     ...part,
     x: isAbove ? box.x + index * (lines[0]!.width + 8) : 12,
-    y: isAbove ? box.y - 19 : box.y + box.height / 2 + (index - lines.length / 2) * 16,
+    y: isAbove
+      ? box.y - 19 - (lane.level ? levelLabelHeight : 0)
+      : box.y + box.height / 2 + (index - lines.length / 2) * 16,
   }));
+  if (!lane.level) return labels;
+  const words = `height: ${lane.level.name}`;
+  const width = estimateTextWidthPx(words, size);
+  return [...labels, { words, size, kind: 'status', x: box.x, y: box.y - 19, width, height: lineHeight }];
+}
+
+/** The label of a band, and a shorter one if there is one: a role can do without its term. */
+function wordingsOf(band: LaneStateBand): readonly string[] {
+  const words = bandLabel(band);
+  return band.tone && words.startsWith(`${band.tone},`) ? [words, band.tone] : [words];
 }
 
 /** Boxes that only touch don't overlap. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
 import { raftSystem } from '../../systems/raft/index.ts';
-import { logRowsAt, describeLane, timeFormatter, truncateLanes } from './lanes.ts';
+import { describeLane, timeFormatter, truncateLanes } from './lanes.ts';
 import { placeLabels } from './label-placement.ts';
 import { lanesFromTrace } from './from-trace.ts';
 import { cutLinkLines, layOutLanes, visibleTimeRange } from './layout.ts';
@@ -23,7 +23,6 @@ const { lanes, messages } = lanesFromTrace(trace, {
   names: { ana: 'Ana’s phone', n1: 'n1', n3: 'n3' },
   time: [40, 200],
   cellOfReply: () => 'done',
-  logs: true,
   labelMessage: (_, { role, to, changesLane }) =>
     role !== 'message' || (to === 'n3' && changesLane) ? '' : undefined,
 });
@@ -79,19 +78,6 @@ describe('the lanes of a run', () => {
       bands.map(({ from, to, words, tone }) => [from, to, words, tone]),
     );
     expect(roles).toEqual([[[20, 200, 'leader, term 1', 'leader']], [[0, 120, 'follower', 'follower']]]);
-  });
-
-  it('give the log of each Raft server at any time', () => {
-    const rowsAt = (now: number) =>
-      logRowsAt({ lanes, messages }, now).map(({ name, terms, committed }) => [name, terms, committed]);
-    expect(rowsAt(65)).toEqual([
-      ['n1', [1, 1], 1],
-      ['n3', [1], 0],
-    ]);
-    expect(rowsAt(85)).toEqual([
-      ['n1', [1, 1], 2],
-      ['n3', [1, 1], 1],
-    ]);
   });
 
   it('hide what happens after a given time', () => {

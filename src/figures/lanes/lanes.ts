@@ -49,8 +49,6 @@ export interface Lane {
   readonly cuts?: readonly { readonly to: string; readonly during: TimeRange }[];
   /** Moments that concern every lane, such as a deadline. Each is a line across the figure. One lane lists them. */
   readonly moments?: readonly { readonly at: Time; readonly words: string }[];
-  /** Its log from each time on. The lanes that have one are also shown as a log grid. */
-  readonly log?: readonly (Omit<LogRow, 'name'> & { readonly at: Time })[];
 }
 
 /** One server's log in a `<LogGrid>`. Indexes start at 1. */
@@ -181,21 +179,6 @@ export function truncateLanes(figure: Lanes, now: Time): Lanes {
   });
   return { ...figure, lanes };
 }
-
-/** The rows of the log grid at `now`, for the lanes that have a log. */
-export const logRowsAt = ({ lanes }: Lanes, now: Time): readonly LogRow[] =>
-  lanes.flatMap((lane) =>
-    lane.log?.length
-      ? [
-          {
-            name: lane.name,
-            note: laneStatusAt(lane, now)?.words ?? '',
-            terms: [],
-            ...lane.log.findLast(({ at }) => at <= now),
-          },
-        ]
-      : [],
-  );
 
 /** The two scenarios of a comparison as separate figures, or else the figure itself. */
 export function splitComparedScenarios({ lanes, messages, branches }: Lanes): readonly Lanes[] {

@@ -24,6 +24,8 @@ const narrowWidth = 560;
 export const nameSize = 13;
 const [narrowNameWidth, wideNameWidth] = [66, 120];
 const layerHeight = 19;
+/** The extra room above a lane for the name of its level. */
+export const levelLabelHeight = 16;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
 
@@ -50,6 +52,7 @@ export function layOutLanes(
   let y = hasNamesAbove ? 28 : 20;
   const boxes = lanes.map(({ bands, level }): Box => {
     const layers = Math.max(1, ...bands.map(({ layer }) => layer?.of ?? 1));
+    if (level) y += levelLabelHeight;
     const box = { x: left, y, width: laneWidth, height: Math.max(level ? 40 : 32, layers * layerHeight) };
     y += box.height + gap + (hasNamesAbove ? 10 : 0);
     return box;

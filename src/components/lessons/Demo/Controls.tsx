@@ -57,15 +57,27 @@ interface FaultSliderProps {
   readonly places: Pick<LanesLayout, 'width' | 'along' | 'timeAt'>;
   readonly at: Time;
   readonly timeOf: (at: Time) => string;
+  /** Whether its label includes the time, because there's no axis to read it from. */
+  readonly showsTime?: boolean;
   /** Whether it pulses to attract attention. */
   readonly isPulsing: boolean;
   /** Without it, the handle only marks the time of the fault. */
   readonly onMove: ((at: Time) => void) | undefined;
 }
 
-/** The labeled slider above the lanes that sets the time of the fault. Its marker on the lane can be dragged too. */
-export function FaultSlider({ fault, markerY, places, at, timeOf, isPulsing, onMove }: FaultSliderProps) {
-  const { from, to, step, label } = fault;
+/** The labeled slider above the figure that sets the time of the fault. Its marker on a lane can be dragged too. */
+export function FaultSlider({
+  fault,
+  markerY,
+  places,
+  at,
+  timeOf,
+  showsTime,
+  isPulsing,
+  onMove,
+}: FaultSliderProps) {
+  const { from, to, step } = fault;
+  const label = showsTime ? `${fault.label} at ${timeOf(at)}` : fault.label;
   const { along, width } = places;
   /** The distance from the handle's center to where the drag started, in pixels. */
   const grabOffset = useRef(0);
@@ -94,7 +106,7 @@ export function FaultSlider({ fault, markerY, places, at, timeOf, isPulsing, onM
       <div
         role="slider"
         tabIndex={0}
-        aria-label={label}
+        aria-label={fault.label}
         aria-orientation="horizontal"
         aria-valuemin={from}
         aria-valuemax={to}

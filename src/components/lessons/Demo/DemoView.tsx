@@ -1,27 +1,15 @@
-import { Fragment, useMemo, useRef, useState, type ComponentProps } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
 import { seedFailureFlagsAt } from '../../../demos/failing-seeds.ts';
 import { withFinalPeriod, describeRun } from '../../../demos/describe-run.ts';
-import {
-  logRowsAt,
-  splitComparedScenarios,
-  describeLane,
-  timeFormatter,
-  truncateLanes,
-  type Lanes,
-} from '../../../figures/lanes/lanes.ts';
-import { layOutLanes, visibleTimeRange } from '../../../figures/lanes/layout.ts';
-import type { Time } from '../../../sim/index.ts';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
 import { useElementSize } from '../../figures/inspector/useElementSize.ts';
 import { Button } from '../../ui/Button.tsx';
-import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
-import { LogGrid } from '../LogGrid/LogGrid.tsx';
 import { PassFailGrid } from '../Puzzle/PassFailGrid.tsx';
 import { preloadProgressStore, usePrediction } from '../usePrediction.tsx';
-import { DemoCode, FaultSlider, OptionButtons } from './Controls.tsx';
-import { LanesLegend, LanesDiagram } from './LanesDiagram.tsx';
+import { DemoCode, OptionButtons } from './Controls.tsx';
+import { RunFigure } from './RunFigure.tsx';
 import { useIsPrinting } from './useIsPrinting.ts';
 import { usePlayback } from './usePlayback.ts';
 import styles from './Demo.module.css';
@@ -73,9 +61,9 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
     setInput({ ...input, ...to });
   };
   return (
-    <section className={styles.demo} aria-label={demo.title ?? demo.description}>
+    <section className={styles.demo} aria-label={demo.title}>
       <header>
-        {demo.title && <p className={styles.title}>{demo.title}</p>}
+        <p className={styles.title}>{demo.title}</p>
         <p>{demo.description}</p>
         {demo.simplification && (
           <p>
@@ -85,14 +73,16 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
       </header>
       <div className={styles.live} onPointerEnter={preloadProgressStore}>
         <div ref={frame} className={styles.frame} data-over={isOver || undefined}>
-          {isOver ? (
-            <Outcome {...run} />
-          ) : (
-            <p className={styles.outcome}>
-              {openQuestion ? 'The run so far. What happens next?' : 'Running…'}
-            </p>
-          )}
-          <RunLanes
+          <RunFigure
+            heading={
+              isOver ? (
+                <Outcome {...run} />
+              ) : (
+                <p className={styles.outcome}>
+                  {openQuestion ? 'The run so far. What happens next?' : 'Running…'}
+                </p>
+              )
+            }
             {...{ demo, picture, width }}
             now={openQuestion?.at ?? now}
             highlight={openQuestion && highlight}
@@ -210,78 +200,6 @@ const Outcome = ({ headline, isBroken }: DemoResult) => (
   </p>
 );
 
-interface RunLanesProps {
-  readonly demo: Demo;
-  readonly picture: Lanes;
-  readonly width: number;
-  readonly now: Time;
-  readonly highlight?: string | undefined;
-  /** Whether to hide what really happens in each of the two scenarios, because it would answer the prediction. */
-  readonly hidesTruth?: boolean;
-  readonly handle: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'>;
-}
-
-/** A run up to `now`: its lanes (of both scenarios, if there are two), their legend, and the logs. */
-function RunLanes(props: RunLanesProps) {
-  const { demo, picture, width, now, highlight, hidesTruth, handle } = props;
-  const { fault, time, timeOf = timeFormatter(time), legend } = demo;
-  const { branches } = picture;
-  const logs = logRowsAt(picture, now);
-  return (
-    <>
-      {splitComparedScenarios(picture).map((part, index) => {
-        const places = layOutLanes(
-          part,
-          visibleTimeRange(time, Math.max(now, fault?.start ?? now)),
-          width,
-          picture.lanes,
-        );
-        const scenario = branches?.both[index];
-        return (
-          <Fragment key={index}>
-            {scenario && (
-              <p className={styles.scenario}>
-                <span>
-                  <b>{scenario.name}</b> {!hidesTruth && scenario.truth}
-                </span>{' '}
-                {now >= time[1] && <b data-fails={scenario.isBroken}>{scenario.outcome}</b>}
-              </p>
-            )}
-            {fault && (
-              <div className={styles.track}>
-                <FaultSlider
-                  {...{ fault, places, timeOf, ...handle }}
-                  markerY={places.lanes[part.lanes.findIndex(({ name }) => name === fault.on)]?.y}
-                />
-              </div>
-            )}
-            <LanesDiagram
-              {...{ places, now, timeOf, highlight, legend }}
-              picture={part}
-              held={fault && { ...fault, at: handle.at }}
-              alikeUntil={branches?.indistinguishableUntil}
-            />
-            <VisuallyHidden>
-              {truncateLanes(part, now)
-                .lanes.map((lane) => describeLane(lane, timeOf, now))
-                .join(' ')}
-            </VisuallyHidden>
-          </Fragment>
-        );
-      })}
-      <LanesLegend {...{ picture, now, legend }} />
-      {logs.length > 0 && (
-        <div className={styles.logs}>
-          <LogGrid
-            title={now < time[1] ? 'The logs at this point' : 'The logs at the end of the run'}
-            rows={logs}
-          />
-        </div>
-      )}
-    </>
-  );
-}
-
 /** For print and for readers without JavaScript: the answer, the failure, the fix, and the run with the fix. */
 function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>>) {
   const { prediction, precomputed } = demo;
@@ -297,7 +215,8 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
         </p>
       )}
       <div className={styles.frame} style={{ width: frameWidth }}>
-        <RunLanes
+        <RunFigure
+          heading={<Outcome {...run} />}
           demo={demo}
           picture={run.draw()}
           width={frameWidth - 2}
@@ -305,9 +224,7 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
           handle={{ at: initialInput(demo).at, isPulsing: false, onMove: undefined }}
         />
       </div>
-      <p>
-        <b>{run.headline}</b> {run.why}
-      </p>
+      <p>{run.why}</p>
       {fixed && (
         <>
           <DemoCode precomputed={precomputed} isFixed />

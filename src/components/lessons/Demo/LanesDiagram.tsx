@@ -94,7 +94,7 @@ export function LanesDiagram({
         {marker && (
           <g className={styles.marker} transform={`translate(${formatPoint(marker)})`}>
             <circle r={7} />
-            <path d={signs[held.sign]} />
+            <path d={held.sign && signs[held.sign]} />
           </g>
         )}
         <g className={styles.axis}>
@@ -129,7 +129,7 @@ export function LanesDiagram({
   );
 }
 
-const signs: Partial<Record<DraggableFault['sign'], string>> = {
+const signs: Partial<Record<NonNullable<DraggableFault['sign']>, string>> = {
   crash: 'M-3 -3l6 6m0 -6l-6 6',
   cut: 'M-3 3l6 -6',
 };
