@@ -343,7 +343,7 @@ const command = {
   usage: [
     ['npm test', 'grades your solutions in exercises/'],
     ['npm test -- raft/request-vote', 'grades one exercise, by its name or path'],
-    ['npm test -- bank-account majority-vote', 'grades several exercises'],
+    ['npm test -- account vote', 'grades several exercises'],
     ['npm run watch', 'shows one exercise at a time, and grades each save'],
     ['npm run grade', 'is like npm test, but never checks the installation'],
   ],
