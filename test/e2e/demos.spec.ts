@@ -40,6 +40,25 @@ for (const chapter of new Set(others.map(({ path }) => path.split('/')[0])))
         await test.step(name, () => playDemo(page, name, path, widths[index % 2]!));
   });
 
+test('on a phone, the handle and the outcome stay on screen above a long sequence diagram', async ({
+  page,
+}) => {
+  const { name, path } = embedded.find(({ name }) => name === 'commit-from-earlier-term')!;
+  const { title, fault } = demos[name]!;
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.goto(`./${path}`);
+  await hydrate(page);
+  const region = page.getByRole('region', { name: title, exact: true });
+  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
+  const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+  await view.getByRole('listitem').last().scrollIntoViewIfNeeded();
+  await expect(view.getByText(title, { exact: true })).not.toBeInViewport();
+  const handle = view.getByRole('slider', { name: fault!.label });
+  await handle.press('End');
+  await expect(handle).toBeInViewport();
+  await expect(view.getByText('Ana’s booking survives.', { exact: true })).toBeInViewport();
+});
+
 /** Answers the prediction, moves the handle and applies the fix. The figure must stay in place throughout. */
 async function playDemo(page: Page, name: string, path: string, width: number): Promise<void> {
   const demo = demos[name]!;
@@ -47,7 +66,7 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   await page.setViewportSize({ width, height: 900 });
   await page.goto(`./${path}`);
   await page.evaluate(() => document.fonts.ready);
-  const region = page.getByRole('region', { name: demo.title ?? demo.description, exact: true });
+  const region = page.getByRole('region', { name: demo.title, exact: true });
   const container = page.locator('[data-scene]', { has: region });
   const height = () => container.evaluate((element) => element.getBoundingClientRect().height);
   const serverRenderedHeight = await height();
@@ -82,7 +101,8 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   const figureOffset = () =>
     view.evaluate((section) =>
       Math.round(
-        section.querySelector('svg')!.getBoundingClientRect().top - section.getBoundingClientRect().top,
+        section.querySelector('svg, section')!.getBoundingClientRect().top -
+          section.getBoundingClientRect().top,
       ),
     );
   const initialOffset = await figureOffset();
@@ -100,7 +120,7 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
       const section = slider.closest('section')!;
       const seen: { value: number; offset: number }[] = [];
       while (seen.length < count) {
-        const top = section.querySelector('svg')!.getBoundingClientRect().top;
+        const top = section.querySelector('svg, section')!.getBoundingClientRect().top;
         seen.push({
           value: Number(slider.getAttribute('aria-valuenow')),
           offset: Math.round(top - section.getBoundingClientRect().top),

@@ -1,9 +1,4 @@
-import type {
-  LaneCell,
-  Lane,
-  Lanes,
-  LaneMessage,
-} from '../../../src/figures/lanes/lanes.ts';
+import type { LaneCell, Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
@@ -40,8 +35,7 @@ export default {
   legend: { pending: 'holding a command' },
   fault: {
     label: 'Deposit arrives',
-    instruction:
-      'Drag the handle to change when the deposit arrives, until both replicas agree.',
+    instruction: 'Drag the handle to change when the deposit arrives, until both replicas agree.',
     sign: 'event',
     on: replicas[1],
     start: 4_250,
@@ -49,29 +43,20 @@ export default {
     to: 4_750,
     step: 250,
   },
-  seedVariation:
-    'In those runs, the other commands take up to 4 seconds to reach a replica.',
+  seedVariation: 'In those runs, the other commands take up to 4 seconds to reach a replica.',
   precomputed,
   play({ at, isFixed, seed }) {
     const random = seededRandom(seed);
-    const delay = () =>
-      seed === 0 ? normalLatency : normalLatency + random.integer(3_800);
+    const delay = () => (seed === 0 ? normalLatency : normalLatency + random.integer(3_800));
     const sent = replicas.map((name) =>
-      messagesTo(
-        name === replicas[1] ? at : depositedAt + delay(),
-        withdrawnAt + delay(),
-      ),
+      messagesTo(name === replicas[1] ? at : depositedAt + delay(), withdrawnAt + delay()),
     );
     const states = sent.map((deliveries) => runReplica(deliveries, isFixed));
-    const rejecting = replicas.filter((_, index) =>
-      states[index]!.some(({ isRejected }) => isRejected),
-    );
+    const rejecting = replicas.filter((_, index) => states[index]!.some(({ isRejected }) => isRejected));
     const isBroken = rejecting.length > 0;
     return {
       isBroken,
-      headline: isBroken
-        ? 'A valid withdrawal is rejected.'
-        : 'Both replicas end at €20.',
+      headline: isBroken ? 'A valid withdrawal is rejected.' : 'Both replicas end at €20.',
       why: isBroken
         ? `The withdrawal (timestamp 3) reached ${formatList(rejecting)} while the deposit (timestamp 1) was still in flight.`
         : isFixed
@@ -117,10 +102,7 @@ interface ReplicaState {
 }
 
 /** The same replica logic as in the lesson's bank.ts. */
-function runReplica(
-  deliveries: readonly Delivery[],
-  isFixed: boolean,
-): readonly ReplicaState[] {
+function runReplica(deliveries: readonly Delivery[], isFixed: boolean): readonly ReplicaState[] {
   const latest: Record<string, Timestamp> = {};
   const queue: Delivery[] = [];
   let balance = 0;
@@ -150,8 +132,7 @@ function runReplica(
   });
 }
 
-const byTimestamp = (one: Delivery, other: Delivery) =>
-  compareTimestamps(one.stamp, other.stamp);
+const byTimestamp = (one: Delivery, other: Delivery) => compareTimestamps(one.stamp, other.stamp);
 
 function lanesOf(
   sent: readonly (readonly Delivery[])[],
@@ -159,10 +140,7 @@ function lanesOf(
   isFixed: boolean,
 ): Lanes {
   const laneOf = (index: number): Lane => {
-    const changes = [
-      { at: startAt, balance: 0, isRejected: false, isWaiting: false },
-      ...states[index]!,
-    ]
+    const changes = [{ at: startAt, balance: 0, isRejected: false, isWaiting: false }, ...states[index]!]
       .map((state) => ({ from: state.at, ...cellOf(state, states[index]!) }))
       .filter(({ words }, nth, all) => words !== all[nth - 1]?.words);
     return {
@@ -174,23 +152,21 @@ function lanesOf(
   };
   const commands = sent[0]!
     .filter(({ euros }) => euros !== 0)
-    .map(({ euros, sentAt }) => ({
+    .map(({ stamp, euros, sentAt }) => ({
       from: sentAt,
-      to: euros > 0 ? withdrawnAt : heartbeatAt,
-      words: `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}`,
+      to: end,
+      words: `${euros > 0 ? '+' : '−'}€${Math.abs(euros)}, timestamp ${stamp.time}`,
+      layer: { nth: euros > 0 ? 1 : 0, of: 2 },
     }));
   const messages = sent.flatMap((deliveries, index) =>
     deliveries
       // The last heartbeat to arrive is the one that makes both commands stable.
-      .filter(
-        ({ euros }, nth) =>
-          euros !== 0 || (isFixed && nth === deliveries.length - 1),
-      )
-      .map(({ stamp, euros, sentAt, at }): LaneMessage => ({
+      .filter(({ euros }, nth) => euros !== 0 || (isFixed && nth === deliveries.length - 1))
+      .map(({ euros, sentAt, at }): LaneMessage => ({
         from: 'ATMs',
         to: replicas[index]!,
         at: [sentAt, at],
-        words: euros === 0 ? 'heartbeats' : `timestamp ${stamp.time}`,
+        words: euros === 0 ? 'heartbeats' : euros > 0 ? 'deposit' : 'withdrawal',
       })),
   );
   return {
@@ -206,9 +182,7 @@ function cellOf(
 ): LaneCell {
   if (isRejected) return { words: 'rejects −€80', tone: 'wrong' };
   if (isWaiting) return { words: `€${balance}, waiting`, isUnsure: true };
-  const hasRejected = history.some(
-    (state) => state.isRejected && state.at < at,
-  );
+  const hasRejected = history.some((state) => state.isRejected && state.at < at);
   return {
     words: `€${balance}`,
     tone: hasRejected ? 'wrong' : balance === 20 ? 'good' : undefined,

@@ -1,10 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
-import {
-  quorumSolution,
-  quorumSystem,
-  type QuorumMemberState,
-} from '../../../src/systems/ordering/index.ts';
+import { quorumSolution, quorumSystem, type QuorumMemberState } from '../../../src/systems/ordering/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './commit-without-quorum.demo.json' with { type: 'json' };
 
@@ -15,9 +11,7 @@ const withdrawal = '−80';
 const arrivesAt = 120;
 
 const hasWithdrawal = (state: unknown) =>
-  (state as QuorumMemberState<unknown, string, unknown>).log.some(
-    ({ command }) => command === withdrawal,
-  );
+  (state as QuorumMemberState<unknown, string, unknown>).log.some(({ command }) => command === withdrawal);
 
 type Leader = Parameters<typeof quorumSolution.append>[0];
 
@@ -31,8 +25,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'n1 crashes',
-    instruction:
-      'Drag the handle to find a crash time at which the withdrawal survives.',
+    instruction: 'Drag the handle to find a crash time at which the withdrawal survives.',
     sign: 'crash',
     on: 'n1',
     start: 135,
@@ -53,10 +46,7 @@ export default {
     const withCommitIndex = (leader: Leader): Leader => {
       const { self, members, end, acknowledged } = leader;
       const copiesOf = (entry: number) =>
-        members.filter(
-          (member) =>
-            (member === self ? end : (acknowledged[member] ?? 0)) >= entry,
-        ).length;
+        members.filter((member) => (member === self ? end : (acknowledged[member] ?? 0)) >= entry).length;
       let commit = end;
       while (commit > leader.commit && !isCommitted(copiesOf(commit))) commit--;
       return { ...leader, commit };
@@ -97,9 +87,7 @@ export default {
     );
     world.run({ until: end });
     const trace = world.trace();
-    const isPaid = trace.events.some(
-      (event) => event.kind === 'return' && event.node === 'atm',
-    );
+    const isPaid = trace.events.some((event) => event.kind === 'return' && event.node === 'atm');
     const isStored = hasWithdrawal(world.state('n3'));
     return {
       isBroken: isPaid && !isStored,
@@ -123,22 +111,12 @@ export default {
           time: [startAt, end],
           roles: 'bands',
           labelMessage(message, { role, from, to, sentAt, changesLane }) {
-            if (role !== 'message')
-              return role === 'request' ? 'withdraw' : 'OK';
+            if (role !== 'message') return role === 'request' ? 'withdraw' : changesLane ? 'OK' : undefined;
             const { kind } = message as { readonly kind: string };
-            if (
-              kind === 'store' &&
-              from === 'n1' &&
-              to === 'n2' &&
-              sentAt === arrivesAt
-            )
-              return 'copy';
-            return kind === 'promise' && changesLane
-              ? { words: 'my log', isReply: true }
-              : undefined;
+            if (kind === 'store' && from === 'n1' && to === 'n2' && sentAt === arrivesAt) return 'copy';
+            return kind === 'promise' && changesLane ? { words: 'my log', isReply: true } : undefined;
           },
-          cellsOfState: (state) =>
-            hasWithdrawal(state) ? 'has the withdrawal' : '',
+          cellsOfState: (state) => (hasWithdrawal(state) ? 'has the withdrawal' : ''),
           cellOfReply: () => ({
             words: 'pays out €80',
             tone: isStored ? 'good' : 'wrong',

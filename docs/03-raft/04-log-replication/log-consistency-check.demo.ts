@@ -1,9 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import {
   standardRules,
   lastIndex,
@@ -17,13 +13,12 @@ import precomputed from './log-consistency-check.demo.json' with { type: 'json' 
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const healAt = 216;
-const time = [95, 370] as const;
+const time = [95, 410] as const;
 
 /** Without the term comparison of the consistency check, a follower appends an entry to a log that has diverged from the leader's. */
 export default {
   title: 'A follower that only checks the length of its log',
-  simplification:
-    'Unlike in real Raft, a follower here doesn’t compare the term of the preceding entry.',
+  simplification: 'Unlike in real Raft, a follower here doesn’t compare the term of the preceding entry.',
   description:
     'Two of five servers are shown. The leader, n1, appends Ben’s payment while it’s cut off from the majority, which elects n4. When the network recovers, n4 sends Mia’s payment to n1.',
   time,
@@ -64,25 +59,15 @@ export default {
         },
       },
     });
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, seed), system),
-      { checks: false },
-    );
+    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     const logOf = (name: string) => (world.state(name) as Member).log.entries;
     world.run({ until: healAt });
     const [own, sent] = [nameOf(logOf('n1')[2]), nameOf(logOf('n4')[2])];
     world.run({ until: 500 });
-    const differs =
-      logOf('n1').findIndex(
-        ({ term }, index) => term !== logOf('n4')[index]?.term,
-      ) + 1;
+    const differs = logOf('n1').findIndex(({ term }, index) => term !== logOf('n4')[index]?.term) + 1;
     return {
       isBroken: differs > 0,
-      headline:
-        differs > 0
-          ? `Entry ${differs} differs, and nobody notices.`
-          : 'The two logs are equal.',
+      headline: differs > 0 ? `Entry ${differs} differs, and nobody notices.` : 'The two logs are equal.',
       why:
         differs > 0
           ? 'n4 sends Mia’s payment as entry 4. n1 only checks that it has three entries, so it appends it, and keeps its own entry 3.'
@@ -96,30 +81,18 @@ export default {
           names: { n1: 'n1', n4: 'n4' },
           time,
           roles: 'bands',
-          labelMessage(message, { sentAt, from }) {
-            const { entries, success } = message as {
-              entries?: readonly Entry<unknown>[];
-              success?: boolean;
-            };
-            if (success === false && from === 'n1' && sentAt > healAt)
-              return { words: 'rejected', isReply: true };
-            const names = entries?.map(nameOf) ?? [];
-            if (names.at(-1) !== 'Mia')
-              return names.at(-1) === 'Ben' && sentAt < 140
-                ? 'entry 3'
-                : undefined;
-            return names.length > 1
-              ? `last ${names.length} entries`
-              : 'append Mia';
+          labelMessage(message, { sentAt, changesLane }) {
+            const { entries = [] } = message as { entries?: readonly Entry<unknown>[] };
+            const last = nameOf(entries.at(-1));
+            if (last === 'Ben' && sentAt < healAt) return 'entry 3';
+            if (last !== 'Mia' || !changesLane) return undefined;
+            return entries.length > 1 ? 'retry' : 'append Mia';
           },
           // Only entries 3 and 4 matter: the first two are the same everywhere.
           cellsOfState: (state) =>
             (state as Member).log.entries.slice(2, 4).map((entry, nth) => ({
               words: `entry ${nth + 3}: ${nameOf(entry)}, term ${entry.term}`,
-              tone:
-                (state as Member).self === 'n1' && nth + 3 === differs
-                  ? 'wrong'
-                  : undefined,
+              tone: (state as Member).self === 'n1' && nth + 3 === differs ? 'wrong' : undefined,
             })),
         }),
     };

@@ -151,8 +151,13 @@ function sequenceOf(trace: Trace): Sequence {
   const isLast = ({ label, steps }: SequenceRow) => label.startsWith('vote') || steps.some(deletesBooking);
   const rows = sequence.rows.slice(0, sequence.rows.findLastIndex(isLast) + 1);
   // An append that changes nothing matters only if it's the one that would have saved the booking.
+  const n3 = servers.indexOf('n3');
   const missed = rows.find(
-    ({ label, arrows }) => label === 'append term-3 entry' && arrows[0]!.end === 'lost',
+    ({ label, arrows: [arrow], before }) =>
+      label === 'append term-3 entry' &&
+      arrow!.end === 'lost' &&
+      arrow!.to === n3 &&
+      before[n3]!.text === 'last term 1',
   );
   return omitRows(
     { ...sequence, rows },
@@ -184,7 +189,8 @@ function captionOf({ kind, label, steps, after }: SequenceRow): string | undefin
   }
   if (label.startsWith('append')) {
     const storing = subject(({ before, after }) => before.text !== after.text);
-    if (steps.length === 0) return 'n1’s entry from term 3 never reaches n3, whose last term stays 1.';
+    if (steps.length === 0)
+      return 'The entry from term 3 that n1 had sent to n3 is lost, so n3’s last term stays 1.';
     if (!storing) return undefined;
     const lacking = subject(
       ({ node, before, after }) => node === 'n3' && before === after && label.includes('3'),

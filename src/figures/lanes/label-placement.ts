@@ -329,7 +329,8 @@ function distance({ start, end }: LaneArrow, box: Box): number {
 
 /** Round times for the axis, with their labels. A label that would touch the one before it is left out. */
 export function axisTicks({ time: [from, to], along, width }: LanesLayout, formatTime: (at: Time) => string) {
-  const minStep = (to - from) / 6;
+  const labelWidth = estimateTextWidthPx(formatTime(Math.round(to)), size) + 8;
+  const minStep = (to - from) / Math.min(6, (along(to) - along(from)) / labelWidth);
   const powerOfTen = Number(`1e${minStep.toExponential().split('e')[1]}`);
   // Some demos count days or requests, which have no fractions.
   const step = Math.max(

@@ -51,23 +51,6 @@ export interface Lane {
   readonly moments?: readonly { readonly at: Time; readonly words: string }[];
 }
 
-/** One server's log in a `<LogGrid>`. Indexes start at 1. */
-export interface LogRow {
-  readonly name: string;
-  /** Shown under the name: "leader". */
-  readonly note?: string;
-  /** The term of each entry, including those in the snapshot. */
-  readonly terms: readonly number[];
-  /** The commit index. If no row has one, the grid says nothing about commitment. */
-  readonly committed?: number;
-  /** Entries up to this index have been compacted. */
-  readonly snapshot?: number;
-  /** Indexes to point out. */
-  readonly highlight?: readonly number[];
-  /** The command of each entry. */
-  readonly labels?: readonly string[];
-}
-
 export type TimeRange = readonly [from: Time, to: Time];
 
 interface LaneStatus {

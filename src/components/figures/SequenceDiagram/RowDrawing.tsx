@@ -1,6 +1,5 @@
 /* oxlint-disable jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions -- The drawing is hidden from assistive technology. The captions and message buttons do the same. */
-import clsx from 'clsx';
-import { memo, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import { memo, type CSSProperties, type ReactNode } from 'react';
 import { linksOf } from '../../../figures/sequence/captions.ts';
 import { displayName } from '../../../figures/sequence/columns.ts';
 import type { ColumnStates, Sequence, SequenceArrow } from '../../../figures/sequence/types.ts';
@@ -12,17 +11,16 @@ interface RowDrawingProps extends RowProps {
   readonly columnOf: Sequence['columnOf'];
   readonly selectedMessage: number | undefined;
   readonly onSelectMessage: ((arrow: SequenceArrow, index: number) => void) | undefined;
-  readonly handle: ComponentProps<'span'> | undefined;
 }
 
 /** One row: its arrows or its label, and below them what it changes. */
 export const RowDrawing = memo(function RowDrawing(props: RowDrawingProps) {
-  const { row, index, time, handle, onSelectRow } = props;
+  const { row, index, time, onSelectRow } = props;
   const [start, end] = [Math.round(row.at), Math.round(row.endsAt)];
   return (
     <div
       className={styles.row}
-      data-time={handle ? 'current' : time}
+      data-time={time}
       data-selectable={onSelectRow && ''}
       onClick={onSelectRow && (() => onSelectRow(row, index))}
     >
@@ -108,13 +106,13 @@ function Arrows({ row, index, selectedMessage, onSelectMessage }: RowDrawingProp
 }
 
 /** The label of a fault or a timeout: on the lifeline of each node, or across the links that it affects. */
-function Labels({ row, columnOf, handle }: RowDrawingProps) {
+function Labels({ row, columnOf }: RowDrawingProps) {
   const { kind, label, steps } = row;
   const columnsOf = (nodes: readonly string[]) => [
     ...new Set(nodes.flatMap((node) => columnOf.get(node) ?? [])),
   ];
   const pill = (text: string) => (
-    <span {...handle} className={clsx(styles.pill, handle && styles.handle)} data-kind={kind}>
+    <span className={styles.pill} data-kind={kind}>
       {text}
     </span>
   );

@@ -1,5 +1,5 @@
 import clsx from 'clsx';
-import { useState, type ComponentProps, type CSSProperties, type ReactNode } from 'react';
+import { useState, type CSSProperties, type ReactNode } from 'react';
 import { withDisplayNames } from '../../../figures/sequence/columns.ts';
 import type { Sequence, SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
 import type { NodeId } from '../../../sim/index.ts';
@@ -37,11 +37,6 @@ export interface SequenceDiagramProps {
   readonly onSelectMessage?: ((arrow: SequenceArrow, index: number) => void) | undefined;
   /** The `number` of the selected message's flight. */
   readonly selectedMessage?: number | undefined;
-  /**
-   * Draws the label of a fault's row as a handle, with these props. The element can be replaced during a drag, so listen
-   * for the pointer on `window`. It's hidden from screen readers and the keyboard, which need a slider.
-   */
-  readonly handle?: { readonly row: number; readonly props: ComponentProps<'span'> } | undefined;
   /** Ends the diagram, after its last row. */
   readonly outcome?: SequenceOutcome | undefined;
   /** Controls for the selection. They appear below the diagram, and stay in view. */
@@ -66,7 +61,7 @@ export interface SequenceOutcome {
  * The column names stick below the navigation bar. Inside a scrolling element, set `--sequence-sticky-top: 0`.
  */
 export function SequenceDiagram(props: SequenceDiagramProps) {
-  const { sequence, title, currentRow, selectedMessage, handle, outcome, toolbar, children } = props;
+  const { sequence, title, currentRow, selectedMessage, outcome, toolbar, children } = props;
   const { onSelectRow, onSelectMessage, onClose } = props;
   const { columns, columnOf } = sequence;
   const count = Math.min(props.rowCount ?? Infinity, sequence.rows.length);
@@ -122,12 +117,11 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           )}
           {rows.map((row, at) => (
             <RowDrawing
-              key={first + at === handle?.row ? 'handle' : row.id}
+              key={row.id}
               {...{ row, columnOf, onSelectRow, onSelectMessage }}
               index={first + at}
               time={timeOf(first + at)}
               selectedMessage={selectedIn(row, selectedMessage)}
-              handle={first + at === handle?.row ? handle.props : undefined}
             />
           ))}
           {rows.length > 0 && !props.hidesBoxes && (

@@ -1,7 +1,23 @@
-import type { LogRow } from '../../../figures/lanes/lanes.ts';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { useFocusableWhenOverflowing } from '../Figure.tsx';
 import styles from './LogGrid.module.css';
+
+/** One server's log. Indexes start at 1. */
+interface LogRow {
+  readonly name: string;
+  /** Shown under the name: "leader". */
+  readonly note?: string;
+  /** The term of each entry, including those in the snapshot. */
+  readonly terms: readonly number[];
+  /** The commit index. If no row has one, the grid says nothing about commitment. */
+  readonly committed?: number;
+  /** Entries up to this index have been compacted. */
+  readonly snapshot?: number;
+  /** Indexes to point out. */
+  readonly highlight?: readonly number[];
+  /** The command of each entry. */
+  readonly labels?: readonly string[];
+}
 
 interface LogGridProps {
   readonly title: string;
