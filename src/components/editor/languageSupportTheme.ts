@@ -28,7 +28,7 @@ export const languageSupportTheme = EditorView.theme({
     textDecorationSkipInk: 'none',
     textUnderlineOffset: '3px',
   },
-  '.cm-lintRange-warning, .cm-lintRange-info': { textDecorationColor: 'var(--ls-leader)' },
+  '.cm-lintRange-warning, .cm-lintRange-info': { textDecorationColor: 'var(--ls-ink-soft)' },
   '.cm-lintRange-active': { backgroundColor: 'var(--ls-fault-soft)' },
   '.cm-lintPoint:after': { borderBottomColor: 'var(--ls-fault) !important' },
   '.cm-gutterElement.cm-problemLine': { color: 'var(--ls-fault)', fontWeight: '700' },
@@ -36,7 +36,7 @@ export const languageSupportTheme = EditorView.theme({
 
   '.cm-diagnostic': { margin: '0', padding: '7px 12px', overflowWrap: 'anywhere' },
   '.cm-diagnostic-error': { borderLeft: '3px solid var(--ls-fault)' },
-  '.cm-diagnostic-warning, .cm-diagnostic-info': { borderLeft: '3px solid var(--ls-leader)' },
+  '.cm-diagnostic-warning, .cm-diagnostic-info': { borderLeft: '3px solid var(--ls-ink-soft)' },
   '.cm-diagnosticSource': { color: 'var(--ls-ink-soft)', fontSize: '12px', opacity: '1' },
 
   '.cm-panels': { backgroundColor: 'var(--ls-paper-raised)', color: 'var(--ls-ink)' },
