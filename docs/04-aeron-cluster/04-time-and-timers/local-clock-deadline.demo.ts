@@ -99,7 +99,7 @@ export default {
             {
               name: 'Ben',
               bands: eventsFrom(time, [[at, 'bids']]),
-              moments: [{ at: noon, words: 'auction closes' }],
+              moments: [{ at: noon, words: 'deadline' }],
             },
             { name: leader, bands: winnerOn('m0', first) },
             { name: followers, bands: winnerOn('m1', last) },

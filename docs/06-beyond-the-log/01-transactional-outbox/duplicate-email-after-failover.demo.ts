@@ -20,15 +20,14 @@ interface Email {
   readonly id: number;
 }
 
-const startAt = 55;
-const end = 460;
+const time = [0, 540] as const;
 
 /** Only the leader sends email. It crashes, and its successor can’t tell what it sent. */
 export default {
   title: 'A failover between sending and recording',
   description:
-    'Three Raft servers apply Ana’s order, and whichever is the leader at that moment sends her a confirmation email. The leader, n1, crashes during the run.',
-  time: [startAt, end],
+    'Three Raft servers apply Ana’s order, and whichever is the leader at that moment sends her a confirmation email. The leader, n1, crashes. The figure shows n1 and its successor.',
+  time,
   fault: {
     label: 'n1 crashes',
     instruction: 'Drag the crash to a time at which Ana gets exactly one email.',
@@ -68,26 +67,31 @@ export default {
     const trace = world.trace();
     const count = (world.state('mail') as readonly Email[]).length;
     const [first, second] = trace.events.flatMap((event) =>
-      event.kind === 'send' && event.to === 'mail' ? [event.node] : [],
+      event.kind === 'send' && event.to === 'mail' && members.includes(event.node) ? [event.node] : [],
     );
+    const successor = (world.state('n2') as Member).role.kind === 'leader' ? 'n2' : 'n3';
     return {
       isBroken: count !== 1,
       headline: count === 1 ? 'Ana gets one email.' : `Ana gets ${count} emails.`,
       why: second
         ? count > 1
-          ? `${second} applies the order after becoming leader, and can’t tell that ${first} already sent the email.`
+          ? `${first} sent the email, but crashed before telling its followers that the order was committed. So ${second} applies the order only as the new leader, and sends the email again.`
           : `${second} resends the email with the same idempotency key, and the provider drops the duplicate.`
         : first === 'n1'
           ? 'The followers applied the order before one of them became leader, so the new leader sends nothing.'
           : `n1 crashed before sending the email, so only ${first} sends it.`,
-      draw: () =>
-        lanesFromTrace(trace, {
-          names: { mail: 'inbox', n1: 'n1', n2: 'n2', n3: 'n3' },
-          time: [startAt, end],
-          labelMessage: (_, { to, changesLane, sentAt }) =>
-            to === 'mail' ? 'email' : changesLane && sentAt < at ? '' : undefined,
+      draw() {
+        const { lanes, messages } = lanesFromTrace(trace, {
+          names: { n1: 'n1', mail: 'Ana’s inbox', [successor]: successor },
+          time,
+          roles: 'bands',
+          labelMessage: (_, { to }) => (to === 'mail' ? 'email' : undefined),
           cellsOfState: (state) => (isMember(state) ? stageOf(state) : mailsIn(state as readonly Email[])),
-        }),
+        });
+        // n1 has the order too briefly for a label, so its lane shows only its role.
+        const roles = lanes[0]!.bands.flatMap(({ layer: _, ...band }) => (band.tone ? [band] : []));
+        return { lanes: lanes.with(0, { ...lanes[0]!, bands: roles }), messages };
+      },
     };
   },
 } satisfies Demo;
@@ -111,17 +115,13 @@ const isMember = (state: unknown): state is Member => 'log' in (state as object)
 /** What a member has done with the order. */
 const stageOf = ({ log, machine }: Member): string =>
   'lamp' in machine
-    ? 'order applied'
+    ? 'applied'
     : log.entries.some(({ kind }) => kind === 'command')
-      ? 'order stored'
+      ? 'order not applied'
       : '';
 
 const mailsIn = ({ length }: readonly Email[]) =>
-  length === 0
-    ? ''
-    : length === 1
-      ? { words: '1 email', tone: 'good' as const }
-      : { words: `${length} emails`, tone: 'wrong' as const };
+  length === 0 ? '' : length === 1 ? '1 email' : { words: `${length} emails`, tone: 'wrong' as const };
 
 const scriptOf = (crashAt: Time, seed: number): string => `
   seed ${seed + 1}

@@ -1,54 +1,43 @@
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  send,
-  setTimer,
-  startScenario,
-  type Program,
-  type System,
-} from '../../../src/sim/index.ts';
+import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneMessage, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
+import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './outbox-polling-gap.demo.json' with { type: 'json' };
 
-/** Row ID → the customer, or `open` until the transaction commits. */
-type Rows = Readonly<Record<number, string>>;
 /** The IDs of the committed rows, and of the uncommitted ones. */
 type Table = Readonly<Record<'committed' | 'open', readonly number[]>>;
-interface Relay {
-  /** The highest row ID that it has published. */
-  readonly sent: number;
-}
-type Message =
-  | { readonly kind: 'poll'; readonly after: number }
-  | { readonly kind: 'rows'; readonly rows: readonly number[]; readonly who: readonly string[] };
 
-const start = 80;
-const end = 180;
+const time = [0, 180] as const;
+const [anaInsertsAt, benCommitsAt] = [0, 20];
+const pollInterval = 80;
+/** How long a message takes. */
+const delay = 10;
 
 /** A polling relay skips a row whose transaction commits after that of a higher ID. */
 export default {
   title: 'Polling an outbox table',
   description:
     "Ana's payment inserts outbox row 1, and Ben's inserts row 2. A relay polls for committed rows above the highest ID that it has published, and sends them to the shop.",
-  time: [0, end],
+  time,
   prediction: {
     id: 'row-one-comes-late',
-    question: "Ana's row 1 commits after Ben's row 2 was published. When does the shop receive her event?",
-    at: 70,
+    question:
+      "Ana's row 1 has committed, after Ben's row 2 was published. When does the shop receive her event?",
+    at: 116,
     answers: [
       {
         id: 'when-the-relay-looks-again',
         answer: 'After the next poll',
         reason: 'The next poll selects IDs above 2, because the relay has already published row 2.',
-        on: 'relay',
+        on: 'Relay',
       },
       {
         id: 'never',
         answer: 'Never',
         reason: 'From now on, the relay selects only IDs above 2, and hers is 1.',
         isRight: true,
-        on: 'shop',
+        on: 'Shop',
       },
     ],
   },
@@ -56,16 +45,16 @@ export default {
     label: "Ana's transaction commits",
     instruction: "Drag Ana's commit to a time at which the shop receives her event.",
     sign: 'event',
-    on: 'outbox',
-    start,
+    on: 'Outbox',
+    start: 85,
     from: 30,
-    to: 110,
+    to: 100,
     step: 5,
   },
-  seedVariation: 'In those runs, the relay polls every 15 to 60 ms over a faster connection.',
+  seedVariation: 'In those runs, the relay’s first poll reaches the table at 22 to 62 ms.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const interval = seed === 0 ? 60 : 15 + seededRandom(seed).integer(46);
+    const firstPollAt = seed === 0 ? 47 : 22 + seededRandom(seed).integer(41);
     // BEGIN DISPLAYED CODE
     function newRows(table: Table, lastId: number) {
       const minOpen = Math.min(...table.open);
@@ -74,70 +63,14 @@ export default {
       return ids;
     }
     // END DISPLAYED CODE
-    const bank: Program<Rows, Message> = {
-      init: () => ({}),
-      step(rows, input) {
-        if (input.kind === 'start')
-          return {
-            state: rows,
-            effects: [setTimer('1 open', 10), setTimer('2 Ben', 25), setTimer('1 Ana', at)],
-          };
-        if (input.kind === 'timer') {
-          const [number, who = ''] = input.timer.split(' ');
-          return { state: { ...rows, [Number(number)]: who }, effects: [] };
-        }
-        if (input.kind !== 'message' || input.message.kind !== 'poll') return { state: rows, effects: [] };
-        const numbers = Object.keys(rows).map(Number);
-        const isOpen = (number: number) => rows[number] === 'open';
-        const table = {
-          committed: numbers.filter((number) => !isOpen(number)),
-          open: numbers.filter(isOpen),
-        };
-        const found = newRows(table, input.message.after);
-        const who = found.map((number) => rows[number]!);
-        return { state: rows, effects: [send(input.from, { kind: 'rows', rows: found, who } as const)] };
-      },
-    };
-    const relay: Program<Relay, Message> = {
-      init: () => ({ sent: 0 }),
-      step(state, input) {
-        if (input.kind === 'start') return { state, effects: [setTimer('poll', Math.floor(interval / 2))] };
-        if (input.kind === 'timer')
-          return {
-            state,
-            effects: [send('bank', { kind: 'poll', after: state.sent } as const), setTimer('poll', interval)],
-          };
-        if (input.kind !== 'message' || input.message.kind !== 'rows') return { state, effects: [] };
-        const { rows } = input.message;
-        if (rows.length === 0) return { state, effects: [] };
-        return { state: { sent: Math.max(state.sent, ...rows) }, effects: [send('shop', input.message)] };
-      },
-    };
-    const shop: Program<readonly string[], Message> = {
-      init: () => [],
-      step: (received, input) => ({
-        state:
-          input.kind === 'message' && input.message.kind === 'rows'
-            ? [...received, ...input.message.who]
-            : received,
-        effects: [],
-      }),
-    };
-    const programs: Readonly<Record<string, unknown>> = { bank, relay, shop };
-    const system = { nodes: Object.keys(programs), program: (node: string) => programs[node] } as System;
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency 10ms
-        at 0ms latency ${seed === 0 ? '20ms' : '2ms'} on relay -> bank`,
-        system,
-      ),
-      { checks: false },
-    );
-    world.run({ until: 600 });
-    const received = world.state('shop') as readonly string[];
-    const isBroken = !received.includes('Ana');
+    let lastId = 0;
+    const polls = [firstPollAt, firstPollAt + pollInterval].map((now): Poll => {
+      const table = now < at ? { committed: [2], open: [1] } : { committed: [1, 2], open: [] };
+      const poll = { at: now, above: lastId, ids: newRows(table, lastId) };
+      lastId = Math.max(lastId, ...poll.ids);
+      return poll;
+    });
+    const isBroken = !polls.some(({ ids }) => ids.includes(1));
     return {
       isBroken,
       headline: isBroken ? "The shop never receives Ana's event." : 'The shop receives both events.',
@@ -146,30 +79,59 @@ export default {
         : isFixed
           ? 'The relay publishes a row only when no lower ID is still uncommitted.'
           : 'Row 1 committed before the relay first saw row 2.',
-      draw: () =>
-        lanesFromTrace(world.trace(), {
-          names: { bank: 'outbox', relay: 'relay', shop: 'shop' },
-          time: [0, end],
-          labelMessage: labelOf,
-          cellsOfState: cellsOf,
-          roles: 'none',
-        }),
+      draw: () => lanesOf(polls, at),
     };
   },
 } satisfies Demo;
 
-function labelOf(sent: unknown): string {
-  const message = sent as Message;
-  if (message.kind === 'poll') return `id > ${message.after}`;
-  return message.rows.length === 0 ? 'none' : `row ${message.rows.join(', ')}`;
+interface Poll {
+  /** When the query reads the table. */
+  readonly at: Time;
+  readonly above: number;
+  readonly ids: readonly number[];
 }
 
-/** The labels on a lane: the shop's events, the relay's checkpoint or the outbox's rows. */
-function cellsOf(state: unknown) {
-  if (Array.isArray(state)) return state.map((customer) => `${customer} paid`);
-  const { sent } = state as Partial<Relay>;
-  if (sent !== undefined) return `last ID ${sent}`;
-  return Object.entries(state as Rows).map(([id, customer]) =>
-    customer === 'open' ? { words: `${id}: uncommitted` } : `${id}: ${customer} paid`,
+function lanesOf(polls: readonly Poll[], anaCommitsAt: Time): Lanes {
+  const published = polls.filter(({ ids }) => ids.length > 0);
+  const rows = (ids: readonly number[]) => `${ids.length > 1 ? 'rows' : 'row'} ${ids.join(', ')}`;
+  const outbox = stackRows(
+    bandsFrom(time, [
+      [anaInsertsAt, 'row 1 uncommitted'],
+      [anaCommitsAt, { words: 'committed', tone: 'filled' }],
+    ]),
+    bandsFrom(time, [[benCommitsAt, { words: 'row 2 committed', tone: 'filled' }]]),
   );
+  const checkpoints = published.map(({ at, ids }): LaneChange => [
+    at + delay,
+    `last ID: ${Math.max(...ids)}`,
+  ]);
+  const received = published.map(({ at, ids }): LaneChange => [
+    at + 2 * delay,
+    ids.includes(1) ? 'both events' : 'only Ben’s event',
+  ]);
+  return {
+    lanes: [
+      { name: 'Outbox', bands: outbox },
+      { name: 'Relay', bands: bandsFrom(time, [[0, 'last ID: 0'], ...checkpoints]) },
+      { name: 'Shop', bands: bandsFrom(time, received) },
+    ],
+    messages: [
+      ...polls.flatMap(({ at, above, ids }): LaneMessage[] => [
+        { from: 'Relay', to: 'Outbox', at: [at - delay, at], words: `ID > ${above}?` },
+        {
+          from: 'Outbox',
+          to: 'Relay',
+          at: [at, at + delay],
+          words: ids.length > 0 ? rows(ids) : 'none',
+          isReply: true,
+        },
+      ]),
+      ...published.map(({ at, ids }): LaneMessage => ({
+        from: 'Relay',
+        to: 'Shop',
+        at: [at + delay, at + 2 * delay],
+        words: rows(ids),
+      })),
+    ],
+  };
 }

@@ -1,4 +1,4 @@
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import {
   parseScenario,
@@ -30,26 +30,24 @@ interface Shard {
 type Message = Step | { readonly id: string; readonly outcome: 'done' };
 interface Coordinator {
   readonly transfer: Transfer | null;
-  /** Whether it has sent the current step. */
-  readonly hasAsked: boolean;
 }
 
-const end = 220;
+const time = [1, 215] as const;
 /** How often the coordinator resends the current step. */
 const resendInterval = 50;
-const coin = '€30';
+const outage = 30;
 
 /** A coordinator moves money from one shard to another, and crashes between the two steps. */
 export default {
   title: 'A coordinator crashes during a transfer',
   description:
-    'A coordinator debits €30 from Ana’s account in Berlin, then credits it to Ben’s in Paris. It crashes once and restarts. The bars marked €30 show where the money is.',
-  time: [30, end],
+    'A coordinator debits €30 from Ana’s account in Berlin, then credits it to Ben’s in Paris. It crashes once and restarts.',
+  time,
   fault: {
     label: 'The coordinator crashes',
     instruction: 'Drag the crash to a time at which Ben gets his money.',
     sign: 'crash',
-    on: 'coordinator',
+    on: 'Coordinator',
     start: 90,
     from: 55,
     to: 130,
@@ -59,22 +57,21 @@ export default {
   precomputed,
   play({ at, isFixed, seed }) {
     const program: Program<Coordinator, Message> = {
-      init: () => ({ transfer: null, hasAsked: false }),
+      init: () => ({ transfer: null }),
       step(state, input) {
         if (input.kind === 'start') return work((input.disk['transfer'] as Transfer | undefined) ?? null);
         if (input.kind === 'timer') return work(state.transfer);
-        if (input.kind === 'request')
-          return { state: { transfer: { phase: 'debit' }, hasAsked: false }, effects: [] };
+        if (input.kind === 'request') return { state: { transfer: { phase: 'debit' } }, effects: [] };
         if (!state.transfer || !('outcome' in input.message)) return { state, effects: [] };
         const transfer = afterResponse(state.transfer, input.message.id);
-        return { state: { transfer, hasAsked: transfer === state.transfer }, effects: [] };
+        return { state: { transfer }, effects: [] };
       },
     };
     function work(transfer: Transfer | null) {
       const effects: Effect<Message>[] = [setTimer('work', resendInterval)];
       const step = transfer && stepOf(transfer);
       if (step) runStep(transfer);
-      return { state: { transfer, hasAsked: true }, effects };
+      return { state: { transfer }, effects };
       // BEGIN DISPLAYED CODE
       function runStep(transfer: Transfer) {
         if (isFixed) saveToDisk(transfer);
@@ -100,9 +97,9 @@ export default {
         `seed ${seed + 1}
         latency ${seed === 0 ? '15ms' : '5ms to 40ms'}
         latency 1ms on customer -> program
-        at 30ms client customer sends transfer to program
+        at 0ms client customer sends transfer to program
         at ${at}ms crash program
-        after 30ms restart program`,
+        after ${outage}ms restart program`,
         system,
       ),
       { checks: false },
@@ -114,19 +111,27 @@ export default {
       isBroken,
       headline: isBroken ? 'Ana was debited €30, and Ben was never credited.' : 'Ben has received the €30.',
       why: isBroken
-        ? 'The transfer existed only in the coordinator’s memory, so nothing resumes it after the restart.'
+        ? 'The coordinator crashed after sending the debit and before sending the credit. The transfer existed only in its memory, so nothing resumes it after the restart.'
         : isFixed
           ? 'After a restart, the coordinator reads the transfer from its disk and resends the current step. Both shards ignore duplicates.'
           : 'The coordinator happened to send the credit before it crashed.',
-      draw: () => {
+      draw() {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
-          names: { berlin: 'Berlin', program: 'coordinator', paris: 'Paris' },
-          time: [30, end],
+          names: { berlin: 'Berlin', program: 'Coordinator', paris: 'Paris' },
+          time,
           roles: 'none',
-          cellsOfState: moneyLabelOf,
+          cellsOfState: (state) => cellOf(state, isBroken),
           labelMessage: (message) => labelOf(message as Message | string),
         });
-        return { lanes: lanes.map(withBalance), messages };
+        // The crash wipes the coordinator's memory.
+        const bands = lanes[1]!.bands.flatMap((band) => {
+          const parts = [
+            { ...band, to: Math.min(band.to, at) },
+            { ...band, from: Math.max(band.from, at + outage) },
+          ];
+          return parts.filter(({ from, to }) => from < to);
+        });
+        return { lanes: lanes.with(1, { ...lanes[1]!, bands }), messages };
       },
     };
   },
@@ -158,40 +163,23 @@ const shardWith = (account: string): Program<Shard, Message> => ({
   },
 });
 
-/** Where the 30 euros are. */
-function moneyLabelOf(state: unknown): string {
-  const { balances, transfer, hasAsked } = state as Shard & Coordinator;
-  if (balances) return balances['ana'] === 100 || balances['ben'] === 130 ? coin : '';
-  return transfer?.phase === 'credit' && !hasAsked ? coin : '';
+/** A shard's balance, or what the coordinator knows about the transfer. */
+function cellOf(state: unknown, isBroken: boolean): string | LaneCell {
+  const { balances, transfer } = state as Partial<Shard & Coordinator>;
+  if (balances) {
+    const euros = balances['ana'] ?? balances['ben'];
+    return {
+      words: `${'ana' in balances ? 'Ana' : 'Ben'}: €${euros}`,
+      tone: euros === 100 ? undefined : 'filled',
+    };
+  }
+  if (!transfer) return { words: 'transfer forgotten', tone: isBroken ? 'wrong' : undefined };
+  return transfer.phase === 'completed' ? 'done' : 'transferring';
 }
 
 /** The label of a message. The customer's request, a string, isn't drawn. */
-function labelOf(message: Message | string): string | undefined {
+function labelOf(message: Message | string) {
   if (typeof message === 'string') return undefined;
   if ('euros' in message) return message.euros < 0 ? 'debit' : 'credit';
-  return message.id === 'debit' ? 'OK' : undefined;
+  return { words: 'OK', isReply: true };
 }
-
-/** A shard's balance changes when the money leaves or arrives. */
-function withBalance(lane: Lane): Lane {
-  if (lane.name === 'coordinator') return endBandsAtCrash(lane);
-  const [held] = lane.bands;
-  const [who, before, after, changes] =
-    lane.name === 'Berlin' ? ['Ana', 100, 70, held?.to] : ['Ben', 100, 130, held?.from];
-  return {
-    ...lane,
-    statuses: [
-      { at: 0, words: `${who}: €${before}` },
-      ...(changes && changes < end ? [{ at: changes, words: `${who}: €${after}` }] : []),
-    ],
-  };
-}
-
-/** Ends each band at a crash, which wipes the coordinator's memory. */
-const endBandsAtCrash = (lane: Lane): Lane => ({
-  ...lane,
-  bands: lane.bands.map((band) => {
-    const [crash] = lane.downtime?.find(([from]) => band.from < from && from < band.to) ?? [];
-    return { ...band, to: crash ?? band.to };
-  }),
-});

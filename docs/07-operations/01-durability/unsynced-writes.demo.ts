@@ -1,4 +1,5 @@
-import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneCell, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import {
   parseScenario,
   setTimer,
@@ -27,7 +28,7 @@ const raft = raftServer(keyValueStore, { isRead, heartbeatEvery: 1_000, election
 type Member = Parameters<typeof raft.step>[0];
 type Write = Persist | Append;
 
-const end = 46_000;
+const time = [0, 46_000] as const;
 const killAt = 12_000;
 const outage = 2_000;
 /** How long Linux typically leaves a dirty page in the cache before writing it back, in ms. */
@@ -37,43 +38,42 @@ const writeBackDelay = 30_000;
 export default {
   title: 'A process crash and a power failure',
   description:
-    'A shop acknowledges Ana’s order once two of its three servers have written it to their log files. Each server’s lane shows where the order is: in process memory, in the operating system’s page cache, or on disk.',
+    'A shop acknowledges Ana’s order once two of its three servers have written it to their log files. The lanes show where the order is, which is the same on all three: in the process’s memory, in the operating system’s page cache, or on disk.',
   simplification: 'The Raft servers reply without waiting for their writes to reach the disk.',
-  time: [0, end],
-  legend: { pending: 'not on disk' },
+  time,
   prediction: {
     id: 'kill-or-plug',
     question:
       'At 12 s, all three processes are killed with kill -9 and restarted. At 24 s, all three machines lose power. Which failure loses Ana’s order?',
-    at: 10_000,
+    at: killAt + 1,
     answers: [
       {
         id: 'kill-9',
         answer: 'The kill -9',
         reason:
           'That only ends the processes. Their writes are in the page cache, and the operating system keeps running.',
-        on: 'shop',
+        on: 'Page cache',
       },
       {
         id: 'the-power-cut',
         answer: 'The power failure',
         reason: 'The order was only in three page caches, and all three lost power at the same moment.',
         isRight: true,
-        on: 'shop',
+        on: 'Page cache',
       },
       {
         id: 'neither-three-servers-have-stored-it',
         answer: 'Neither, because three servers have written it',
         reason: 'Their writes had only reached the page caches, and all three lost power at the same moment.',
-        on: 'n2',
+        on: 'Disk',
       },
     ],
   },
   fault: {
-    label: 'Power fails',
+    label: 'All three lose power',
     instruction: 'Drag the power failure to a time at which Ana’s order survives.',
     sign: 'crash',
-    on: 'shop',
+    on: 'Disk',
     start: 24_000,
     from: 18_000,
     to: 38_000,
@@ -124,14 +124,11 @@ export default {
       isBroken,
       headline: isBroken ? 'The acknowledged order is lost on all three servers.' : 'Ana’s order survives.',
       why: isBroken
-        ? 'It was only in the page caches, and the power failure erased all three.'
+        ? 'The order survived the kill -9 in the page caches, but it never reached a disk. The power failure erased all three caches.'
         : isFixed
           ? 'Each server synced the order to disk before acknowledging it.'
           : 'Linux happened to write it to disk in time, 30 seconds after she ordered.',
-      draw: () => ({
-        lanes: [shopOf(orderAt, at), ...servers.map((name) => layersOf(name, events, at))],
-        messages: [],
-      }),
+      draw: () => lanesOf(events, at),
     };
   },
 } satisfies Demo;
@@ -163,63 +160,40 @@ const scriptOf = (orderAt: Time, cut: Time, seed: number): string => `
   restart n2
   restart n3`;
 
-const shopOf = (orderAt: Time, cut: Time): Lane => ({
-  name: 'shop',
-  statuses: [
-    { at: cut, words: 'no power' },
-    { at: cut + outage, words: '' },
-  ],
-  downtime: [[cut, cut + outage]],
-  bands: [
-    { from: orderAt, to: killAt, words: 'confirmed', tone: 'good' },
-    { from: killAt, to: killAt + 5_000, words: 'kill -9' },
-  ],
-});
-
-const layers = ['disk', 'cache', 'memory'] as const;
-
-/** When a server has the order in memory, in the page cache and on disk. */
-function layersOf(name: string, events: readonly TraceEvent[], cut: Time): Lane {
-  const since: Partial<Record<(typeof layers)[number], Time>> = {};
-  const holds: LaneStateBand[] = [];
-  const put = (layer: (typeof layers)[number], at: Time) => void (since[layer] ??= at);
-  const take = (layer: (typeof layers)[number], to: Time) => {
-    const from = since[layer];
-    delete since[layer];
-    if (from === undefined || from >= end) return;
-    holds.push({
-      ...{ from, to: Math.min(to, end), words: layer },
-      layer: { nth: layers.indexOf(layer), of: layers.length },
-      isUnsure: layer !== 'disk',
-    });
-  };
+/** Where n1 has the order. The other servers differ only by a few milliseconds. */
+function lanesOf(events: readonly TraceEvent[], powerFailsAt: Time): Lanes {
+  const stored: LaneCell = { words: 'has the order', tone: 'filled' };
+  const memory: LaneChange[] = [];
+  const cache: LaneChange[] = [];
+  const disk: LaneChange[] = [[0, 'doesn’t have the order']];
   for (const event of events) {
-    if (!('node' in event) || event.node !== name) continue;
+    if (!('node' in event) || event.node !== 'n1') continue;
     const { at } = event;
-    if (event.kind === 'sync' && since.cache !== undefined) put('disk', at);
+    if (event.kind === 'sync' && cache.at(-1)?.[1] === stored) disk.push([at, stored]);
     if (event.kind === 'crash') {
-      take('memory', at);
-      if (at === cut) take('cache', at);
+      const erased =
+        at === powerFailsAt && disk.length === 1 ? ({ words: 'erased', tone: 'wrong' } as const) : undefined;
+      memory.push([at, erased]);
+      if (at === powerFailsAt) cache.push([at, erased]);
     }
     // A restarted process reads its log file, which loads it into the cache.
     if ('state' in event && event.state && hasOrder(event.state as Member)) {
-      put('memory', at);
-      put('cache', at);
+      memory.push([at, stored]);
+      cache.push([at, stored]);
     }
   }
-  const onDisk = Math.min(since.disk ?? end, end);
-  for (const layer of layers) take(layer, end);
-  if (onDisk > 0)
-    holds.push({
-      ...{ from: 0, to: onDisk, words: 'empty disk', isUnsure: true },
-      layer: { nth: 0, of: layers.length },
-    });
+  const acknowledgedAt = events.find(({ kind }) => kind === 'return')!.at;
   return {
-    name,
-    bands: holds,
-    downtime: [
-      [killAt, killAt + 1_000],
-      [cut, cut + outage],
+    messages: [],
+    lanes: [
+      {
+        name: 'Shop',
+        moments: [{ at: killAt, words: 'kill -9' }],
+        bands: bandsFrom(time, [[acknowledgedAt, 'order confirmed']]),
+      },
+      { name: 'Memory', bands: bandsFrom(time, memory) },
+      { name: 'Page cache', bands: bandsFrom(time, cache) },
+      { name: 'Disk', bands: bandsFrom(time, disk) },
     ],
   };
 }

@@ -1,4 +1,5 @@
-import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, stackRows } from '../../../src/figures/lanes/bands.ts';
+import type { Lane, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type NodeId, type System } from '../../../src/sim/index.ts';
 import { retryingClients, raftServer, type Server } from '../../../src/systems/raft/index.ts';
@@ -16,7 +17,7 @@ interface Ledger {
 const hour = 1_000;
 /** Converts an hour of the day to simulated time. */
 const clock = (hours: number) => Math.round((hours - 12) * hour);
-const [startAt, end] = [clock(13), clock(17.6)];
+const time = [clock(13.15), clock(17.5)] as const;
 /** When each server gets release 2. */
 const upgrades: readonly (readonly [NodeId, number])[] = [
   ['n3', clock(14)],
@@ -31,15 +32,15 @@ const round = { 1: Math.floor, 2: Math.round };
 export default {
   title: 'A rolling upgrade that changes a rule',
   description:
-    'Three replicas add up a fee of 1.95 cents per payment. Release 1 rounds it down to 1 cent, and release 2 rounds it to 2. They’re restarted with release 2 one at a time. The top lane shows what customers were charged.',
-  time: [startAt, end],
+    'Three replicas add up a fee of 1.95 cents per payment. Release 1 rounds it down to 1 cent, and release 2 rounds it to 2. They’re restarted with release 2 one at a time. The lanes show the total fees.',
+  time,
   timeOf: (at) =>
     `${12 + Math.floor(at / hour)}:${String(Math.floor(((at % hour) * 60) / hour)).padStart(2, '0')}`,
   prediction: {
     id: 'first-upgraded',
     question:
       'After two payments, every replica has a total of 2 cents. n3 is restarted with release 2 at 14:00. What’s its total after the third payment?',
-    at: clock(14.05),
+    at: clock(14.1),
     answers: [
       {
         id: '3-cents',
@@ -94,14 +95,14 @@ export default {
       world.run({ until: at });
       installed[node] = 2;
     }
-    world.run({ until: end });
+    world.run({ until: time[1] });
     const trace = world.trace();
     let paid = 0;
     const receipts = trace.events.flatMap((event) => {
       if (event.kind !== 'return') return [];
       const { output } = event.reply as { readonly output: number };
       paid += output;
-      return output === 0 ? [] : [{ from: event.at, words: formatCents(paid) }];
+      return output === 0 ? [] : [{ at: event.at, paid }];
     });
     const { fees } = (world.state('n1') as Server<Ledger, string>).machine;
     const isBroken = fees !== paid;
@@ -111,43 +112,42 @@ export default {
         ? `The ledger shows ${fees - paid} cents that nobody paid.`
         : 'The ledger matches what customers paid.',
       why: isBroken
-        ? `Each replica replayed old payments under the new rule. All three have ${fees} cents, but customers paid ${paid}.`
+        ? `After its restart, each replica replayed the old payments under the new rule. All three have ${fees} cents, but customers paid ${paid}.`
         : 'All three replicas switch rules at the same log entry, also during replay.',
       draw() {
         const { lanes } = lanesFromTrace(trace, {
           names: { n1: 'n1', n2: 'n2', n3: 'n3' },
-          time: [startAt, end],
+          time,
           roles: 'none',
-          cellsOfState: (state) => formatCents((state as Server<Ledger, string>).machine.fees),
+          cellsOfState: (state) => String((state as Server<Ledger, string>).machine.fees || ''),
         });
-        const paidAt = (at: number) => receipts.findLast(({ from }) => from <= at)?.words;
-        const isRight = ({ from, to, words }: LaneStateBand) => words === paidAt((from + to) / 2);
-        return {
-          lanes: [
-            {
-              name: 'charged',
-              bands: receipts.map((receipt, index) => ({
-                ...receipt,
-                to: receipts[index + 1]?.from ?? end,
-                tone: 'good' as const,
-              })),
-            },
-            ...lanes.map((lane) => ({
-              ...lane,
-              bands: lane.bands.map((band) => ({
-                ...band,
-                tone: isRight(band) ? ('good' as const) : ('wrong' as const),
-              })),
-            })),
-          ],
-          messages: [],
-        };
+        const paidAt = (now: number) => receipts.findLast(({ at }) => at <= now)?.paid;
+        const replicas = lanes.map(({ name, bands }): Lane => {
+          const upgradedAt = upgrades.find(([node]) => node === name)![1];
+          const releases = bandsFrom(time, [
+            [time[0], 'release 1'],
+            [upgradedAt, { words: 'release 2', tone: 'filled' }],
+          ]);
+          const totals = bands.map((band): LaneStateBand => {
+            const to = band.from < upgradedAt ? Math.min(band.to, upgradedAt) : band.to;
+            return {
+              ...band,
+              to,
+              words: `${band.words}¢`,
+              tone: Number(band.words) === paidAt((band.from + to) / 2) ? undefined : 'wrong',
+            };
+          });
+          return { name, bands: stackRows(releases, totals) };
+        });
+        const charged = bandsFrom(
+          time,
+          receipts.map(({ at, paid }) => [at, `${paid}¢`]),
+        );
+        return { lanes: [{ name: 'Paid by customers', bands: charged }, ...replicas], messages: [] };
       },
     };
   },
 } satisfies Demo;
-
-const formatCents = (sum: number): string => (sum === 0 ? '' : sum === 1 ? '1 cent' : `${sum} cents`);
 
 /** Each server stops for five minutes, and comes back with the new release. */
 const script = `

@@ -1,11 +1,14 @@
-import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { hash32 } from '../../../src/lib/data/fnv1a.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './divergence-digest.demo.json' with { type: 'json' };
 
-/** The last entry of the day, which frees all seats. The time axis counts entries: entry 3 lasts from 3 to 4. */
+/** The last entry of the day, which frees all seats. */
 const close = 12;
+/** The time axis counts entries, and starts late in the day. Entry 8 lasts from 7.5 to 8.5. */
+const time = [6.5, close + 0.6] as const;
 /** The first entry that n3 responds to, because the leader, n1, has crashed. */
 const failoverIn = (run: number) => (run === 0 ? 9 : 9 + (run % 3));
 
@@ -23,14 +26,14 @@ interface Ticket {
 export default {
   title: 'Divergence and a nightly state check',
   description:
-    'Replicas n1 and n3 apply the same log of bookings and cancellations. “Ana 1” means that Ana gets seat 1. n3 restarts from a snapshot, and responds to customers once the leader, n1, has crashed. Entry 12 frees all seats.',
-  time: [1, close + 1],
-  timeOf: (at) => `entry ${at}`,
+    'n1 and n3 apply the same log of bookings, and the lanes show which seat each assigns. Only the leader responds to customers. n3 restarts from a snapshot that reorders the free seats, and later takes over from n1. The last entry frees all seats.',
+  time,
+  timeOf: (at) => `entry ${Math.ceil(at)}`,
   prediction: {
     id: 'midnight',
     question:
       'n1 restarts and catches up. The check compares a digest (a hash) of each replica’s state as of entry 12. What does it find?',
-    at: close,
+    at: close + 0.5,
     answers: [
       {
         id: 'n3-differs-because-it-has-sold-other-seats',
@@ -51,7 +54,6 @@ export default {
         reason:
           'All seats are free on every replica. The states have converged, but the duplicate ticket has already been issued.',
         isRight: true,
-        on: 'check',
       },
     ],
   },
@@ -60,9 +62,9 @@ export default {
     instruction: 'Drag the restart to an entry at which no seat is sold twice.',
     sign: 'event',
     on: 'n3',
-    start: 8,
-    from: 4,
-    to: 8,
+    start: 7.5,
+    from: 6.5,
+    to: 8.5,
     step: 1,
   },
   seedVariation: 'In those runs, the cancellations and n1’s crash come at other times.',
@@ -71,7 +73,7 @@ export default {
     const log = generateLog(seed);
     const n1Fails = failoverIn(seed);
     const n1 = applyLog(log, Infinity, isFixed);
-    const n3 = applyLog(log, at, isFixed);
+    const n3 = applyLog(log, Math.ceil(at), isFixed);
     const shared = findDoubleBooking(log, n1.answers, n3.answers, n1Fails);
     const isFound = n1.digest !== n3.digest;
     return {
@@ -83,30 +85,62 @@ export default {
           }
         : shared
           ? {
-              headline: `${shared.join(' and ')} have the same seat.`,
-              why: 'Entry 12 frees all seats on every replica, so the check finds nothing.',
+              headline: `${shared.first} and ${shared.second} both have seat ${shared.seat}.`,
+              why: `After its restart, n3 assigned different seats than n1, so it didn’t know that ${shared.first} had seat ${shared.seat}. Entry 12 then frees all seats on both replicas, and the check finds nothing.`,
             }
           : {
               headline: 'No seat is sold twice.',
-              why: 'In this run, the responses that reached customers don’t conflict.',
+              why:
+                n1.answers.join() === n3.answers.join()
+                  ? 'In this run, sorting the free seats doesn’t change which ones are sold.'
+                  : 'n3 assigned different seats than n1, but the tickets that reached customers happen not to conflict.',
             }),
-      draw: () => ({
-        lanes: [
-          { ...laneOf('n1', log, n1.answers.slice(0, n1Fails - 1)), downtime: [[n1Fails, close + 1]] },
-          { ...laneOf('n3', log, n3.answers), downtime: [[at - 0.15, at + 0.15]] },
-          {
-            name: 'check',
-            bands: [
-              {
-                ...{ from: close, to: close + 1 },
-                words: isFound ? 'differ' : 'equal',
-                tone: isFound ? 'wrong' : 'good',
-              },
-            ],
-          },
-        ],
-        messages: [],
-      }),
+      draw() {
+        const failover = n1Fails - 0.5;
+        const seatsOf = (answers: readonly number[], respondsFrom: number) => [
+          ...log.map(({ who, cancels }, index): LaneChange => {
+            const isShared =
+              index + 1 >= respondsFrom && !cancels && [shared?.first, shared?.second].includes(who);
+            const words = `${cancels ? 'frees' : 'seat'} ${answers[index]}`;
+            return [index + 0.5, { words, tone: isShared ? 'wrong' : undefined }];
+          }),
+          [close - 0.5, 'all free'] as const,
+        ];
+        const entries = log.map(({ who, cancels }, index): LaneChange => [
+          index + 0.5,
+          `${who} ${cancels ? 'cancels' : 'books'}`,
+        ]);
+        const leader: LaneCell = { words: 'leader', tone: 'leader' };
+        const beforeCrash = [time[0], failover] as const;
+        return {
+          messages: [],
+          lanes: [
+            {
+              name: 'Replicated log',
+              moments: [{ at: close + 0.5, words: `check: digests ${isFound ? 'differ' : 'are equal'}` }],
+              bands: bandsFrom(time, [...entries, [close - 0.5, 'close']]),
+            },
+            {
+              name: 'n1',
+              downtime: [[failover, time[1]]],
+              bands: stackRows(
+                bandsFrom(beforeCrash, [[0, leader]]),
+                bandsFrom(beforeCrash, seatsOf(n1.answers, 1)),
+              ),
+            },
+            {
+              name: 'n3',
+              bands: stackRows(
+                bandsFrom(time, [
+                  [0, { words: 'follower', tone: 'follower' }],
+                  [failover, leader],
+                ]),
+                bandsFrom(time, seatsOf(n3.answers, n1Fails)),
+              ),
+            },
+          ],
+        };
+      },
     };
   },
 } satisfies Demo;
@@ -169,20 +203,8 @@ function findDoubleBooking(
   for (const [index, { who, cancels }] of log.entries()) {
     const seat = (index + 1 < n1Fails ? n1 : n3)[index]!;
     const other = tickets.find((ticket) => ticket.seat === seat);
-    if (!cancels && other) return [other.who, who];
+    if (!cancels && other) return { first: other.who, second: who, seat };
     tickets = cancels ? tickets.filter((ticket) => ticket.who !== who) : [...tickets, { who, seat }];
   }
   return undefined;
 }
-
-const laneOf = (name: string, log: readonly Entry[], answers: readonly number[]): Lane => ({
-  name,
-  bands: [
-    ...answers.map((seat, index): LaneStateBand => {
-      const { who, cancels } = log[index]!;
-      const at = { from: index + 1, to: index + 2 };
-      return cancels ? { ...at, words: 'cancel' } : { ...at, words: `${who} ${seat}` };
-    }),
-    ...(answers.length < log.length ? [] : [{ from: close, to: close + 1, words: 'free' }]),
-  ],
-});

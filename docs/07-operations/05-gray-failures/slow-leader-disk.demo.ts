@@ -1,6 +1,5 @@
-import type { LaneStateBand, Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
-import { nodeActivityOf } from '../../../src/figures/timeline/node-activity.ts';
-import { indexTrace } from '../../../src/figures/trace-index.ts';
+import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
@@ -10,6 +9,8 @@ const second = 1_000;
 /** From this time on, every fsync on n1 is slow. */
 const slowFrom = second;
 const end = 6 * second;
+const time = [0, end] as const;
+const followers = 'n2 and n3';
 /** A client gives up after this long. */
 const clientTimeout = second;
 /** The interval between payments. */
@@ -23,27 +24,27 @@ export default {
   title: 'A leader with a slow disk',
   description:
     'Clients send payments to the leader, n1, and give up after a second. At 1 s, n1’s disk slows down: every fsync (a flush to disk) now blocks n1 for 500 ms. n2 and n3 are healthy.',
-  time: [0, end],
-  legend: { pending: 'no response yet', message: 'message from n1, which resets the timer' },
+  time,
+  legend: { message: 'message from n1, which resets the election timers' },
   prediction: {
     id: 'slow-leader',
     question:
-      'n1 is in its first slow fsync. A follower starts an election after 1 to 2 seconds without a message from the leader. What happens next?',
-    at: slowFrom + 460,
+      'n1 is in its second slow fsync. A follower starts an election after 1 to 2 seconds without a message from the leader. What happens next?',
+    at: slowFrom + 950,
     answers: [
       {
         id: 'a-follower-takes-over',
         answer: 'A follower takes over, and payments recover',
         reason:
           'n1 sends a message after every fsync. That resets both election timers long before they expire.',
-        on: 'n2',
+        on: followers,
       },
       {
         id: 'payments-still-succeed',
         answer: 'n1 stays the leader, and payments succeed half a second later',
         reason:
           'A payment waits for about three fsyncs, not one, because n1 handles no messages during any of them.',
-        on: 'clients',
+        on: 'Clients',
       },
       {
         id: 'payments-time-out',
@@ -104,11 +105,11 @@ export default {
       why: isBroken
         ? isReplaced
           ? 'An election timer did expire in the end, but too late for most payments.'
-          : `Each box on n1’s row is an fsync that blocks it for ${at - slowFrom} ms. Its next message always arrives before an election timer expires, so it stays the leader.`
+          : `Each fsync blocks n1 for ${at - slowFrom} ms, and a payment waits for several of them. But n1 sends a message after each one, before an election timer expires, so it stays the leader.`
         : isFixed
           ? 'Another server is the leader now. n1’s disk is as slow as before, but a majority doesn’t need it.'
           : 'n1 was silent long enough for an election timer to expire, and a healthy server took over. A slower disk can mean a shorter outage.',
-      draw: () => lanesOf(run(true).trace(), payments, electionTimeout[1]),
+      draw: () => lanesOf(run(true).trace(), payments),
     };
   },
 } satisfies Demo;
@@ -134,73 +135,51 @@ const scriptOf = (fsyncDuration: Time, seed: number): string => `
   ${Array.from({ length: end / paymentInterval }, (_, index) => `at ${index * paymentInterval}ms client c${index} sends add paid 10 to n1`).join('\n')}
   at ${slowFrom}ms syncs take ${fsyncDuration}ms on n1`;
 
-/** What happens to most of the payments sent in each second. Equal neighbors are merged. */
-function outcomesOf(payments: readonly Payment[]): readonly LaneStateBand[] {
-  const bands: LaneStateBand[] = [];
-  let wasLate = false;
-  for (let from = 0; from < end; from += second) {
-    const to = from + second;
-    const sent = payments.filter(({ at }) => from <= at && at < to);
-    const areLate = sent.filter(isLate).length > sent.length / 2;
+/** What happens to most of the payments sent in each second. */
+function outcomesOf(payments: readonly Payment[]): readonly LaneChange[] {
+  const areLate = (from: Time) => {
+    const sent = payments.filter(({ at }) => from <= at && at < from + second);
+    return sent.filter(isLate).length > sent.length / 2;
+  };
+  return Array.from({ length: end / second }, (_, index): LaneChange => {
+    const from = index * second;
+    if (!areLate(from)) return [from, { words: 'paid', tone: 'good' }];
     // The first timeout comes a second after the first late payment was sent.
-    const outcome: Omit<LaneStateBand, 'from' | 'to'> = !areLate
-      ? { words: 'paid', tone: 'good' }
-      : wasLate
-        ? { words: 'timeouts', tone: 'wrong' }
-        : { words: 'waiting', isUnsure: true };
-    const start = bands.at(-1)?.words === outcome.words ? bands.pop()!.from : from;
-    bands.push({ ...outcome, from: start, to });
-    wasLate = areLate;
-  }
-  return bands;
+    return [from, areLate(from - second) ? { words: 'payments time out', tone: 'wrong' } : 'wait'];
+  });
 }
 
-function lanesOf(trace: Trace, payments: readonly Payment[], longestTimeout: Time): Lanes {
-  const frames = indexTrace(trace, undefined, end);
-  const activity = nodeActivityOf(frames);
-  /** Rounded to 20 ms, because anything shorter is invisible at this scale. */
-  const timeOf = (step: number): Time => Math.min(end, Math.round((frames.steps[step]?.at ?? end) / 20) * 20);
-  const statusesOf = (node: string) =>
-    activity.statusIntervals.flatMap(({ head, from, ...interval }) =>
-      interval.node === node && head.says && timeOf(from) < end
-        ? [{ at: timeOf(from), words: head.says }]
-        : [],
-    );
-  const timers = activity.timerIntervals.filter(
-    ({ from, until }) => from.time < end && until.time - from.time > 20,
+function lanesOf({ events }: Trace, payments: readonly Payment[]): Lanes {
+  const [takeover] = events.flatMap((event) =>
+    'state' in event &&
+    event.node !== 'n1' &&
+    (event.state as Partial<Server<unknown, unknown>>)?.role?.kind === 'leader'
+      ? [event]
+      : [],
   );
+  const replacedAt = Math.min(takeover?.at ?? end, end);
+  const syncs = events.flatMap((event) =>
+    event.kind === 'syncing' && event.node === 'n1' && event.at < end
+      ? [{ from: event.at, to: Math.min(event.until, end), words: 'fsync' }]
+      : [],
+  );
+  const n1Roles = bandsFrom([0, replacedAt], [[0, { words: 'leader', tone: 'leader' }]]);
+  const otherRoles = bandsFrom(time, [
+    [0, { words: 'followers', tone: 'follower' }],
+    [replacedAt, takeover && { words: `${takeover.node} is the leader`, tone: 'leader' }],
+  ]);
+  const sendsAt = (at: Time) =>
+    events.some(
+      (event) => event.kind === 'send' && event.node === 'n1' && event.to === 'n3' && event.at === at,
+    );
   return {
-    messages: timers.flatMap(({ node, from, hue }): LaneMessage[] =>
-      hue === 'term 1' && from.time > slowFrom
-        ? [{ from: 'n1', to: node, at: [from.time - 2, from.time] }]
-        : [],
-    ),
     lanes: [
-      { name: 'clients', bands: outcomesOf(payments) },
-      {
-        name: 'n1',
-        statuses: statusesOf('n1'),
-        bands: activity.syncs.flatMap(({ node, from, until }): LaneStateBand[] =>
-          node === 'n1' && timeOf(from) < timeOf(until)
-            ? [{ from: timeOf(from), to: timeOf(until), words: 'fsync' }]
-            : [],
-        ),
-      },
-      ...['n2', 'n3'].map((name): Lane => ({
-        name,
-        statuses: statusesOf(name),
-        bands: [],
-        level: {
-          name: 'time left on the election timer',
-          at: timers
-            .filter(({ node }) => node === name)
-            .flatMap(({ from, until, due }) =>
-              [from.time, Math.min(end, until.time)].map(
-                (at) => [at, Math.max(0, due - at) / longestTimeout] as const,
-              ),
-            ),
-        },
-      })),
+      { name: 'Clients', bands: bandsFrom(time, outcomesOf(payments)) },
+      { name: 'n1', bands: stackRows(n1Roles, syncs) },
+      { name: followers, bands: otherRoles },
     ],
+    messages: syncs
+      .filter(({ to }) => to < replacedAt && sendsAt(to))
+      .map(({ to: at }) => ({ from: 'n1', to: followers, at: [at, at] })),
   };
 }

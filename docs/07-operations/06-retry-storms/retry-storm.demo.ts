@@ -1,4 +1,5 @@
-import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lane, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { sampleExponential } from '../../../src/sim/latency.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
@@ -6,22 +7,23 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './retry-storm.demo.json' with { type: 'json' };
 
 const pauseAt = 1_000;
-/** The time axis ends here. Whether the server has recovered is decided at `end`. */
-const axisEnd = 4_000;
+/** Whether the server has recovered is decided later, at `end`. */
+const time = [0, 3_500] as const;
 const end = 8_000;
-const step = 100;
+/** The figure shows one number for each interval of this length. */
+const interval = 500;
 
 /** A server pauses briefly, and its clients’ retries keep it overloaded. */
 export default {
   title: 'A short pause under steady load',
   description:
-    '71 customers per second request a ticket from a server that can handle 100. A client times out after 200 ms and retries, for up to five attempts. At 1 s, the server pauses.',
-  time: [0, axisEnd],
-  legend: { off: 'paused', pending: 'few or no tickets sold' },
+    'About 70 customers per second request a ticket from a server that can handle 100. A client times out after 200 ms and retries, for up to five attempts. At 1 s, the server pauses.',
+  time,
+  legend: { off: 'paused' },
   prediction: {
     id: 'longest-pause',
     question: 'Which of these is the longest pause that the server can recover from by itself?',
-    at: pauseAt,
+    at: 1_500,
     answers: [
       {
         id: '0-2-seconds',
@@ -29,13 +31,13 @@ export default {
         reason:
           'Even the half-second pause in this run is too long. Clients time out, and their retries exceed the server’s capacity.',
         isRight: true,
-        on: 'server',
+        on: 'Server',
       },
       ...[1, 2].map((seconds) => ({
         id: seconds === 1 ? '1-second' : `${seconds}-seconds`,
         answer: `${seconds} ${seconds === 1 ? 'second' : 'seconds'}`,
         reason: 'It would recover if clients didn’t retry. With retries, even half a second is too long.',
-        on: 'server',
+        on: 'Server',
       })),
     ],
   },
@@ -43,7 +45,7 @@ export default {
     label: 'Server resumes',
     instruction: 'Drag the end of the pause to a time from which the server recovers.',
     sign: 'event',
-    on: 'server',
+    on: 'Server',
     start: 1_500,
     from: 1_100,
     to: 1_700,
@@ -52,18 +54,18 @@ export default {
   seedVariation: 'In those runs, customers arrive at the same average rate, but at random times.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const { parts: intervals, waits: queueLengths } = sell(at, isFixed, seed);
+    const intervals = sell(at, isFixed, seed);
     const isBroken = intervals.at(-1)!.inTime < 10;
     const pause = `a pause of ${at - pauseAt} ms`;
     return {
       isBroken,
       headline: isBroken ? 'The server never recovers, and sells no more tickets.' : 'The server recovers.',
       why: isBroken
-        ? `After ${pause}, the server is as fast as before, but spends all its time on requests that have already timed out.`
+        ? `After ${pause}, the server is as fast as before. But clients retry, so the queue keeps growing, and every request has timed out by the time it’s served.`
         : isFixed
           ? 'The server drops requests whose deadline has passed, and serves the rest in time.'
           : `After ${pause}, the server catches up before retries overload it.`,
-      draw: () => lanesOf(at, intervals, queueLengths),
+      draw: () => lanesOf(at, intervals),
     };
   },
 } satisfies Demo;
@@ -72,6 +74,8 @@ export default {
 interface Interval {
   readonly asked: number;
   readonly inTime: number;
+  /** The length of the queue at the end. */
+  readonly queued: number;
 }
 
 /** Mirrors the lesson’s example, without the restart. */
@@ -86,7 +90,6 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
   const queue: Request[] = [];
   const pending: Request[] = [];
   const intervals: Interval[] = [];
-  const queueLengths: number[] = [];
   let [asked, inTime, timedOutCount, nextArrival] = [0, 0, 0, next()];
   let now = 1;
   const sendRequest = (attempt: number) => {
@@ -113,73 +116,41 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
       request.isAnswered = true;
       inTime++;
     }
-    if (now % step === 0) queueLengths.push(queue.length);
-    if (now % 500 > 0) continue;
-    intervals.push({ asked, inTime });
+    if (now % interval > 0) continue;
+    intervals.push({ asked, inTime, queued: queue.length });
     [asked, inTime] = [0, 0];
   }
-  return { parts: intervals, waits: queueLengths };
+  return intervals;
 }
 
-/** An interval’s rates are shown once it has ended. */
-const labelTimeOf = (index: number): Time => (index === 0 ? 0 : (index + 1) * 500);
-
-const axisMax = { asked: 200, waits: 750 };
-
-function lanesOf(resume: Time, intervals: readonly Interval[], queueLengths: readonly number[]): Lanes {
-  const visible = intervals.slice(0, axisEnd / 500);
+function lanesOf(resume: Time, intervals: readonly Interval[]): Lanes {
+  const perSecond = (count: number) => String((count * 1_000) / interval);
+  const laneOf = (name: string, cellOf: (interval: Interval) => LaneChange[1]): Lane => ({
+    name,
+    bands: bandsFrom(
+      time,
+      intervals.map((each, index) => [index * interval, cellOf(each)]),
+    ),
+  });
+  const running = 'handles 100 per second';
   return {
     messages: [],
     lanes: [
       {
-        name: 'clients',
-        bands: [],
-        level: {
-          name: 'request rate',
-          at: visible.flatMap(({ asked }, index) =>
-            [index, index + 1].map((part) => [part * 500, asked / axisMax.asked] as const),
-          ),
-        },
-        statuses: visible.map(({ asked }, index) => ({
-          at: labelTimeOf(index),
-          words: `${asked * 2} requests/s`,
-        })),
-      },
-      {
-        name: 'server',
-        bands: [],
+        name: 'Server',
         downtime: [[pauseAt, resume]],
-        level: {
-          name: 'queue length',
-          tone: queueLengths.at(-1)! > 100 ? 'wrong' : undefined,
-          at: queueLengths
-            .slice(0, axisEnd / step)
-            .map((count, index) => [(index + 1) * step, Math.min(1, count / axisMax.waits)] as const),
-        },
-        statuses: queueLengths
-          .slice(0, axisEnd / step)
-          .map((count, index) => ({ at: (index + 1) * step, words: `${count.toLocaleString('en')} queued` })),
+        bands: bandsFrom(time, [
+          [0, running],
+          [pauseAt, undefined],
+          [resume, running],
+        ]),
       },
-      {
-        name: 'tickets',
-        bands: visible.flatMap((part, index) => {
-          if (index % 2 > 0) return [];
-          const count = part.inTime + visible[index + 1]!.inTime;
-          return [
-            {
-              from: index * 500,
-              to: index * 500 + 1_000,
-              words: `${count} sold`,
-              tone: count < 20 ? 'wrong' : 'good',
-              isUnsure: count < 20,
-            } as const,
-          ];
-        }),
-        statuses: visible.map(({ inTime }, index) => ({
-          at: labelTimeOf(index),
-          words: `${inTime * 2} sold/s`,
-        })),
-      },
+      laneOf('Requests per second, including retries', ({ asked }) => perSecond(asked)),
+      laneOf('Requests in the queue', ({ queued }) => String(queued)),
+      laneOf('Tickets sold per second', ({ inTime }) => ({
+        words: perSecond(inTime),
+        tone: inTime < 10 ? 'wrong' : undefined,
+      })),
     ],
   };
 }

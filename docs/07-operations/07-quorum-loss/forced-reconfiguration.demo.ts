@@ -1,3 +1,4 @@
+import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type System, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -15,9 +16,11 @@ interface Message {
 }
 
 const day = 1_000;
-/** The time axis starts on Monday, 8 March 2021. */
+/** The run starts on Monday, 8 March 2021. */
 const march = (date: number): Time => (date - 8) * day;
-const end = march(22);
+const end = march(23);
+const time = [march(14), end] as const;
+const others = 'n2 and n3';
 /** Ana pays on a Thursday. */
 const paymentTime = march(18);
 
@@ -26,12 +29,12 @@ export default {
   title: 'The old members come back',
   description:
     'n2 and n3 go down on March 10, and an operator forces n1 to continue as a one-server cluster. On March 18, Ana pays €30 of her €100. The lanes show her balance on each server.',
-  time: [0, end],
+  time,
   timeOf: (at) => `Mar ${Math.floor(at / day) + 8}`,
   prediction: {
     id: 'the-dead-come-back',
     question: 'On March 19, n2 and n3 restart with their disks intact. What balance does n1 end up with?',
-    at: march(18) + 800,
+    at: march(19),
     answers: [
       {
         id: '100-her-payment-is-gone',
@@ -60,13 +63,13 @@ export default {
     label: 'n2 and n3 restart',
     instruction: 'Drag the restart to a day on which Ana’s payment survives.',
     sign: 'event',
-    on: 'n2',
+    on: others,
     start: march(19),
-    from: march(12),
+    from: march(15),
     to: march(20),
     step: day,
   },
-  seedVariation: 'In those runs, Ana pays between March 12 and 19.',
+  seedVariation: 'In those runs, Ana pays between March 15 and 20.',
   precomputed,
   play({ at, isFixed, seed }) {
     const program = {
@@ -97,7 +100,7 @@ export default {
       },
     };
     const system = { ...raft, program: () => program } as unknown as System;
-    const pays = seed === 0 ? paymentTime : march(12) + seededRandom(seed).integer(7 * day + 1);
+    const pays = seed === 0 ? paymentTime : march(15) + seededRandom(seed).integer(5 * day + 1);
     const world = startScenario(system, parseScenario(scriptOf(pays, at, seed), system), { checks: false });
     world.run({ until: end });
     const isBroken = balanceIn(world.state('n1') as Member) !== '€70';
@@ -105,17 +108,38 @@ export default {
       isBroken,
       headline: isBroken ? 'Ana’s payment is lost.' : 'n1 still has Ana’s payment.',
       why: isBroken
-        ? 'n2 and n3 are a majority of the old configuration and elect a leader, which overwrites n1’s log.'
+        ? 'n2 and n3 never learned that they were removed. They’re a majority of the old configuration, and elect a leader with a higher term, which overwrites n1’s log.'
         : isFixed
           ? 'n1 has a new cluster ID and ignores the other two. They still have €100.'
           : 'She paid after n2 and n3 had returned, so all three have the payment.',
-      draw: () =>
-        lanesFromTrace(world.trace(), {
-          names: Object.fromEntries(servers.map((name) => [name, name])),
-          time: [0, end],
+      draw() {
+        const {
+          lanes: [n1, n2],
+        } = lanesFromTrace(world.trace(), {
+          names: { n1: 'n1', n2: others },
+          time,
+          roles: 'none',
           cellsOfState: (state) => balanceIn(state as Member),
-          labelMessage: () => undefined,
-        }),
+        });
+        const overwrittenAt = n1!.bands[2]?.from;
+        const bands = n1!.bands.map((band, index): LaneStateBand => ({
+          ...band,
+          tone: ([undefined, 'filled', 'wrong'] as const)[index],
+        }));
+        const moments = [{ at: pays, words: 'Ana pays €30' }];
+        const afterRestart = n2!.bands.flatMap((band) =>
+          band.to > at ? [{ ...band, from: Math.max(band.from, at) }] : [],
+        );
+        return {
+          lanes: [
+            { ...n1!, bands, moments },
+            { ...n2!, bands: afterRestart },
+          ],
+          messages: overwrittenAt
+            ? [{ from: others, to: 'n1', at: [overwrittenAt, overwrittenAt], words: 'overwrite' }]
+            : [],
+        };
+      },
     };
   },
 } satisfies Demo;

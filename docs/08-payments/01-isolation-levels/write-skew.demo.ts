@@ -1,50 +1,53 @@
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, send, startScenario, type Program, type System } from '../../../src/sim/index.ts';
+import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { Lane, LaneMessage, Lanes } from '../../../src/figures/lanes/lanes.ts';
+import { seededRandom } from '../../../src/sim/random.ts';
+import type { Time } from '../../../src/sim/time.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './write-skew.demo.json' with { type: 'json' };
 
 /** Account → euros. */
 type Rows = Readonly<Record<'checking' | 'savings', number>>;
 type Name = keyof Rows;
-type Message =
-  | { readonly kind: 'read' | 'paid' | 'conflict' }
-  | { readonly kind: 'rows'; readonly rows: Rows }
-  | { readonly kind: 'write'; readonly from: Name; readonly seen: Rows };
 
 const costs = 150;
-const start = 15;
-const end = 140;
+const time = [0, 170] as const;
+/** How long a message takes. */
+const delay = 10;
+const atmReadsAt = 15;
+/** The time from a read to its write. */
+const duration = 52;
 const sumOf = ({ checking, savings }: Rows) => checking + savings;
 
 /** Write skew: two withdrawals read the same two accounts, and each writes a different one. */
 export default {
   title: 'Two concurrent withdrawals',
   description:
-    'Ana has €100 in each of two accounts, and their total must not go below zero. An ATM withdraws €150 from one while her €150 rent is paid from the other. Each reads both balances first.',
-  time: [0, end],
+    'Ana has €100 in each of two accounts, and their total must not go below zero. An ATM withdraws €150 from checking while her €150 rent is paid from savings. Each reads both balances first.',
+  time,
   prediction: {
     id: 'with-a-version',
-    question: 'A write is rejected if its account has changed since it was read. Which withdrawal fails?',
-    at: 50,
+    question:
+      'The ATM has written to checking, and the rent is about to write to savings. A write is rejected if its account has changed since it was read. What happens to the rent?',
+    at: 86,
     answers: [
       {
-        id: 'the-cash-machine',
-        answer: 'The ATM withdrawal',
-        reason: 'It writes first, so nothing has changed since its read.',
-        on: 'ATM',
+        id: 'conflict',
+        answer: 'It’s rejected, because a balance has changed',
+        reason: 'The ATM changed checking. The rent writes to savings, which hasn’t changed.',
+        on: 'Accounts',
       },
       {
-        id: 'the-rent',
-        answer: 'The rent payment',
-        reason: "The ATM changed one account. The rent comes from the other, which hasn't changed.",
-        on: 'rent',
+        id: 'total-too-low',
+        answer: 'It’s rejected, because only €50 is left',
+        reason: 'The rent checked the total when it was still €200, and nothing checks it again.',
+        on: 'Rent',
       },
       {
-        id: 'neither-both-are-paid',
-        answer: 'Neither: both succeed',
+        id: 'both-are-paid',
+        answer: 'It’s paid too',
         reason: 'Each writes a row that the other only read, so neither detects a conflict.',
         isRight: true,
-        on: 'database',
+        on: 'Accounts',
       },
     ],
   },
@@ -52,13 +55,13 @@ export default {
     label: 'Rent reads the balances',
     instruction: "Drag the rent's read to a time at which it sees the ATM withdrawal.",
     sign: 'request',
-    on: 'rent',
-    start,
-    from: start,
-    to: 75,
+    on: 'Rent',
+    start: 45,
+    from: 20,
+    to: 85,
     step: 5,
   },
-  seedVariation: 'In those runs, each message takes 5 to 40 ms.',
+  seedVariation: 'In those runs, the ATM takes 30 to 90 ms between its read and its write.',
   precomputed,
   play({ at, isFixed, seed }) {
     // BEGIN DISPLAYED CODE
@@ -68,77 +71,102 @@ export default {
       return checked.every((r) => now[r] === old[r]);
     }
     // END DISPLAYED CODE
-    const accounts: Program<Rows, Message> = {
-      init: () => ({ checking: 100, savings: 100 }),
-      step(rows, input) {
-        if (input.kind !== 'message') return { state: rows, effects: [] };
-        const { message, from: client } = input;
-        if (message.kind !== 'write')
-          return { state: rows, effects: [send(client, { kind: 'rows', rows } as const)] };
-        const { from, seen } = message;
-        return canCommit(from, seen, rows)
-          ? {
-              state: { ...rows, [from]: rows[from] - costs },
-              effects: [send(client, { kind: 'paid' } as const)],
-            }
-          : { state: rows, effects: [send(client, { kind: 'conflict' } as const)] };
-      },
-    };
-    const withdrawal = (from: Name): Program<string | null, Message> => ({
-      init: () => null,
-      step(state, input) {
-        if (input.kind === 'timer' || (input.kind === 'message' && input.message.kind === 'conflict'))
-          return { state, effects: [send('accounts', { kind: 'read' } as const)] };
-        if (input.kind !== 'message') return { state, effects: [] };
-        if (input.message.kind !== 'rows') return { state: input.message.kind, effects: [] };
-        const { rows } = input.message;
-        const effects =
-          sumOf(rows) < costs ? [] : [send('accounts', { kind: 'write', from, seen: rows } as const)];
-        return { state: `read €${sumOf(rows)}`, effects };
-      },
-    });
-    const system = {
-      nodes: ['machine', 'accounts', 'rent'],
-      program: (node: string) =>
-        node === 'accounts' ? accounts : withdrawal(node === 'machine' ? 'checking' : 'savings'),
-    } as unknown as System;
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency ${seed === 0 ? '15ms' : '5ms to 40ms'}
-        at 10ms fire read of machine
-        at ${at}ms fire read of rent`,
-        system,
-      ),
-      { checks: false },
-    );
-    world.run({ until: 600 });
-    const total = sumOf(world.state('accounts') as Rows);
+    const atmDuration = seed === 0 ? duration : 30 + seededRandom(seed).integer(61);
+    const planned = [
+      { by: 'ATM', from: 'checking', readsAt: atmReadsAt, writesAt: atmReadsAt + atmDuration },
+      { by: 'Rent', from: 'savings', readsAt: at, writesAt: at + duration },
+    ] as const;
+    const history: Version[] = [{ at: 0, rows: { checking: 100, savings: 100 } }];
+    const withdrawals = planned
+      .toSorted((one, other) => one.writesAt - other.writesAt)
+      .map((withdrawal): Withdrawal => {
+        const { from, readsAt, writesAt } = withdrawal;
+        const seen = history.findLast(({ at }) => at <= readsAt)!.rows;
+        const { rows } = history.at(-1)!;
+        const result = sumOf(seen) < costs ? 'too little' : canCommit(from, seen, rows) ? 'paid' : 'conflict';
+        if (result === 'paid') history.push({ at: writesAt, rows: { ...rows, [from]: rows[from] - costs } });
+        return { ...withdrawal, total: sumOf(seen), result };
+      });
+    const total = sumOf(history.at(-1)!.rows);
     const isBroken = total < 0;
-    const hasRetried = world
-      .trace()
-      .events.some((event) => event.kind === 'send' && (event.message as Message).kind === 'conflict');
     return {
       isBroken,
       headline: isBroken
-        ? `Both succeed, and Ana's total is −€${-total}.`
-        : `One withdrawal succeeds, and €${total} is left.`,
+        ? `Both succeed, and Ana’s total is ${formatEuros(total)}.`
+        : `One withdrawal succeeds, and ${formatEuros(total)} is left.`,
       why: isBroken
-        ? "Both read a total of €200, and each withdrew €150 from an account that the other didn't write."
-        : hasRetried
-          ? 'A row that the second withdrawal had read changed, so it retried and found too little money.'
-          : 'The second withdrawal read the balances after the first had committed.',
-      draw: () =>
-        lanesFromTrace(world.trace(), {
-          names: { machine: 'ATM', accounts: 'database', rent: 'rent' },
-          time: [0, end],
-          labelMessage(message) {
-            const { kind } = message as Message;
-            if (kind === 'write') return `−${costs}`;
-            return kind === 'read' ? undefined : { words: '', isReply: true };
-          },
-        }),
+        ? 'Both read a total of €200 before either had written. Each then wrote to a different account, so neither write was rejected.'
+        : withdrawals[1]!.result === 'conflict'
+          ? `A row that the second withdrawal had read has changed, so its write is rejected. A retry would find only €${total}.`
+          : 'The rent read the balances after the ATM had written, and found too little money.',
+      draw: () => lanesOf(withdrawals, history),
     };
   },
 } satisfies Demo;
+
+interface Version {
+  readonly at: Time;
+  readonly rows: Rows;
+}
+
+interface Withdrawal {
+  readonly by: string;
+  readonly readsAt: Time;
+  readonly writesAt: Time;
+  /** The sum of the balances that it read. */
+  readonly total: number;
+  readonly result: 'paid' | 'conflict' | 'too little';
+}
+
+const formatEuros = (euros: number) => `${euros < 0 ? '−' : ''}€${Math.abs(euros)}`;
+
+function lanesOf(withdrawals: readonly Withdrawal[], history: readonly Version[]): Lanes {
+  const balances = (name: Name) =>
+    bandsFrom(
+      time,
+      history.map(({ at, rows }) => [
+        at,
+        rows[name] < 0
+          ? { words: formatEuros(rows[name]), tone: 'filled' }
+          : `${name} ${formatEuros(rows[name])}`,
+      ]),
+    );
+  const laneOf = (name: string): Lane => {
+    const index = withdrawals.findIndex(({ by }) => by === name);
+    const { readsAt, writesAt, total, result } = withdrawals[index]!;
+    if (result === 'too little')
+      return { name, bands: bandsFrom(time, [[readsAt + delay, `saw €${total}: rejected`]]) };
+    const outcome: LaneChange[1] =
+      result === 'paid' && index > 0 ? { words: 'paid too', tone: 'wrong' } : result;
+    return {
+      name,
+      bands: bandsFrom(time, [
+        [readsAt + delay, `saw €${total}`],
+        [writesAt, outcome],
+      ]),
+    };
+  };
+  return {
+    lanes: [
+      laneOf('ATM'),
+      { name: 'Accounts', bands: stackRows(balances('checking'), balances('savings')) },
+      laneOf('Rent'),
+    ],
+    messages: withdrawals.flatMap(({ by, readsAt, writesAt, result }): LaneMessage[] => {
+      const read = {
+        from: 'Accounts',
+        to: by,
+        at: [readsAt, readsAt + delay],
+        words: 'read',
+        isReply: true,
+      } as const;
+      const write = {
+        from: by,
+        to: 'Accounts',
+        at: [writesAt - delay, writesAt],
+        words: 'withdraw',
+      } as const;
+      return result === 'too little' ? [read] : [read, write];
+    }),
+  };
+}

@@ -1,21 +1,12 @@
-import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
-import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  reply,
-  startScenario,
-  type Program,
-  type System,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './authorization-hold.demo.json' with { type: 'json' };
 
-/** One simulated millisecond represents an hour. */
-const day = 24;
-const fuelAt = 18;
-const end = 13 * day;
+/** In days. */
+const time = [0, 19] as const;
+const fuelAt = 2.5;
 const [initialBalance, authorized, bought, rent] = [200, 150, 60, 80];
 
 /** A fuel pump overcharges and refunds the difference, and the rent is due before the refund arrives. */
@@ -23,17 +14,17 @@ export default {
   title: 'Charge first, refund later',
   description:
     'Ana has €200. A fuel pump charges her €150 up front, and she pumps €60 of fuel. The €90 refund takes days to arrive, and her €80 rent is due.',
-  time: [0, end],
-  timeOf: (at) => `day ${1 + Math.floor(at / day)}`,
+  time,
+  timeOf: (at) => `day ${at}`,
   fault: {
     label: 'Rent is due',
     instruction: 'Drag the rent to a day on which it can be paid.',
     sign: 'request',
-    on: 'rent',
-    start: day,
-    from: day,
-    to: 12 * day,
-    step: day,
+    on: 'Rent',
+    start: 6,
+    from: 3,
+    to: 14,
+    step: 1,
   },
   seedVariation: 'In those runs, the refund takes 5 to 14 days.',
   precomputed,
@@ -45,64 +36,48 @@ export default {
       return command;
     }
     // END DISPLAYED CODE
-    const afterFueling = isFixed ? `capture ${bought}` : `refund ${authorized - bought}`;
-    const days = seed === 0 ? 7 : 5 + seededRandom(seed).integer(10);
-    const world = startScenario(
-      bank,
-      parseScenario(
-        `latency 1ms
-        at ${fuelAt}ms client pump sends ${beforeFueling()} to account
-        at ${fuelAt + 2}ms latency ${isFixed ? 1 : days * day}ms on pump -> account
-        at ${fuelAt + 3}ms client pump sends ${afterFueling} to account
-        at ${at}ms client landlord sends pay ${rent} to account`,
-        bank,
-      ),
-      { checks: false },
-    );
-    world.run({ until: end });
-    const { events } = world.trace();
-    const response = events.find((event) => event.kind === 'return' && event.node === 'landlord');
-    const isBroken = response?.kind === 'return' && response.reply !== 'paid';
+    const refundAt = fuelAt + (seed === 0 ? 7 : 5 + seededRandom(seed).integer(10));
+    const afterFueling = isFixed
+      ? { at: fuelAt, command: `capture ${bought}` }
+      : { at: refundAt, command: `refund ${authorized - bought}` };
+    let account: Account = { balance: initialBalance, held: 0 };
+    const steps = [{ at: fuelAt, command: beforeFueling() }, afterFueling, { at, command: `pay ${rent}` }]
+      .toSorted((one, other) => one.at - other.at)
+      .map(({ at, command }) => {
+        const before = account;
+        account = execute(before, command);
+        return { at, euros: available(account), isRejected: account === before };
+      });
+    const rejected = steps.find(({ isRejected }) => isRejected);
+    const result: LaneCell = rejected
+      ? { words: `€${rent} is rejected`, tone: 'wrong' }
+      : { words: `€${rent} is paid`, tone: 'good' };
+    const pump: LaneChange[] = isFixed
+      ? [[fuelAt, `holds €${authorized}, then captures €${bought}`]]
+      : [
+          [fuelAt, `charges €${authorized}`],
+          [refundAt, `€${authorized - bought} refund arrives`],
+        ];
+    const balances = steps.map(({ at, euros }): LaneChange => [at, `€${euros}`]);
     return {
-      isBroken,
-      headline: isBroken ? 'The rent is rejected for insufficient funds.' : 'The rent is paid.',
-      why: isBroken
-        ? "Ana has spent only €60 of her €200, but the €90 refund hasn't arrived yet."
+      isBroken: rejected !== undefined,
+      headline: rejected ? 'The rent is rejected for insufficient funds.' : 'The rent is paid.',
+      why: rejected
+        ? `Ana has spent only €60 of her €200, but the €90 refund hasn’t arrived yet, so only €${rejected.euros} is available.`
         : isFixed
           ? 'The pump reserved €150 and captured €60. The other €90 never left the account.'
           : 'The refund arrived before the rent was due.',
-      draw: () => {
-        const { lanes, messages } = lanesFromTrace(world.trace(), {
-          names: { pump: 'pump', account: 'account', landlord: 'rent' },
-          time: [0, end],
-          labelMessage: (message) => /^(?:charge|pay|hold|capture|refund) .+/.exec(String(message))?.[0],
-          cellOfReply: (outcome) => (outcome === 'paid' ? 'paid' : 'rejected'),
-          level: {
-            name: 'available',
-            legend: 'available balance in euros',
-            of: (state) => available(state as Account),
-            max: initialBalance,
-          },
-        });
-        return {
-          messages,
-          lanes: lanes.map((lane) => ({ ...lane, bands: lane.bands.flatMap(labelBand(lane.name, at)) })),
-        };
-      },
+      draw: () => ({
+        messages: [],
+        lanes: [
+          { name: 'Pump', bands: eventsFrom(time, pump) },
+          { name: 'Ana can spend', bands: bandsFrom(time, [[0, `€${initialBalance}`], ...balances]) },
+          { name: 'Rent', bands: eventsFrom(time, [[at, result]]) },
+        ],
+      }),
     };
   },
 } satisfies Demo;
-
-/** Colors the rent's outcome, and labels the time during which the refund is in transit. */
-const labelBand =
-  (lane: string, due: Time) =>
-  (band: LaneStateBand): LaneStateBand[] => {
-    if (lane === 'rent')
-      return band.isUnsure ? [] : [{ ...band, from: due, tone: band.words === 'paid' ? 'good' : 'wrong' }];
-    return band.isUnsure && band.to - band.from > day
-      ? [{ ...band, words: `€${authorized - bought} in transit` }]
-      : [];
-  };
 
 /** An account with at most one hold. Amounts are in euros. */
 interface Account {
@@ -112,22 +87,13 @@ interface Account {
 
 const available = ({ balance, held }: Account): number => balance - held;
 
-const account: Program<Account, never> = {
-  init: () => ({ balance: initialBalance, held: 0 }),
-  step(before, input) {
-    if (input.kind !== 'request') return { state: before, effects: [] };
-    const [verb, euros] = String(input.command).split(' ');
-    const [state, outcome] = execute(before, verb!, Number(euros));
-    return { state, effects: [reply(input, outcome)] };
-  },
-};
-
-function execute(before: Account, verb: string, euros: number): [Account, outcome: string] {
-  const { balance, held } = before;
-  if (verb === 'refund') return [{ balance: balance + euros, held }, 'refunded'];
-  if (verb === 'capture') return [{ balance: balance - euros, held: 0 }, 'captured'];
-  if (euros > available(before)) return [before, 'insufficient-funds'];
-  return verb === 'hold' ? [{ balance, held: euros }, 'open'] : [{ balance: balance - euros, held }, 'paid'];
+/** @returns the same account if it has insufficient funds */
+function execute(account: Account, command: string): Account {
+  const { balance, held } = account;
+  const [verb, amount] = command.split(' ');
+  const euros = Number(amount);
+  if (verb === 'refund') return { balance: balance + euros, held };
+  if (verb === 'capture') return { balance: balance - euros, held: 0 };
+  if (euros > available(account)) return account;
+  return verb === 'hold' ? { balance, held: euros } : { balance: balance - euros, held };
 }
-
-const bank = { nodes: ['account'], program: () => account } as unknown as System;

@@ -1,10 +1,10 @@
-import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
-import type { Time } from '../../../src/sim/index.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './crypto-shredding.demo.json' with { type: 'json' };
 
-const end = 30;
+const time = [0, 30] as const;
 const erasureDay = 12;
 
 /** Deleting one customer's log entries changes another customer's balance on replay. */
@@ -12,12 +12,12 @@ export default {
   title: 'Deleting a customer from the log',
   description:
     'Replicas n1 and n2 compute balances from the same log, and replay it when they restart. Ana has paid Ben €30. On day 13, her entries are deleted from the log at her request.',
-  time: [0, end],
+  time,
   timeOf: (at) => `day ${at + 1}`,
   prediction: {
     id: 'after-the-restart',
-    question: "Ana's entries are deleted, and later n2 restarts. Which replica still shows Ben's €30?",
-    at: erasureDay,
+    question: 'Ana’s entries have been deleted, and now n2 restarts. Which replica still shows Ben’s €30?',
+    at: 18,
     answers: [
       {
         id: 'on-n1',
@@ -56,29 +56,35 @@ export default {
     }
     // END DISPLAYED CODE
     const after = whatToDelete() === 'encryption key' ? withoutKey : withoutEntries;
-    const logAt = (time: Time) => (time < erasedAt ? log : after);
-    /** A replica's state at this time. It changes only on a restart, or when a key is deleted. */
-    const replicaStateAt = (time: Time, restartAt: Time) =>
-      replay(isFixed ? logAt(time) : time < restartAt ? log : logAt(restartAt));
-    const isBroken = eurosOf(replicaStateAt(end, at), 'ben') !== 30;
+    const bensEuros = (entries: readonly Entry[]) => replay(entries).get('ben')!.euros;
+    const afterRestart = bensEuros(at < erasedAt ? log : after);
+    const isBroken = afterRestart !== bensEuros(log);
     return {
       isBroken,
       headline: isBroken ? 'The replicas diverge: on n2, Ben has lost €30.' : 'Ben has €30 on both replicas.',
       why: isBroken
-        ? "n2 rebuilt its state from a log that no longer contains Ana's payment."
+        ? 'n2 rebuilt its state from a log that no longer contains Ana’s payment. n1 hasn’t restarted, so it still has the old result.'
         : isFixed
           ? "Every entry is still in the log, but without Ana's key, her name can't be decrypted."
           : 'n2 replayed the log before the deletion. Its next restart will lose the payment.',
-      draw: () => {
-        const server = (name: string, restartAt: Time): Lane => ({
-          name,
-          bands: intervalsOf(0, restartAt, isFixed ? erasedAt : end, end).flatMap((part) =>
-            balanceBands(replicaStateAt(part.from, restartAt), part),
-          ),
-          downtime: restartAt < end ? [[restartAt - 1, restartAt]] : [],
-        });
-        const holds = intervalsOf(0, erasedAt, end).flatMap((part) => logBands(logAt(part.from), part));
-        return { lanes: [{ name: 'log', bands: holds }, server('n1', end), server('n2', at)], messages: [] };
+      draw() {
+        const before: LaneChange = [0, `Ben has €${bensEuros(log)}`];
+        const replayed: LaneCell = { words: `Ben has €${afterRestart}`, tone: isBroken ? 'wrong' : 'good' };
+        return {
+          messages: [],
+          lanes: [
+            {
+              name: 'Log',
+              moments: [{ at: erasedAt, words: 'Ana is erased' }],
+              bands: bandsFrom(time, [
+                [0, describePayment(log)],
+                [erasedAt, { words: describePayment(after), tone: 'filled' }],
+              ]),
+            },
+            { name: 'n1', bands: bandsFrom(time, [before]) },
+            { name: 'n2', bands: bandsFrom(time, [before, [at, replayed]]) },
+          ],
+        };
       },
     };
   },
@@ -113,36 +119,8 @@ function replay(entries: readonly Entry[]): Bank {
   return accounts;
 }
 
-const eurosOf = (bank: Bank, account: string): number => bank.get(account)?.euros ?? 0;
-
-type Interval = Pick<LaneStateBand, 'from' | 'to'>;
-
-function intervalsOf(...cuts: readonly Time[]): readonly Interval[] {
-  const times = [...new Set(cuts)].toSorted((one, other) => one - other);
-  return times.slice(1).map((to, index) => ({ from: times[index]!, to }));
+function describePayment(entries: readonly Entry[]): string {
+  const payment = entries.find((entry) => entry.kind === 'paid');
+  if (!payment) return 'payment deleted';
+  return `${replay(entries).get(payment.from)!.name ?? '(unreadable)'} pays Ben €${payment.euros}`;
 }
-
-const logBands = (entries: readonly Entry[], part: Interval): readonly LaneStateBand[] => {
-  const ana = replay(entries).get('ana')?.name ?? 'erased';
-  return entries.map((entry, index) => ({
-    ...part,
-    words: entry.kind === 'paid' ? `${ana} pays Ben 30` : `open ${entry.name ?? ana}`,
-    tone: entry.kind === 'opened' && entry.account === 'ben' ? 'filled' : undefined,
-    layer: { nth: index, of: log.length },
-  }));
-};
-
-const balanceBands = (bank: Bank, part: Interval): readonly LaneStateBand[] =>
-  ['ana', 'ben'].flatMap((account, index) => {
-    const owned = bank.get(account);
-    if (!owned) return [];
-    const euros = eurosOf(bank, account);
-    return [
-      {
-        ...part,
-        words: `${owned.name ?? 'erased'}: ${euros}`.replace('-', '−'),
-        tone: account === 'ana' ? undefined : euros === 30 ? 'good' : 'wrong',
-        layer: { nth: 1 - index, of: 2 },
-      },
-    ];
-  });

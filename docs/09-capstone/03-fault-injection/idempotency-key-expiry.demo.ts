@@ -1,4 +1,4 @@
-import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import { balanceOf, referenceBank } from '../../../src/systems/bank/reference.ts';
 import { toBankMachine } from '../../../src/systems/bank/components.ts';
 import { feeRules } from '../../../src/systems/bank/fees.ts';
@@ -8,10 +8,10 @@ import type { BankSnapshot as Bank } from '../../../src/systems/bank/types.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './idempotency-key-expiry.demo.json' with { type: 'json' };
 
-const time = [10, 145] as const;
+const time = [0, 165] as const;
 const machine = toBankMachine(referenceBank, feeRules);
 const latency = 10;
-/** The payment from Ana’s phone reaches the bank. */
+/** The payment reaches the bank. */
 const paidAt = 30;
 const payment = 'a3 on day 1: Ana pays 40.00 to Ben';
 
@@ -19,16 +19,16 @@ const payment = 'a3 on day 1: Ana pays 40.00 to Ben';
 export default {
   title: 'A retry after the end of the day',
   description:
-    'Ana has €100. Her phone sends a €40 transfer with idempotency key a3, and the response is lost, so she retries from her laptop. Meanwhile, the bank starts a new business day.',
+    'Ana has €100, and sends a €40 transfer with an idempotency key. The response is lost, so she retries with the same key. Meanwhile, the bank starts a new business day.',
   time,
   fault: {
-    label: 'Laptop retries a3',
+    label: 'Ana retries',
     instruction: 'Drag the retry to a time at which Ana is charged only once.',
     sign: 'event',
-    on: 'laptop',
-    start: 90,
-    from: 35,
-    to: 120,
+    on: 'Ana',
+    start: 105,
+    from: 45,
+    to: 115,
     step: 5,
   },
   seedVariation: 'In those runs, the new day starts 10 to 90 ms after the first request.',
@@ -64,58 +64,40 @@ export default {
       isBroken: isTwice,
       headline: isTwice ? 'Ana is charged twice.' : 'Ana is charged once.',
       why: isTwice
-        ? 'The bank deleted its record for a3 when the new day started, so the retry looked like a new transfer.'
-        : 'The bank still had its record for a3, so it returned the stored result.',
-      draw: () => ({
-        lanes: [
-          {
-            name: 'phone',
-            bands: [{ from: paidAt - latency, to: time[1], words: 'waiting', isUnsure: true }],
-          },
-          {
-            name: 'bank',
-            bands: [
-              ...bandsOf(states, (each) => `€${euros(each)}`, 0),
-              ...bandsOf(
-                states,
-                ({ records, today }) => ('a3' in records ? 'a3 stored' : today > 1 ? 'a3 deleted' : ''),
-                1,
-              ),
-            ],
-          },
-          {
-            name: 'laptop',
-            bands: [
-              { from: at, to: at + 2 * latency, words: 'waiting', isUnsure: true },
-              { from: at + 2 * latency, to: time[1], words: 'done', tone: 'good' },
-            ],
-          },
-        ],
-        messages: [
-          { from: 'phone', to: 'bank', at: [paidAt - latency, paidAt], words: 'a3' },
-          { from: 'bank', to: 'phone', at: [paidAt, paidAt + latency], isLost: true },
-          { from: 'laptop', to: 'bank', at: [at, at + latency], words: 'a3' },
-          { from: 'bank', to: 'laptop', at: [at + latency, at + 2 * latency] },
-        ],
-      }),
+        ? 'The bank deleted its record of the key when the new day started, so the retry looked like a new transfer.'
+        : at + latency < newDayAt
+          ? 'The retry arrived before the new day, so the bank still had the key and returned the stored result.'
+          : 'The bank kept the key into the new day, so it returned the stored result.',
+      draw() {
+        const keys = states.map(({ at, bank }): LaneChange => {
+          if ('a3' in bank.records) return [at, 'key stored'];
+          return [at, bank.today > 1 ? { words: 'key deleted', tone: 'wrong' } : undefined];
+        });
+        const balances = states.map(({ at, bank }): LaneChange => [
+          at,
+          { words: `€${euros(bank)}`, tone: euros(bank) < 60 ? 'wrong' : undefined },
+        ]);
+        return {
+          lanes: [
+            {
+              name: 'Ana',
+              moments: [{ at: newDayAt, words: 'new day' }],
+              bands: bandsFrom(time, [
+                [paidAt - latency, { words: 'waits', isUnsure: true }],
+                [at + 2 * latency, 'done'],
+              ]),
+            },
+            { name: 'Bank', bands: bandsFrom(time, keys) },
+            { name: 'Balance', bands: bandsFrom(time, balances) },
+          ],
+          messages: [
+            { from: 'Ana', to: 'Bank', at: [paidAt - latency, paidAt], words: 'pay' },
+            { from: 'Bank', to: 'Ana', at: [paidAt, paidAt + latency], isReply: true, isLost: true },
+            { from: 'Ana', to: 'Bank', at: [at, at + latency], words: 'retry' },
+            { from: 'Bank', to: 'Ana', at: [at + latency, at + 2 * latency], isReply: true },
+          ],
+        };
+      },
     };
   },
 } satisfies Demo;
-
-/** One layer of bands on the bank's lane. An empty label draws nothing. */
-function bandsOf(
-  states: readonly { readonly at: Time; readonly bank: Bank }[],
-  label: (bank: Bank) => string,
-  index: number,
-): readonly LaneStateBand[] {
-  const changes = states.filter(
-    ({ bank }, each) => each === 0 || label(bank) !== label(states[each - 1]!.bank),
-  );
-  return changes.flatMap(({ at: from, bank }, each): LaneStateBand[] => {
-    const words = label(bank);
-    const to = changes[each + 1]?.at ?? time[1];
-    const isWrong = index === 0 ? each > 1 : words.endsWith('deleted');
-    const tone = isWrong ? 'wrong' : undefined;
-    return words === '' || from === to ? [] : [{ from, to, words, tone, layer: { nth: index, of: 2 } }];
-  });
-}
