@@ -88,7 +88,7 @@ export default {
           labelMessage(message, { sentAt }) {
             const { kind, event } = message as ShopMessage;
             if (kind === 'ask') return 'query';
-            if (kind === 'answer') return { words: 'details', isReply: true };
+            if (kind === 'answer') return { words: isLate ? 'details' : '', isReply: true };
             return event?.type === 'OrderPaid' && sentAt < at + outage ? 'OrderPaid' : undefined;
           },
         });

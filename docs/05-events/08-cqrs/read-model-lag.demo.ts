@@ -100,8 +100,8 @@ export default {
       draw() {
         const labels: Readonly<Record<string, string>> = {
           'move-user': 'move',
-          'list-users': isFixed ? `query from ${done.position}` : 'query',
-          done: isFixed ? `position ${done.position}` : '',
+          'list-users': 'query',
+          done: '',
           facts: 'event',
           answer: '',
         };

@@ -32,7 +32,7 @@ interface Coordinator {
   readonly transfer: Transfer | null;
 }
 
-const time = [1, 215] as const;
+const time = [1, 225] as const;
 /** How often the coordinator resends the current step. */
 const resendInterval = 50;
 const outage = 30;

@@ -165,14 +165,14 @@ function lanesOf(events: readonly TraceEvent[], powerFailsAt: Time): Lanes {
   const stored: LaneCell = { words: 'has the order', tone: 'filled' };
   const memory: LaneChange[] = [];
   const cache: LaneChange[] = [];
-  const disk: LaneChange[] = [[0, 'doesn’t have the order']];
+  const disk: LaneChange[] = [];
   for (const event of events) {
     if (!('node' in event) || event.node !== 'n1') continue;
     const { at } = event;
     if (event.kind === 'sync' && cache.at(-1)?.[1] === stored) disk.push([at, stored]);
     if (event.kind === 'crash') {
       const erased =
-        at === powerFailsAt && disk.length === 1 ? ({ words: 'erased', tone: 'wrong' } as const) : undefined;
+        at === powerFailsAt && disk.length === 0 ? ({ words: 'erased', tone: 'wrong' } as const) : undefined;
       memory.push([at, erased]);
       if (at === powerFailsAt) cache.push([at, erased]);
     }
@@ -193,7 +193,7 @@ function lanesOf(events: readonly TraceEvent[], powerFailsAt: Time): Lanes {
       },
       { name: 'Memory', bands: bandsFrom(time, memory) },
       { name: 'Page cache', bands: bandsFrom(time, cache) },
-      { name: 'Disk', bands: bandsFrom(time, disk) },
+      { name: 'Disk', bands: bandsFrom(time, [[cache[0]![0], 'doesn’t have the order'], ...disk]) },
     ],
   };
 }

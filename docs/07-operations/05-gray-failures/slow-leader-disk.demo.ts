@@ -96,7 +96,8 @@ export default {
     };
     const world = run('clients');
     const payments = paymentsIn(world.trace());
-    const isReplaced = (world.state('n2') as Server<unknown, unknown>).currentTerm > 1;
+    const isReplaced =
+      roleOf(world.state('n1')) !== 'leader' || (world.state('n2') as RaftServer).currentTerm > 1;
     const last = payments.filter(({ at }) => at >= end - second);
     const isBroken = last.filter(isLate).length > last.length / 2;
     return {
@@ -104,15 +105,19 @@ export default {
       headline: isBroken ? 'All three servers are up, and payments time out.' : 'Payments succeed again.',
       why: isBroken
         ? isReplaced
-          ? 'An election timer did expire in the end, but too late for most payments.'
+          ? 'n1 was so slow that it lost its leadership in the end, but too late for most payments.'
           : `Each fsync blocks n1 for ${at - slowFrom} ms, and a payment waits for several of them. But n1 sends a message after each one, before an election timer expires, so it stays the leader.`
         : isFixed
           ? 'Another server is the leader now. n1’s disk is as slow as before, but a majority doesn’t need it.'
-          : 'n1 was silent long enough for an election timer to expire, and a healthy server took over. A slower disk can mean a shorter outage.',
+          : 'n1 couldn’t exchange messages with its followers within an election timeout, so a healthy server took over. A slower disk can mean a shorter outage.',
       draw: () => lanesOf(run(true).trace(), payments),
     };
   },
 } satisfies Demo;
+
+type RaftServer = Server<unknown, unknown>;
+
+const roleOf = (state: unknown) => (state as RaftServer).role.kind;
 
 interface Payment {
   readonly at: Time;
@@ -136,37 +141,41 @@ const scriptOf = (fsyncDuration: Time, seed: number): string => `
   at ${slowFrom}ms syncs take ${fsyncDuration}ms on n1`;
 
 /** What happens to most of the payments sent in each second. */
-function outcomesOf(payments: readonly Payment[]): readonly LaneChange[] {
+function outcomesOf(payments: readonly Payment[], replacedAt: Time): readonly LaneChange[] {
   const areLate = (from: Time) => {
     const sent = payments.filter(({ at }) => from <= at && at < from + second);
     return sent.filter(isLate).length > sent.length / 2;
   };
   return Array.from({ length: end / second }, (_, index): LaneChange => {
     const from = index * second;
-    if (!areLate(from)) return [from, { words: 'paid', tone: 'good' }];
+    // Payments that were sent shortly before a takeover succeed only after it.
+    const paidFrom = from < replacedAt && replacedAt < from + second ? replacedAt : from;
+    if (!areLate(from)) return [paidFrom, { words: 'paid', tone: 'good' }];
     // The first timeout comes a second after the first late payment was sent.
-    return [from, areLate(from - second) ? { words: 'payments time out', tone: 'wrong' } : 'wait'];
+    return [from, areLate(from - second) ? { words: 'timeouts', tone: 'wrong' } : 'wait'];
   });
 }
 
 function lanesOf({ events }: Trace, payments: readonly Payment[]): Lanes {
-  const [takeover] = events.flatMap((event) =>
-    'state' in event &&
-    event.node !== 'n1' &&
-    (event.state as Partial<Server<unknown, unknown>>)?.role?.kind === 'leader'
-      ? [event]
+  const roles = events.flatMap((event) =>
+    'state' in event && event.state && event.at > slowFrom
+      ? [{ at: event.at, node: event.node, isLeader: roleOf(event.state) === 'leader' }]
       : [],
   );
-  const replacedAt = Math.min(takeover?.at ?? end, end);
+  const replacedAt = roles.find(({ node, isLeader }) => node !== 'n1' && isLeader)?.at ?? end;
+  const stepsDownAt = roles.find(({ node, isLeader }) => node === 'n1' && !isLeader)?.at ?? end;
   const syncs = events.flatMap((event) =>
     event.kind === 'syncing' && event.node === 'n1' && event.at < end
       ? [{ from: event.at, to: Math.min(event.until, end), words: 'fsync' }]
       : [],
   );
-  const n1Roles = bandsFrom([0, replacedAt], [[0, { words: 'leader', tone: 'leader' }]]);
+  const n1Roles = bandsFrom(time, [
+    [0, { words: 'leader', tone: 'leader' }],
+    [stepsDownAt, 'stepped down'],
+  ]);
   const otherRoles = bandsFrom(time, [
     [0, { words: 'followers', tone: 'follower' }],
-    [replacedAt, takeover && { words: `${takeover.node} is the leader`, tone: 'leader' }],
+    [replacedAt, { words: 'new leader', tone: 'leader' }],
   ]);
   const sendsAt = (at: Time) =>
     events.some(
@@ -174,7 +183,7 @@ function lanesOf({ events }: Trace, payments: readonly Payment[]): Lanes {
     );
   return {
     lanes: [
-      { name: 'Clients', bands: bandsFrom(time, outcomesOf(payments)) },
+      { name: 'Clients', bands: bandsFrom(time, outcomesOf(payments, replacedAt)) },
       { name: 'n1', bands: stackRows(n1Roles, syncs) },
       { name: followers, bands: otherRoles },
     ],

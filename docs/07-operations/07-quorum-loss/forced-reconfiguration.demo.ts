@@ -6,7 +6,6 @@ import { raftSystem } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './forced-reconfiguration.demo.json' with { type: 'json' };
 
-const servers = ['n1', 'n2', 'n3'];
 const raft = raftSystem({ heartbeatEvery: 100, electionTimeout: [250, 400] });
 const server = raft.program('n1');
 type Member = Parameters<typeof server.step>[0] & { readonly cluster: string };

@@ -127,7 +127,7 @@ function lanesOf(withdrawals: readonly Withdrawal[], history: readonly Version[]
       history.map(({ at, rows }) => [
         at,
         rows[name] < 0
-          ? { words: formatEuros(rows[name]), tone: 'filled' }
+          ? { words: `now ${formatEuros(rows[name])}`, tone: 'filled' }
           : `${name} ${formatEuros(rows[name])}`,
       ]),
     );

@@ -43,10 +43,11 @@ export function layOutLanes(
   const [from, to] = time;
   const isNarrow = width < narrowWidth;
   const room = isNarrow ? narrowNameWidth : wideNameWidth;
-  const nameLines = named.flatMap(({ name, title = name }) => wrapText(title, room, nameSize));
-  const nameWidth = Math.max(...nameLines.map((line) => estimateTextWidthPx(line, nameSize)));
+  const wrappedNames = named.map(({ name, title = name }) => wrapText(title, room, nameSize));
+  const nameWidth = Math.max(...wrappedNames.flat().map((line) => estimateTextWidthPx(line, nameSize)));
   const hasStatuses = named.some(({ statuses }) => statuses?.length);
-  const hasNamesAbove = isNarrow && (nameWidth > room || hasStatuses);
+  const hasNamesAbove =
+    isNarrow && (nameWidth > room || hasStatuses || wrappedNames.some(({ length }) => length > 3));
   const left = hasNamesAbove ? 12 : 22 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
   const laneWidth = width - left - (isNarrow ? 12 : 16);
   let y = hasNamesAbove ? 28 : 20;
