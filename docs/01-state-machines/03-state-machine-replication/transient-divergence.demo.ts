@@ -118,7 +118,7 @@ function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lan
     stateA === stateB ? stateB : { words: `${stateB} while unpaid`, tone: 'wrong' },
   ]);
   const check = isStopped
-    ? { at: history.at(-1)!.at, words: 'check: they differ, halt' }
+    ? { at: history.at(-1)!.at, words: 'check halts' }
     : { at: midnight, words: 'midnight check: equal' };
   return {
     messages: [],

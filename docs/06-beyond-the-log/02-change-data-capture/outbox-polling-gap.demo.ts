@@ -8,7 +8,7 @@ import precomputed from './outbox-polling-gap.demo.json' with { type: 'json' };
 /** The IDs of the committed rows, and of the uncommitted ones. */
 type Table = Readonly<Record<'committed' | 'open', readonly number[]>>;
 
-const time = [0, 180] as const;
+const time = [0, 170] as const;
 const [anaInsertsAt, benCommitsAt] = [0, 20];
 const pollInterval = 80;
 /** How long a message takes. */
@@ -23,8 +23,8 @@ export default {
   prediction: {
     id: 'row-one-comes-late',
     question:
-      "Ana's row 1 has committed, after Ben's row 2 was published. When does the shop receive her event?",
-    at: 116,
+      "Ana's row 1 commits now, after Ben's row 2 was published. When does the shop receive her event?",
+    at: 85,
     answers: [
       {
         id: 'when-the-relay-looks-again',
@@ -96,8 +96,8 @@ function lanesOf(polls: readonly Poll[], anaCommitsAt: Time): Lanes {
   const rows = (ids: readonly number[]) => `${ids.length > 1 ? 'rows' : 'row'} ${ids.join(', ')}`;
   const outbox = stackRows(
     bandsFrom(time, [
-      [anaInsertsAt, 'row 1 uncommitted'],
-      [anaCommitsAt, { words: 'committed', tone: 'filled' }],
+      [anaInsertsAt, 'row 1 pending'],
+      [anaCommitsAt, { words: 'row 1 committed', tone: 'filled' }],
     ]),
     bandsFrom(time, [[benCommitsAt, { words: 'row 2 committed', tone: 'filled' }]]),
   );

@@ -10,7 +10,7 @@ const close = 12;
 /** The time axis counts entries, and starts late in the day. Entry 8 lasts from 7.5 to 8.5. */
 const time = [6.5, close + 0.6] as const;
 /** The first entry that n3 responds to, because the leader, n1, has crashed. */
-const failoverIn = (run: number) => (run === 0 ? 9 : 10 + (run % 2));
+const failoverIn = (run: number) => (run === 0 ? 9 : 10);
 
 interface Entry {
   readonly who: string;
@@ -151,13 +151,11 @@ const seats = [1, 2, 3, 4, 5, 6];
 /** The entries before the last one. In the lesson’s run, customers cancel in the order in which they booked. */
 function generateLog(seed: number): readonly Entry[] {
   const random = seededRandom(seed);
-  const cancels = (index: number, has: number) =>
-    has > 0 &&
-    (seed === 0 ? [4, 6, 10].includes(index) : has === seats.length || (index < 9 && random.chance(0.25)));
+  const cancellations = seed === 0 ? [4, 6, 10] : [3 + random.integer(3), 6 + random.integer(3), 11];
   const holders: string[] = [];
   let booked = 0;
   return Array.from({ length: close - 1 }, (_, index): Entry => {
-    if (cancels(index + 1, holders.length))
+    if (cancellations.includes(index + 1))
       return { who: holders.splice(seed === 0 ? 0 : random.integer(holders.length), 1)[0]!, cancels: true };
     holders.push(people[booked++]!);
     return { who: holders.at(-1)!, cancels: false };

@@ -14,8 +14,8 @@ const time = [0, 170] as const;
 /** How long a message takes. */
 const delay = 10;
 const atmReadsAt = 15;
-/** The time from a read to its write. */
-const duration = 52;
+/** The time from the rent’s read to its write. */
+const rentDuration = 52;
 const sumOf = ({ checking, savings }: Rows) => checking + savings;
 
 /** Write skew: two withdrawals read the same two accounts, and each writes a different one. */
@@ -71,10 +71,10 @@ export default {
       return checked.every((r) => now[r] === old[r]);
     }
     // END DISPLAYED CODE
-    const atmDuration = seed === 0 ? duration : 30 + seededRandom(seed).integer(61);
+    const atmDuration = seed === 0 ? 42 : 30 + seededRandom(seed).integer(61);
     const planned = [
       { by: 'ATM', from: 'checking', readsAt: atmReadsAt, writesAt: atmReadsAt + atmDuration },
-      { by: 'Rent', from: 'savings', readsAt: at, writesAt: at + duration },
+      { by: 'Rent', from: 'savings', readsAt: at, writesAt: at + rentDuration },
     ] as const;
     const history: Version[] = [{ at: 0, rows: { checking: 100, savings: 100 } }];
     const withdrawals = planned
