@@ -20,6 +20,7 @@ export default {
   description:
     "Ana's payment inserts outbox row 1, and Ben's inserts row 2. A relay polls for committed rows above the highest ID that it has published, and sends them to the shop.",
   time,
+  legend: { pending: 'not committed yet' },
   prediction: {
     id: 'row-one-comes-late',
     question:
@@ -96,7 +97,7 @@ function lanesOf(polls: readonly Poll[], anaCommitsAt: Time): Lanes {
   const rows = (ids: readonly number[]) => `${ids.length > 1 ? 'rows' : 'row'} ${ids.join(', ')}`;
   const outbox = stackRows(
     bandsFrom(time, [
-      [anaInsertsAt, 'row 1 pending'],
+      [anaInsertsAt, { words: 'row 1', isUnsure: true }],
       [anaCommitsAt, { words: 'row 1 committed', tone: 'filled' }],
     ]),
     bandsFrom(time, [[benCommitsAt, { words: 'row 2 committed', tone: 'filled' }]]),

@@ -1,3 +1,4 @@
+import { eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type System, type Time } from '../../../src/sim/index.ts';
@@ -125,13 +126,13 @@ export default {
           ...band,
           tone: ([undefined, 'filled', 'wrong'] as const)[index],
         }));
-        const moments = [{ at: pays, words: 'Ana pays €30' }];
         const afterRestart = n2!.bands.flatMap((band) =>
           band.to > at ? [{ ...band, from: Math.max(band.from, at) }] : [],
         );
         return {
           lanes: [
-            { ...n1!, bands, moments },
+            { name: 'Ana', bands: eventsFrom(time, [[pays, 'pays €30']]) },
+            { ...n1!, bands },
             { ...n2!, bands: afterRestart },
           ],
           messages: overwrittenAt

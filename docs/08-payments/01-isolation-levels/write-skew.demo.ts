@@ -13,9 +13,9 @@ const costs = 150;
 const time = [0, 170] as const;
 /** How long a message takes. */
 const delay = 10;
-const atmReadsAt = 15;
+const atmReadsAt = 27;
 /** The time from the rent’s read to its write. */
-const rentDuration = 52;
+const rentDuration = 54;
 const sumOf = ({ checking, savings }: Rows) => checking + savings;
 
 /** Write skew: two withdrawals read the same two accounts, and each writes a different one. */
@@ -28,7 +28,7 @@ export default {
     id: 'with-a-version',
     question:
       'The ATM has written to checking, and the rent is about to write to savings. A write is rejected if its account has changed since it was read. What happens to the rent?',
-    at: 86,
+    at: 99,
     answers: [
       {
         id: 'conflict',
@@ -56,8 +56,8 @@ export default {
     instruction: "Drag the rent's read to a time at which it sees the ATM withdrawal.",
     sign: 'request',
     on: 'Rent',
-    start: 45,
-    from: 20,
+    start: 55,
+    from: 30,
     to: 85,
     step: 5,
   },

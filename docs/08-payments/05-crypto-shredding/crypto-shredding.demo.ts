@@ -5,13 +5,13 @@ import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './crypto-shredding.demo.json' with { type: 'json' };
 
 const time = [0, 30] as const;
-const erasureDay = 12;
+const [paymentDay, erasureDay] = [5, 12];
 
 /** Deleting one customer's log entries changes another customer's balance on replay. */
 export default {
   title: 'Deleting a customer from the log',
   description:
-    'Replicas n1 and n2 compute balances from the same log, and replay it when they restart. Ana has paid Ben €30. On day 13, her entries are deleted from the log at her request.',
+    'Replicas n1 and n2 compute balances from the same log, and replay it when they restart. Ana pays Ben €30. On day 13, her entries are deleted from the log at her request.',
   time,
   timeOf: (at) => `day ${at + 1}`,
   prediction: {
@@ -40,14 +40,14 @@ export default {
     sign: 'event',
     on: 'n2',
     start: 18,
-    from: 4,
+    from: 7,
     to: 24,
     step: 1,
   },
   seedVariation: 'In those runs, Ana is erased on a different day.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const erasedAt = seed === 0 ? erasureDay : 3 + seededRandom(seed).integer(22);
+    const erasedAt = seed === 0 ? erasureDay : 7 + seededRandom(seed).integer(18);
     // BEGIN DISPLAYED CODE
     function whatToDelete() {
       let target = 'log entries';
@@ -68,8 +68,11 @@ export default {
           ? "Every entry is still in the log, but without Ana's key, her name can't be decrypted."
           : 'n2 replayed the log before the deletion. Its next restart will lose the payment.',
       draw() {
-        const before: LaneChange = [0, `Ben has €${bensEuros(log)}`];
-        const replayed: LaneCell = { words: `Ben has €${afterRestart}`, tone: isBroken ? 'wrong' : 'good' };
+        const before: LaneChange[] = [
+          [0, `Ben: €${bensEuros(log.slice(0, -1))}`],
+          [paymentDay, `Ben: €${bensEuros(log)}`],
+        ];
+        const replayed: LaneCell = { words: `Ben: €${afterRestart}`, tone: isBroken ? 'wrong' : 'good' };
         return {
           messages: [],
           lanes: [
@@ -77,12 +80,12 @@ export default {
               name: 'Log',
               moments: [{ at: erasedAt, words: 'Ana is erased' }],
               bands: bandsFrom(time, [
-                [0, describePayment(log)],
+                [paymentDay, describePayment(log)],
                 [erasedAt, { words: describePayment(after), tone: 'filled' }],
               ]),
             },
-            { name: 'n1', bands: bandsFrom(time, [before]) },
-            { name: 'n2', bands: bandsFrom(time, [before, [at, replayed]]) },
+            { name: 'n1', bands: bandsFrom(time, before) },
+            { name: 'n2', bands: bandsFrom(time, [...before, [at, replayed]]) },
           ],
         };
       },
