@@ -29,9 +29,8 @@ const demos = await importDemos();
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 
 /** What a lane shows up to the time `until`, without its name. */
-const visibleUntil = ({ bands, level, statuses = [], downtime = [] }: Lane, until: number) => ({
+const visibleUntil = ({ bands, statuses = [], downtime = [] }: Lane, until: number) => ({
   holds: bands.flatMap((band) => (band.from < until ? [{ ...band, to: Math.min(band.to, until) }] : [])),
-  level: level?.at.filter(([at]) => at <= until),
   says: statuses.filter(({ at }) => at < until),
   off: downtime.filter(([from]) => from < until),
 });
@@ -159,7 +158,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
     const bands = lanes.flatMap(({ bands }) => bands);
     const changes = [
       ...bands.map(({ from }) => from),
-      ...lanes.flatMap(({ level, downtime = [] }) => [...(level?.at ?? []), ...downtime].map(([at]) => at)),
+      ...lanes.flatMap(({ downtime = [] }) => downtime.map(([at]) => at)),
       ...picture.messages.map(({ at }) => at[0]),
     ].filter((at) => at > time[0] && at < now);
     expect(changes.length, 'Too little has happened by `prediction.at`').toBeGreaterThan(1);

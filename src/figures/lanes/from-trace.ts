@@ -22,8 +22,6 @@ interface LanesOptions {
   readonly cellsOfState?: (state: unknown) => string | LaneCell | readonly (string | LaneCell)[];
   /** Where a server's role is shown: as a row of bands on top of its lane, or (by default) beside its name. */
   readonly roles?: 'bands' | 'status' | 'none';
-  /** A number in each node's state, such as its term, to plot instead of bands. */
-  readonly level?: LevelOptions;
 }
 
 interface MessageContext extends Pick<TracedMessage, 'from' | 'to' | 'role' | 'sentAt'> {
@@ -32,23 +30,12 @@ interface MessageContext extends Pick<TracedMessage, 'from' | 'to' | 'role' | 's
   readonly changesLane: boolean;
 }
 
-interface LevelOptions {
-  /** Shown before the number, beside the lane: "term". */
-  readonly name: string;
-  /** Written above the lane. By default, its name. */
-  readonly legend?: string;
-  readonly of: (state: unknown) => number;
-  /** The value that fills the lane's height. */
-  readonly max: number;
-}
-
 /** What a lane shows from a given time on. */
 interface LaneState {
   readonly at: Time;
   readonly cells: readonly LaneCell[];
   readonly status?: string | undefined;
   readonly role?: Role | undefined;
-  readonly level?: number;
 }
 
 /**
@@ -56,7 +43,7 @@ interface LaneState {
  * (sim/trace/node-summary.ts), so a system needs no drawing code of its own.
  */
 export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
-  const { names, time, cellOfReply, roles, level } = options;
+  const { names, time, cellOfReply, roles } = options;
   const isClient = (node: NodeId) => trace.clients.includes(node);
   const statesOf = new Map(
     Object.keys(names).map((node) => {
@@ -90,7 +77,6 @@ export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
           ? [{ to: names[span.receiver]!, during: span.during }]
           : [],
       ),
-      ...(level && !isClient(node) && { level: stepFunction(states, level, time) }),
     };
   });
   return { lanes, messages: labeledMessages(trace, lanes, options) };
@@ -101,7 +87,7 @@ const roleOfSummary = { leads: 'leader', stands: 'candidate', follows: 'follower
 /** @param events those of one node */
 function nodeStates(
   events: readonly TraceEvent[],
-  { cellsOfState, level, roles }: LanesOptions,
+  { cellsOfState, roles }: LanesOptions,
 ): readonly LaneState[] {
   const states: LaneState[] = [{ at: 0, cells: [] }];
   let whileUp = states[0]!;
@@ -119,13 +105,8 @@ function nodeStates(
     const summary = summarizeNode(event.state);
     const role = roles === 'none' ? undefined : summary.role && roleOfSummary[summary.role];
     const status = roles === 'none' ? undefined : (summary.says ?? role);
-    if (level) {
-      const count = level.of(event.state);
-      whileUp = { at, cells: [], status: `${level.name} ${count}`, level: count };
-    } else {
-      const cells = cellsOfState?.(event.state) ?? summary.rows.flatMap(({ cells }) => cells);
-      whileUp = { at, cells: [cells].flat().flatMap(toCells), status, role };
-    }
+    const cells = cellsOfState?.(event.state) ?? summary.rows.flatMap(({ cells }) => cells);
+    whileUp = { at, cells: [cells].flat().flatMap(toCells), status, role };
     states.push(whileUp);
   }
   return states;
@@ -146,20 +127,6 @@ const statusesOf = (states: readonly LaneState[]): NonNullable<Lane['statuses']>
   states.flatMap(({ at, status = '', role }, position) =>
     status === (states[position - 1]?.status ?? '') ? [] : [{ at, words: status, role }],
   );
-
-/** A step function: each value lasts until the next one. */
-function stepFunction(
-  states: readonly LaneState[],
-  { name, legend = name.replace(/:$/, ''), max }: LevelOptions,
-  time: TimeRange,
-): NonNullable<Lane['level']> {
-  const steps = states.flatMap(({ at, level = 0 }, position) =>
-    within(time)([at, states[position + 1]?.at ?? Infinity]).flatMap((span) =>
-      span.map((end) => [end, Math.min(1, level / max)] as const),
-    ),
-  );
-  return { name: legend, at: steps };
-}
 
 const bandsOf = (
   states: readonly LaneState[],

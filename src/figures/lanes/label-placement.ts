@@ -7,7 +7,6 @@ import {
   interpolatePoint,
   bandBox,
   cutLinkLines,
-  levelLabelHeight,
   nameSize,
   type LaneArrow,
   type CutLinkLine,
@@ -60,7 +59,7 @@ export function placeLabels(
   const bands = lanes.flatMap((lane, index) =>
     lane.bands.map((band) => ({ lane, nth: index, band, box: bandBox(layout, index, band) })),
   );
-  const shapes = [...bands.map(({ box }) => box), ...layout.lanes.filter((_, index) => lanes[index]!.level)];
+  const shapes = bands.map(({ box }) => box);
   const marks = [
     ...(marker ? [marker] : []),
     ...arrows.flatMap(({ isLost, end }) => (isLost ? [end] : [])),
@@ -269,7 +268,7 @@ export function placeLabels(
   return { labels, footnotes };
 }
 
-/** The name of a lane and its current status: in one line above the lane, or wrapped beside it. The name of its level is always above it. */
+/** The name of a lane and its current status: in one line above the lane, or wrapped beside it. */
 function headerLabels(
   lane: Lanes['lanes'][number],
   box: Box,
@@ -287,17 +286,11 @@ function headerLabels(
       isAbove ? [part] : wrapText(part.words, box.x - 18, part.size).map((words) => ({ ...part, words })),
     )
     .map((part) => ({ ...part, width: estimateTextWidthPx(part.words, part.size), height: 16 }));
-  const labels = lines.map((part, index): LaneLabel => ({
+  return lines.map((part, index): LaneLabel => ({
     ...part,
     x: isAbove ? box.x + index * (lines[0]!.width + 8) : 12,
-    y: isAbove
-      ? box.y - 19 - (lane.level ? levelLabelHeight : 0)
-      : box.y + box.height / 2 + (index - lines.length / 2) * 16,
+    y: isAbove ? box.y - 19 : box.y + box.height / 2 + (index - lines.length / 2) * 16,
   }));
-  if (!lane.level) return labels;
-  const words = `height: ${lane.level.name}`;
-  const width = estimateTextWidthPx(words, size);
-  return [...labels, { words, size, kind: 'status', x: box.x, y: box.y - 19, width, height: lineHeight }];
 }
 
 /** The label of a band, and a shorter one if there is one: a role can do without its term. */

@@ -29,18 +29,6 @@ const { lanes, messages } = lanesFromTrace(trace, {
 const [ana, n1, n3] = lanes;
 
 describe('the lanes of a run', () => {
-  it('can plot a number from each node’s state instead of bands', () => {
-    const level = {
-      name: 'term',
-      of: (state: unknown) => (state as { currentTerm: number }).currentTerm,
-      max: 4,
-    };
-    const [lane] = lanesFromTrace(trace, { names: { n1: 'n1' }, time: [0, 200], level }).lanes;
-    expect(lane!.bands).toEqual([]);
-    expect(lane!.level!.at.at(-1)).toEqual([200, 0.25]);
-    expect(lane!.statuses!.at(-1)).toMatchObject({ words: 'term 1' });
-  });
-
   it('show log entries as layers, and mark when they’re committed', () => {
     const payment = n1!.bands.filter(({ words }) => words === 'x=1');
     expect(

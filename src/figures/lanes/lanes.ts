@@ -31,16 +31,6 @@ export interface Lane {
   /** The visible label, if it differs from the name because both scenarios have this node. */
   readonly title?: string;
   readonly bands: readonly LaneStateBand[];
-  /**
-   * A quantity that rises and falls, such as a queue's length. Each point has a time and a fraction of the
-   * lane's height, from 0 to 1.
-   */
-  readonly level?: {
-    /** Written above the lane: "queue length". */
-    readonly name: string;
-    readonly tone?: Tone | undefined;
-    readonly at: readonly (readonly [at: Time, share: number])[];
-  };
   /** The actor's status text from each time on: `leader, term 2`. */
   readonly statuses?: readonly LaneStatus[];
   /** The periods in which it was down or paused. */
@@ -146,20 +136,13 @@ export function describeLane(lane: Lane, formatTime: (at: Time) => string, now =
 /** What has happened up to `now`. Messages are left whole, because an arrow in flight needs its direction. */
 export function truncateLanes(figure: Lanes, now: Time): Lanes {
   const cut = ([from, to]: TimeRange): TimeRange[] => (from < now ? [[from, Math.min(to, now)]] : []);
-  const lanes = figure.lanes.map(({ level, ...lane }): Lane => {
-    const points = level?.at.filter(([at]) => at <= now) ?? [];
-    const [last, next] = [points.at(-1), level?.at[points.length]];
-    if (last && next)
-      points.push([now, last[1] + ((next[1] - last[1]) * (now - last[0])) / (next[0] - last[0])]);
-    return {
-      ...lane,
-      bands: lane.bands.flatMap((band) => cut([band.from, band.to]).map(([, to]) => ({ ...band, to }))),
-      downtime: (lane.downtime ?? []).flatMap(cut),
-      moments: (lane.moments ?? []).filter(({ at }) => at < now),
-      cuts: (lane.cuts ?? []).flatMap(({ to, during }) => cut(during).map((during) => ({ to, during }))),
-      ...(level && { level: { ...level, at: points } }),
-    };
-  });
+  const lanes = figure.lanes.map((lane): Lane => ({
+    ...lane,
+    bands: lane.bands.flatMap((band) => cut([band.from, band.to]).map(([, to]) => ({ ...band, to }))),
+    downtime: (lane.downtime ?? []).flatMap(cut),
+    moments: (lane.moments ?? []).filter(({ at }) => at < now),
+    cuts: (lane.cuts ?? []).flatMap(({ to, during }) => cut(during).map((during) => ({ to, during }))),
+  }));
   return { ...figure, lanes };
 }
 

@@ -24,8 +24,6 @@ const narrowWidth = 560;
 export const nameSize = 13;
 const [narrowNameWidth, wideNameWidth] = [66, 120];
 const layerHeight = 19;
-/** The extra room above a lane for the name of its level. */
-export const levelLabelHeight = 16;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
 
@@ -51,10 +49,9 @@ export function layOutLanes(
   const left = hasNamesAbove ? 12 : 22 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
   const laneWidth = width - left - (isNarrow ? 12 : 16);
   let y = hasNamesAbove ? 28 : 20;
-  const boxes = lanes.map(({ bands, level }): Box => {
+  const boxes = lanes.map(({ bands }): Box => {
     const layers = Math.max(1, ...bands.map(({ layer }) => layer?.of ?? 1));
-    if (level) y += levelLabelHeight;
-    const box = { x: left, y, width: laneWidth, height: Math.max(level ? 40 : 32, layers * layerHeight) };
+    const box = { x: left, y, width: laneWidth, height: Math.max(32, layers * layerHeight) };
     y += box.height + gap + (hasNamesAbove ? 10 : 0);
     return box;
   });

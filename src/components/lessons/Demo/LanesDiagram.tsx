@@ -140,12 +140,8 @@ interface LaneProps {
   readonly places: LanesLayout;
 }
 
-function LaneShapes({ lane: { bands, level, downtime = [], statuses }, nth, places }: LaneProps) {
+function LaneShapes({ lane: { bands, downtime = [], statuses }, nth, places }: LaneProps) {
   const box = places.lanes[nth]!;
-  const bottom = box.y + box.height;
-  const outline = level?.at
-    .map(([time, share]) => formatPoint({ x: places.along(time), y: bottom - share * box.height }))
-    .join('L');
   const rect = (band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>) => {
     const { x, width, ...rest } = bandBox(places, nth, band);
     return { ...rest, x: x.toFixed(1), width: width.toFixed(1) };
@@ -154,12 +150,6 @@ function LaneShapes({ lane: { bands, level, downtime = [], statuses }, nth, plac
   return (
     <g>
       <rect className={styles.base} {...box} />
-      {level?.at[0] && (
-        <g data-tone={level.tone}>
-          <path className={styles.level} d={`M${outline}V${bottom}H${places.along(level.at[0][0])}Z`} />
-          <path className={styles.line} d={`M${outline}`} />
-        </g>
-      )}
       {bands.map((band, index) =>
         band.isEvent ? (
           <rect key={index} className={styles.event} data-tone={band.tone} {...rect(band)} width={2.5} />
