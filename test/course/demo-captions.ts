@@ -63,7 +63,8 @@ const contentsOfLanes = ({ lanes, messages, branches }: Lanes) => ({
     ...(branches?.both ?? []).flatMap(({ truth, outcome }) => [truth, outcome]),
   ],
   times: [
-    ...lanes.flatMap(({ bands, downtime = [] }) => [
+    ...lanes.flatMap(({ bands, downtime = [], moments = [] }) => [
+      ...moments.map(({ at }) => at),
       ...bands.flatMap(({ from, to }) => [from, to]),
       ...downtime.flat(),
     ]),

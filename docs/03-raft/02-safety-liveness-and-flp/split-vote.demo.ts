@@ -5,7 +5,7 @@ import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './split-vote.demo.json' with { type: 'json' };
 
-const time = [110, 500] as const;
+const time = [80, 500] as const;
 /** Without randomization, every election timer expires at this time. */
 const timeout = 200;
 
