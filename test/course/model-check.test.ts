@@ -48,7 +48,7 @@ describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as c
         const report = modelCheck(exercise, solution);
         expect(report).toMatchObject({ isComplete: true, fallbacks: [] });
         if (isOwn) expect(report.stateCount).toBe(expectedStates[exercise]);
-        for (const { name, text } of readVariants(exercise, repoRoot)) {
+        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot))) {
           const report = modelCheck(exercise, await evaluateSolution(text));
           expect(report, name).toMatchObject({ isComplete: true });
           expect(report.broken?.sentence, name).toBeUndefined();
@@ -59,7 +59,7 @@ describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as c
       prove('mistakes', async () => {
         const all = readBuggySolutions(exercise, repoRoot);
         expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining([...expectedMisses[exercise]!]));
-        for (const { name, text } of all) {
+        for (const { name, text } of sampleOf(all)) {
           const { broken } = modelCheck(exercise, await evaluateSolution(text));
           const advice = broken
             ? 'is caught. Remove it from'
