@@ -27,6 +27,7 @@ export default async function createConfig(): Promise<Config> {
     onBrokenAnchors: 'throw',
     markdown: {
       hooks: { onBrokenMarkdownLinks: 'throw', onBrokenMarkdownImages: 'throw' },
+      parseFrontMatter: lockstep.addSlugToFrontMatter,
       preprocessor: lockstep.preprocessMarkdown,
     },
     plugins: [

@@ -29,6 +29,7 @@ export { isChapterEnabled } from '../features/course/enabled-chapters.ts';
 export { excludedDocs, remarkDisabledLinks } from './disabled-pages.ts';
 export { movedPageRedirects } from '../features/course/renamed-lessons.ts';
 export { ensureFontStaticFolder } from './font-subsets.ts';
+export { addSlugToFrontMatter } from './page-slugs.ts';
 export { deferredScriptsHtmlTemplate } from './page-template.ts';
 export { generateNumberedSidebar } from './sidebar.ts';
 

@@ -9,6 +9,7 @@ import { parseSettings, type CourseSettings } from '../../src/grading/cli/parse-
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import defaults from './default-settings.json' with { type: 'json' };
+import { isRenamed } from './house-style.ts';
 
 const folder = mkdtempSync(`${tmpdir()}/lockstep-settings-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -42,10 +43,13 @@ it('docs/course.json is valid', () => {
   ).not.toThrow();
 });
 
-it.runIf(process.env['LOCKSTEP_UPSTREAM'])('a release has the settings that its tests use', () => {
-  const released: unknown = JSON.parse(readText(`${repoRoot}/docs/course.json`));
-  expect(released).toEqual({ ...defaults, chapters: chapterFolders(repoRoot).map(withoutNumber) });
-});
+it.runIf(process.env['LOCKSTEP_UPSTREAM'] && !isRenamed)(
+  'a release has the settings that its tests use',
+  () => {
+    const released: unknown = JSON.parse(readText(`${repoRoot}/docs/course.json`));
+    expect(released).toEqual({ ...defaults, chapters: chapterFolders(repoRoot).map(withoutNumber) });
+  },
+);
 
 it('the example in “Adapting this course” is valid', () => {
   const [, example] = /```json\n([^`]+)/.exec(readText(`${repoRoot}/docs/adapting/index.mdx`))!;
