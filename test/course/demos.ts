@@ -16,7 +16,7 @@ export const demoFiles = () =>
 
 /**
  * The captions of a demo, for review: one entry for each handle position at which their wording changes, without
- * and with the fix.
+ * and with the fix. An entry of a sequence diagram includes its rows.
  */
 export function recordCaptions(demo: Pick<Demo, 'fault' | 'choice' | 'precomputed' | 'play'>): string {
   const inputs = (demo.precomputed.code === '' ? [false] : [false, true]).flatMap((isFixed) =>
@@ -30,9 +30,13 @@ export function recordCaptions(demo: Pick<Demo, 'fault' | 'choice' | 'precompute
       const before = all[index - 1];
       return before?.isFixed !== isFixed || wordingOf(before.run) !== wordingOf(run);
     })
-    .map(
-      ({ at, isFixed, run }) =>
+    .flatMap(({ at, isFixed, run }) => {
+      const picture = run.draw();
+      const rows = 'rows' in picture ? picture.rows : [];
+      return [
         `${at}${isFixed ? ', fixed' : ''}: ${run.isBroken ? '✗' : '✓'} ${run.headline} ${run.why}\n`,
-    )
+        ...rows.map((row) => `  ${row.at} ms: ${row.caption}\n`),
+      ];
+    })
     .join('');
 }
