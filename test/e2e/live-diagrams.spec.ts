@@ -110,7 +110,7 @@ for (const height of [844, 640])
     const [picture, next] = [(await drawing.boundingBox())!, (await button(figure, 'Next').boundingBox())!];
     expect((next.y - picture.y) / picture.height).toBeGreaterThan(height === 844 ? 1 : 0.7);
 
-    const contents = (await button(page, 'On this page').boundingBox())!;
+    const contents = (await button(page, 'On this page').and(page.locator('[popovertarget]')).boundingBox())!;
     const isOnTop = await figure.evaluate(
       (element, { x, y }) => element.contains(document.elementFromPoint(x + 10, y + 10)),
       contents,
