@@ -8,8 +8,8 @@ import { timedAuction } from '../../../src/systems/aeron/services/timed-auction.
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './local-clock-deadline.demo.json' with { type: 'json' };
 
-const startAt = 940;
-const time = [startAt, 1_060] as const;
+const startAt = 960;
+const time = [startAt, 1_080] as const;
 const noon = 1_020;
 const ben = 8;
 const [leader, followers] = ['Member 0 (leader)', 'Members 1 and 2'];
@@ -29,11 +29,11 @@ export default {
     sign: 'request',
     on: 'Ben',
     start: 975,
-    from: 951,
-    to: 995,
+    from: 963,
+    to: 987,
     step: 4,
   },
-  seedVariation: 'In those runs, each message takes 5 to 25 ms.',
+  seedVariation: 'In those runs, each message takes 5 to 18 ms.',
   precomputed,
   play({ at, isFixed, seed }) {
     /** The local time at which each member applied Ben’s bid. */
@@ -99,7 +99,7 @@ export default {
             {
               name: 'Ben',
               bands: eventsFrom(time, [[at, 'bids']]),
-              moments: [{ at: noon, words: 'deadline' }],
+              moments: [{ at: noon, words: 'noon: deadline' }],
             },
             { name: leader, bands: winnerOn('m0', first) },
             { name: followers, bands: winnerOn('m1', last) },
@@ -144,5 +144,5 @@ const scriptOf = (bids: Time, seed: number): string => `
   latency 10ms
   at 500ms client ana sends "open 1 for 500ms" to client
   at 600ms client ana sends "bid 110 by 7 in 1" to client
-  ${seed === 0 ? '' : `at 800ms latency ${5 + seededRandom(seed).integer(21)}ms`}
+  ${seed === 0 ? '' : `at 800ms latency ${5 + seededRandom(seed).integer(14)}ms`}
   at ${bids}ms client ben sends "bid 120 by ${ben} in 1" to client`;
