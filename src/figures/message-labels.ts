@@ -15,11 +15,8 @@ export interface MessageLabel {
     | 'heartbeat'
     | 'ack'
     | 'nack'
-    | 'staleTerm'
     | 'redirect';
   readonly tone: 'asks' | 'yes' | 'no' | 'tells';
-  /** The term or command that determines its color. */
-  readonly hue?: string;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -36,8 +33,7 @@ export function messageLabel({ message, role }: Pick<MessageFlight, 'message' | 
 }
 
 function computeLabel(message: unknown, role: MessageFlight['role']): MessageLabel {
-  if (role === 'request')
-    return { words: abbreviateCommand(message), tone: 'asks', hue: abbreviateCommand(message) };
+  if (role === 'request') return { words: abbreviateCommand(message), tone: 'asks' };
   const fields = (typeof message === 'object' && message !== null ? message : {}) as Fields;
   if (role === 'reply') return responseLabel(message, fields);
   try {
@@ -69,7 +65,7 @@ const voteReply = (isGranted: unknown): MessageLabel =>
     : { words: 'denied', type: 'voteDenied', tone: 'no' };
 
 function raftLabel(fields: Fields): MessageLabel | undefined {
-  const { kind, term, voteGranted, success, entries } = fields;
+  const { kind, voteGranted, success, entries } = fields;
   switch (kind) {
     case 'PreVote':
       return { words: 'PreVote', type: 'PreVote', tone: 'asks' };
@@ -84,13 +80,13 @@ function raftLabel(fields: Fields): MessageLabel | undefined {
         : { words: 'rejected', type: 'nack', tone: 'no' };
     case 'AppendEntries':
       return {
-        ...appendEntriesLabel(Array.isArray(entries) ? (entries as Fields[]) : [], term),
+        ...appendEntriesLabel(Array.isArray(entries) ? (entries as Fields[]) : []),
         tone: 'tells',
       };
     case 'InstallSnapshot':
-      return { words: 'InstallSnapshot', tone: 'tells', hue: `term ${String(term)}` };
+      return { words: 'InstallSnapshot', tone: 'tells' };
     case 'TimeoutNow':
-      return { words: 'TimeoutNow', tone: 'tells', hue: `term ${String(term)}` };
+      return { words: 'TimeoutNow', tone: 'tells' };
     default:
       return undefined;
   }
@@ -99,7 +95,7 @@ function raftLabel(fields: Fields): MessageLabel | undefined {
 /** Labels Aeron's messages like their Raft counterparts. */
 function aeronLabel(fields: Fields): MessageLabel | undefined {
   const { kind, code, vote, leadershipTermId, entries } = fields;
-  const hue = `term ${String(leadershipTermId)}`;
+
   switch (kind) {
     case 'SessionConnectRequest':
       return { words: 'connect request', tone: 'asks' };
@@ -116,50 +112,37 @@ function aeronLabel(fields: Fields): MessageLabel | undefined {
         words: `NewLeadershipTerm ${String(leadershipTermId)}`,
         type: 'heartbeat',
         tone: 'tells',
-        hue,
       };
     case 'AppendPosition':
       return { words: 'ack', type: 'ack', tone: 'yes' };
     case 'CommitPosition':
-      return { words: 'committed', tone: 'tells', hue };
+      return { words: 'committed', tone: 'tells' };
     case 'Log': {
       const commands = (entries as Fields[]).flatMap(({ payload }) =>
         payload ? [abbreviateCommand((payload as Fields)['says'])] : [],
       );
-      return { words: `append ${commands[0] ?? 'entry'}`, type: 'entries', tone: 'tells', hue };
+      return { words: `append ${commands[0] ?? 'entry'}`, type: 'entries', tone: 'tells' };
     }
     default:
       return undefined;
   }
 }
 
-function appendEntriesLabel(entries: readonly Fields[], term: unknown): Omit<MessageLabel, 'tone'> {
+function appendEntriesLabel(entries: readonly Fields[]): Omit<MessageLabel, 'tone'> {
   const commands = entries.filter(({ kind }) => kind !== 'no-op').map((entry) => abbreviateCommand(entry));
-  const last = entries.at(-1)?.['term'] ?? term;
+
   const words =
     commands.length > 0
       ? `AppendEntries ${commands.slice(0, 3).join(' ')}`
       : entries.length > 0
         ? 'AppendEntries'
         : 'heartbeat';
-  return { words, type: commands.length > 0 ? 'entries' : 'heartbeat', hue: `term ${String(last)}` };
+  return { words, type: commands.length > 0 ? 'entries' : 'heartbeat' };
 }
 
 /** The fallback for other systems. An error shows its reason: `no: not enough replicas`. */
 function genericLabel(message: unknown, { error }: Fields): MessageLabel {
   if (typeof error === 'string')
     return { words: `no: ${error.toLowerCase().replaceAll('_', ' ')}`, tone: 'no' };
-  const words = abbreviateMessage(message, 20);
-  const command = /(?:^| )([A-Z])(?:$| )/.exec(words)?.[1];
-  return { words, tone: 'tells', ...(command !== undefined && { hue: command }) };
+  return { words: abbreviateMessage(message, 20), tone: 'tells' };
 }
-
-/** Whether a reply rejects a message because its term is stale. */
-export function isStaleTermRejection({ message }: MessageFlight, reply: MessageFlight): boolean {
-  const [old, now] = [message, reply.message].map((each) => (each as Fields | null)?.['term']);
-  return isRejection(reply) && Number(old) < Number(now);
-}
-
-export const isRejection = (flight: MessageFlight): boolean => messageLabel(flight).tone === 'no';
-export const isVoteReply = ({ message }: MessageFlight): boolean =>
-  /^(PreVoteReply|RequestVoteReply|Vote)$/.test(String((message as Fields | null)?.['kind']));

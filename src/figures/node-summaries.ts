@@ -25,7 +25,7 @@ const cache = new WeakMap<object, NodeSummaryWithDigest>();
 export const emptyNodeSummary: NodeSummaryWithDigest = { rows: [], digest: '' };
 
 /**
- * Summarizes any node's state for its row header: role, status text, and log or table rows. Null and
+ * Summarizes any node's state for a figure: role, status text, and log or table rows. Null and
  * undefined give an empty summary.
  */
 export function summarizeNode(state: unknown): NodeSummaryWithDigest {
@@ -54,7 +54,7 @@ function computeSummary(state: object): NodeSummary {
  * hidden.
  */
 const withDigest = (summary: NodeSummary): NodeSummaryWithDigest => {
-  const contents = summary.rows.map(({ cells }) => cells.map(({ words, hue }) => [words, hue]));
+  const contents = summary.rows.map(({ cells }) => cells.map(({ words }) => words));
   return {
     ...summary,
     digest: JSON.stringify([summary.role, summary.says, summary.votes, contents, summary.knows]),
@@ -67,20 +67,24 @@ let unknownStateCount = 0;
  * The fallback for unknown states: shows the first few short fields, and treats every new state as a change.
  */
 function genericSummary(state: unknown): NodeSummary {
-  const parts = typeof state === 'object' && state !== null ? shortFields(state, 2) : [String(state)];
-  const cells: SummaryCell[] = [];
-  // A state can be large, so stop after the fields that fit.
-  for (const words of parts) if (cells.push({ words }) === 4) break;
+  const fields = typeof state === 'object' && state !== null ? shortFields([state]) : [String(state)];
+  const cells = fields.slice(0, 3).map((words) => ({ words }));
   return { rows: cells.length > 0 ? [{ cells }] : [], knows: ++unknownStateCount };
 }
 
-/** Yields text such as `next 4` for each short primitive field, down to the given depth. */
-function* shortFields(state: object, depth: number): Generator<string> {
-  for (const [name, value] of Object.entries(state)) {
-    if (typeof value === 'object' && value !== null && depth > 0) yield* shortFields(value, depth - 1);
-    else if (value !== null && String(value).length <= 10 && typeof value !== 'object')
-      yield Array.isArray(state) ? String(value) : `${name} ${String(value)}`;
-  }
+/** Text such as `next 4` for each short primitive field, at the outermost of three levels that has any. */
+function shortFields(objects: readonly object[], depth = 2): readonly string[] {
+  const inner: object[] = [];
+  const fields: string[] = [];
+  for (const object of objects)
+    // A state can be large.
+    for (const [name, value] of Object.entries(object).slice(0, 20)) {
+      if (value === null) continue;
+      if (typeof value === 'object') inner.push(value);
+      else if (String(value).length <= 10)
+        fields.push(Array.isArray(object) ? String(value) : `${name} ${String(value)}`);
+    }
+  return fields.length > 0 || depth === 0 ? fields : shortFields(inner, depth - 1);
 }
 
 /** For a server of a real consensus engine, the labs only know whether it's the leader. */
@@ -97,10 +101,8 @@ function raftSummary(state: object): NodeSummary | undefined {
   const cells = log.entries.map((entry, at): SummaryCell => ({
     words: entryLabel(entry),
     isUnsure: log.after.index + at + 1 > commitIndex,
-    hue: `term ${entry.term}`,
   }));
-  const snapshot =
-    log.after.index > 0 ? [{ words: `1–${log.after.index}`, hue: `term ${log.after.term}` }] : [];
+  const snapshot = log.after.index > 0 ? [{ words: `1–${log.after.index}` }] : [];
   const isCandidate = role === 'candidate' || role === 'pre-candidate';
   return {
     role: isCandidate ? 'stands' : role === 'leader' ? 'leads' : 'follows',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { partitionPoint } from '../lib/data/partition-point.ts';
-import { startOfRun, eventIndexToDescribe, playheadAt, initialPlayhead } from './playhead.ts';
-import { describeEvent } from './describe-event.ts';
+import { playheadAt } from './playhead.ts';
+
 import { faultFreeScript, indexedRaftTrace } from './testing.ts';
 
 const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
@@ -21,26 +21,5 @@ describe('a reader who drags the slider', () => {
       time: 0,
     });
     expect(playheadAt(indexedTrace, 1e9).time).toBe(indexedTrace.until);
-  });
-});
-
-describe('a lesson that opens a run', () => {
-  const textOf = (event: number) => describeEvent(indexedTrace, event);
-
-  it('opens it at a time, or after the first later step whose sentence contains certain words', () => {
-    expect(initialPlayhead(indexedTrace, undefined, undefined, textOf)).toEqual(
-      playheadAt(indexedTrace, indexedTrace.until),
-    );
-    expect(initialPlayhead(indexedTrace, undefined, undefined, textOf, true)).toEqual(startOfRun);
-    expect(initialPlayhead(indexedTrace, 105, undefined, textOf)).toEqual(playheadAt(indexedTrace, 105));
-    const found = initialPlayhead(indexedTrace, 100, 'leader of term 1', textOf);
-    expect(textOf(eventIndexToDescribe(indexedTrace, found.event)!)).toContain('leader of term 1');
-    // It also matches a later event of the step.
-    expect(initialPlayhead(indexedTrace, 100, 'n1 sends RequestVote', textOf)).toEqual(
-      playheadAt(indexedTrace, 100),
-    );
-    expect(initialPlayhead(indexedTrace, 105, 'no such words', textOf)).toEqual(
-      playheadAt(indexedTrace, 105),
-    );
   });
 });

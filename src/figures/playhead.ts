@@ -40,30 +40,3 @@ export function eventIndexToDescribe({ steps }: IndexedTrace, event: number): nu
   if (!step) return null;
   return event < step.end ? event - 1 : step.start;
 }
-
-/**
- * The position at which a lesson opens a run. Without `time`, it's the end of the run, or the start if
- * `isPaused`.
- *
- * @param find selects the first step at or after `time` with an event whose description contains this text
- * @param describe returns the description of the event with an index
- * @param isPaused whether to stop before that step rather than after it
- */
-export function initialPlayhead(
-  indexedTrace: IndexedTrace,
-  time: Time | undefined,
-  find: string | undefined,
-  describe: (event: number) => string,
-  isPaused = false,
-): Playhead {
-  if (time === undefined) return isPaused ? startOfRun : playheadAt(indexedTrace, indexedTrace.until);
-  const found =
-    find !== undefined &&
-    indexedTrace.steps.find(({ at, start, end }) => {
-      for (let event = start; at >= time && event < end; event++)
-        if (describe(event).includes(find)) return true;
-      return false;
-    });
-  if (!found) return playheadAt(indexedTrace, time);
-  return isPaused ? { event: found.start, time: found.at } : playheadAfterEvents(indexedTrace, found.end);
-}

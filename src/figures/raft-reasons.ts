@@ -112,7 +112,7 @@ function explainTimeout(step: RaftStep, who: Subject, timer: string, lastHeardAt
   if (!isPreVote && !startsElection(step)) return '';
   const action = isPreVote
     ? `${verb('asks')} for pre-votes`
-    : `${verb('becomes')} ${after.role === 'leader' ? 'the leader of' : 'a candidate in'} term ${after.currentTerm}`;
+    : `${verb('becomes')} ${after.role === 'leader' ? 'the leader of' : verb('a candidate in', 'candidates in')} term ${after.currentTerm}`;
   const fires = `election ${verb('timer fires', 'timers fire')}, so ${it} ${action}.`;
   const Its = its === 'its' ? 'Its' : 'Their';
   if (before.role === 'candidate')

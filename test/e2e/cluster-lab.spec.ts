@@ -19,6 +19,7 @@ import {
   results,
   testResult,
   testResultHeading,
+  sequenceDiagram,
   timeSlider,
   verdict,
   workspace,
@@ -304,9 +305,9 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await expect(verdict(page)).toHaveText(/of \d+ tests pass/);
     await expect(testResult(page)).toContainText('With seed 1:', rendered);
     const [, failure] = /With seed 1: (.+)/.exec(await testResult(page).innerText())!;
-    await expect(timeSlider(testResult(page))).toBeHidden();
+    await expect(sequenceDiagram(testResult(page))).toBeHidden();
     await button(testResult(page), 'Show this test’s run').click();
-    await expect(timeSlider(testResult(page))).toBeInViewport();
+    await expect(sequenceDiagram(testResult(page))).toBeInViewport();
     await testResult(page).getByRole('link', { name: 'Open in the cluster lab' }).click();
 
     await expect(page).toHaveURL(/\/lab\//);

@@ -11,7 +11,8 @@ import {
   taskPane,
   testResult,
   testResultHeading,
-  timeSlider,
+  clusterDiagram,
+  sequenceDiagram,
   workspace,
 } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
@@ -21,15 +22,11 @@ const bottomOf = async (element: Locator) => boxOf(element).then(({ y, height })
 test.describe('at 1280 × 720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  const withTimeline = ['raft/request-vote', 'raft/replicate-log', 'aeron-cluster/first-service'];
+  const withRun = ['raft/request-vote', 'raft/replicate-log', 'aeron-cluster/first-service'];
   const withFailure = ['state-machines/bank-account', 'total-ordering/sequencer', 'raft/append-entries'];
 
-  async function expectWholeTimeline(page: Page) {
-    await expect(timeSlider(testResult(page))).toBeVisible();
-    const details = testResult(page).getByRole('group', { name: 'Result details' });
-    const cutOff = async () =>
-      (await bottomOf(testResult(page).locator('[data-low]'))) - (await bottomOf(details));
-    await expect.poll(cutOff, 'pixels of the timeline that are cut off').toBeLessThanOrEqual(0);
+  async function expectRunInView(page: Page, start: Locator) {
+    await expect(start).toBeInViewport();
     for (const pane of [taskPane(page), page.locator('.cm-scroller')])
       await expect.poll(async () => (await boxOf(pane)).height).toBeGreaterThan(200);
   }
@@ -71,14 +68,14 @@ test.describe('at 1280 × 720', () => {
         await test.step(id, async () => {
           await openExercise(page, id);
           await expect.poll(() => page.evaluate(hiddenParts)).toEqual([]);
-          if (withTimeline.includes(id)) await expectWholeTimeline(page);
+          if (withRun.includes(id)) await expectRunInView(page, sequenceDiagram(testResult(page)));
           if (withFailure.includes(id)) await expectFailureInView(page, id);
         });
     });
 
-  test('a bug hunt shows its whole timeline', async ({ page }) => {
+  test('a bug hunt shows its cluster', async ({ page }) => {
     await open(page, exercisePath('hunts/ferry'));
-    await expectWholeTimeline(page);
+    await expectRunInView(page, clusterDiagram(testResult(page)));
   });
 
   for (const { name, key, dx, dy, dimension } of [

@@ -199,26 +199,19 @@ test.describe('an example that answers a prediction', () => {
 });
 
 test('a printed trace is drawn below the console, and an invalid one is reported', async ({ page }) => {
+  // A run this short fits on one page, with all of its messages.
   const { lesson, title, files, entry } = examples.find(({ expectation }) =>
     /^A run of [12]?\d events .* drawn below\.$/m.test(readText(expectation)),
   )!;
   const messages = await (await openWorkerPool()).run(files, entry);
   const { trace } = messages.find(({ type }) => type === 'trace') as { trace: Trace };
   const { rows } = buildSequence(trace, { showsMessage: () => true });
+  const captionsInNode = rows.map(({ at, caption }) => `At ${at} ms: ${caption}`);
 
   const example = await openExample(page, lessonPath(lesson), title);
   await expect(consoleOutput(example)).toContainText(`A run of ${trace.events.length} events`);
-  await example.getByRole('checkbox', { name: 'All messages' }).check();
-  const steps = sequenceDiagram(example).getByRole('list');
-  const earlier = example.getByRole('button', { name: 'Earlier' });
-  while (await earlier.isEnabled()) await earlier.click();
-  const captions: string[] = [];
-  for (let shown = 0; shown < rows.length; shown += 12) {
-    const first = Number(await steps.getAttribute('start')) - 1;
-    captions.splice(first, Infinity, ...(await steps.locator('li b + span').allTextContents()));
-    await example.getByRole('button', { name: 'Later' }).dispatchEvent('click');
-  }
-  expect(captions).toEqual(rows.map(({ at, caption }) => `At ${at} ms: ${caption}`));
+  const captions = () => sequenceDiagram(example).locator('li b + span').allTextContents();
+  await expect.poll(captions).toEqual(captionsInNode);
 
   await run(
     example,
@@ -231,9 +224,7 @@ const world = createWorld({ seed: 1, nodes: { n1: node, n2: { ...node, step: (st
 world.run();
 console.log(world.trace());`,
   );
-  await expect
-    .poll(describedEvents)
-    .toEqual(['n1 starts.', 'n1 sends #1 “my own” to n2.', 'n2 starts.', 'n2 receives #1 “my own” from n1.']);
+  await expect.poll(captions).toEqual([expect.stringMatching(/^At \d+ ms: n2 receives “my own” from n1\.$/)]);
 
   await run(example, 'console.log("no run");');
   await expect(consoleOutput(example)).toContainText('no run');
@@ -250,5 +241,5 @@ console.log(world.trace());`,
   ]);
 
   await clickToolbar(example, 'Reset');
-  await expect.poll(describedEvents).toEqual(eventsInNode);
+  await expect.poll(captions).toEqual(captionsInNode);
 });

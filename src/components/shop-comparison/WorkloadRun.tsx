@@ -43,6 +43,19 @@ export function WorkloadRun({ run: { architecture, trace }, at, onTime }: Worklo
         {...{ sequence, currentRow, onSelectRow }}
         title={`The workload with ${architectureTitles[architecture.name]}`}
         pageSize={8}
+        hidesBoxes
+        toolbar={
+          <input
+            type="range"
+            aria-label="Step"
+            aria-valuetext={`Step ${currentRow + 1}, at ${endsAt} ms`}
+            max={sequence.rows.length - 1}
+            value={currentRow}
+            onChange={({ currentTarget: { valueAsNumber } }) =>
+              onSelectRow(sequence.rows[valueAsNumber]!, valueAsNumber)
+            }
+          />
+        }
       />
       <Tabs
         label="After the selected step"

@@ -1,3 +1,4 @@
+import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { AppendEntries } from '../../systems/raft/types.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import { messageLabel } from '../message-labels.ts';
@@ -18,6 +19,9 @@ export function arrowLabel(flight: MessageFlight): string {
   const { server } = (flight.message ?? {}) as { readonly server?: unknown };
   if (flight.role === 'request' && typeof server === 'string') return `${words.split('-')[0]} ${server}`;
   if (flight.role === 'reply' && /^-?\d+$/.test(words)) return `result ${words}`;
+  // Without a kind or a known field, the short label is only the names of the fields.
+  const isBare = typeof flight.message === 'object' && words === Object.keys(flight.message ?? {}).join(' ');
+  if (isBare && words.includes(' ')) return formatValueCompactly(flight.message, 36);
   // An arrow has more room than a cell.
   if (words.endsWith('…')) return abbreviateMessage(flight.message, 36);
   const showsTerm = kind === 'vote' || kind === 'heartbeat' || kind === 'refused';
@@ -28,6 +32,8 @@ export function arrowLabel(flight: MessageFlight): string {
 export function isReply(flight: MessageFlight): boolean {
   const { tone } = messageLabel(flight);
   const kind = (flight.message as { readonly kind?: unknown } | null)?.kind;
-  const isNamedReply = typeof kind === 'string' && /(reply|response|ack|fetched|produced)$/i.test(kind);
+  const isNamedReply =
+    typeof kind === 'string' &&
+    /(reply|response|answer|ack|acknowledge|fetched|produced|published)$/i.test(kind);
   return flight.role === 'reply' || tone === 'yes' || tone === 'no' || isNamedReply;
 }

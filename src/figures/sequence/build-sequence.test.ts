@@ -162,6 +162,15 @@ describe('rows', () => {
     expect(sequence.rows[rowIndexAt(sequence, 25)]).toMatchObject({ at: 25, sentAt: 0 });
   });
 
+  it('include a vote that changes no visible state, even if the run ends before the reply arrives', () => {
+    const { rows } = buildSequence(runRaftCluster(2, 'fire election of n1\nfire election of n2\nuntil 15ms'));
+    expect(rows.map(({ caption }) => caption)).toEqual([
+      'n1 and n2’s election timers fire, so they become candidates in term 1.',
+      'n2 denies the vote: it already voted for itself in term 1.',
+      'n1 denies the vote: it already voted for itself in term 1.',
+    ]);
+  });
+
   it('keep a change whose message is hidden', () => {
     const { columns, rows } = buildSequence(run(), { columns: { n2: 'Follower' }, from: 215, until: 220 });
     expect(columns).toEqual(['Follower']);

@@ -198,8 +198,9 @@ function describeChanges(step: NodeStep, { verb }: Subject, subject: string): st
   const { added, committed, deleted } = cellChanges(before, after);
   const list = (cells: readonly VisibleCell[]) =>
     cells.length > 3 ? `${cells.length} entries` : formatList(cells.map(({ label }) => `“${label}”`));
-  // A note explains a change of role better.
+  // A note explains a change better, except in a log.
   const hasNotes = step.notes.length > 0;
+  if (hasNotes && after.role === undefined) return '';
   const term =
     !hasNotes && after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
   const role = !hasNotes && after.role !== before.role && after.role;

@@ -23,7 +23,13 @@ export function selectMessages(
     if (showsMessage?.(flight) ?? (isRelevant || faulted(flight))) selected.add(flight);
   };
   const sendsSelected = ({ effects }: NodeStep) =>
-    effects.some((effect) => effect.kind === 'send' && selected.has(index.ofMessage.get(effect.id)![0]!));
+    effects.some((effect) => {
+      const flight = effect.kind === 'send' && index.ofMessage.get(effect.id)![0]!;
+      // A run can end before the message arrives.
+      return (
+        flight && (selected.has(flight) || (isAlwaysRelevant(flight) && showsMessage?.(flight) !== false))
+      );
+    });
 
   // Backward, so that a message's consequences are decided before the message.
   const relevantSyncs = new Set<number | undefined>();

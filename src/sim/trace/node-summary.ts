@@ -29,8 +29,6 @@ export interface SummaryCell {
   readonly words: string;
   /** Whether it can still be lost: an entry that's uncommitted or not yet on disk. */
   readonly isUnsure?: boolean;
-  /** Cells with the same key get the same color: `term 2`, or the command itself. */
-  readonly hue?: string;
 }
 
 /** Abbreviates a command for a label: `x=1` for `set x 1`, `x+4` for `add x 4`, `x?` for `get x`. */

@@ -43,9 +43,7 @@ function roleOf({
 function cellOf(entry: AeronLogEntry, commitPosition: number): readonly SummaryCell[] {
   const label = labelOf(entry);
   const { position, leadershipTermId } = entry;
-  return label === undefined
-    ? []
-    : [{ words: label, isUnsure: position > commitPosition, hue: `term ${leadershipTermId}` }];
+  return label === undefined ? [] : [{ words: label, isUnsure: position > commitPosition }];
 }
 
 /** The label of a log entry. Session events get none, so that the clients' requests stand out. */

@@ -30,7 +30,7 @@ export function summarizeOrderingNode(state: object): NodeSummary | undefined {
 
 const cellOf = (entry: unknown, isCommitted: boolean): SummaryCell => {
   const label = abbreviateCommand(entry);
-  return { words: label, isUnsure: !isCommitted, hue: label };
+  return { words: label, isUnsure: !isCommitted };
 };
 
 function summarizeSequencer({ sequencer: { entries }, gating, copied }: SequencerState): NodeSummary {

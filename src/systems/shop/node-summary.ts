@@ -40,14 +40,14 @@ function* cellsIn(fields: Fields): Generator<SummaryCell> {
 }
 
 function* rowCell(key: string, { status, address, total, tax }: Fields): Generator<SummaryCell> {
-  if (status !== undefined) yield { words: `order ${key}: ${String(status)}`, hue: String(status) };
-  else if (address !== undefined) yield { words: `${key}: ${String(address)}`, hue: String(address) };
+  if (status !== undefined) yield { words: `order ${key}: ${String(status)}` };
+  else if (address !== undefined) yield { words: `${key}: ${String(address)}` };
   else if (total !== undefined) yield { words: `${key}: ${(Number(total) + Number(tax)) / 100}` };
 }
 
 const sentCell = ({ address, total, tax }: Fields): SummaryCell =>
   address === undefined
-    ? { words: `invoice ${(Number(total) + Number(tax)) / 100}`, hue: 'sent' }
-    : { words: `parcel to ${String(address)}`, hue: String(address) };
+    ? { words: `invoice ${(Number(total) + Number(tax)) / 100}` }
+    : { words: `parcel to ${String(address)}` };
 
-const eventCell = ({ type }: Fields): SummaryCell => ({ words: String(type), hue: String(type) });
+const eventCell = ({ type }: Fields): SummaryCell => ({ words: String(type) });

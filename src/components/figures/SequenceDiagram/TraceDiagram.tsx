@@ -15,6 +15,9 @@ const SelectionDetails = lazyComponent(() =>
   ),
 );
 
+/** A run this short shows every message, even one without a visible effect. */
+const maxMessagesOfShortRun = 12;
+
 export interface TraceDiagramProps {
   readonly trace: Trace;
   readonly title: string;
@@ -35,10 +38,16 @@ export function TraceDiagram({ trace, title, violation, referenceTrace, opensAt 
   const [prefersReference, setPrefersReference] = useState(false);
   const shown = (prefersReference && referenceTrace) || trace;
   const indexedTrace = useMemo(() => indexTrace(shown), [shown]);
-  const sequence = useMemo(
-    () => buildSequence(indexedTrace, { showsMessage: () => showsAll || undefined }),
-    [indexedTrace, showsAll],
-  );
+  const isShort = indexedTrace.index.flights.length <= maxMessagesOfShortRun;
+  const sequence = useMemo(() => {
+    // A violation can be in a step that changes nothing visible.
+    const lastDelivery =
+      violation && indexedTrace.trace.events.findLastIndex(({ kind }) => kind === 'deliver');
+    return buildSequence(indexedTrace, {
+      showsMessage: ({ end }) =>
+        showsAll || isShort || (end !== null && end.event === lastDelivery) || undefined,
+    });
+  }, [indexedTrace, showsAll, isShort, violation]);
   // A selection belongs to one run, so it ends when the learner's next edit replaces the run.
   const [selection, setSelection] = useState<{ sequence: Sequence; row: number; event: number }>();
   const selected = selection?.sequence === sequence ? selection : undefined;
@@ -56,9 +65,11 @@ export function TraceDiagram({ trace, title, violation, referenceTrace, opensAt 
       outcome={violation === undefined || shown !== trace ? undefined : { isGood: false, text: violation }}
       toolbar={
         <>
-          <Checkbox checked={showsAll} onChange={setShowsAll}>
-            All messages
-          </Checkbox>
+          {!isShort && (
+            <Checkbox checked={showsAll} onChange={setShowsAll}>
+              All messages
+            </Checkbox>
+          )}
           {referenceTrace && (
             <Checkbox checked={prefersReference} onChange={setPrefersReference}>
               Show the correct run
@@ -86,5 +97,5 @@ export function TraceDiagram({ trace, title, violation, referenceTrace, opensAt 
 /** A few rows before a fault show what it interrupts. A run without faults opens at its start. */
 function rowBeforeFirstFault({ rows }: Sequence): number {
   const isFault = ({ kind }: SequenceRow) => ['crash', 'stop', 'pause', 'cut'].includes(kind);
-  return Math.max(0, rows.findIndex(isFault) - 3);
+  return Math.max(0, rows.findIndex(isFault) - 5);
 }

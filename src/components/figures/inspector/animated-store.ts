@@ -1,6 +1,5 @@
 import { useSyncExternalStore } from 'react';
 import type { Playhead } from '../../../figures/playhead.ts';
-import type { Time } from '../../../sim/index.ts';
 
 /** An observable value. */
 export interface ReadableStore<State> {
@@ -52,11 +51,3 @@ export function createAnimatedStore<State>(initial: State): AnimatedStore<State>
 
 export const useSettledState = <State>({ settled, subscribe }: AnimatedStore<State>): State =>
   useSyncExternalStore(subscribe, settled, settled);
-
-/** The playhead's time. During playback it changes on every frame, so use it only in small components. */
-export const usePlayheadTime = ({ now, subscribe }: ReadableStore<Playhead>): Time =>
-  useSyncExternalStore(
-    subscribe,
-    () => now().time,
-    () => now().time,
-  );
