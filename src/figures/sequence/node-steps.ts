@@ -47,6 +47,7 @@ export function nodeStepsOf(
 
     const message = kind === 'deliver' ? messageFlightOfEvent(indexedTrace, index) : undefined;
     if (message?.role === 'message' && isFromLeader(message.message, stateBefore)) heardAt.set(node, at);
+    if (readRaftState(stateAfter)?.role === 'leader') heardAt.delete(node);
     const effects = events.slice(index + 1, end);
     const notes = effects.flatMap((effect) => (showsNotes && effect.kind === 'note' ? [effect.text] : []));
     const lastHeardFromLeaderAt = heardAt.get(node);

@@ -140,6 +140,6 @@ export interface NodeStep {
   /** What its column shows before and after the step: the same object, unless the step changes it. */
   readonly before: ColumnState;
   readonly after: ColumnState;
-  /** When a Raft server last received a message from a leader of its term or a later one. */
+  /** When a Raft server last received a message from a leader of its term or a later one, unless it has led since. */
   readonly lastHeardFromLeaderAt: Time | undefined;
 }
