@@ -5,7 +5,7 @@ import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';
-import { loadEditor, openExercise, pressKeys, storeBeforeLoad, submit } from './support/actions.ts';
+import { loadEditor, open, openExercise, pressKeys, storeBeforeLoad, submit } from './support/actions.ts';
 import { performSolution, seek, serverButton } from './support/lab-controls.ts';
 import { expect, phone, rendered, smoke, test } from './support/fixtures.ts';
 import {
@@ -24,7 +24,7 @@ import {
   verdict,
   workspace,
 } from './support/locators.ts';
-import { basePath } from './support/paths.ts';
+import { basePath, exercisePath } from './support/paths.ts';
 import { savedCode } from './support/saved-work.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -243,6 +243,15 @@ test.describe('on a phone', () => {
       button(lab, 'Restart'),
     ];
     for (const part of parts) await expect(part).toBeInViewport({ ratio: 1 });
+  });
+
+  test('a bug hunt’s run opens over its task', async ({ page }) => {
+    await open(page, exercisePath('hunts/ferry'));
+    await button(page, 'Show the run').tap();
+    for (const part of [playButton(page), clusterDiagram(page).locator('[data-layout]')])
+      await expect(part).toBeInViewport({ ratio: 1 });
+    await button(page, 'Code').tap();
+    await expect(clusterDiagram(page)).toBeHidden();
   });
 });
 

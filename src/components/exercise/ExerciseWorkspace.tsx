@@ -338,7 +338,8 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
               {(isHunt ? canRun : canSimulate) && showsRun && (
                 <Suspense fallback={null}>
                   {isHunt ? (
-                    <HuntRun text={text} onFeedback={onRunFeedback} />
+                    // Selecting a tab closes a run that covers the page.
+                    <HuntRun key={column} text={text} onFeedback={onRunFeedback} />
                   ) : (
                     <SolutionSimulation
                       {...{ exercise, text, faultScenario }}

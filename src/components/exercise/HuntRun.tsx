@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ScenarioTextRun as ScenarioRun } from '../../systems/run-scenario-text.ts';
 import { runRegisteredScenario } from '../../systems/registry.ts';
 import type { RunFeedback } from '../../features/exercise/feedback.ts';
@@ -8,7 +8,8 @@ import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
 import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
 import { useClusterPlayback } from '../figures/ClusterPlayer/useClusterPlayback.ts';
 import { createAnimatedStore } from '../figures/inspector/animated-store.ts';
-import styles from './FeedbackPanel.module.css';
+import { Button } from '../ui/Button.tsx';
+import styles from './HuntRun.module.css';
 
 interface HuntRunProps {
   readonly text: string;
@@ -39,12 +40,23 @@ function Playback({ run: { trace, scenario, checkResult } }: { readonly run: Sce
   const clock = useMemo(() => createAnimatedStore(playheadAt(run, run.until)), [run]);
   const element = useRef<HTMLElement>(null);
   const playback = useClusterPlayback(run, clock, element, false);
+  const [isOpen, setIsOpen] = useState(false);
   return (
-    <section ref={element} aria-label="Run: Your scenario on the buggy cluster">
-      <ClusterPlayer playback={playback} isQuiet />
-      <div className={styles.history}>
-        <ClusterHistory playback={playback} />
-      </div>{' '}
+    <section
+      ref={element}
+      className={styles.run}
+      aria-label="Run: Your scenario on the buggy cluster"
+      data-run-open={isOpen || undefined}
+    >
+      <Button className={styles.toggle} look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        {isOpen ? 'Hide the run' : 'Show the run'}
+      </Button>
+      <div className={styles.views}>
+        <ClusterPlayer playback={playback} isQuiet />
+        <div className={styles.history}>
+          <ClusterHistory playback={playback} />
+        </div>
+      </div>
     </section>
   );
 }

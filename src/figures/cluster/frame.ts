@@ -1,13 +1,6 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type {
-  PendingRequest,
-  TracedClusterState,
-  CutLink,
-  MessageFlight,
-  NodeState,
-  RunningTimer,
-} from '../cluster-state.ts';
+import type { PendingRequest, CutLink, MessageFlight, NodeState, RunningTimer } from '../cluster-state.ts';
 import type { Playhead } from '../playhead.ts';
 import { nodeRole, readRaftState, type NodeRole, type RaftServerState } from '../raft-state.ts';
 import { clusterStateAfterEvents, type IndexedTrace } from '../trace-index.ts';
@@ -40,20 +33,9 @@ export interface TimerFrame extends RunningTimer {
   readonly left: Time;
 }
 
-export function clusterFrameAt(indexedTrace: IndexedTrace, { event, time }: Playhead): ClusterFrame {
-  const within = Math.max(0, Math.min(event, indexedTrace.trace.events.length));
-  return buildClusterFrame(indexedTrace, clusterStateAfterEvents(indexedTrace, within), {
-    event: within,
-    time,
-  });
-}
-
-/** @param state the state after the playhead's events, which can be reused until the next event */
-export function buildClusterFrame(
-  indexedTrace: IndexedTrace,
-  state: TracedClusterState,
-  { event, time }: Playhead,
-): ClusterFrame {
+export function clusterFrameAt(indexedTrace: IndexedTrace, { event: wanted, time }: Playhead): ClusterFrame {
+  const event = Math.max(0, Math.min(wanted, indexedTrace.trace.events.length));
+  const state = clusterStateAfterEvents(indexedTrace, event);
   const { trace, index } = indexedTrace;
   const { messages, time: totalLatency } = index.latencyTotals;
   /** The mean latency of the run's messages. */
