@@ -152,7 +152,7 @@ export function clusterDiagramFrame(
   return { ...frame, boxes, cuts: [] };
 }
 
-const formatPoint = ([x, y]: DiagramPoint) => `${x.toFixed(1)},${y.toFixed(1)}`;
+const formatPoint = ([x, y]: DiagramPoint) => `${Math.round(x * 4) / 4},${Math.round(y * 4) / 4}`;
 
 const linePath = ({ pointOn }: ClusterLayout, link: Link, until: number): string =>
   `M${[0, 1, 2, 3, 4, 5, 6].map((part) => formatPoint(pointOn(link, (until * part) / 6))).join(' ')}`;
