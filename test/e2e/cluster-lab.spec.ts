@@ -51,7 +51,7 @@ test('a preset opens its own run at its opening time, and the seed can be retype
   await expectStep(lab, /n1, the leader, crashes/);
   await choosePreset(page, 'A split vote');
   await expectTime(lab, 105);
-  await expectStep(lab, /votes for n2/);
+  await expectStep(lab, /n3 votes for n1/);
 
   await button(lab, 'More').click();
   const seed = lab.getByRole('spinbutton', { name: 'Seed' });

@@ -20,7 +20,7 @@ const openingTimes = {
   'split-vote': 105,
   'isolated-leader': 643,
   'divergent-logs': 700,
-  'figure-8': 224,
+  'figure-8': 225,
   'late-follower': 800,
   'membership-change': 600,
   'slow-leader': 420,

@@ -3,7 +3,7 @@ import { describeLatestStep } from '../describe-event.ts';
 import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
 import { buildSequence } from '../sequence/build-sequence.ts';
 import { faultFreeScript, indexedRaftTrace } from '../testing.ts';
-import { playheadAfterMove, playheadAfterPlaying, type PlayheadMove } from './playback.ts';
+import { playheadAfterMove, playheadAfterPlaying, shownRowCount, type PlayheadMove } from './playback.ts';
 
 const run = indexedRaftTrace(
   3,
@@ -34,6 +34,13 @@ describe('moving through a run', () => {
   it('finds the next fault, and the first one after the last', () => {
     const times = [0, 600, 800].map((time) => move(playheadAt(run, time), 'next-fault').time);
     expect(times).toEqual([600, 800, 600]);
+  });
+
+  it('shows a step’s row from its first event on, which is where a violation is found', () => {
+    const elected = rows.find(({ after }) => after.some(({ role }) => role === 'leader'))!;
+    const { index } = elected.steps.at(-1)!;
+    expect(index + 1).toBeLessThan(elected.eventCount);
+    expect(rows[shownRowCount(run, rows, index + 1) - 1]).toBe(elected);
   });
 
   it('plays more slowly just before a row', () => {

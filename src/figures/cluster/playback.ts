@@ -2,13 +2,17 @@ import { partitionPoint } from '../../lib/data/partition-point.ts';
 import { clamp } from '../diagram/geometry.ts';
 import { playheadAfterEvents, playheadAt, startOfRun, type Playhead } from '../playhead.ts';
 import type { SequenceRow } from '../sequence/types.ts';
-import type { IndexedTrace } from '../trace-index.ts';
+import { latestStepIndex, type IndexedTrace } from '../trace-index.ts';
 
 // A run is played and stepped through by the rows of its sequence diagram, which leave out routine heartbeats.
 
 /** How many of the rows are complete after this many events. */
-export const completedRowCount = (rows: readonly SequenceRow[], event: number): number =>
+const completedRowCount = (rows: readonly SequenceRow[], event: number): number =>
   partitionPoint(rows, ({ eventCount }) => eventCount <= event);
+
+/** How many rows describe what has happened. A step counts once it has begun, because it has already changed the state. */
+export const shownRowCount = ({ steps }: IndexedTrace, rows: readonly SequenceRow[], event: number): number =>
+  completedRowCount(rows, steps[latestStepIndex(steps, event)]?.end ?? 0);
 
 export type PlayheadMove = 'next' | 'back' | 'start' | 'end' | 'next-fault';
 

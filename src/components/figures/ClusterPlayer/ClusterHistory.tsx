@@ -1,5 +1,5 @@
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { completedRowCount } from '../../../figures/cluster/playback.ts';
+import { shownRowCount } from '../../../figures/cluster/playback.ts';
 import { playheadAfterEvents } from '../../../figures/playhead.ts';
 import type { SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
 import { stepIndexOfEvent } from '../../../figures/trace-index.ts';
@@ -22,7 +22,7 @@ export function ClusterHistory({ playback, selected, onSelect, seen = Infinity }
   const [pinned, setPinned] = useState<{ readonly message: number; readonly row: number }>();
   const selectedMessage = selected?.kind === 'message' ? selected.number : undefined;
   const isPinned = pinned !== undefined && pinned.message === selectedMessage;
-  const currentRow = isPinned ? pinned.row : completedRowCount(sequence.rows, now.event) - 1;
+  const currentRow = isPinned ? pinned.row : shownRowCount(run, sequence.rows, now.event) - 1;
 
   const selectRow = useCallback(
     ({ eventCount }: SequenceRow) => {
@@ -47,7 +47,7 @@ export function ClusterHistory({ playback, selected, onSelect, seen = Infinity }
       <SequenceDiagram
         {...{ sequence, currentRow, selectedMessage }}
         title="the steps so far"
-        rowCount={completedRowCount(sequence.rows, seen)}
+        rowCount={shownRowCount(run, sequence.rows, seen)}
         hidesBoxes
         onSelectRow={selectRow}
         onSelectMessage={onSelect && !isPlaying ? selectMessage : undefined}

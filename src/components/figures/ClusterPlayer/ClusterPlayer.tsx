@@ -1,4 +1,4 @@
-import { completedRowCount } from '../../../figures/cluster/playback.ts';
+import { shownRowCount } from '../../../figures/cluster/playback.ts';
 import { playheadAt } from '../../../figures/playhead.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
@@ -14,7 +14,7 @@ interface ClusterPlayerProps extends ClusterDiagramProps {
 /** The live diagram of a Raft cluster's run, with the controls that move through it and a caption. */
 export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProps) {
   const { run, sequence, now, isPlaying, seek, move, toggle, pressKey } = diagram.playback;
-  const row = sequence.rows[completedRowCount(sequence.rows, now.event) - 1];
+  const row = sequence.rows[shownRowCount(run, sequence.rows, now.event) - 1];
   const caption = row?.caption ?? 'Nothing has happened yet.';
   const time = Math.floor(now.time);
   return (
