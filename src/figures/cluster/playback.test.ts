@@ -37,10 +37,10 @@ describe('moving through a run', () => {
   });
 
   it('shows a step’s row from its first event on, which is where a violation is found', () => {
-    const elected = rows.find(({ after }) => after.some(({ role }) => role === 'leader'))!;
-    const { index } = elected.steps.at(-1)!;
-    expect(index + 1).toBeLessThan(elected.eventCount);
-    expect(rows[shownRowCount(run, rows, index + 1) - 1]).toBe(elected);
+    const timeout = rows.find(({ after }) => after.some(({ role }) => role === 'candidate'))!;
+    const { index } = timeout.steps.at(-1)!;
+    expect(index + 1).toBeLessThan(timeout.eventCount);
+    expect(rows[shownRowCount(run, rows, index + 1) - 1]).toBe(timeout);
   });
 
   it('plays more slowly just before a row', () => {
