@@ -4,15 +4,30 @@ import { runInNewContext } from 'node:vm';
 import redirectsPlugin from '@docusaurus/plugin-client-redirects';
 import type { LoadContext } from '@docusaurus/types';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
+import { exercisePath, lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import {
   movedPageRedirects,
   renamedLessons,
   resolveRenamedLesson,
 } from '../../src/features/course/renamed-lessons.ts';
 import { lessonKeyFromPath } from '../../src/features/progress/read-progress.ts';
+import { isRenamed } from './house-style.ts';
+import publishedPages from './published-pages.json' with { type: 'json' };
+
+// A company's course has its own URLs, so its owner can remove our pages.
+it.skipIf(isRenamed)('every page and exercise of a release still exists, or redirects', () => {
+  const known = new Set([
+    ...lessonFiles(repoRoot).map(lessonPath),
+    ...exerciseIds(repoRoot).map(exercisePath),
+    ...movedPageRedirects().map(({ from }) => from),
+  ]);
+  expect(
+    publishedPages.filter((page) => !known.has(page)),
+    'Add a moved lesson to src/features/course/renamed-lessons.ts. An exercise has to keep its ID',
+  ).toEqual([]);
+});
 
 it('the old name of a renamed lesson is not reused, and leads to a page', () => {
   const pages = lessonFiles(repoRoot).map(lessonPath);
