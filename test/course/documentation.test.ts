@@ -5,9 +5,12 @@ import { describe, expect, it } from 'vitest';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
-const documents = ['README.md', 'CONTRIBUTING.md', 'ARCHITECTURE.md', 'AUTHORING.md', 'exercises/README.md'];
+const documents = [
+  ...['README', 'CONTRIBUTING', 'ARCHITECTURE', 'AUTHORING', 'SECURITY', 'STYLE'].map((name) => `${name}.md`),
+  ...['exercises', 'test/bench', 'test/conformance'].map((folder) => `${folder}/README.md`),
+];
 /** Placeholders, and the files that AUTHORING.md tells the reader to create. */
-const hypothetical = /[<*]|our-rule|durable-write/;
+const hypothetical = /[<*]|our-rule/;
 
 const proseOf = (file: string) => readText(join(repoRoot, file)).replace(/^```[\s\S]*?^```/gm, '');
 const anchorsOf = (file: string) =>
