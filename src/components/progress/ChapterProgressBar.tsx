@@ -5,6 +5,7 @@ import {
   type ChapterOverview,
   type ExerciseOverview,
 } from '../../features/course/progress-overview.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
 import styles from './ChapterProgressBar.module.css';
 
 /** ARIA attributes for an element that shows a chapter's progress. */
@@ -27,7 +28,7 @@ export function ChapterProgressBar({ chapter }: { chapter: ChapterOverview }) {
       <div className={styles.bar} {...progressBarAttributes(chapter)}>
         <span style={{ width: `${(100 * solved) / exercises.length}%` }} />
       </div>
-      <p className={styles.words}>{solved > 0 ? label : `${exercises.length} exercises`}</p>
+      <p className={styles.words}>{solved > 0 ? label : formatCount(exercises.length, 'exercise')}</p>
     </div>
   );
 }
