@@ -67,6 +67,8 @@ export function ScenarioFigure({ alt, source, title, from, until, hide, show }: 
           >
             <modules.ScenarioDiagram
               {...excerpt}
+              // The lesson's excerpt says nothing about the length of a run from a link.
+              until={linked.text === undefined ? until : undefined}
               run={run}
               onText={edit}
               toolbar={
