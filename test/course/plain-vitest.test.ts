@@ -133,7 +133,7 @@ function runFixture(id: string, text: string) {
   return runVitestIn(folder, `--config=${fixture}/vitest.config.ts`, id);
 }
 
-describe('npx vitest run, for a suite with a randomized test', () => {
+describe('npx vitest run, for a suite with a random test', () => {
   sampleTests();
   const id = 'fixture/total';
 
@@ -141,8 +141,8 @@ describe('npx vitest run, for a suite with a randomized test', () => {
     const { code, statuses, output } = await runFixture(id, readBuggySolutions(id, fixture)[0]!.text);
     expect(code).toBe(1);
     expect(statuses(id)).toEqual(['failed', 'passed']);
-    expect(output).toMatch(/FAIL .* random calls\n[^]*totalOf\([^]*Your solution: \S+total\.ts\n/);
-    expect(output).toContain('1 failed | 2 passed');
+    expect(output).toMatch(/FAIL .* random payments once\n[^]*totalOf\([^]*Your solution: \S+total\.ts\n/);
+    expect(output).toContain('1 failed | 1 passed');
   });
 
   it('passes a correct solution', async () => {

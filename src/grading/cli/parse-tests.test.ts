@@ -1,7 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { getNames, getTests } from '@vitest/runner/utils';
 import { describe, expect, it } from 'vitest';
-import { randomizedTest } from '../verdict/test-meta.ts';
 import { parseTests } from './parse-tests.ts';
 
 const parse = (source: string) => parseTests(source, 'suite.test.ts');
@@ -41,11 +40,6 @@ it('counts a helper that is called like `it` as a test, and ignores other calls'
     { name: 'a group › second', meta: {}, isDependent: true },
   ]);
 }, 60_000);
-
-it('gives the randomized test a default hint, which a suite can replace', () => {
-  expect(parse('defineRandomizedTest();')).toEqual([randomizedTest]);
-  expect(parse("defineRandomizedTest({ meta: { hint: 'Mine.' } });")[0]!.meta).toEqual({ hint: 'Mine.' });
-});
 
 it.each([
   [

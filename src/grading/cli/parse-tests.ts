@@ -7,16 +7,9 @@ import { CompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import {
   buggyClusterTest,
   correctClusterTest,
-  randomizedTest,
   type DeclaredTest,
   type ExerciseTestMeta,
 } from '../verdict/test-meta.ts';
-
-/** The helpers of `#suite` that name their own tests. Their options apply to the first of them. */
-const predefinedTests = new Map([
-  ['defineRandomizedTest', { optionsIndex: 0, tests: [randomizedTest] }],
-  ['defineScenarioTests', { optionsIndex: 1, tests: [buggyClusterTest, correctClusterTest] }],
-]);
 
 const dependentTests = new Set(['edgeCase', 'dependentTest']);
 const testFunctions = new Set(['describe', 'it', 'test', ...dependentTests]);
@@ -62,12 +55,10 @@ export function parseTests(source: string, path: string): readonly DeclaredTest[
       tests.push(test);
     };
 
-    const predefined = predefinedTests.get(callee);
-    if (predefined) {
-      for (const [index, { name, meta }] of predefined.tests.entries()) {
-        const own = readMeta(index === 0 ? call.arguments[predefined.optionsIndex] : undefined, name);
-        add({ name: fullName(name), meta: { ...group?.meta, ...meta, ...own } });
-      }
+    if (callee === 'defineScenarioTests') {
+      const own = readMeta(call.arguments[1], buggyClusterTest.name);
+      add({ name: fullName(buggyClusterTest.name), meta: { ...group?.meta, ...own } });
+      add({ name: fullName(correctClusterTest.name), meta: { ...group?.meta, ...correctClusterTest.meta } });
       return;
     }
 
@@ -167,7 +158,7 @@ function definesTests(call: CallExpression): boolean {
   const { name } = calleeOf(call);
   return (
     testFunctions.has(name) ||
-    predefinedTests.has(name) ||
+    name === 'defineScenarioTests' ||
     (call.callee.type === 'Identifier' &&
       typeof literalValue(call.arguments[0]) === 'string' &&
       isFunction(call.arguments.at(-1)))

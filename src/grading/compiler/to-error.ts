@@ -24,7 +24,7 @@ export function toError(thrown: unknown, guard?: LoopGuard, verb = 'The code thr
 
 /**
  * In WebKit, nearly every stack has URLs to replace. A copy would lose the error's class, by which Vitest recognizes a
- * skipped test and the grader recognizes a failure of the fuzzer.
+ * skipped test.
  */
 function restoreStackInPlace(error: Error): void {
   const { stack } = error;

@@ -8,14 +8,7 @@ import {
 import type { Callable, ExportedValues, CorrectSolutionSet } from './oracle.ts';
 import { createCallRecorder, parseParameterNames } from './call-recorder.ts';
 
-const guard = {
-  progress() {},
-  begin() {},
-  endlessLine: undefined,
-  suspectLine: undefined,
-  returnLineOf: () => undefined,
-  lastReturn: undefined,
-};
+const guard = { progress() {} };
 
 describe('an exported value', () => {
   it('keeps its name, length and behavior, and is the same each time it is read', async () => {
@@ -121,21 +114,6 @@ describe('a recorder', () => {
     );
   });
 
-  it('calls a fresh module instance after a restart', () => {
-    const load = () => {
-      let memory = '';
-      return { save: (text: string) => (memory = text), restore: (_snapshot: string) => memory };
-    };
-    const recorder = createCallRecorder(guard);
-    const reference = { save: (text: string) => text, restore: (text: string) => text };
-    recorder.compareWith({ reference, variants: [] });
-    recorder.restartWith(load());
-    recorder.beginComparison();
-    const solution = recorder.watch(load()) as ReturnType<typeof load>;
-    expect(() => solution.restore(solution.save('a'))).toThrow();
-    expect(recorder.endComparison()?.call.name).toBe('restore');
-  });
-
   it('compares a class instance by its fields', () => {
     class Clock {
       time = 3;
@@ -216,19 +194,6 @@ describe('a recorder', () => {
     const solution = { next: correct.next, isOver: variant.isOver };
     const exercise = ({ next, isOver }: typeof solution) => void isOver(next(2));
     expect(firstWrongCall(solution, correct, exercise, { variants: [variant] })?.call.name).toBe('isOver');
-  });
-
-  it('ignores a generated call that the reference itself mishandles', () => {
-    const correct = { balance: (accounts: Record<string, number>, name: string) => accounts[name] ?? 0 };
-    const solution = {
-      balance: (accounts: Record<string, number>, name: string) =>
-        new Map(Object.entries(accounts)).get(name) ?? 0,
-    };
-    const recorder = createCallRecorder(guard);
-    recorder.compareWith({ reference: correct, variants: [] });
-    recorder.beginComparison(true);
-    (recorder.watch(solution) as typeof solution).balance({}, '__proto__');
-    expect(recorder.endComparison()).toBeUndefined();
   });
 
   it('calls a clock argument only once', () => {

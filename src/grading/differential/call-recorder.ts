@@ -2,21 +2,17 @@
  * Differential testing (McKeeman 1998, "Differential Testing for Software"): intercepts the calls that a test
  * suite makes to a solution, and finds the first one whose outcome differs from the reference solution's.
  */
-import type { Steps } from '../../lib/data/generator-task.ts';
 import { normalizeErrorMessage } from '../../lib/text/normalize-js-errors.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { inspectBriefly } from '../compiler/inspect-value.ts';
 import { toError } from '../compiler/to-error.ts';
 import {
   createOracle,
-  getExportedFunction,
   type Callable,
   type ExportedValues,
   type CorrectSolutionSet,
   type MismatchedCall,
 } from './oracle.ts';
-import { shrinkWrongCall } from './shrink-wrong-call.ts';
-import type { OriginalNameByMutatedName } from './shrink-call.ts';
 import { deepCopy } from '../verdict/deep-values.ts';
 import { differencesBetween, type Differences } from '../verdict/differences.ts';
 import { createTruncatingSerializer, formatSerialized } from '../verdict/serialize-value.ts';
@@ -34,21 +30,15 @@ export interface FirstWrongCall extends Differences {
 }
 
 /** A call's function name and its original, uncopied arguments. */
-export interface RecordedCall {
+interface RecordedCall {
   readonly name: string;
   readonly given: readonly unknown[];
 }
 
 type ParameterNames = readonly (string | undefined)[];
 
-/** Whether a process calls this function after a restart, with the data that the previous process saved. */
-export const isRestartFunction = (name: string): boolean => /^(restore|restart|start|replay)$/.test(name);
-
 /** Thrown to abort a comparison, because the calls after the first wrong one add no information. */
 const comparisonAborted = new Error('The mistake is found.');
-
-/** How many of a suite's calls are kept as seed inputs for the fuzzer. */
-const maxExamples = 2_000;
 
 /**
  * Creates a proxy layer between the test suite and the solution. Normally it only records calls, which is
@@ -57,44 +47,30 @@ const maxExamples = 2_000;
  * @param toPlain converts each result before the suite receives it
  */
 export function createCallRecorder(
-  guard: Pick<LoopGuard, 'progress' | 'begin' | 'endlessLine'>,
+  guard: Pick<LoopGuard, 'progress'>,
   toPlain = (result: unknown) => result,
 ) {
   const proxies = new WeakMap<object, unknown>();
   const parameters = new Map<string, ParameterNames>();
-  const examples: RecordedCall[] = [];
   let references: CorrectSolutionSet | undefined;
   let oracle: ReturnType<typeof createOracle> | undefined;
-  let restarted: ExportedValues | undefined;
-  let isRestarted = false;
   let isInSolution = false;
   let last: RecordedCall | undefined;
   let steps: string[] = [];
   let reportedLine: number | undefined;
   let firstWrong: FirstWrongCall | undefined;
-  /** The real arguments behind each report, which holds only truncated copies. */
-  const sources = new WeakMap<
-    FirstWrongCall,
-    { readonly wrong: MismatchedCall; readonly solution: Callable }
-  >();
 
   function call(name: string, invoke: Callable, given: readonly unknown[]): unknown {
     if (isInSolution) return invoke(...given);
     if (firstWrong) throw comparisonAborted;
     last = { name, given };
-    if (!oracle && examples.length < maxExamples) examples.push(last);
     isInSolution = true;
     try {
       guard.progress();
       if (!oracle) return invoke(...given);
-      isRestarted ||= restarted !== undefined && isRestartFunction(name);
-      const solution: Callable = isRestarted
-        ? (...args) => toPlain(getExportedFunction(restarted!, name)(...args))
-        : invoke;
-      const { outcome, wrong } = oracle.compare(name, given, solution);
+      const { outcome, wrong } = oracle.compare(name, given, invoke);
       if (wrong) {
         firstWrong = describeWrongCall(wrong, callOf);
-        sources.set(firstWrong, { wrong, solution });
         throw comparisonAborted;
       }
       if ('threw' in outcome) throw outcome.threw;
@@ -190,27 +166,14 @@ export function createCallRecorder(
       steps = [];
     },
 
-    /**
-     * Sets a freshly loaded copy of the solution, which simulates a new process. It receives all calls from
-     * the first restart on.
-     */
-    restartWith(exports: ExportedValues) {
-      restarted = exports;
-    },
-
     get canCompare() {
       return references !== undefined;
     },
 
-    /**
-     * Starts sending each call to the oracle too.
-     *
-     * @param isGenerated see `createOracle`
-     */
-    beginComparison(isGenerated = false) {
+    /** Starts sending each call to the oracle too. */
+    beginComparison() {
       firstWrong = undefined;
-      oracle = createOracle(references!, isGenerated);
-      isRestarted = false;
+      oracle = createOracle(references!);
     },
 
     /** Stops comparing, and returns the first wrong call if there was one. */
@@ -219,41 +182,6 @@ export function createCallRecorder(
       firstWrong = undefined;
       oracle = undefined;
       return found;
-    },
-
-    /**
-     * Finds a simpler call that fails in the same way.
-     *
-     * @param found a result of `endComparison`
-     */
-    *shrink(found: FirstWrongCall, plainNames: OriginalNameByMutatedName): Steps<FirstWrongCall> {
-      const { wrong, solution } = sources.get(found)!;
-      let simplest = found;
-      isInSolution = true;
-      try {
-        const onSimpler = (simpler: MismatchedCall) => void (simplest = describeWrongCall(simpler, callOf));
-        yield* shrinkWrongCall(wrong, {
-          solution,
-          references: references!,
-          examples,
-          guard,
-          plainNames,
-          onSimpler,
-        });
-      } finally {
-        isInSolution = false;
-      }
-      return simplest;
-    },
-
-    /** Runs a test whose calls the fuzzer must not reuse. */
-    async withoutExamples(test: () => unknown) {
-      const count = examples.length;
-      try {
-        await test();
-      } finally {
-        examples.length = count;
-      }
     },
 
     /** Records a test's own description of a step, for the failure message. */
@@ -283,11 +211,6 @@ export function createCallRecorder(
     /** The last call of the test. */
     get last(): SerializedCall | undefined {
       return last && callOf(last);
-    },
-
-    /** The suite's calls so far, which are the fuzzer's seed inputs. */
-    get examples(): readonly RecordedCall[] {
-      return examples;
     },
   };
 }

@@ -52,16 +52,11 @@ interface PastCall {
  * Creates an oracle for one sequence of calls. The first difference from the reference solution is
  * the bug. The reference receives the states that the solution produced, so a permitted difference doesn't
  * cause a mismatch later.
- *
- * @param isGenerated whether the calls come from the fuzzer and might be invalid. A mismatch then counts only
- * if all correct solutions agree, and the solution didn't crash on the input.
  */
-export function createOracle({ reference, variants }: CorrectSolutionSet, isGenerated = false) {
+export function createOracle({ reference, variants }: CorrectSolutionSet) {
   const past: PastCall[] = [];
   /** Maps each returned array and object to the call that returned it. */
   const callByResult = new Map<unknown, PastCall>();
-  /** Errors that the reference throws on purpose. */
-  const deliberateErrors = new Set<unknown>();
   const variantStates = variants.map((implementation) => ({
     implementation,
     checkedCalls: 0,
@@ -85,14 +80,6 @@ export function createOracle({ reference, variants }: CorrectSolutionSet, isGene
       );
     });
   }
-
-  /** Whether a generated call is probably outside the function's domain, so that a mismatch means nothing. */
-  const isInvalidInput = ({ name, given, received, expected }: PastCall) =>
-    ('threw' in received &&
-      invalidInputErrors.includes(String(received.threw)) &&
-      !deliberateErrors.has(received.threw)) ||
-    ('threw' in expected ? expected.threw === 'TypeError' : isCorrupt(expected.returned)) ||
-    variants.some((implementation) => !deepEqual(observeCall(implementation, name, given), expected));
 
   function observeCall(
     implementation: ExportedValues,
@@ -122,7 +109,6 @@ export function createOracle({ reference, variants }: CorrectSolutionSet, isGene
     if (isFixed) given.forEach(deepFreeze);
     const before = mutabilities.includes('changing') ? given.map((value) => deepCopy(value)) : given;
     const expected = observeCall(reference, name, before);
-    if ('threw' in expected && expected.threw !== 'TypeError') deliberateErrors.add(expected.threw);
     const outcome = outcomeOf(invoke, given);
     if ('returned' in expected && mutabilityOf(expected.returned) === 'live') return { outcome };
     if (isFixed && 'threw' in outcome && outcome.threw instanceof TypeError) {
@@ -137,7 +123,7 @@ export function createOracle({ reference, variants }: CorrectSolutionSet, isGene
     const received = observe(outcome, given);
     const isSame = deepEqual(received, expected);
     const call = { name, given: before, outcome, received, expected, isSame };
-    const isCorrect = isSame || (isGenerated ? isInvalidInput(call) : isVariant(call));
+    const isCorrect = isSame || isVariant(call);
     past.push(call);
     const wrong = isCorrect ? findMutatedResult(call) : call;
     return { outcome, ...(wrong && { wrong }) };
@@ -212,27 +198,12 @@ function outcomeOf(call: Callable, given: readonly unknown[]): InvocationOutcome
  *
  * @param name such as `step` or `raftNode.step`
  */
-export function getExportedFunction(exports: ExportedValues, name: string): Callable {
+function getExportedFunction(exports: ExportedValues, name: string): Callable {
   const dot = name.indexOf('.');
   if (dot < 0) return exports[name] as Callable;
   const holder = exports[name.slice(0, dot)] as ExportedValues;
   const method = holder[name.slice(dot + 1)] as Callable;
   return (...given) => method.apply(holder, [...given]);
 }
-
-/**
- * Whether a result contains `NaN` or `Object.prototype`: the reference solution itself mishandled a missing
- * value, or a name such as `__proto__`.
- */
-const isCorrupt = (value: unknown): boolean =>
-  value !== value ||
-  value === Object.prototype ||
-  (typeof value === 'object' && value !== null && Object.values(value).some(isCorrupt));
-
-/**
- * Errors that invalid input typically causes: a property of undefined, a negative array length, or a loop up
- * to a huge number.
- */
-const invalidInputErrors = ['TypeError', 'RangeError', 'EndlessLoopError'];
 
 const errorNameOf = (thrown: unknown): string => (thrown instanceof Error ? thrown.name : 'a value');

@@ -1,7 +1,7 @@
 /** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { getTests } from '@vitest/runner/utils';
 import { afterEach, expect, inject, it, type TestContext, type TestOptions } from 'vitest';
-import { buggyClusterTest, correctClusterTest, randomizedTest } from './test-meta.ts';
+import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
 import { unfinished } from './unfinished.ts';
 
 export { deepCopy } from './deep-values.ts';
@@ -98,28 +98,14 @@ export const longReplay = 1_200;
 
 /**
  * Defines a test with extreme inputs: a long history, an empty string, zero or a negative number. It runs once all
- * earlier tests pass. The randomized test doesn't reuse its calls, because they'd be slow, or invalid in other
- * combinations.
+ * earlier tests pass.
  */
 export function edgeCase(name: string, ...definition: TestDefinition): void {
   const [options, test] = withOptions(definition);
   const onceOthersPass = requireEarlierTests('This edge case runs once all earlier tests pass.');
   it(name, options, async (context) => {
     onceOthersPass(context);
-    await (inject('withoutExamples' as never) as (test: TestBody) => Promise<void>)(test);
-  });
-}
-
-/**
- * Defines a suite's randomized test, which fuzzes the suite's calls.
- * Each call is compared with the reference solution. Call this after all other tests. It has a default hint.
- */
-export function defineRandomizedTest(options: TestOptions = {}): void {
-  const { name, meta } = randomizedTest;
-  const onceOthersPass = requireEarlierTests('The randomized test runs once all other tests pass.');
-  it(name, { ...options, meta: { ...meta, ...options.meta } }, async (context) => {
-    onceOthersPass(context);
-    await (inject('runRandomizedTest' as never) as () => Promise<void>)();
+    await test();
   });
 }
 

@@ -21,11 +21,6 @@ export interface DeclaredTest {
   readonly isDependent?: true;
 }
 
-export const randomizedTest: DeclaredTest = {
-  name: 'matches the reference solution on hundreds of random calls',
-  meta: { hint: 'Trace this call through your code. An earlier test makes a similar call.' },
-};
-
 export const buggyClusterTest: DeclaredTest = { name: 'the buggy cluster violates a guarantee', meta: {} };
 
 export const correctClusterTest: DeclaredTest = {

@@ -8,11 +8,10 @@ import { toError, toUncaughtError } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/on-uncaught-error.ts';
 import { detectTampering } from './detect-tampering.ts';
 import { differencesFromAssertionError, splitAssertionMessage } from './assertion-differences.ts';
-import { FuzzFailure } from '../differential/fuzz-calls.ts';
 import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
 import { timeLimitsMs } from './time-limits.ts';
 import { installNondeterminismDetector, type NondeterministicCall } from './detect-nondeterminism.ts';
-import type { FirstWrongCall, CallRecorder } from '../differential/call-recorder.ts';
+import type { CallRecorder } from '../differential/call-recorder.ts';
 import { isUnfinished, takeUnfinished } from './unfinished.ts';
 
 interface GradingRunnerOptions {
@@ -172,7 +171,6 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
       ...(reportedLine !== undefined && { reportedLine }),
       ...(nondeterministicCall && { nondeterministicCall }),
     };
-    if (error instanceof FuzzFailure) return { ...known, wrongCall: await shrink(error) };
     // Such a test judges an outcome, and a solution can reach it with other calls than the reference solution's.
     const isOutcomeTest = error.name === 'AssertionError' && !splitAssertionMessage(error.message).matcher;
     if (tampered !== undefined || uncaught || isUnfinished() || isOutcomeTest || !last) return known;
@@ -187,25 +185,6 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     const wrongCall = recorder.endComparison();
     return { ...known, ...(wrongCall ? { wrongCall } : isFlaky && { isFlaky }) };
   }
-
-  /** Shrinks a call of the randomized test. It yields regularly, so that the watchdog doesn't consider the thread blocked. */
-  async function shrink({ wrongCall, plainNames }: FuzzFailure): Promise<FirstWrongCall> {
-    if (tampered !== undefined || isUnfinished() || guard.endlessLine !== undefined) return wrongCall;
-    const steps = recorder.shrink(wrongCall, plainNames);
-    try {
-      return await withoutConsoleOutput(async () => {
-        for (let count = 1; ; count++) {
-          const step = steps.next();
-          if (step.done) return step.value;
-          if (count % 10 === 0) await flushTasks();
-        }
-      });
-    } finally {
-      // What the solution did with other inputs isn't part of this test's result.
-      nondeterminism.endTimers();
-      takeUnfinished();
-    }
-  }
 }
 
 /** A test can record thousands of steps, and the last ones matter most. */
@@ -218,7 +197,7 @@ function lastSteps(steps: readonly string[]): Pick<RawTestResult, 'steps'> {
 }
 
 /** Runs a function with console output suppressed, for reruns whose output has already been shown. */
-export async function withoutConsoleOutput<Result>(run: () => Promise<Result>): Promise<Result> {
+async function withoutConsoleOutput<Result>(run: () => Promise<Result>): Promise<Result> {
   const { console } = globalThis;
   globalThis.console = new Proxy(console, { get: () => () => {} });
   try {

@@ -53,7 +53,6 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
       throw new Error(
         `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
       );
-    const loader = (id: string) => `() => import(${JSON.stringify(id)})`;
     const { suite, references } = readSuite(exercise, course);
     const own = [exercise, ...transitiveExerciseDependencies(exercise, course)]
       .map(learnerPath)
@@ -62,7 +61,6 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
     const code = {
       learnerCode: own.join('\n'),
       specificationCode: [suite, references[0]].join('\n'),
-      solutionsCode: [...references, own[0]].join('\n'),
     };
     const names = isScenarioExercise(exercise)
       ? ['default']
@@ -70,12 +68,8 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
     // A debugger is for finding the bug, so it runs even an untouched stub.
     const buggyStub =
       !isDebugging && readStarterBug(exercise, course) ? readStub(exercise, course) : undefined;
-    return `const watched = await globalThis.__lockstep_runner.loadSolution(${JSON.stringify(path)}, {
-  solution: ${loader(path)},
-  restartedSolution: ${loader(isScenarioExercise(exercise) ? path : `${path}?restarted`)},
-  references: [${references.map((_, index) => loader(referenceId(exercise, index, course))).join()}],
-  ...${JSON.stringify(code)},
-}, ${JSON.stringify(buggyStub)});
+    const args = `${JSON.stringify(path)}, () => import(${JSON.stringify(path)}), ${JSON.stringify(code)}`;
+    return `const watched = await globalThis.__lockstep_runner.loadSolution(${args}, ${JSON.stringify(buggyStub)});
 ${names.map((name, index) => `const _${index} = watched.${name}; export { _${index} as ${name} };`).join('\n')}`;
   }
 
@@ -131,13 +125,13 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       if (why === undefined) return learnerPath(exercise);
       if (importing !== undefined && !isStub(importing))
         console.log(formatReferenceFallback({ exercise, reason: why }));
-      return referenceId(exercise, 0, course);
+      return referenceId(exercise, course);
     },
 
     load(id) {
       if (id.startsWith(entryPrefix)) return suiteEntry(id.slice(entryPrefix.length));
-      const [, exercise, index] = /\/test\/exercises\/(.+)\/solution\.ts\?reference=(\d+)$/.exec(id) ?? [];
-      return exercise === undefined ? undefined : readSuite(exercise, course).references[Number(index)];
+      const [, exercise] = /\/test\/exercises\/(.+)\/solution\.ts\?reference$/.exec(id) ?? [];
+      return exercise === undefined ? undefined : readSuite(exercise, course).references[0];
     },
 
     transform(_, id) {
@@ -163,9 +157,9 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
 
 const entryPrefix = '\0lockstep-solution:';
 
-/** The reference solution (0) or one of its variants. Unlike the file on disk, it imports the learner's solutions. */
-const referenceId = (exercise: ExerciseId, index: number, course: string) =>
-  `${exerciseFilePaths(exercise, course).solution}?reference=${index}`;
+/** The reference solution. Unlike the file on disk, it imports the learner's solutions. */
+const referenceId = (exercise: ExerciseId, course: string) =>
+  `${exerciseFilePaths(exercise, course).solution}?reference`;
 
 /** A source map that maps each line to the start of the same line, so that debuggers show the TypeScript. */
 const lineMap = (path: string, source: string) => ({

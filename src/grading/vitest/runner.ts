@@ -12,10 +12,8 @@ import {
 } from '../compiler/loop-guard.ts';
 import { createCallRecorder } from '../differential/call-recorder.ts';
 import type { ExportedValues } from '../differential/oracle.ts';
-import { FuzzFailure } from '../differential/fuzz-calls.ts';
-import { createSuiteContext, type ExerciseModuleLoaders } from '../sandbox/worker/suite-context.ts';
-import { failureFromTestResult } from '../verdict/build-verdict.ts';
-import { formatCall, formatHistory, formatTestFailure } from '../cli/format-failure.ts';
+import { createSuiteContext, type ExerciseCode } from '../sandbox/worker/suite-context.ts';
+import { formatCall, formatHistory } from '../cli/format-failure.ts';
 import { printCall } from '../verdict/format-call.ts';
 import { installPlainCopyMatchers } from '../verdict/plain-copy-matchers.ts';
 import { takeUnfinished } from '../verdict/unfinished.ts';
@@ -59,10 +57,11 @@ export default class ExerciseRunner extends TestRunner {
    */
   async loadSolution(
     path: string,
-    modules: ExerciseModuleLoaders,
+    load: () => Promise<ExportedValues>,
+    code: ExerciseCode,
     buggyStub?: string,
   ): Promise<ExportedValues> {
-    const { recorder, provided } = createSuiteContext(this.#guard, modules);
+    const { recorder, provided } = createSuiteContext(this.#guard, code);
     this.#path = path;
     this.#isUntouchedBuggyStub = readText(path) === buggyStub;
     this.#recorder = recorder;
@@ -70,7 +69,7 @@ export default class ExerciseRunner extends TestRunner {
     const { providedContext } = Reflect.get(globalThis, '__vitest_worker__') as { providedContext: object };
     const seed = process.env['LOCKSTEP_SEED'];
     Object.assign(providedContext, provided, { seed: seed ? Number(seed) : undefined });
-    return recorder.watch(await modules.solution());
+    return recorder.watch(await load());
   }
 
   /** Called by a learner's file. It may also run as a dependency of another exercise, whose lines are the ones to report. */
@@ -95,7 +94,7 @@ export default class ExerciseRunner extends TestRunner {
       await TestRunner.getTestFn(test)();
     } catch (error) {
       this.#hasLooped = error instanceof EndlessLoopError;
-      if (error instanceof Error && error.name === 'AssertionError') this.#explain(test, error);
+      if (error instanceof Error && error.name === 'AssertionError') this.#explain(error);
       throw error;
     }
   }
@@ -107,23 +106,11 @@ export default class ExerciseRunner extends TestRunner {
   }
 
   /** The stack of a failed assertion has no frame in the learner's file, so add what the grader knows. */
-  #explain(test: Test, error: Error): void {
+  #explain(error: Error): void {
     const { last, steps } = this.#recorder;
     const path = relative(repoRoot, this.#path);
-    if (error instanceof FuzzFailure) {
-      const failure = failureFromTestResult(
-        { name: error.name, message: error.message, stack: '' },
-        { state: 'fail', wrongCall: error.wrongCall },
-        readText(this.#path),
-      );
-      const [, ...lines] = formatTestFailure(test.name, failure, { path, columns: 100 });
-      error.message = lines.join('\n').trim();
-      // Otherwise Vitest would show the source of the fuzzer.
-      error.stack = failure.line === undefined ? '' : `${error.name}\n    at ${this.#path}:${failure.line}:1`;
-    } else {
-      if (steps.length > 0) error.message += ['\nWhat happened:', ...formatHistory(steps)].join('\n');
-      if (last) error.message += `\nLast call: ${formatCall(printCall(last)).join('\n')}`;
-    }
+    if (steps.length > 0) error.message += ['\nWhat happened:', ...formatHistory(steps)].join('\n');
+    if (last) error.message += `\nLast call: ${formatCall(printCall(last)).join('\n')}`;
     const line = this.#recorder.reportedLine;
     error.message += `\nYour solution: ${path}${line === undefined ? '' : `:${line}`}`;
   }

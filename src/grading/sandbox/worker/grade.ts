@@ -1,7 +1,6 @@
 import { vitestConfig, provideTestContext, setCurrentTestFile } from './vitest-state.ts';
 import { startTests } from '@vitest/runner';
 import * as vitest from 'vitest';
-import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
 import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
@@ -30,25 +29,21 @@ export const grade: GradeJob = async (
     Object.entries(program.modules)
       .flatMap(([path, { body }]) => (isWanted(path) ? [body] : []))
       .join('\n');
-  const { recorder, loadReferences, provided } = createSuiteContext(guard, {
-    solution: () => modules.load(compiledSolutionPath(exercise)),
-    restartedSolution: () =>
-      createModuleLoader(program, builtins, guard).load(compiledSolutionPath(exercise)),
-    references: Array.from(
-      { length: referenceCount },
-      (_, index) => () => modules.load(referenceModulePath(index)),
-    ),
+  const { recorder, provided } = createSuiteContext(guard, {
     learnerCode: codeOf((path) => /\.(answer|dependency)\.js$/.test(path)),
     specificationCode: codeOf((path) => path === program.entry || path === referenceModulePath(0)),
-    solutionsCode: codeOf((path) => path !== program.entry),
   });
-  const modules: ReturnType<typeof createModuleLoader> = createModuleLoader(
-    program,
-    builtins,
-    guard,
-    (exports, specifier) =>
-      parseDependencySpecifier(specifier) === undefined ? exports : recorder.watch(exports),
+  const modules = createModuleLoader(program, builtins, guard, (exports, specifier) =>
+    parseDependencySpecifier(specifier) === undefined ? exports : recorder.watch(exports),
   );
+  /** Only a failure needs the correct solutions. A scenario has none. */
+  const loadReferences = async () => {
+    if (referenceCount === 0 || recorder.canCompare) return;
+    const [reference, ...variants] = await Promise.all(
+      Array.from({ length: referenceCount }, (_, index) => modules.load(referenceModulePath(index))),
+    );
+    recorder.compareWith({ reference: reference!, variants });
+  };
   // The runner itself limits the time of tests.
   Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);

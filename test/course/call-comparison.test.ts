@@ -3,7 +3,6 @@ import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { formatTestFailure } from '../../src/grading/cli/format-failure.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
-import { randomizedTest } from '../../src/grading/verdict/test-meta.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 async function grade(exercise: string, text: string, course = repoRoot) {
@@ -24,18 +23,15 @@ function gradeWith(exercise: string, part: string, replacement: string, addition
   return grade(exercise, solution.replace(part, replacement) + addition);
 }
 
-describe('the randomized test', () => {
+describe('a random test', () => {
   const [fixture, exercise] = [`${repoRoot}/test/course/fixture`, 'fixture/total'];
 
-  it('finds a bug that the other tests miss, and shrinks the call', async () => {
+  it('finds a bug that the other tests miss, and names the seed and the call', async () => {
     const { text } = readBuggySolutions(exercise, fixture)[0]!;
     const { tests, failed, report } = await grade(exercise, text, fixture);
-    expect(tests.map(({ state }) => state)).toEqual(['passed', 'passed', 'failed']);
-    expect(failed!.name).toBe(randomizedTest.name);
-    // Every call of the suite has at least two payments, and the bug needs only one.
-    expect(failed!.failure!.calls, report).toMatchObject([
-      { name: 'totalOf', given: [{ name: 'payments', value: [expect.anything()] }, { name: 'account' }] },
-    ]);
+    expect(tests.map(({ state }) => state)).toEqual(['passed', 'failed']);
+    expect(report).toMatch(/npm test -- fixture\/total --seed \d+/);
+    expect(failed!.failure!.calls, report).toMatchObject([{ name: 'totalOf' }]);
   });
 
   it('accepts a correct solution in another style', async () => {
@@ -48,7 +44,7 @@ describe('the randomized test', () => {
     expect(
       tests.map(({ state }) => state),
       report,
-    ).toEqual(['passed', 'passed', 'passed']);
+    ).toEqual(['passed', 'passed']);
   });
 });
 
