@@ -16,8 +16,6 @@ export interface NodeState {
   /** While the node is down, its last state. Null before it has started for the first time. */
   readonly state: unknown;
   readonly timers: readonly RunningTimer[];
-  /** Whether it has unsynced writes, which a power failure would lose. */
-  readonly isUnsynced: boolean;
   /** Whether it's waiting for a disk sync. */
   readonly isSyncing: boolean;
 }
@@ -36,10 +34,7 @@ export interface CutLink {
 
 export interface PendingRequest {
   readonly client: NodeId;
-  readonly request: number;
   readonly command: unknown;
-  readonly to: NodeId;
-  readonly since: Time;
 }
 
 /**
@@ -70,7 +65,7 @@ export interface MessageDeliveryOrLoss {
 export const lostMessageRouteFraction = 0.42;
 
 export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedClusterState => ({
-  nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], ...idleDisk }])),
+  nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], isSyncing: false }])),
   flying: new Set(),
   cuts: new Map(),
   pendingRequests: new Map(),
@@ -109,15 +104,11 @@ export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?
       return void cuts.set(`${event.node} ${event.to}`, { from: event.node, to: event.to, since: event.at });
     case 'heal':
       return void cuts.delete(`${event.node} ${event.to}`);
-    case 'invoke': {
-      const { node: client, request, command, to, at: since } = event;
-      return void pendingRequests.set(`${client} ${request}`, { client, request, command, to, since });
-    }
-    case 'retry': {
-      const key = `${event.node} ${event.request}`;
-      const before = pendingRequests.get(key);
-      return void (before && pendingRequests.set(key, { ...before, to: event.to }));
-    }
+    case 'invoke':
+      return void pendingRequests.set(`${event.node} ${event.request}`, {
+        client: event.node,
+        command: event.command,
+      });
     case 'return':
       return void pendingRequests.delete(`${event.node} ${event.request}`);
   }
@@ -128,10 +119,10 @@ export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?
 function nodeAfter(node: NodeState, event: TraceEvent): NodeState {
   switch (event.kind) {
     case 'start':
-      return { status: 'up', state: event.state, timers: [], ...idleDisk };
+      return { status: 'up', state: event.state, timers: [], isSyncing: false };
     case 'crash':
     case 'stop':
-      return { status: 'down', state: node.state, timers: [], ...idleDisk };
+      return { status: 'down', state: node.state, timers: [], isSyncing: false };
     case 'pause':
       return { ...node, status: 'paused' };
     case 'resume':
@@ -150,20 +141,14 @@ function nodeAfter(node: NodeState, event: TraceEvent): NodeState {
       const { timer: name, at: setAt, due } = event;
       return { ...node, timers: [...without(node.timers, name), { name, setAt, due }] };
     }
-    case 'write':
-      return { ...node, isUnsynced: !event.synced };
-    case 'sync':
-      return { ...node, isUnsynced: false };
     case 'syncing':
       return { ...node, isSyncing: true };
     case 'synced':
-      return { ...node, ...idleDisk, state: event.state === undefined ? node.state : event.state };
+      return { ...node, isSyncing: false, state: event.state === undefined ? node.state : event.state };
     default:
       return node;
   }
 }
-
-const idleDisk = { isUnsynced: false, isSyncing: false } as const;
 
 const without = (timers: readonly RunningTimer[], name: string): readonly RunningTimer[] =>
   timers.filter((timer) => timer.name !== name);

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeLatestStep } from './describe-event.ts';
-import { indexedRaftTrace } from './testing.ts';
+import { describeLatestStep, indexedRaftTrace } from './testing.ts';
 
 const sentencesOf = (count: number, lines: string, options?: object): string[] => {
   const indexedTrace = indexedRaftTrace(count, lines, options);

@@ -4,21 +4,7 @@ import type { TraceEvent } from '../sim/trace/trace.ts';
 import type { MessageFlight } from './cluster-state.ts';
 import { formatEntryRange, formatMessageName, summarizeMessage } from './message-summary.ts';
 import { readRaftState, type RaftServerState } from './raft-state.ts';
-import {
-  messageFlightOfEvent,
-  latestStepIndex,
-  clusterStateAfterEvents,
-  type IndexedTrace,
-} from './trace-index.ts';
-
-/** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
-export function describeLatestStep(indexedTrace: IndexedTrace, event: number): string {
-  const step = indexedTrace.steps[latestStepIndex(indexedTrace.steps, event)];
-  if (!step) return '';
-  return event < step.end
-    ? describeEvent(indexedTrace, event - 1)
-    : describeEvent(indexedTrace, step.start, step.end);
-}
+import { messageFlightOfEvent, clusterStateAfterEvents, type IndexedTrace } from './trace-index.ts';
 
 /**
  * Describes an event in a sentence, including how the node's state changed and how it responded.

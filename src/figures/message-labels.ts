@@ -85,6 +85,8 @@ function raftLabel(fields: Fields): MessageLabel | undefined {
       };
     case 'InstallSnapshot':
       return { words: 'InstallSnapshot', tone: 'tells' };
+    case 'InstallSnapshotReply':
+      return { words: `ok ${String(fields['matchIndex'])}`, tone: 'tells' };
     case 'TimeoutNow':
       return { words: 'TimeoutNow', tone: 'tells' };
     default:

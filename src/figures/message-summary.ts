@@ -187,35 +187,9 @@ export function abbreviateMessage(message: unknown, maxLength = 18): string {
   return words.length <= maxLength ? words : `${words.slice(0, maxLength - 1).trimEnd()}…`;
 }
 
-/** Short labels for Raft's messages, whose full names take too much space. */
-function shortRaftLabel(message: object): string | undefined {
-  const known = message as Partial<RaftMessage>;
-  switch (known.kind) {
-    case 'RequestVote':
-      return `vote ${known.term}?`;
-    case 'PreVote':
-      return `pre-vote ${known.term}?`;
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-      return known.voteGranted ? 'yes' : 'no';
-    case 'AppendEntries':
-      return known.entries?.length ? `append ${(known.prevLogIndex ?? 0) + 1}` : 'heartbeat';
-    case 'AppendEntriesReply':
-      return known.success ? `ok ${known.matchIndex}` : 'no';
-    case 'InstallSnapshot':
-      return `snapshot ${known.snapshot?.last?.index}`;
-    case 'InstallSnapshotReply':
-      return `ok ${known.matchIndex}`;
-    default:
-      return undefined;
-  }
-}
-
 function shortLabel(message: unknown): string {
   if (message === null || typeof message !== 'object') return String(message);
   if (Array.isArray(message)) return message.slice(0, 4).map(shortLabel).join(' ');
-  const raft = shortRaftLabel(message);
-  if (raft !== undefined) return raft;
   const { kind } = message as { readonly kind?: unknown };
   const { payload } = message as { readonly payload?: unknown };
   // An Aeron payload has a readable description next to its bytes.

@@ -22,7 +22,7 @@ const summarizers: readonly ((state: object) => NodeSummary | undefined)[] = [
 /** States are immutable, so their summaries are cached. */
 const cache = new WeakMap<object, NodeSummaryWithDigest>();
 
-export const emptyNodeSummary: NodeSummaryWithDigest = { rows: [], digest: '' };
+const emptyNodeSummary: NodeSummaryWithDigest = { rows: [], digest: '' };
 
 /**
  * Summarizes any node's state for a figure: role, status text, and log or table rows. Null and
@@ -97,7 +97,7 @@ function engineSummary(state: object): NodeSummary | undefined {
 function raftSummary(state: object): NodeSummary | undefined {
   const server = readRaftState(state);
   if (!server) return undefined;
-  const { role, currentTerm: term, leader, log, commitIndex, votes, votedFor, matchIndex } = server;
+  const { role, log, commitIndex } = server;
   const cells = log.entries.map((entry, at): SummaryCell => ({
     words: entryLabel(entry),
     isUnsure: log.after.index + at + 1 > commitIndex,
@@ -107,11 +107,7 @@ function raftSummary(state: object): NodeSummary | undefined {
   return {
     role: isCandidate ? 'stands' : role === 'leader' ? 'leads' : 'follows',
     ...statusOf(server),
-    ...(term > 0 && { term }),
-    ...(leader !== null && { leader }),
-    ...(isCandidate && { votes: Math.max(1, votes.length) }),
     rows: [{ cells: [...snapshot, ...cells] }],
-    knows: [matchIndex, role === 'follower' && votedFor],
   };
 }
 

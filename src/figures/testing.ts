@@ -10,7 +10,8 @@ import {
   type System,
   type Trace,
 } from '../sim/index.ts';
-import { indexTrace, type IndexedTrace } from './trace-index.ts';
+import { describeEvent } from './describe-event.ts';
+import { indexTrace, latestStepIndex, type IndexedTrace } from './trace-index.ts';
 
 /**
  * Runs a Raft cluster with this many servers. Every message takes 10 ms, unless the scenario lines change
@@ -78,3 +79,12 @@ export const relaySystem: System<State, string, string, string> = {
   }),
   readCommand: (words) => words,
 };
+
+/** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
+export function describeLatestStep(indexedTrace: IndexedTrace, event: number): string {
+  const step = indexedTrace.steps[latestStepIndex(indexedTrace.steps, event)];
+  if (!step) return '';
+  return event < step.end
+    ? describeEvent(indexedTrace, event - 1)
+    : describeEvent(indexedTrace, step.start, step.end);
+}

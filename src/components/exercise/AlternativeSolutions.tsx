@@ -1,6 +1,6 @@
 import type { AlternativeSolution } from '../../features/exercise/load-exercise.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
-import { MarkedSolution } from './ReferenceSolution.tsx';
+import { MarkedSolution } from './SolutionPanel.tsx';
 import styles from './AlternativeSolutions.module.css';
 
 interface AlternativeSolutionsProps {

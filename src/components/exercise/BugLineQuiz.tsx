@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import type { BugLineOption } from '../../features/exercise/load-exercise.ts';
 import { Button } from '../ui/Button.tsx';
-import { BugExplanation, type BugExplanationProps } from './HuntSolution.tsx';
+import { BugExplanation, type BugExplanationProps } from './BugExplanation.tsx';
 import styles from './BugLineQuiz.module.css';
 
 /**

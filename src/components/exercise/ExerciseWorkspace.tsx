@@ -41,10 +41,9 @@ import { ShortcutsNavbarItem } from '../ui/Shortcuts/ShortcutsNavbarItem.tsx';
 import { TypeWarningNotice } from './TypeWarningNotice.tsx';
 import { useTypeWarning } from './useTypeWarning.ts';
 import { WorkspaceToolbar } from './WorkspaceToolbar.tsx';
-import { HuntSolution } from './HuntSolution.tsx';
 import { LessonIframe } from './LessonIframe.tsx';
 import { TaskPanel } from './TaskPanel.tsx';
-import { ReferenceSolution } from './ReferenceSolution.tsx';
+import { SolutionPanel } from './SolutionPanel.tsx';
 import { Splitter } from './Splitter.tsx';
 import { FeedbackPanel } from './FeedbackPanel.tsx';
 import { useEditableSolution } from './useEditableSolution.ts';
@@ -281,19 +280,9 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
             <PathBar isInPane />
             {isPaused && <AutoRunPausedNotice />}
             {panel === 'history' && <LazyHistoryPanel of="exercise" saved={saved} onClose={close} />}
-            {panel === 'solution' &&
-              files &&
-              (files.bug ? (
-                <HuntSolution
-                  code={code}
-                  onGoTo={goToLine}
-                  onClose={close}
-                  solution={files.solution}
-                  bug={files.bug}
-                />
-              ) : (
-                <ReferenceSolution solution={files.solution} onClose={close} />
-              ))}
+            {panel === 'solution' && files && (
+              <SolutionPanel files={files} hunt={{ code, onGoTo: goToLine }} onClose={close} />
+            )}
             <div hidden={panel !== 'results'}>
               <TaskPanel
                 {...{ exercise, solution, check: checker, help, files, tests, isHunt }}

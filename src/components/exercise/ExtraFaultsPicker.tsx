@@ -4,7 +4,6 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { Button } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import styles from './SolutionSimulation.module.css';
-import { replaceScenarioSeed } from './useSharedRun.ts';
 
 interface ExtraFaultsPickerProps {
   readonly exercise: ExerciseId;
@@ -19,7 +18,9 @@ export function ExtraFaultsPicker({ exercise, onChange }: ExtraFaultsPickerProps
   const change = (on: readonly boolean[], seed: number) => {
     setEnabled([...on]);
     setSeed(seed);
-    onChange(replaceScenarioSeed(scenarioOf(system, on), seed));
+    const scenario = scenarioOf(system, on);
+    // At first, the scenario keeps its own seed.
+    onChange(seed === 0 ? scenario : scenario.replace(/^seed \d+/m, `seed ${seed}`));
   };
   return (
     <details className={styles.harder}>

@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
 import { hashOfText, type StoredVerdict } from '../../features/progress/stored-verdict.ts';
-import { createEditedLineMapper } from '../../features/course/line-mapper.ts';
 import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
 import { isCodeVersion } from '../../features/progress/progress-file.ts';
 import { sharedVersionedStore, progressReader } from '../../features/progress/read-progress.ts';
@@ -39,16 +38,6 @@ export function useSavedVerdict({ id, stub, suite }: ExercisePageData, file: str
     return [stub, ...texts].find((text) => text !== undefined && hashOfText(text) === graded.codeHash);
   }, [graded, id, stub, file]);
 
-  /** Maps a line of the checked code to its position in the current code. */
-  const lineNow = useMemo(() => {
-    let to: string | undefined;
-    let now = (line: number) => line;
-    return (line: number) => {
-      if (to !== code()) now = createEditedLineMapper(checked ?? code(), (to = code()));
-      return now(line);
-    };
-  }, [checked, code]);
-
   return {
     graded,
     setGraded,
@@ -60,6 +49,5 @@ export function useSavedVerdict({ id, stub, suite }: ExercisePageData, file: str
       () => graded?.codeHash !== undefined && hashOfText(code()) !== graded.codeHash,
       () => false,
     ),
-    lineNow,
   };
 }

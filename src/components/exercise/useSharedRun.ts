@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'react';
-import { scenarioOf, type RegisteredSystem } from '../../systems/harness/index.ts';
+import { defaultScenarioOf, type RegisteredSystem } from '../../systems/harness/index.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { simulationHashPrefix } from '../../grading/verdict/run-link.ts';
 import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
-import { readRunHash, type SharedSolutionRun } from '../../features/exercise/run-link.ts';
+import { readRunHash } from '../../features/exercise/run-link.ts';
 
 /**
  * Opens the run in the URL's hash, which can include someone else's code.
@@ -27,7 +27,9 @@ export function useSharedRun(
           if (isCanceled) return;
           if (link.solutions && !Object.hasOwn(link.solutions, exercise))
             return setLinkError('The run in this link was not opened: its code is for a different exercise.');
-          onOpenRef.current(system && !link.modelCheck ? scenarioIn(link, system) : undefined);
+          onOpenRef.current(
+            system && !link.modelCheck ? (link.scenario ?? defaultScenarioOf(system)) : undefined,
+          );
           setSharedSolutions(link.solutions);
           setLinkError(undefined);
         },
@@ -51,15 +53,3 @@ export function useSharedRun(
     },
   };
 }
-
-function scenarioIn(
-  { scenario, enabledFaults: on = [], seed = 0 }: SharedSolutionRun,
-  system: RegisteredSystem,
-): string {
-  const switches = system.faults.map((fault, index) => on[index] ?? fault.on === true);
-  return replaceScenarioSeed(scenario ?? scenarioOf(system, switches), seed);
-}
-
-/** Replaces a scenario's seed. A seed of 0 leaves it unchanged. */
-export const replaceScenarioSeed = (scenario: string, seed: number): string =>
-  seed === 0 ? scenario : scenario.replace(/^seed \d+/m, `seed ${seed}`);

@@ -1,16 +1,14 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
-import clsx from 'clsx';
 import { Button } from './Button.tsx';
 import styles from './OverflowMenu.module.css';
 
 interface OverflowMenuProps {
-  readonly className?: string;
   /** Buttons. Each of them closes the list. */
   readonly children: ReactNode;
 }
 
 /** A More button that opens a list of rarely used actions. */
-export function OverflowMenu({ className, children }: OverflowMenuProps) {
+export function OverflowMenu({ children }: OverflowMenuProps) {
   const [open, setOpen] = useState(false);
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
@@ -29,11 +27,7 @@ export function OverflowMenu({ className, children }: OverflowMenuProps) {
   return (
     // Escape closes the list from any button in it.
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions
-    <div
-      ref={box}
-      className={clsx(styles.more, className)}
-      onKeyDown={({ key }) => key === 'Escape' && close()}
-    >
+    <div ref={box} className={styles.more} onKeyDown={({ key }) => key === 'Escape' && close()}>
       <Button aria-expanded={open} aria-controls={id} onClick={() => setOpen(!open)}>
         More
       </Button>

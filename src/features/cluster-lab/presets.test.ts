@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { describeLatestStep } from '../../figures/describe-event.ts';
 import { playheadAt } from '../../figures/playhead.ts';
+import { describeLatestStep } from '../../figures/testing.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
 import { readClusterLabPreset } from '../../plugins/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';

@@ -13,9 +13,9 @@ const lessons = lessonsInSidebar([
 describe('the course', () => {
   it('lists the lessons of all chapters in order', () => {
     expect(lessons).toEqual([
-      { title: 'a', href: '/base/a/', chapter: 'One' },
-      { title: 'b', href: '/base/b/', chapter: 'One' },
-      { title: 'c', href: '/base/c/', chapter: 'Two' },
+      { title: 'a', href: '/base/a/' },
+      { title: 'b', href: '/base/b/' },
+      { title: 'c', href: '/base/c/' },
     ]);
   });
 

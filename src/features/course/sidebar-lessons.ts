@@ -15,7 +15,6 @@ export interface SidebarLesson {
   readonly title: string;
   /** Includes the base path; begins and ends with a slash. */
   readonly href: string;
-  readonly chapter: string;
 }
 
 /** The lessons in order, without the chapters' own pages. Their titles begin with their numbers. */
@@ -25,7 +24,7 @@ export const lessonsInSidebar = (sidebar: readonly SidebarItem[]): SidebarLesson
       ? []
       : item.items.flatMap((inside) =>
           inside.type === 'link' && inside.docId !== undefined
-            ? [{ title: inside.label, href: inside.href, chapter: item.label }]
+            ? [{ title: inside.label, href: inside.href }]
             : lessonsInSidebar([inside]),
         ),
   );

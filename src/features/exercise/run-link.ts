@@ -8,9 +8,6 @@ import { decodeUrlHash, encodeUrlHash, type UrlHashFormat } from '../progress/ur
 export interface SharedSolutionRun {
   /** The solution, and the others in its run. If absent, the learner's own solution runs. */
   readonly solutions?: SolutionSources;
-  /** Which of the system's faults are enabled, by index. */
-  readonly enabledFaults?: readonly boolean[];
-  readonly seed?: number;
   /** A complete scenario, which replaces the system's default. */
   readonly scenario?: string;
   /** Whether to run the model checker instead of a scenario. */
@@ -22,8 +19,6 @@ const format: UrlHashFormat<SharedSolutionRun> = {
   noun: 'run',
   schema: v.object({
     solutions: v.optional(recordSchema(v.string())),
-    enabledFaults: v.optional(v.array(v.boolean())),
-    seed: v.optional(v.pipe(v.number(), v.safeInteger(), v.minValue(0))),
     scenario: v.optional(v.string()),
     modelCheck: v.optional(v.literal(true)),
   }),

@@ -33,7 +33,6 @@ export interface SimulationRequest {
 
 export interface SimulationResult extends Pick<SolutionScenarioRun, 'trace' | 'fallbacks'> {
   readonly checkResult: CheckResult;
-  readonly counterexamplePath?: CounterexamplePath;
   /** The same run with the reference solution, if this one violates an invariant. */
   readonly referenceTrace?: Trace;
 }

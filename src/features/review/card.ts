@@ -27,7 +27,6 @@ export interface ReviewCard {
 export interface ReviewDeck {
   readonly exercise: string;
   readonly title: string;
-  readonly summary: string;
   /** The task's requirements, as HTML. */
   readonly points: readonly string[];
   readonly lesson: { readonly title: string; readonly to: string };

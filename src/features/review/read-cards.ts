@@ -36,10 +36,9 @@ export function readDecks(root: string, cardIds: readonly string[] = chosen): re
   const ids = new Set(cardIds);
   return exercisesOf(root)
     .filter(({ id }) => !isInDisabledChapter(id) && cardIds.some((card) => exerciseIdOfCard(card) === id))
-    .map(({ id, title, summary, lesson }) => ({
+    .map(({ id, title, lesson }) => ({
       exercise: id,
       title,
-      summary,
       points: splitTaskAtRequirements(renderTaskHtml(readStub(id, root))).points,
       lesson: { title: readPageTitle(`${root}/${lesson!}`), to: lessonPath(lesson!) },
       cards: buildCandidateCards(id, root).cards.filter((card) => ids.has(card.id)),

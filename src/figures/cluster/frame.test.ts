@@ -138,11 +138,11 @@ describe('a server', () => {
     expect(down.server!.log.entries).toHaveLength(3);
   });
 
-  it('has its running timers, with the time that is left', () => {
+  it('has its running timers', () => {
     const start = frame(indexedTrace, 50);
     for (const { timers } of start.nodes) {
       expect(timers).toHaveLength(1);
-      expect(timers[0]).toMatchObject({ name: 'election', setAt: 0, left: timers[0]!.due - 50 });
+      expect(timers[0]).toMatchObject({ name: 'election', setAt: 0 });
     }
     const [leads, follows] = [
       findNode(frame(indexedTrace, 390), 'n1')!,
@@ -270,9 +270,7 @@ describe('a message', () => {
 describe('a client', () => {
   it('has a pending request until it receives the response', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
-    expect(frame(indexedTrace, 205).pendingRequests).toMatchObject([
-      { client: 'c', request: 1, to: 'n1', since: 200 },
-    ]);
+    expect(frame(indexedTrace, 205).pendingRequests).toMatchObject([{ client: 'c' }]);
     expect(frame(indexedTrace, 399).pendingRequests).toEqual([]);
   });
 });

@@ -25,12 +25,7 @@ export interface NodeFrame {
   readonly server: RaftServerState | null;
   /** Its role in the cluster; null while it is down. */
   readonly role: NodeRole | 'pre-candidate' | null;
-  readonly timers: readonly TimerFrame[];
-}
-
-export interface TimerFrame extends RunningTimer {
-  /** The milliseconds until it fires. */
-  readonly left: Time;
+  readonly timers: readonly RunningTimer[];
 }
 
 export function clusterFrameAt(indexedTrace: IndexedTrace, { event: wanted, time }: Playhead): ClusterFrame {
@@ -44,7 +39,7 @@ export function clusterFrameAt(indexedTrace: IndexedTrace, { event: wanted, time
   return {
     event,
     time,
-    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!, time)),
+    nodes: trace.nodes.map((name) => nodeFrame(name, state.nodes.get(name)!)),
     flights: positionMessagesInFlight(flights, state, time, typicalLatency),
     cuts: [...state.cuts.values()],
     pendingRequests: [...state.pendingRequests.values()],
@@ -62,7 +57,7 @@ function recentlyLost(
   return lost.slice(from, to);
 }
 
-function nodeFrame(name: NodeId, { status, state, timers }: NodeState, time: Time): NodeFrame {
+function nodeFrame(name: NodeId, { status, state, timers }: NodeState): NodeFrame {
   const server = readRaftState(state);
   return {
     name,
@@ -70,7 +65,7 @@ function nodeFrame(name: NodeId, { status, state, timers }: NodeState, time: Tim
     state,
     server,
     role: status === 'down' ? null : (server?.role ?? nodeRole(state)),
-    timers: timers.map((timer) => ({ ...timer, left: Math.max(0, timer.due - time) })),
+    timers,
   };
 }
 

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { describeLatestStep } from '../describe-event.ts';
 import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
 import { buildSequence } from '../sequence/build-sequence.ts';
-import { faultFreeScript, indexedRaftTrace } from '../testing.ts';
+import { describeLatestStep, faultFreeScript, indexedRaftTrace } from '../testing.ts';
 import { playheadAfterMove, playheadAfterPlaying, shownRowCount, type PlayheadMove } from './playback.ts';
 
 const run = indexedRaftTrace(

@@ -25,7 +25,6 @@ interface LanesOptions {
 }
 
 interface MessageContext extends Pick<TracedMessage, 'from' | 'to' | 'role' | 'sentAt'> {
-  readonly isLost: boolean;
   /** Whether the receiver's lane changes when it arrives. */
   readonly changesLane: boolean;
 }
@@ -172,7 +171,7 @@ function labeledMessages(
     if (!receiver || !(from in names)) return [];
     const isLost = end.lost !== null;
     const changesLane = !isLost && receiver.bands.some((band) => band.from === end.at);
-    const label = labelMessage(message, { from, to, role, sentAt, isLost, changesLane });
+    const label = labelMessage(message, { from, to, role, sentAt, changesLane });
     if (label === undefined) return [];
     return [
       {

@@ -6,7 +6,7 @@ import { lastIndex } from '../../systems/raft/log.ts';
 import { readRaftState } from '../raft-state.ts';
 import { faultFreeScript, faultyScript, runRaftCluster } from '../testing.ts';
 import { buildSequence } from './build-sequence.ts';
-import { rowIndexAfterEvents, rowIndexAt } from './find-row.ts';
+import { rowIndexAt } from './find-row.ts';
 import type { Sequence, SequenceRow } from './types.ts';
 import { looksSame, visibleStateOf } from './visible-state.ts';
 
@@ -41,7 +41,8 @@ describe('in every run', () => {
     for (const { sequence } of runs) {
       const times = sequence.rows.flatMap(({ at, endsAt }) => [at, endsAt]);
       expect(times).toEqual(times.toSorted((one, other) => one - other));
-      sequence.rows.forEach(({ id }, index) => expect(rowIndexAfterEvents(sequence, id + 1)).toBe(index));
+      const ids = sequence.rows.map(({ id }) => id);
+      expect(ids).toEqual([...new Set(ids)].toSorted((one, other) => one - other));
     }
   });
 

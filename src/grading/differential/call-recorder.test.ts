@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  createTruncatingSerializer,
+  truncatedCopy as copy,
   lengthBeforeTruncation,
   placeholderKey,
   type SerializedValue,
@@ -224,8 +224,6 @@ it('reads the names of parameters, even with defaults, and omits destructured on
 });
 
 describe('a copy', () => {
-  const copy = (value: unknown) => createTruncatingSerializer().copy(value);
-
   it('is data that JSON preserves', () => {
     const circular: Record<string, unknown> = {
       votes: new Set(['a']),

@@ -15,7 +15,7 @@ import {
 } from './oracle.ts';
 import { deepCopy } from '../verdict/deep-values.ts';
 import { differencesBetween, type Differences } from '../verdict/differences.ts';
-import { createTruncatingSerializer, formatSerialized } from '../verdict/serialize-value.ts';
+import { truncatedCopy, formatSerialized } from '../verdict/serialize-value.ts';
 import type { SerializedCall } from '../verdict/verdict.ts';
 
 /** The call that caused a test to fail, and how its result differs from the expected one. */
@@ -120,10 +120,9 @@ export function createCallRecorder(
   }
 
   function callOf(recorded: RecordedCall): SerializedCall {
-    const copier = createTruncatingSerializer();
     const given = namesFor(recorded).map((name, at) => ({
       ...(name !== undefined && { name }),
-      value: copier.copy(recorded.given[at]),
+      value: truncatedCopy(recorded.given[at]),
     }));
     return { name: recorded.name, given };
   }
@@ -247,7 +246,7 @@ function describeWrongCall(
     ...callOf(wrong),
     ...('threw' in outcome
       ? { threw: normalizeErrorMessage(inspectBriefly(outcome.threw)) }
-      : outcome.returned !== undefined && { result: createTruncatingSerializer().copy(outcome.returned) }),
+      : outcome.returned !== undefined && { result: truncatedCopy(outcome.returned) }),
   };
   const withoutDifferences = { call, differences: [], more: 0 };
   if (earlier)

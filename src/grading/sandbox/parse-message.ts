@@ -17,7 +17,7 @@ export const boundedArraySchema = <Item extends v.GenericSchema>(item: Item, max
     v.array(item),
   );
 
-/** An argument or a result, as `createTruncatingSerializer` copies it. */
+/** An argument or a result, as `truncatedCopy` copies it. */
 const plain = v.custom<SerializedValue>((value) => createSizeEstimator(1_000)(value) < Infinity);
 
 const call = v.object({

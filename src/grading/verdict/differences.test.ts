@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { inspectInFull as show } from '../compiler/inspect-value.ts';
 import { differencesBetween } from './differences.ts';
 
-const show = (value: unknown) => JSON.stringify(value) ?? String(value);
 const between = (expected: unknown, received: unknown, subset = false) =>
-  differencesBetween(expected, received, { subset, show }).differences;
+  differencesBetween(expected, received, { subset }).differences;
 
 const state = {
   term: 5,
@@ -33,7 +33,7 @@ describe('the difference between two values', () => {
 
   it('shows a short list as a whole', () => {
     expect(between({ votes: ['n1', 'n2'] }, { votes: ['n1'] })).toEqual([
-      { at: 'votes', expected: '["n1","n2"]', received: '["n1"]' },
+      { at: 'votes', expected: "[ 'n1', 'n2' ]", received: "[ 'n1' ]" },
     ]);
   });
 
@@ -79,7 +79,7 @@ describe('the difference between two values', () => {
   it('is limited to the first few places', () => {
     const many = (step: number) =>
       Object.fromEntries(Array.from({ length: 11 }, (_, n) => [`f${n}`, n * step]));
-    const { differences, more } = differencesBetween(many(1), many(2), { subset: false, show });
+    const { differences, more } = differencesBetween(many(1), many(2));
     expect([differences.length, more]).toEqual([8, 2]);
   });
 });

@@ -21,19 +21,17 @@ export interface Differences {
  * as Vitest does, including matchers such as `expect.any(Number)`.
  *
  * @param subset whether to ignore fields that only the received value has, as `toMatchObject` does
- * @param show prints a value on one line
  */
 export function differencesBetween(
   expected: unknown,
   received: unknown,
-  {
-    subset = false,
-    show = inspectInFull,
-  }: { readonly subset?: boolean; readonly show?: (value: unknown) => string } = {},
+  { subset = false } = {},
 ): Differences {
   const testers = subset ? [iterableEquality, subsetEquality] : [iterableEquality];
   const isShortList = (value: unknown) =>
-    Array.isArray(value) && value.length <= maxInlineListLength && show(value).length <= maxInlineListLength;
+    Array.isArray(value) &&
+    value.length <= maxInlineListLength &&
+    inspectInFull(value).length <= maxInlineListLength;
   const isAtomic = (one: unknown, other: unknown, path: readonly PathSegment[]) =>
     (isShortList(one) && isShortList(other)) ||
     // The fields of two different effects or messages have nothing to do with each other.
@@ -49,8 +47,8 @@ export function differencesBetween(
   return {
     differences: changes.slice(0, maxDifferences).map(({ kind, path, before, after }) => ({
       at: formatPath(path),
-      ...(kind !== 'added' && { expected: show(before) }),
-      ...(kind !== 'removed' && { received: show(after) }),
+      ...(kind !== 'added' && { expected: inspectInFull(before) }),
+      ...(kind !== 'removed' && { received: inspectInFull(after) }),
     })),
     more: Math.max(0, changes.length - maxDifferences),
   };

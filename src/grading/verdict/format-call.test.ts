@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { printCall } from './format-call.ts';
-import { createTruncatingSerializer } from './serialize-value.ts';
+import { truncatedCopy } from './serialize-value.ts';
 import type { CallArgument } from './verdict.ts';
 
 const voter = { currentTerm: 5, votedFor: 'n2', log: Array(9).fill({ term: 5, command: 'add' }) };
@@ -37,9 +37,7 @@ describe('a printed call', () => {
   });
 
   it('shows the first items of a long list, and the last one', () => {
-    const names = createTruncatingSerializer().copy(
-      Array.from({ length: 50 }, (_, index) => `member ${index + 1}`),
-    );
+    const names = truncatedCopy(Array.from({ length: 50 }, (_, index) => `member ${index + 1}`));
     expect(printArguments([{ name: 'members', value: names }])).toContain(
       "members: [ 'member 1', 'member 2', … 48 more, ending with 'member 50' ]",
     );

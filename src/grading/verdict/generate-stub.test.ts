@@ -21,7 +21,7 @@ export function add(a: number): Sum {
 `);
 });
 
-it('keeps what is given in a solution, and asks for the rest if there is any', () => {
+it('keeps what is given in a solution', () => {
   const solution = `/** Adds. */
 import { add } from './add.ts';
 
@@ -31,24 +31,12 @@ function sum(a: number, b: number): number {
   // GIVEN
   // END SOLUTION
 }
-function price(net: number): number {
-  // BEGIN SOLUTION: add the tax
-  const tax = net / 10;
-  // GIVEN: return both together
-  return sum(net, tax);
-  // END SOLUTION
-}
 `;
   expect(generateStub(solution)).toBe(`/** Adds. */
-import { unfinished } from '#course/unfinished';
 import { add } from './add.ts';
 
 function sum(a: number, b: number): number {
   return add(a, b);
-}
-function price(net: number): number {
-  const tax = net / 10;
-  unfinished('return both together');
 }
 `);
 });

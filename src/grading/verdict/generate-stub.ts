@@ -1,7 +1,7 @@
 /**
  * Generates the starter code from the reference solution, so that the two always match. The learner's part is
- * between `// BEGIN SOLUTION: what to do` and `// END SOLUTION` (nbgrader's convention). A line `// GIVEN:
- * what is left to do` between them keeps the lines before it. Without a description, nothing is left to do.
+ * between `// BEGIN SOLUTION: what to do` and `// END SOLUTION` (nbgrader's convention). A line `// GIVEN`
+ * between them keeps the lines before it, and leaves nothing to do.
  *
  * @throws Error with the line number, if a marker is unmatched or has no description
  */
@@ -54,11 +54,11 @@ function replaceSolutions(solution: string, comment: string, unfinished: (todo: 
   let replacement: readonly string[] = [];
   let block: string[] = [];
   const begins = new RegExp(`^(\\s*)${comment} BEGIN SOLUTION:?\\s*(.*)$`);
-  const givens = new RegExp(`^(\\s*)${comment} GIVEN(?:: (.*))?$`);
+  const givens = new RegExp(`^\\s*${comment} GIVEN$`);
   const ends = new RegExp(`^\\s*${comment} END SOLUTION\\s*$`);
   solution.split('\n').forEach((text, index) => {
     const begin = begins.exec(text);
-    const given = givens.exec(text);
+    const given = givens.test(text);
     const end = ends.test(text);
     const fail = (problem: string) => {
       throw new Error(`Line ${index + 1}: ${problem}`);
@@ -78,7 +78,7 @@ function replaceSolutions(solution: string, comment: string, unfinished: (todo: 
       out.push(...replacement);
       openedAt = undefined;
     } else if (openedAt === undefined) out.push(text);
-    else if (given) replacement = [...block, ...(given[2] ? [`${given[1]}${unfinished(given[2])}`] : [])];
+    else if (given) replacement = [...block];
     else block.push(text);
   });
   if (openedAt !== undefined)

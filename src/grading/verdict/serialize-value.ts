@@ -18,19 +18,16 @@ export const placeholderKey = '…';
 
 const sizeLimits = { depth: 7, items: 16, fields: 24, characters: 120, parts: 300 } as const;
 
-/**
- * Creates a serializer that makes truncated JSON copies for display. It never throws, and its work per value
- * is bounded. `parts` counts the values copied so far.
- */
-export function createTruncatingSerializer(): {
-  copy(value: unknown): SerializedValue;
-  readonly parts: number;
-} {
-  let parts = 0;
-  let budget: number;
+/** Makes a truncated JSON copy for display. It never throws, and its work is bounded. */
+export function truncatedCopy(original: unknown): SerializedValue {
+  let budget: number = sizeLimits.parts;
+  try {
+    return serialize(original, 0);
+  } catch {
+    return { [placeholderKey]: 'something that cannot be read' };
+  }
 
   function serialize(value: unknown, depth: number): SerializedValue {
-    parts++;
     budget--;
     switch (typeof value) {
       case 'string':
@@ -93,20 +90,6 @@ export function createTruncatingSerializer(): {
     if (missing > 0) shown[placeholderKey] = `${missing} more`;
     return shown;
   }
-
-  return {
-    copy(value) {
-      budget = sizeLimits.parts;
-      try {
-        return serialize(value, 0);
-      } catch {
-        return { [placeholderKey]: 'something that cannot be read' };
-      }
-    },
-    get parts() {
-      return parts;
-    },
-  };
 }
 
 function* firstOf<T>(values: Iterable<T>, count: number): Iterable<T> {

@@ -16,7 +16,7 @@ import { centerOf } from '../../../figures/diagram/geometry.ts';
 import { FrameView } from '../LiveDiagram/FrameView.tsx';
 import { Legend, LegendEntry } from '../LiveDiagram/Legend.tsx';
 import type { InspectorSelection } from '../inspector/SelectionDetails.tsx';
-import { useElementSize } from '../inspector/useElementSize.ts';
+import { useElementWidth } from '../../ui/useElementWidth.ts';
 import type { ClusterPlayback } from './useClusterPlayback.ts';
 import styles from './ClusterPlayer.module.css';
 
@@ -38,7 +38,7 @@ const meanings = { settled: 'committed', pending: 'uncommitted', timer: 'electio
 export function ClusterDiagram(props: ClusterDiagramProps) {
   const { run, now } = props.playback;
   const element = useRef<HTMLElement>(null);
-  const layout = (useElementSize(element)?.width ?? 0) < minWideWidth ? 'narrow' : 'wide';
+  const layout = (useElementWidth(element) ?? 0) < minWideWidth ? 'narrow' : 'wide';
   const places = useMemo(() => clusterLayout(run.trace.nodes, layout), [run.trace.nodes, layout]);
   const frame = useMemo(
     () => clusterDiagramFrame(run, now, layout, findElectionTimerName),

@@ -8,11 +8,10 @@ interface ColumnBoxesProps {
   readonly columns: readonly string[];
   readonly states: ColumnStates;
   readonly isTop?: boolean;
-  readonly problems?: ReadonlyMap<number | undefined, string>;
 }
 
 /** The whole state of every column, above the first row or below the last. */
-export const ColumnBoxes = ({ columns, states, isTop = false, problems }: ColumnBoxesProps) => (
+export const ColumnBoxes = ({ columns, states, isTop = false }: ColumnBoxesProps) => (
   <div className={clsx(styles.boxes, isTop && styles.top)}>
     <span className={styles.gutter}>{isTop && 'ms'}</span>
     <div className={styles.columns}>
@@ -23,7 +22,6 @@ export const ColumnBoxes = ({ columns, states, isTop = false, problems }: Column
           {state.term !== undefined && <span>term {state.term}</span>}
           {state.text && <span>{breakable(state.text)}</span>}
           <Cells cells={state.cells ?? []} />
-          {problems?.has(column) && <mark>✗ {problems.get(column)}</mark>}
         </div>
       ))}
     </div>

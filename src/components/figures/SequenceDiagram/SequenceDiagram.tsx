@@ -2,7 +2,6 @@ import clsx from 'clsx';
 import { useState, type CSSProperties, type ReactNode } from 'react';
 import { withDisplayNames } from '../../../figures/sequence/columns.ts';
 import type { Sequence, SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
-import type { NodeId } from '../../../sim/index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Caption } from './Caption.tsx';
 import { ColumnBoxes } from './ColumnBoxes.tsx';
@@ -20,7 +19,7 @@ export interface SequenceDiagramProps {
   /** The index of the first row to show at first. By default, the diagram opens at its last rows. */
   readonly initialRow?: number | undefined;
   /**
-   * The index of the row to highlight, or -1 for none yet: see `rowIndexAfterEvents`. When it changes, the diagram
+   * The index of the row to highlight, or -1 for none yet. When it changes, the diagram
    * moves just far enough to show it. Later rows are faint.
    */
   readonly currentRow?: number | undefined;
@@ -37,21 +36,14 @@ export interface SequenceDiagramProps {
   readonly onSelectMessage?: ((arrow: SequenceArrow, index: number) => void) | undefined;
   /** The `number` of the selected message's flight. */
   readonly selectedMessage?: number | undefined;
-  /** Ends the diagram, after its last row. */
-  readonly outcome?: SequenceOutcome | undefined;
+  /** The checker's sentence, if the run violates a guarantee. It follows the last row. */
+  readonly violation?: string | undefined;
   /** Controls for the selection. They appear below the diagram, and stay in view. */
   readonly children?: ReactNode;
   /** Adds a Close button to those controls. */
   readonly onClose?: () => void;
   /** More controls, beside Earlier and Later. */
   readonly toolbar?: ReactNode;
-}
-
-export interface SequenceOutcome {
-  readonly isGood: boolean;
-  readonly text: string;
-  /** A few words about what is wrong with a node in the end, shown in its box: `{ n2: 'no deposit' }`. */
-  readonly problems?: Readonly<Record<NodeId, string>>;
 }
 
 /**
@@ -61,15 +53,14 @@ export interface SequenceOutcome {
  * The column names stick below the navigation bar. Inside a scrolling element, set `--sequence-sticky-top: 0`.
  */
 export function SequenceDiagram(props: SequenceDiagramProps) {
-  const { sequence, title, currentRow, selectedMessage, outcome, toolbar, children } = props;
+  const { sequence, title, currentRow, selectedMessage, violation, toolbar, children } = props;
   const { onSelectRow, onSelectMessage, onClose } = props;
   const { columns, columnOf } = sequence;
   const count = Math.min(props.rowCount ?? Infinity, sequence.rows.length);
   const { first, end, pageSize, moveTo } = usePage(props, count);
   const hasPages = count > pageSize || props.rowCount !== undefined;
   const rows = sequence.rows.slice(first, end);
-  const ending = end === sequence.rows.length ? outcome : undefined;
-  const problems = Object.entries(ending?.problems ?? {});
+  const ending = end === sequence.rows.length ? violation : undefined;
   const current = sequence.rows[currentRow ?? -1];
   const messages = onSelectMessage ? (current?.arrows ?? []) : [];
   const timeOf = (index: number) => {
@@ -125,11 +116,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
             />
           ))}
           {rows.length > 0 && !props.hidesBoxes && (
-            <ColumnBoxes
-              {...{ columns }}
-              states={rows.at(-1)!.after}
-              problems={new Map(problems.map(([node, problem]) => [columnOf.get(node), problem]))}
-            />
+            <ColumnBoxes {...{ columns }} states={rows.at(-1)!.after} />
           )}
         </div>
         <ol tabIndex={-1} data-next className={styles.captions} start={first + 1}>
@@ -138,8 +125,8 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           ))}
         </ol>
         {ending && (
-          <p className={styles.outcome} data-good={ending.isGood}>
-            <b aria-hidden>{ending.isGood ? '✓' : '✗'}</b> <span>{withDisplayNames(ending.text)}</span>
+          <p className={styles.outcome}>
+            <b aria-hidden>✗</b> <span>{withDisplayNames(ending)}</span>
           </p>
         )}
       </div>

@@ -62,7 +62,7 @@ export function TraceDiagram({ trace, title, violation, referenceTrace, opensAt 
       initialRow={opensAt === 'first-fault' ? rowBeforeFirstFault(sequence) : undefined}
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
-      outcome={violation === undefined || shown !== trace ? undefined : { isGood: false, text: violation }}
+      violation={shown === trace ? violation : undefined}
       toolbar={
         <>
           {!isShort && (

@@ -52,12 +52,7 @@ export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: 
   const flight = selected?.kind === 'message' ? indexedTrace.index.flights[selected.number] : undefined;
   if (flight) return <MessageDetails flight={flight} />;
   const shown = selected?.kind === 'event' ? selected.event : eventIndexToDescribe(indexedTrace, event);
-  if (shown === null)
-    return (
-      <p className={styles.aside} data-nothing>
-        Nothing has happened yet. Click Next or Play.
-      </p>
-    );
+  if (shown === null) return <p className={styles.aside}>Nothing has happened yet. Click Next or Play.</p>;
   return <EventDetails key={shown} {...{ indexedTrace, onEvent, event }} selected={shown} />;
 }
 

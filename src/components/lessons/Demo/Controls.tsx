@@ -1,10 +1,11 @@
-import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
+import { useRef, type PointerEvent } from 'react';
 import type { PrecomputedDemoData, DraggableFault } from '../../../demos/demo.ts';
 import { fixAsDiff } from '../../../demos/describe-run.ts';
 import type { LanesLayout } from '../../../figures/lanes/layout.ts';
 import { estimateTextWidthPx } from '../../../figures/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
+import { isDragging, timeAfterKey } from '../../ui/slider-input.ts';
 import styles from './Demo.module.css';
 
 interface OptionButtonsProps {
@@ -132,19 +133,6 @@ export function FaultSlider({
       </div>
     </>
   );
-}
-
-/** A replayed pointer event (one that happened before hydration) has no pointer to capture. */
-const isDragging = ({ currentTarget, pointerId, isTrusted }: PointerEvent) =>
-  !isTrusted || currentTarget.hasPointerCapture(pointerId);
-
-function timeAfterKey(
-  { key }: KeyboardEvent,
-  at: Time,
-  { from, to, step }: DraggableFault,
-): Time | undefined {
-  const by = { ArrowRight: step, ArrowDown: step, ArrowLeft: -step, ArrowUp: -step }[key];
-  return by === undefined ? { Home: from, End: to }[key] : at + by;
 }
 
 interface DemoCodeProps {

@@ -4,7 +4,7 @@ import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
 import { seedFailureFlagsAt } from '../../../demos/failing-seeds.ts';
 import { withFinalPeriod, describeRun } from '../../../demos/describe-run.ts';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
-import { useElementSize } from '../../figures/inspector/useElementSize.ts';
+import { useElementWidth } from '../../ui/useElementWidth.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PassFailGrid } from '../Puzzle/PassFailGrid.tsx';
 import { preloadProgressStore, usePrediction } from '../usePrediction.tsx';
@@ -28,7 +28,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const frame = useRef<HTMLDivElement>(null);
   const verdict = useRef<HTMLParagraphElement>(null);
   const otherRuns = useRef<HTMLDivElement>(null);
-  const width = useElementSize(frame)?.width ?? assumedWidth;
+  const width = useElementWidth(frame) ?? assumedWidth;
   // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
   // <Answer> (src/plugins/remark-answers.ts).
   const { chosen, choose, storageWarning } = usePrediction(lesson, prediction?.id ?? (choice && 'fork'));

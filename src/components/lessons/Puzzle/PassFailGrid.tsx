@@ -1,6 +1,6 @@
 import { useLayoutEffect, useRef, type KeyboardEvent, type PointerEvent } from 'react';
 import { useReducedMotion } from '../../figures/inspector/useReducedMotion.ts';
-import { useElementSize } from '../../figures/inspector/useElementSize.ts';
+import { useElementWidth } from '../../ui/useElementWidth.ts';
 import styles from './PassFailGrid.module.css';
 
 interface PassFailGridProps {
@@ -42,7 +42,7 @@ export function PassFailGrid(props: PassFailGridProps) {
   } = props;
   const canvas = useRef<HTMLCanvasElement>(null);
   const container = useRef<HTMLDivElement>(null);
-  const width = useElementSize(container)?.width ?? 0;
+  const width = useElementWidth(container) ?? 0;
   const prefersReducedMotion = useReducedMotion();
   const before = useRef(failures);
   const hasAppeared = useRef(!appearsGradually);

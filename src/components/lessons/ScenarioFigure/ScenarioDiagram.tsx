@@ -71,7 +71,7 @@ export function ScenarioDiagram({
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
       selectedMessage={message?.number}
-      outcome={checkResult.kind === 'broken' ? { isGood: false, text: checkResult.sentence } : undefined}
+      violation={checkResult.kind === 'broken' ? checkResult.sentence : undefined}
     >
       {row && (
         <ButtonRow role="group" aria-label="Faults">

@@ -6,7 +6,7 @@ import {
   type Scene,
 } from '../../../scenes/scene.ts';
 import { handlePositions, sceneScales } from '../../../scenes/layout.ts';
-import { useElementSize } from '../../figures/inspector/useElementSize.ts';
+import { useElementWidth } from '../../ui/useElementWidth.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { SceneDrawing } from './SceneDrawing.tsx';
 import { TimeSliders } from './TimeSliders.tsx';
@@ -21,7 +21,7 @@ interface SceneProps {
 /** A scene's description, goal, controls, sequence diagram and outcome. */
 export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
   const place = useRef<HTMLDivElement>(null);
-  const width = useElementSize(place)?.width ?? assumedWidth;
+  const width = useElementWidth(place) ?? assumedWidth;
   const [at, setAt] = useState(() => initialHandleValues(scene));
   const picture = scene.play(at);
   const move = (name: string, value: number) => setAt({ ...at, [name]: value });

@@ -1,6 +1,7 @@
-import type { KeyboardEvent, PointerEvent } from 'react';
+import type { PointerEvent } from 'react';
 import type { SceneHandle, TimeHandle, SceneDiagram } from '../../../scenes/scene.ts';
 import { sceneScales } from '../../../scenes/layout.ts';
+import { isDragging, timeAfterKey } from '../../ui/slider-input.ts';
 import styles from './Scene.module.css';
 
 interface TimeSlidersProps {
@@ -33,7 +34,8 @@ export function TimeSliders({ picture, width, handles, at, onMove }: TimeSliders
         onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
         onPointerMove={(event) => isDragging(event) && moveTo(timeAt(yIn(event)))}
         onKeyDown={(event) => {
-          const to = timeAfterKey(event, value, handle);
+          const step = Math.max(1, Math.round((handle.to - handle.from) / 20));
+          const to = timeAfterKey(event, value, { ...handle, step });
           if (to === undefined) return;
           event.preventDefault();
           moveTo(to);
@@ -60,28 +62,5 @@ const icons: Readonly<Record<TimeHandle['sign'], string>> = {
   time: 'M0 -7V0L5 3',
 };
 
-/** A replayed pointer event (one that happened before hydration) has no pointer to capture. */
-const isDragging = ({ currentTarget, pointerId, isTrusted }: PointerEvent) =>
-  !isTrusted || currentTarget.hasPointerCapture(pointerId);
-
 const yIn = ({ currentTarget, clientY }: PointerEvent): number =>
   clientY - currentTarget.parentElement!.getBoundingClientRect().top;
-
-/** Time runs downward, so the Down key moves the handle later. */
-function timeAfterKey({ key }: KeyboardEvent, value: number, { from, to }: TimeHandle): number | undefined {
-  const step = Math.max(1, Math.round((to - from) / 20));
-  switch (key) {
-    case 'ArrowDown':
-    case 'ArrowRight':
-      return value + step;
-    case 'ArrowUp':
-    case 'ArrowLeft':
-      return value - step;
-    case 'Home':
-      return from;
-    case 'End':
-      return to;
-    default:
-      return undefined;
-  }
-}

@@ -1,27 +1,36 @@
 import { useEffect, useRef } from 'react';
-import type { SolutionListing } from '../../features/exercise/load-exercise.ts';
+import type { LazyExerciseData, SolutionListing } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
+import { BugExplanation, type BugExplanationProps } from './BugExplanation.tsx';
 import styles from './ExerciseWorkspace.module.css';
 
-interface ReferenceSolutionProps {
-  readonly solution: SolutionListing;
+interface SolutionPanelProps {
+  readonly files: LazyExerciseData;
+  readonly hunt: Pick<BugExplanationProps, 'code' | 'onGoTo'>;
   readonly onClose: () => void;
 }
 
-export function ReferenceSolution({ solution, onClose }: ReferenceSolutionProps) {
+/** The reference solution or, for a bug hunt, the bug. */
+export function SolutionPanel({ files: { solution, bug }, hunt, onClose }: SolutionPanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
     <section className={styles.solution} aria-label="Solution">
       <header>
         <h2 ref={heading} tabIndex={-1}>
-          Reference solution
+          {bug ? 'The bug' : 'Reference solution'}
         </h2>
         <Button onClick={onClose}>Close</Button>
       </header>
-      <p>The marked lines differ from the starter code.</p>
-      <MarkedSolution {...solution} />
+      {bug ? (
+        <BugExplanation {...{ solution, bug }} {...hunt} />
+      ) : (
+        <>
+          <p>The marked lines differ from the starter code.</p>
+          <MarkedSolution {...solution} />
+        </>
+      )}
     </section>
   );
 }

@@ -1,9 +1,7 @@
-import { useEffect, useRef } from 'react';
 import type { HuntBug, LazyExerciseData } from '../../features/exercise/load-exercise.ts';
 import { countScenarioCommands } from '../editor/code/scenarioTokens.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
-import styles from './ExerciseWorkspace.module.css';
 
 export interface BugExplanationProps {
   readonly solution: LazyExerciseData['solution'];
@@ -11,22 +9,6 @@ export interface BugExplanationProps {
   /** Returns the learner's current scenario. */
   readonly code: () => string;
   readonly onGoTo: (line: number) => void;
-}
-
-export function HuntSolution({ onClose, ...props }: BugExplanationProps & { readonly onClose: () => void }) {
-  const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
-  return (
-    <section className={styles.solution} aria-label="Solution">
-      <header>
-        <h2 ref={heading} tabIndex={-1}>
-          The bug
-        </h2>
-        <Button onClick={onClose}>Close</Button>
-      </header>
-      <BugExplanation {...props} />
-    </section>
-  );
 }
 
 /** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
