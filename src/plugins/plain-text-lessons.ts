@@ -81,9 +81,7 @@ export function toPlainLesson(
 const stripMarkup = (markdown: string) =>
   markdown
     .replace(new RegExp(`<[A-Z]\\w*(${inTag})>`, 'g'), (_, attributes: string) =>
-      [...attributes.matchAll(/\b(?:question|answer|claim|title)="([^"]*)"/g)]
-        .map(([, words]) => words)
-        .join(' '),
+      [...attributes.matchAll(/\b(?:question|answer|title)="([^"]*)"/g)].map(([, words]) => words).join(' '),
     )
     .replace(/<\/[A-Z]\w*>/g, '')
     .replace(/<\/?[a-z]+\b[^>]*>/g, ' ')

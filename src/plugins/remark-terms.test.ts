@@ -101,9 +101,9 @@ it.each([
   expect(all).toMatch(/Here is a \[quorum\]\.$/);
 });
 
-it('marks terms in lists, quotations and corrections', async () => {
+it('marks terms in lists, quotations and answers', async () => {
   expect(await read('- a quorum\n\n> a tick')).toBe('a [quorum]a [tick]');
-  expect(await read('<Correction claim="No quorum.">\n\nA quorum.\n\n</Correction>')).toBe('A [quorum].');
+  expect(await read('<Answer>\n\nA quorum.\n\n</Answer>')).toBe('A [quorum].');
 });
 
 it('gives the meaning and a link to the lesson that teaches the term', async () => {

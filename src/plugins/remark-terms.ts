@@ -25,7 +25,6 @@ const maxTermsPerLesson = 12;
 
 /** Terms are marked only in body text, not in the hook, questions, tables, recap or sources. */
 const bodyNodeTypes: readonly unknown[] = ['paragraph', 'list', 'listItem', 'blockquote', 'emphasis'];
-const bodyTags: readonly unknown[] = ['Answer', 'Correction'];
 
 /**
  * Adds a definition popover to a lesson's first use of each glossary term (docs/glossary/terms.ts) from an
@@ -69,8 +68,7 @@ function boldTexts(tree: Parent): string[] {
 function* bodyTexts(parent: Parent): Generator<{ readonly text: Text; readonly parent: Parent }> {
   for (const child of parent.children as (Node & { readonly name?: string })[]) {
     if (child.type === 'text') yield { text: child as Text, parent };
-    else if (bodyNodeTypes.includes(child.type) || bodyTags.includes(child.name))
-      yield* bodyTexts(child as Parent);
+    else if (bodyNodeTypes.includes(child.type) || child.name === 'Answer') yield* bodyTexts(child as Parent);
   }
 }
 

@@ -10,13 +10,7 @@ import { LogGrid } from '../components/lessons/LogGrid/LogGrid.tsx';
 import { Answer } from '../components/lessons/Answer.tsx';
 import { Demo } from '../components/lessons/Demo/Demo.tsx';
 import { Figure } from '../components/lessons/Figure.tsx';
-import {
-  Correction,
-  Hook,
-  Recap,
-  Sources,
-  YouWillLearn,
-} from '../components/lessons/lesson-section-components.tsx';
+import { Hook, Recap, Sources, YouWillLearn } from '../components/lessons/lesson-section-components.tsx';
 import { Table } from '../components/lessons/Table.tsx';
 import { Choice, Predict } from '../components/lessons/Predict.tsx';
 import { Term } from '../components/lessons/Term.tsx';
@@ -46,7 +40,6 @@ export default {
   StartChapter,
   Choice,
   ClusterLab,
-  Correction,
   Demo,
   Exercise,
   Figure,

@@ -139,7 +139,7 @@ describe.runIf(chapterPages.some(isHunt))('the hunts', () => {
         ['<Exercise>', new RegExp(`<Exercise id="${id}" />`)],
         ['<Sources>', /<Sources>\s+- /],
       ]);
-      expect(text).not.toMatch(/<(LiveExample|Predict|Correction|YouWillLearn|Recap)\b/);
+      expect(text).not.toMatch(/<(LiveExample|Predict|YouWillLearn|Recap)\b/);
     });
 
     it('is short, has the title of its exercise, and leaves the incident report to the task', () => {

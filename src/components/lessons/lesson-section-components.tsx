@@ -27,17 +27,6 @@ export function Recap({ children }: { children: ReactNode }) {
   );
 }
 
-export function Correction({ claim, children }: { claim: string; children: ReactNode }) {
-  return (
-    <section className={styles.correction} aria-label={`Correction: ${claim}`}>
-      <p className={styles.claim}>
-        <span className={styles.said}>Often said</span> “{claim}”
-      </p>
-      {children}
-    </section>
-  );
-}
-
 export function Sources({ children }: { children: ReactNode }) {
   return (
     <>
