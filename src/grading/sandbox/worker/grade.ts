@@ -20,7 +20,7 @@ export const testSuiteBuiltinModules: BuiltinModules = {
 
 /** Grades one solution with Vitest's own runner and matchers, and the unmodified suite. */
 export const grade: GradeJob = async (
-  { exercise, program, referenceCount, seed, isDebugging },
+  { program, referenceCount, seed, isDebugging },
   send,
   guard,
   builtins,
