@@ -44,7 +44,7 @@ export default defineConfig({
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
     reporters: ['dot', new SummaryReporter()],
-    // Only a hang should reach these limits. Thousands of storms take minutes on a busy machine.
+    // Only a hang should reach these limits. Thousands of fuzz cases take minutes on a busy machine.
     testTimeout: 3_600_000,
     hookTimeout: 3_600_000,
     passWithNoTests: false,

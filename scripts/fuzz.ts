@@ -12,10 +12,10 @@ import { parseCommandLine } from './command-line.ts';
 const { seeds, first, seed, worker, bank } = readOptions();
 const { checkSeed, describeFailure, describeRun } = await (bank
   ? import('../test/course/bank/fault-injection.ts')
-  : import('../test/course/raft/storms.ts').then((raft) => ({
-      checkSeed: raft.runStorm,
-      describeFailure: raft.describeStormFailure,
-      describeRun: raft.describeStorm,
+  : import('../test/course/raft/fuzz.ts').then((raft) => ({
+      checkSeed: raft.runFuzzCase,
+      describeFailure: raft.describeFuzzFailure,
+      describeRun: raft.describeFuzzCase,
     })));
 
 /** The seeds, grouped by the result of checking the invariants. */

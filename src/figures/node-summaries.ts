@@ -57,7 +57,7 @@ const withDigest = (summary: NodeSummary): NodeSummaryWithDigest => {
   const contents = summary.rows.map(({ cells }) => cells.map(({ words }) => words));
   return {
     ...summary,
-    digest: JSON.stringify([summary.role, summary.says, summary.votes, contents, summary.knows]),
+    digest: JSON.stringify([summary.role, summary.says, contents, summary.knows]),
   };
 };
 

@@ -8,7 +8,6 @@ import { repoRoot } from '../lib/node/repo-root.ts';
 export const scenarioFolders: readonly string[] = [
   'src/systems/ordering/scenarios',
   'src/systems/raft/scenarios',
-  'src/systems/shop/scenarios',
   'src/systems/aeron/scenarios',
 ];
 

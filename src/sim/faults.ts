@@ -4,7 +4,7 @@ import type { Time } from './time.ts';
 
 /**
  * The fault settings that apply throughout a run. A one-time fault, such as a link cut or a crash, is an
- * `Intervention`, and a `Storm` generates those from the seed. An intervention can also change these settings
+ * `Intervention`, and `RandomFaults` generates those from the seed. An intervention can also change these settings
  * during a run.
  */
 export interface Faults {

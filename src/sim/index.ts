@@ -15,17 +15,8 @@ export {
   setTimer,
   sync,
 } from './effects.ts';
-export type { ClockFaults, DiskFaults, Faults, LinkFaults, SomeFaults } from './faults.ts';
-export type {
-  CrashPoint,
-  EffectKind,
-  Intervention,
-  Link,
-  OneMessage,
-  Script,
-  ScriptLine,
-  Storm,
-} from './intervention.ts';
+export type { Faults, LinkFaults, SomeFaults } from './faults.ts';
+export type { Intervention, Link, OneMessage, Script, ScriptLine, RandomFaults } from './intervention.ts';
 export type { Latency } from './latency.ts';
 export type {
   Append,
@@ -47,7 +38,6 @@ export {
   runScenario,
   startScenario,
   type RunViolation,
-  type RunScenarioOptions,
   type ScenarioRun,
   type System,
 } from './scenario/run.ts';
@@ -63,29 +53,22 @@ export { ScenarioError, type ScenarioProblem, type Scenario } from './scenario/s
 export { withFakeGlobals, withReplaced } from './fake-globals.ts';
 export type { Duration, Time } from './time.ts';
 export { hashTrace } from './trace/hash.ts';
-export { messagesOf, type MessageEnd, type TracedMessage } from './trace/messages.ts';
-export { isTrace, readTrace } from './trace/validate-trace.ts';
-export { spansOf, type TraceSpan } from './trace/fault-spans.ts';
-export { stateOf, statesAround, type StatesAround } from './trace/node-states.ts';
-export { createEventFormatter, formatTrace } from './trace/format.ts';
-export {
-  traceVersion,
-  type LossReason,
-  type MessageRole,
-  type Trace,
-  type TraceEvent,
-} from './trace/trace.ts';
+export { messagesOf, type TracedMessage } from './trace/messages.ts';
+export { readTrace } from './trace/validate-trace.ts';
+export { spansOf } from './trace/fault-spans.ts';
+export { stateOf, statesAround } from './trace/node-states.ts';
+export { type LossReason, type MessageRole, type Trace, type TraceEvent } from './trace/trace.ts';
 export type { ClientOptions } from './world/clients.ts';
 export { isTorn } from './world/disk.ts';
 export { WorldError } from './world/errors.ts';
-export type { MessageInTransit, NodeView, RunOptions, World, WorldOptions } from './world/api.ts';
+export type { RunOptions, World, WorldOptions } from './world/api.ts';
 export { createWorld } from './world/world.ts';
 export { kept, keptUnless, formatCheckResult, together, type CheckResult } from './check-result.ts';
-export { checkLinearizable, type LinearizabilityOptions } from './linearizability/check.ts';
+export { checkLinearizable } from './linearizability/check.ts';
 export type { LinearizabilityViolation } from './linearizability/explain.ts';
-export { historyOf, nameOperation, type History, type Operation } from './linearizability/history.ts';
+export { historyOf, type History, type Operation } from './linearizability/history.ts';
 export { linearizable } from './linearizability/property.ts';
 export type { SequentialModel } from './linearizability/search.ts';
-export { shrink, shrinkInSteps, type ShrinkScenarioOptions, type ShrinkResult } from './shrink/shrink.ts';
+export { shrink, shrinkInSteps, type ShrinkResult } from './shrink/shrink.ts';
 export { runToCompletion, type Steps } from '../lib/data/generator-task.ts';
 export { describeScript, describeShrunk, describeFailure } from './shrink/describe-failure.ts';

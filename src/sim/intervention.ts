@@ -31,11 +31,11 @@ export type Intervention<Command = unknown> =
   | (OneMessage & { readonly kind: 'lose' })
   | (OneMessage & { readonly kind: 'duplicate'; readonly after: Time })
   | (OneMessage & { readonly kind: 'delay'; readonly by: Time })
-  | Storm;
+  | RandomFaults;
 
 /** Random faults, generated from the seed. They begin now, and all of them have ended by `until`. */
-export interface Storm {
-  readonly kind: 'storm';
+export interface RandomFaults {
+  readonly kind: 'random-faults';
   readonly of: 'crashes' | 'pauses' | 'cuts' | 'partitions';
   /** The mean time from the start of one fault to the start of the next. */
   readonly every: Time;

@@ -1,4 +1,4 @@
-import type { Intervention, Script, ScriptLine, Storm } from './intervention.ts';
+import type { Intervention, Script, ScriptLine, RandomFaults } from './intervention.ts';
 import { sampleExponential } from './latency.ts';
 import type { NodeId } from './program.ts';
 import type { Random } from './random.ts';
@@ -6,17 +6,23 @@ import { randomStream } from './random-streams.ts';
 import type { Time } from './time.ts';
 
 /**
- * Expands a storm into a script of faults and recoveries. Faults arrive as a Poisson process, determined by
+ * Expands a `RandomFaults` line into a script of faults and recoveries. Faults arrive as a Poisson process, determined by
  * the seed.
  */
-export function generateFaults(storm: Storm, begins: Time, seed: number, nodes: readonly NodeId[]): Script {
-  const random = randomStream(seed, `storm of ${storm.of} at ${begins}`);
-  const [shortest, longest] = storm.lasting;
+export function generateFaults(
+  faults: RandomFaults,
+  begins: Time,
+  seed: number,
+  nodes: readonly NodeId[],
+): Script {
+  // The stream's name determines what each seed generates, so changing it would change recorded runs.
+  const random = randomStream(seed, `storm of ${faults.of} at ${begins}`);
+  const [shortest, longest] = faults.lasting;
   const lines: ScriptLine[] = [];
-  const gap = () => Math.max(1, Math.round(storm.every * sampleExponential(random)));
-  for (let at = begins + gap(); at < storm.until; at += gap()) {
-    const end = Math.min(storm.until, at + shortest + random.integer(longest - shortest + 1));
-    const { inject, recover } = generateEpisode(storm.of, random, nodes);
+  const gap = () => Math.max(1, Math.round(faults.every * sampleExponential(random)));
+  for (let at = begins + gap(); at < faults.until; at += gap()) {
+    const end = Math.min(faults.until, at + shortest + random.integer(longest - shortest + 1));
+    const { inject, recover } = generateEpisode(faults.of, random, nodes);
     for (const what of inject) lines.push({ at, intervention: what });
     for (const what of recover) lines.push({ at: end, intervention: what });
   }
@@ -28,7 +34,7 @@ interface FaultEpisode {
   readonly recover: readonly Intervention[];
 }
 
-function generateEpisode(of: Storm['of'], random: Random, nodes: readonly NodeId[]): FaultEpisode {
+function generateEpisode(of: RandomFaults['of'], random: Random, nodes: readonly NodeId[]): FaultEpisode {
   switch (of) {
     case 'crashes': {
       const node = random.pick(nodes);

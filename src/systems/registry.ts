@@ -1,62 +1,74 @@
-import { aeronSystemNames, parseAeronSystemName, systemFor as clusterFor } from './aeron/system-names.ts';
-import { system as carriedState } from './shop/scenarios/carried-state.ts';
-import { system as commandSourcing } from './shop/scenarios/command-sourcing.ts';
-import { system as cqrs } from './shop/scenarios/cqrs.ts';
-import { system as eventSourcing } from './shop/scenarios/event-sourcing.ts';
-import { system as notification } from './shop/scenarios/notification.ts';
-import { system as twoTillsBlind } from './shop/scenarios/two-tills-blind.ts';
-import { system as twoTills } from './shop/scenarios/two-tills.ts';
-import { system as gating } from './ordering/scenarios/gating.ts';
-import { system as kafkaAcks1 } from './ordering/scenarios/kafka-acks-1.ts';
-import { system as kafkaTwoPartitions } from './ordering/scenarios/kafka-two-partitions.ts';
-import { system as kafkaUnclean } from './ordering/scenarios/kafka-unclean.ts';
-import { system as kafka } from './ordering/scenarios/kafka.ts';
-import { system as nonGating } from './ordering/scenarios/non-gating.ts';
-import { system as quorum } from './ordering/scenarios/quorum.ts';
-import { system as sequencer } from './ordering/scenarios/sequencer.ts';
+import {
+  parseScenario,
+  runScenario,
+  ScenarioError,
+  type RunViolation,
+  type CheckResult,
+  type Scenario,
+  type System,
+  type Trace,
+} from '../sim/index.ts';
+import { clusterSystem } from './aeron/cluster.ts';
+import { clusterInvariants } from './aeron/invariants.ts';
+import { auction } from './aeron/services/auction.ts';
+import { sequencedSystem } from './ordering/sequenced/system.ts';
 import { huntSystem } from './raft/hunts/hunts.ts';
+import { systemFor as raftSystemFor } from './raft/systems.ts';
 import { parseVariantName } from './raft/variant.ts';
-import { systemFor } from './raft/systems.ts';
-import type { Scenario, System } from '../sim/index.ts';
-import { runScenarioText, type ScenarioTextRun } from './run-scenario-text.ts';
 
-export { errorMessages } from './run-scenario-text.ts';
+export interface ScenarioTextRun {
+  /** The name of the system that ran. */
+  readonly system: string;
+  readonly scenario: Scenario;
+  readonly trace: Trace;
+  readonly checkResult: CheckResult<RunViolation>;
+}
 
-const systems: Readonly<Record<string, System>> = {
-  'carried-state': carriedState,
-  gating: gating,
-  kafka: kafka,
-  'kafka-acks-1': kafkaAcks1,
-  'kafka-two-partitions': kafkaTwoPartitions,
-  'kafka-unclean': kafkaUnclean,
-  'non-gating': nonGating,
-  notification: notification,
-  quorum: quorum,
-  sequencer: sequencer,
-  'command-sourcing': commandSourcing,
-  cqrs: cqrs,
-  'event-sourcing': eventSourcing,
-  'two-tills': twoTills,
-  'two-tills-blind': twoTillsBlind,
+/** The limit of what a page can draw in acceptable time. */
+const maxTraceEvents = 20_000;
+const budget = 200_000;
+
+const systems: Readonly<Record<string, () => System>> = {
+  'aeron-auction': () => ({ ...clusterSystem(auction, { retries: true }), always: clusterInvariants() }),
+  gating: () => sequencedSystem({ gating: true }),
+  'non-gating': () => sequencedSystem({ standby: true }),
 };
 
 /**
- * The system that a figure runs, according to the line `system` of its scenario. For a cluster of Raft or Aeron, the
- * name also contains its options.
+ * The system that a scenario's `system` line names. The name of a Raft cluster also contains its options.
+ *
+ * @throws Error that lists the names if there's no such system
  */
-function systemOf(scenario: Pick<Scenario, 'system' | 'nodes'>): System | undefined {
+export function systemFor(scenario: Pick<Scenario, 'system' | 'nodes'>): System {
   const { system: name } = scenario;
-  if (name !== '' && parseVariantName(name)) return systemFor(scenario);
-  if (parseAeronSystemName(name)) return clusterFor(scenario);
-  return huntSystem(name) ?? (Object.hasOwn(systems, name) ? systems[name] : undefined);
+  const known = [...Object.keys(systems), 'raft'].join(', ');
+  if (name === '')
+    throw new Error(`The scenario names no system. Write a line “system …” with one of: ${known}.`);
+  if (parseVariantName(name)) return raftSystemFor(scenario);
+  const system = Object.hasOwn(systems, name) ? systems[name]!() : huntSystem(name);
+  if (!system) throw new Error(`There is no system “${name}”. Use one of: ${known}.`);
+  return system;
 }
 
-const names: readonly string[] = [...Object.keys(systems), ...aeronSystemNames, 'raft'];
-
 /**
- * Runs a scenario with the system that it names.
+ * Runs the text of a scenario with the system that it names. The same text always gives the same run.
  *
  * @throws Error with a message for each invalid line
  */
-export const runRegisteredScenario = (text: string): ScenarioTextRun =>
-  runScenarioText({ of: systemOf, names }, text);
+export function runRegisteredScenario(text: string): ScenarioTextRun {
+  const scenario = parseScenario(text);
+  const system = systemFor(scenario);
+  // Parse it again: only the system can check the commands of clients.
+  const { trace, checkResult } = runScenario(system, parseScenario(text, system), {
+    trace: maxTraceEvents,
+    budget,
+  });
+  return { system: scenario.system, scenario, trace, checkResult };
+}
+
+/** Converts an error into messages: one per invalid line for a `ScenarioError`. */
+export function errorMessages(error: unknown): readonly string[] {
+  if (error instanceof ScenarioError)
+    return error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`);
+  return [error instanceof Error ? error.message : String(error)];
+}

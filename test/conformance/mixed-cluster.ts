@@ -8,10 +8,10 @@ import {
   type Trace,
   type World,
 } from '../../src/sim/index.ts';
-import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/fuzz-case.ts';
 import { observe, termAt, type AnyServer, type Cluster, type Reply } from '../../src/systems/raft/index.ts';
 import type { RaftServerView } from '../../src/systems/raft/server-view.ts';
-import { stormCluster } from '../course/raft/storms.ts';
+import { fuzzCluster } from '../course/raft/fuzz.ts';
 import { raftNode } from '../exercises/raft/raft-node/solution.ts';
 import type { CaseResult, ConformanceCheck } from './check.ts';
 import { etcdNode, startEtcd, withEtcdAdapter, type EtcdProcess } from './etcd-node.ts';
@@ -57,12 +57,12 @@ const hasCompletedCommand = (trace: Trace): boolean =>
 
 /** Runs the fuzzer's scenario for a seed. At least one server runs etcd/raft, and at least one runs our code. */
 function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed: number) {
-  const storm = generateRaftFuzzCase(seed);
-  const servers = storm.cluster.servers!;
-  const cluster = { ...storm.cluster, members: servers, ...(implementation === 'raft-node' && basicRaft) };
+  const fuzzCase = generateRaftFuzzCase(seed);
+  const servers = fuzzCase.cluster.servers!;
+  const cluster = { ...fuzzCase.cluster, members: servers, ...(implementation === 'raft-node' && basicRaft) };
   const etcdServers = servers.slice(0, 1 + seededRandom(seed).integer(servers.length - 1));
-  const script = storm.scenario.script.filter((line) => isSupported(line, implementation));
-  const base = stormCluster({ ...storm, cluster, mustRecover: true });
+  const script = fuzzCase.scenario.script.filter((line) => isSupported(line, implementation));
+  const base = fuzzCluster({ ...fuzzCase, cluster, mustRecover: true });
   const leaders = new Map<number, NodeId>();
   const views = new Map<NodeId, RaftServerView | null>();
   const replicated = new Set<string>();
@@ -97,12 +97,12 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
   function runUntil(until: number | null) {
     views.clear();
     etcd({ op: 'seed', value: seed });
-    return runScenario(system, { ...storm.scenario, script, until }, { checks: false, trace: 'clients' });
+    return runScenario(system, { ...fuzzCase.scenario, script, until }, { checks: false, trace: 'clients' });
   }
 
   // Most clusters recover soon after the last fault. One that doesn't is run again with the full time.
   const short = runUntil(typicalRecoveryMs);
-  const run = short.failure?.of === 'inTheEnd' ? runUntil(storm.scenario.until) : short;
+  const run = short.failure?.of === 'inTheEnd' ? runUntil(fuzzCase.scenario.until) : short;
   const terms = [...leaders.values()].map((node) => (runsEtcd(node) ? ledByEtcd : ledByUs));
   return { ...run, etcdServers, counts: [...terms, ...replicated] };
 }

@@ -1,6 +1,6 @@
 /** Differential testing of our linearizability checker against Porcupine, on histories from the Raft fuzzer. */
 import { runScenario } from '../../src/sim/index.ts';
-import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftFuzzCase, typicalRecoveryMs } from '../../src/systems/raft/fuzz/fuzz-case.ts';
 import { clusterWithBug, type InjectedBug } from '../../src/systems/raft/hunts/inject-bug.ts';
 import { clientBugs } from '../course/raft/planted-bugs/clients.ts';
 import { plantedBugs } from '../course/raft/planted-bugs/index.ts';

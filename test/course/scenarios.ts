@@ -1,5 +1,4 @@
-import { existsSync } from 'node:fs';
-import { basename, dirname } from 'node:path';
+import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { filesUnder } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -11,10 +10,7 @@ export interface ScenarioFile {
   /** Relative to the repository root. */
   readonly path: string;
   readonly text: string;
-  /**
-   * The module in the same folder that provides the scenario's system: `<system>.ts`, or `systems.ts`, which
-   * builds a system from its name.
-   */
+  /** The module that provides its system: the registry, or `<system>.ts` beside a fixture. */
   readonly module: string;
   /** The absolute path of the `.out` file with the expected transcript. */
   readonly transcript: string;
@@ -23,7 +19,6 @@ export interface ScenarioFile {
 /**
  * Reads every `.scenario` file in src.
  *
- * @throws Error if its folder has no module for its system
  * @throws ScenarioError if it can't be parsed
  */
 export function readScenarios(): ScenarioFile[] {
@@ -31,12 +26,7 @@ export function readScenarios(): ScenarioFile[] {
     const path = `src/${file}`;
     const text = readText(`${repoRoot}/${path}`);
     const { system } = parseScenario(text);
-    const modules = [`${dirname(path)}/${system}.ts`, `${dirname(path)}/systems.ts`];
-    const module = modules.find((each) => existsSync(`${repoRoot}/${each}`));
-    if (system === '' || module === undefined)
-      throw new Error(
-        `${path} needs a line “system …” that names a file beside it. There is no ${basename(modules[0]!)}.`,
-      );
+    const module = path.includes('/fixtures/') ? `${dirname(path)}/${system}.ts` : 'src/systems/registry.ts';
     return { path, text, module, transcript: `${repoRoot}/${path}.out` };
   });
 }

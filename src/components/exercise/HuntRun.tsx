@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { ScenarioTextRun as ScenarioRun } from '../../systems/run-scenario-text.ts';
-import { runRegisteredScenario } from '../../systems/registry.ts';
+import { runRegisteredScenario, type ScenarioTextRun as ScenarioRun } from '../../systems/registry.ts';
 import type { RunFeedback } from '../../features/exercise/feedback.ts';
 import { playheadAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';

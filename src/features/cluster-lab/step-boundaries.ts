@@ -49,7 +49,7 @@ function immediateEventKinds({ kind }: Intervention): readonly TraceEvent['kind'
     case 'network':
     case 'disk':
     case 'clock':
-    case 'storm':
+    case 'random-faults':
       return ['settings'];
     case 'fire':
       return [];

@@ -10,7 +10,7 @@ import { rowIndexAt } from './find-row.ts';
 import type { Sequence, SequenceRow } from './types.ts';
 import { looksSame, visibleStateOf } from './visible-state.ts';
 
-const storms = `latency 5ms to 25ms
+const randomFaults = `latency 5ms to 25ms
 loss 5%
 duplication 5%
 ${Array.from({ length: 8 }, (_, at) => `at ${300 + at * 200}ms client c${at} sends add x ${at} to n1`).join('\n')}
@@ -22,7 +22,7 @@ until 2200ms`;
 const raftRuns = Array.from({ length: 40 }, (_, seed) => {
   const trace = runRaftCluster(
     seed % 2 ? 3 : 5,
-    seed % 4 < 2 ? storms : faultyScript,
+    seed % 4 < 2 ? randomFaults : faultyScript,
     { preVote: seed % 3 === 0 },
     seed,
   );

@@ -37,7 +37,7 @@ export function describeIntervention(intervention: Intervention): string {
     case 'network':
     case 'disk':
     case 'clock':
-    case 'storm':
+    case 'random-faults':
       return `from now on: ${printIntervention(intervention).join(', ')}`;
   }
 }

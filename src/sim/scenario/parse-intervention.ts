@@ -85,7 +85,7 @@ const forms: readonly CommandSyntax[] = [
       `${of} every {time} for {shortest} to {longest} until {until}`,
       `${of} every 500ms for 50ms to 200ms until 5s`,
       ({ time, shortest, longest, until }) => ({
-        kind: 'storm',
+        kind: 'random-faults',
         of,
         every: time,
         lasting: [shortest, longest],

@@ -97,7 +97,7 @@ describe('parseScenario', () => {
     ['delay message 2 from a to b by 9ms', { kind: 'delay', from: 'a', to: 'b', nth: 2, by: 9 }],
     [
       'cuts every 500ms for 50ms to 200ms until 5s',
-      { kind: 'storm', of: 'cuts', every: 500, lasting: [50, 200], until: 5000 },
+      { kind: 'random-faults', of: 'cuts', every: 500, lasting: [50, 200], until: 5000 },
     ],
   ])('understands: %s', (line, what) => {
     expect(interventionsOf(line)).toEqual([what]);

@@ -92,7 +92,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
     .record({ ends, nth: count, by: time })
     .map(({ ends: [from, to], nth, by }) => ({ kind: 'delay', from, to, nth, by }) as const),
   fc.record({
-    kind: fc.constant('storm' as const),
+    kind: fc.constant('random-faults' as const),
     of: fc.constantFrom('crashes' as const, 'pauses' as const, 'cuts' as const, 'partitions' as const),
     every: count,
     lasting: span,

@@ -77,7 +77,7 @@ export function printIntervention(intervention: Intervention): string[] {
       return [
         `delay message ${intervention.nth} from ${intervention.from} to ${intervention.to} by ${printTime(intervention.by)}`,
       ];
-    case 'storm': {
+    case 'random-faults': {
       const [shortest, longest] = intervention.lasting.map(printTime);
       return [
         `${intervention.of} every ${printTime(intervention.every)} for ${shortest} to ${longest} until ${printTime(intervention.until)}`,

@@ -98,8 +98,8 @@ function withEnd(trace: Trace, at: Time, { of, sentence, node }: RunViolation): 
   return { ...trace, events: [...trace.events, { at, kind: 'broke', node, sentence }] };
 }
 
-/** The limit on a scenario's random faults, because a storm generates all of its faults when it begins. */
-const maxStormFaults = 1_000;
+/** The limit on a scenario's random faults, because each line generates all of its faults at once. */
+const maxRandomFaults = 1_000;
 
 /**
  * Rejects an oversized scenario. It can come from a link, and must not freeze the page.
@@ -113,13 +113,13 @@ function enforceSizeLimits(nodes: readonly NodeId[], script: Script): void {
     throw new WorldError(
       `This scenario has ${names} nodes and clients, but the limit is ${maxParticipants}.`,
     );
-  const stormFaults = script.reduce(
-    (sum, { intervention: what }) => (what.kind === 'storm' ? sum + what.until / what.every : sum),
+  const randomFaults = script.reduce(
+    (sum, { intervention: what }) => (what.kind === 'random-faults' ? sum + what.until / what.every : sum),
     0,
   );
-  if (stormFaults > maxStormFaults)
+  if (randomFaults > maxRandomFaults)
     throw new WorldError(
-      `The recurring faults in this scenario occur more than ${maxStormFaults} times. End them earlier, or use a longer interval.`,
+      `The recurring faults in this scenario occur more than ${maxRandomFaults} times. End them earlier, or use a longer interval.`,
     );
 }
 

@@ -7,7 +7,7 @@ import { generateFaults } from '../random-faults.ts';
 
 /**
  * Returns an equivalent scenario in which only latencies are still random. Every other random event, such as
- * a storm's crashes and each lost, duplicated or delayed message, becomes a script line that the shrinker can
+ * random crashes and each lost, duplicated or delayed message, becomes a script line that the shrinker can
  * remove.
  */
 export function pinRandomness(scenario: Scenario, trace: Trace, nodes: readonly NodeId[]): Scenario {
@@ -26,7 +26,8 @@ export function pinRandomness(scenario: Scenario, trace: Trace, nodes: readonly 
 }
 
 function expandLine(line: ScriptLine, seed: number, nodes: readonly NodeId[]): readonly ScriptLine[] {
-  if (line.intervention.kind === 'storm') return generateFaults(line.intervention, line.at, seed, nodes);
+  if (line.intervention.kind === 'random-faults')
+    return generateFaults(line.intervention, line.at, seed, nodes);
   if (line.intervention.kind !== 'network') return [line];
   const { latency } = line.intervention.faults;
   return latency ? [{ ...line, intervention: { ...line.intervention, faults: { latency } } }] : [];

@@ -11,7 +11,7 @@ import { pinRandomness } from './pin-randomness.ts';
 import { shrink, shrinkInSteps } from './shrink.ts';
 import { describeFailure } from './describe-failure.ts';
 
-/** A storm, while three clients write and read two keys of a register. */
+/** Random faults, while three clients write and read two keys of a register. */
 const busy = parseScenario(
   [
     'loss 5%',
@@ -45,7 +45,7 @@ describe('pinRandomness', () => {
     for (let seed = 1; seed <= 30; seed++) {
       const scenario = { ...lossy, seed };
       const pinned = pinRandomness(scenario, runScenario(pingAck, scenario).trace, pingAck.nodes);
-      expect(pinned.script.some((line) => line.intervention.kind === 'storm')).toBe(false);
+      expect(pinned.script.some((line) => line.intervention.kind === 'random-faults')).toBe(false);
       expect(withoutSettings(pinned)).toBe(withoutSettings(scenario));
     }
   });

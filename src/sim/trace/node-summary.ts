@@ -1,5 +1,3 @@
-import type { NodeId } from '../program.ts';
-
 /**
  * A node's state, condensed for a diagram. Each system derives it from its own states. Any change in it is
  * worth the reader's attention.
@@ -10,12 +8,8 @@ export interface NodeSummary {
   /** The role as a label: `leader, term 2`, `candidate`. */
   readonly says?: string;
   readonly term?: number;
-  /** The leader that it follows. */
-  readonly leader?: NodeId;
-  /** How many votes a candidate has. */
-  readonly votes?: number;
   readonly rows: readonly SummaryRow[];
-  /** State that isn't shown but counts as a change, such as a server's vote. */
+  /** State that isn't shown but counts as a change, such as an Aeron member's candidate term. */
   readonly knows?: unknown;
 }
 

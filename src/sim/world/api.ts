@@ -46,8 +46,6 @@ export interface World<State = unknown, Command = unknown> {
   status(node: NodeId): 'up' | 'paused' | 'down';
   /** A live view of a node: each read gives the current value. It is for code that looks at the node after every event. */
   view(node: NodeId): NodeView<State>;
-  /** Messages in flight, in the order in which they will arrive. */
-  inFlight(): readonly MessageInTransit[];
   /**
    * Runs the next event. Returns false if there is none.
    *
@@ -74,15 +72,6 @@ export interface NodeView<State = unknown> {
   readonly status: 'up' | 'paused' | 'down';
   /** How many times the node has started. Each start resets its memory. */
   readonly starts: number;
-}
-
-export interface MessageInTransit {
-  readonly id: number;
-  readonly nth: number;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly message: unknown;
-  readonly arrives: Time;
 }
 
 export interface RunOptions {

@@ -275,11 +275,11 @@ describe('a world rejects invalid options', () => {
       'The delay of a message must be a non-negative whole number of milliseconds, but received -3.',
     ],
     [
-      { kind: 'storm', of: 'rains', every: 1, lasting: [1, 2], until: 3 },
+      { kind: 'random-faults', of: 'rains', every: 1, lasting: [1, 2], until: 3 },
       'A recurring fault must be crashes, pauses, cuts or partitions, but received rains.',
     ],
     [
-      { kind: 'storm', of: 'cuts', every: 0, lasting: [1, 2], until: 3 },
+      { kind: 'random-faults', of: 'cuts', every: 0, lasting: [1, 2], until: 3 },
       'The interval of a recurring fault must be at least 1 ms, but received 0.',
     ],
     [

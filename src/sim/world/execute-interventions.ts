@@ -106,7 +106,7 @@ export function createInterventionExecutor(
       case 'clock':
         host(what.node).clock.change(what.faults, core.now);
         break;
-      case 'storm':
+      case 'random-faults':
         for (const line of generateFaults(what, core.now, core.seed, [...hosts.keys()]))
           queue.push(
             createScheduledTask(() => intervene(line.intervention)),

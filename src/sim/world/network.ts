@@ -120,7 +120,7 @@ export function createNetwork(
   };
 }
 
-export const messagesInFlight = ({ queue }: SharedWorldState): ScheduledMessage[] =>
+const messagesInFlight = ({ queue }: SharedWorldState): ScheduledMessage[] =>
   queue.items().filter((item): item is ScheduledMessage => item.kind === 'envelope' && !item.isDropped);
 
 const envelope = (

@@ -1,5 +1,5 @@
 import type { ClockFaults, DiskFaults, Faults, LinkFaults } from '../faults.ts';
-import type { Intervention, Storm } from '../intervention.ts';
+import type { Intervention, RandomFaults } from '../intervention.ts';
 import type { Latency } from '../latency.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import type { NodeId } from '../program.ts';
@@ -80,8 +80,8 @@ export function validateIntervention(what: Intervention, nodes: readonly NodeId[
         validateMessageNumber(what.nth),
         validateTime('The delay of a message must be', what.by),
       );
-    case 'storm':
-      return validateStorm(what);
+    case 'random-faults':
+      return validateRandomFaults(what);
     default:
       return unknownKind((what satisfies never as { kind?: unknown }).kind);
   }
@@ -135,7 +135,7 @@ const validateTime = (what: string, time: unknown): ValidationError =>
     ? undefined
     : `${what} a non-negative whole number of milliseconds, but received ${String(time)}.`;
 
-function validateStorm({ of, every, lasting, until }: Storm): ValidationError {
+function validateRandomFaults({ of, every, lasting, until }: RandomFaults): ValidationError {
   if (!['crashes', 'pauses', 'cuts', 'partitions'].includes(of))
     return `A recurring fault must be crashes, pauses, cuts or partitions, but received ${String(of)}.`;
   if (!isTime(every) || every === 0)
@@ -219,7 +219,7 @@ export const interventionKinds: readonly Intervention['kind'][] = [
   'lose',
   'duplicate',
   'delay',
-  'storm',
+  'random-faults',
 ];
 
 function unknownKind(kind: unknown): string {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { note, send, sendAll, setTimer } from '../effects.ts';
+import { note, send, setTimer } from '../effects.ts';
 import type { ScriptLine } from '../intervention.ts';
 import type { Program } from '../program.ts';
 import { hashTrace } from '../trace/hash.ts';
@@ -114,27 +114,6 @@ describe('a world', () => {
     for (let until = 1; until <= 1_000; until += 1) inPieces.run({ until });
     expect(inOne.trace().events.some(({ kind, at }) => kind === 'crash' && at < 500)).toBe(true);
     expect(inPieces.trace().events).toEqual(inOne.trace().events);
-  });
-
-  it('shows the messages in flight, in the order of arrival', () => {
-    const world = createWorld({
-      seed: 2,
-      nodes: {
-        a: inputLoggingProgram(emitEffectsOnStart(...sendAll(['b', 'c'], 'hello'))),
-        b: inputLoggingProgram(),
-        c: inputLoggingProgram(),
-      },
-      script: [{ at: 0, intervention: { kind: 'delay', from: 'a', to: 'b', nth: 1, by: 100 } }],
-    });
-    world.run({ until: 0 });
-    const flights = world.inFlight();
-    expect(flights.map(({ from, to, message }) => [from, to, message])).toEqual([
-      ['a', 'c', 'hello'],
-      ['a', 'b', 'hello'],
-    ]);
-    world.run({ until: flights[0]!.arrives });
-    expect(world.state('c')).toEqual(['start', 'a: hello']);
-    expect(world.inFlight()).toHaveLength(1);
   });
 
   it('keeps no trace if it is off, and counts the events that exceed its maximum', () => {

@@ -13,7 +13,7 @@ import { budgetExceededError, WorldError } from './errors.ts';
 import { createHost } from './host.ts';
 import type { AnyProgram, Host } from './internal-types.ts';
 import { createInterventionExecutor } from './execute-interventions.ts';
-import { createNetwork, messagesInFlight } from './network.ts';
+import { createNetwork } from './network.ts';
 import { freezeAndValidatePlainData } from '../../lib/data/validate-data.ts';
 import { createTraceRecorder } from './trace-recorder.ts';
 import {
@@ -161,10 +161,6 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     state: (node) => hostOf(node).state as State,
     status: (node) => hostOf(node).status,
     view: (node) => hostOf(node) as NodeView<State>,
-    inFlight: () =>
-      messagesInFlight(core)
-        .sort((a, b) => a.at - b.at || a.sequence - b.sequence)
-        .map(({ id, nth, link: { from, to }, message, at }) => ({ id, nth, from, to, message, arrives: at })),
     step: () => guarded(() => advance(Infinity)),
     run({ until, budget = defaultEventBudget, stopIf } = {}) {
       const last = until ?? Infinity;

@@ -26,7 +26,6 @@ export interface ServiceContainer {
   takeSnapshot(context: CallbackContext): TakenSnapshot;
   /** Calls `onRoleChange` if the role has changed. */
   changeRole(context: CallbackContext): void;
-  terminate(context: CallbackContext): void;
   fields(): unknown;
 }
 
@@ -102,7 +101,6 @@ export function createContainer({
       runCallback('onRoleChange', context, () => service.onRoleChange(role));
     },
 
-    terminate: (context) => void runCallback('onTerminate', context, () => service.onTerminate(host.cluster)),
     fields: () => fieldsOf(service, [host.cluster, host.cluster.idleStrategy]),
   };
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Application } from './cluster.ts';
-import { drill } from './determinism-check.ts';
+import { checkDeterminism } from './determinism-check.ts';
 import type { ClientSession, Cluster, ClusteredService, ExclusivePublication, Image } from './service.ts';
 import { ExpandableArrayBuffer, type DirectBuffer } from './buffer.ts';
 import { auction, AuctionClusteredService, auctionProtocol } from './services/auction.ts';
@@ -9,7 +9,7 @@ const requests = [100, 90, 120, 130, 130, 110, 150, 160].map(
   (price, index) => `bid ${price} by ${index % 3}`,
 );
 const check = (service: () => ClusteredService, more = {}) =>
-  drill({ service, protocol: auctionProtocol }, { requests, ...more });
+  checkDeterminism({ service, protocol: auctionProtocol }, { requests, ...more });
 /** An auction with a bug. */
 const withBug = (
   overrides: (service: AuctionClusteredService) => Partial<ClusteredService>,
@@ -22,7 +22,7 @@ const withBug = (
 
 describe('the determinism check', () => {
   it.each([1, 2, 3, 4, 5, 6])('finds nothing wrong with a correct auction (seed %i)', (seed) => {
-    const { sentence, answers } = drill(auction, { requests, seed, refusals: seed % 2 });
+    const { sentence, answers } = checkDeterminism(auction, { requests, seed, refusals: seed % 2 });
     expect(sentence).toBeNull();
     expect(answers).toHaveLength(requests.length);
     expect(answers.at(-1)).toBe('accepted, best is 160 by 1');

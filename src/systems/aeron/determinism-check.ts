@@ -2,14 +2,14 @@ import { parseScenario, runScenario, type Trace } from '../../sim/index.ts';
 import { clusterSystem, membersOf, type Application, type ClusterOptions } from './cluster.ts';
 import { clusterInvariants, type ClusterInvariantOptions } from './invariants.ts';
 
-export interface DrillOptions extends ClusterOptions, ClusterInvariantOptions {
+export interface DeterminismCheckOptions extends ClusterOptions, ClusterInvariantOptions {
   readonly seed?: number;
   /** The requests of clients, as text that the application's protocol encodes. */
   readonly requests: readonly string[];
 }
 
-/** The result of `drill`. */
-export interface DrillResult {
+/** The result of `checkDeterminism`. */
+export interface DeterminismCheckResult {
   /**
    * The failure message, which names the member, the position and the first difference. Null if the check
    * passed.
@@ -25,10 +25,10 @@ export interface DrillResult {
  * that use clocks, random numbers or an unspecified iteration order, and state that's missing from the
  * snapshot.
  */
-export function drill(
+export function checkDeterminism(
   application: Application,
-  { seed = 1, requests, local, ...options }: DrillOptions,
-): DrillResult {
+  { seed = 1, requests, local, ...options }: DeterminismCheckOptions,
+): DeterminismCheckResult {
   const members = membersOf(options.members ?? 3);
   const system = {
     ...clusterSystem(application, { retries: true, ...options }),

@@ -35,7 +35,7 @@ export type LogEvent =
       readonly leaderMemberId: number;
     };
 
-export type ClusterAction = 'SUSPEND' | 'RESUME' | 'SNAPSHOT';
+export type ClusterAction = 'SNAPSHOT';
 
 export interface Payload {
   readonly bytes: Bytes;

@@ -1,5 +1,4 @@
 import type { Effect, Input, Program } from '../../sim/index.ts';
-import { terminateIfDue } from './consensus/applying.ts';
 import { canvass, onStatusTimer } from './consensus/canvassing.ts';
 import {
   onCanvassPosition,
@@ -24,13 +23,11 @@ import {
   startTimer,
   addNote,
   updateState,
-  broadcast,
   type MemberOptions,
   type MemberStepContext,
 } from './consensus/step-context.ts';
 import { createContainer, type ContainerOptions } from './container.ts';
-import { appendPositionOf, type ClusterAction } from './log.ts';
-import type { ClusterMessage, ClusterMessageOf } from './messages.ts';
+import type { ClusterMessage } from './messages.ts';
 
 export type MemberProgramOptions = MemberOptions & ContainerOptions & { readonly members: readonly string[] };
 
@@ -50,7 +47,6 @@ export function member(
   return {
     init: (self) => initialState(self, options.members),
     step(state, input) {
-      if (state.moduleState === 'CLOSED' && input.kind !== 'start') return { state, effects: [] };
       const effects: Effect<ClusterMessage, never>[] = [];
       const context: MemberStepContext = { state, effects, clock: input.clock, options, container };
       handleInput(context, input);
@@ -93,13 +89,7 @@ function onTimer(context: MemberStepContext, timer: string): void {
     case 'timers':
       return expireServiceTimers(context);
     case 'snapshot':
-      return requestClusterAction(context, 'SNAPSHOT');
-    case 'suspend':
-      return requestClusterAction(context, 'SUSPEND');
-    case 'resume':
-      return requestClusterAction(context, 'RESUME');
-    case 'shutdown':
-      return shutDown(context);
+      return requestSnapshot(context);
   }
 }
 
@@ -115,41 +105,14 @@ function onFollowerHeartbeat(context: MemberStepContext): void {
 }
 
 /** Handles a request that an operator makes with `ClusterTool`. Only the leader accepts it, and appends it to the log. */
-function requestClusterAction(context: MemberStepContext, action: ClusterAction): void {
-  const { moduleState, underWay } = context.state;
-  const isAllowed = action === 'RESUME' ? moduleState === 'SUSPENDED' : moduleState === 'ACTIVE';
-  if (!isLeading(context.state)) addNote(context, `ignores ${action}: it isn’t the leader`);
-  else if (!isAllowed || underWay.action !== null)
-    addNote(
-      context,
-      `ignores ${action}: ${underWay.action ? `${underWay.action} is in progress` : `the cluster is ${moduleState}`}`,
-    );
+function requestSnapshot(context: MemberStepContext): void {
+  const { underWay } = context.state;
+  if (!isLeading(context.state)) addNote(context, 'ignores SNAPSHOT: it isn’t the leader');
+  else if (underWay.action !== null) addNote(context, 'ignores SNAPSHOT: SNAPSHOT is in progress');
   else {
-    updateState(context, { underWay: { ...underWay, action } });
-    publish(context, { kind: 'ClusterActionRequest', action });
+    updateState(context, { underWay: { ...underWay, action: 'SNAPSHOT' } });
+    publish(context, { kind: 'ClusterActionRequest', action: 'SNAPSHOT' });
   }
-}
-
-/** Takes a last snapshot, and then terminates every member. In Aeron, the leader waits until the others confirm that they did. */
-function shutDown(context: MemberStepContext): void {
-  const before = context.state.log;
-  requestClusterAction(context, 'SNAPSHOT');
-  const { leadershipTermId, log } = context.state;
-  if (log === before) return;
-  const logPosition = appendPositionOf(log);
-  updateState(context, { terminationPosition: logPosition });
-  broadcast(context, { kind: 'TerminationPosition', leadershipTermId, logPosition });
-}
-
-function onTerminationPosition(
-  context: MemberStepContext,
-  from: number,
-  { leadershipTermId, logPosition }: ClusterMessageOf<'TerminationPosition'>,
-): void {
-  const { state } = context;
-  if (from !== state.leaderMemberId || leadershipTermId !== state.leadershipTermId) return;
-  updateState(context, { terminationPosition: logPosition });
-  terminateIfDue(context);
 }
 
 function onMessage(context: MemberStepContext, sender: string, message: ClusterMessage): void {
@@ -167,8 +130,6 @@ function onMessage(context: MemberStepContext, sender: string, message: ClusterM
       return onAppendPosition(context, from, message);
     case 'CommitPosition':
       return onCommitPosition(context, from, message);
-    case 'TerminationPosition':
-      return onTerminationPosition(context, from, message);
     case 'CatchupPosition':
       return onCatchupPosition(context, from, message);
     case 'Log':

@@ -36,12 +36,6 @@ export type ConsensusMessage =
     }
   | { readonly kind: 'AppendPosition'; readonly leadershipTermId: number; readonly logPosition: number }
   | { readonly kind: 'CommitPosition'; readonly leadershipTermId: number; readonly logPosition: number }
-  /** Tells the other members to terminate when their service has applied the log up to this position. */
-  | {
-      readonly kind: 'TerminationPosition';
-      readonly leadershipTermId: number;
-      readonly logPosition: number;
-    }
   | { readonly kind: 'CatchupPosition'; readonly leadershipTermId: number; readonly logPosition: number }
   /**
    * Part of the log, starting at position `from`. Aeron's consensus protocol has no such message: the leader publishes

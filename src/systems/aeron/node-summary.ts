@@ -16,12 +16,10 @@ export function summarizeAeronNode(state: object): NodeSummary | undefined {
       clusterSessionId === null ? 'has no session' : `sends to ${members[leaderMemberId] ?? 'nobody'}`;
     return { says, rows: [] };
   }
-  const { leadershipTermId: term, leaderMemberId, members, role, log, candidateTermId } = nodeState;
-  const leader = leaderMemberId === null || role === 'leader' ? undefined : members[leaderMemberId];
+  const { leadershipTermId: term, log, candidateTermId } = nodeState;
   return {
     ...roleOf(nodeState),
     ...(term >= 0 && { term }),
-    ...(leader !== undefined && { leader }),
     rows: [{ cells: log.flatMap((entry) => cellOf(entry, nodeState.commitPosition)) }],
     knows: candidateTermId,
   };
@@ -42,8 +40,7 @@ function roleOf({
 
 function cellOf(entry: AeronLogEntry, commitPosition: number): readonly SummaryCell[] {
   const label = labelOf(entry);
-  const { position, leadershipTermId } = entry;
-  return label === undefined ? [] : [{ words: label, isUnsure: position > commitPosition }];
+  return label === undefined ? [] : [{ words: label, isUnsure: entry.position > commitPosition }];
 }
 
 /** The label of a log entry. Session events get none, so that the clients' requests stand out. */

@@ -202,4 +202,4 @@ export function createServiceCluster({
 const sessionHeaderLength = 32;
 
 /** Aeron's lifecycle callbacks. `onTakeSnapshot` is not one of them, although Aeron's documentation forbids the same calls there. */
-const lifecycleCallbacks: readonly (keyof ClusteredService)[] = ['onStart', 'onRoleChange', 'onTerminate'];
+const lifecycleCallbacks: readonly (keyof ClusteredService)[] = ['onStart', 'onRoleChange'];

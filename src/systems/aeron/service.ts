@@ -27,6 +27,7 @@ export interface ClusteredService {
    */
   onRoleChange(newRole: Role): void;
   /** Called when an operator shuts the cluster down, but not when the process is killed. */
+  /** Aeron calls this at a shutdown. The model's members only crash or stop, so it never does. */
   onTerminate(cluster: Cluster): void;
   onNewLeadershipTermEvent?(
     leadershipTermId: number,

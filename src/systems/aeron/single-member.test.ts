@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { bytesOf, ExpandableArrayBuffer } from './buffer.ts';
-import { timedAuction } from './services/index.ts';
+import { timedAuction } from './services/timed-auction.ts';
 import { createSolo } from './single-member.ts';
 
 it('a service on a single member responds to messages and keeps its timers', () => {

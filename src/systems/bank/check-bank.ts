@@ -84,7 +84,7 @@ const faultKindGroups: readonly (readonly Intervention['kind'][])[] = [
   ['delay', 'duplicate', 'lose'],
   ['clock', 'disk'],
   ['network'],
-  ['storm'],
+  ['random-faults'],
   ['crash', 'stop', 'restart'],
   ['pause', 'resume'],
   ['heal-all'],

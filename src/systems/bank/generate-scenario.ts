@@ -2,7 +2,7 @@ import { randomStream } from '../../sim/random-streams.ts';
 import type { Intervention, NodeId, Random, Scenario, ScriptLine, Time } from '../../sim/index.ts';
 import { randomBetween, scriptLine, faultsEndMs, randomTimes } from '../raft/fuzz/schedule.ts';
 import { crashesWithinSteps, delayedMessages, environmentFaults, randomFaults } from '../raft/fuzz/faults.ts';
-import { healAll } from '../raft/fuzz/storm.ts';
+import { healAll } from '../raft/fuzz/fuzz-case.ts';
 import { FEES } from './reference.ts';
 import { formatMoney } from './fees.ts';
 import { statementNodeId } from './statement-node.ts';
@@ -50,7 +50,8 @@ export function generateBankScenario(seed: number): Scenario {
 
 /** Shifts a fault to after the setup phase, because Raft's fault generators start at time 0. */
 function afterSetup({ at, intervention: what }: ScriptLine): ScriptLine {
-  const moved: Intervention = what.kind === 'storm' ? { ...what, until: what.until + faultsStartAt } : what;
+  const moved: Intervention =
+    what.kind === 'random-faults' ? { ...what, until: what.until + faultsStartAt } : what;
   return { at: at + faultsStartAt, intervention: moved };
 }
 

@@ -5,7 +5,7 @@
 export { applyText, createBank, type BankComponents } from './components.ts';
 export type * from './types.ts';
 export { bankProperties, type BankProperty } from './differential-check.ts';
-export { bankSystem, type BankSystem } from './cluster.ts';
+export { bankSystem } from './cluster.ts';
 export { nextFeeRules } from './fees.ts';
 export { generateBankScenario } from './generate-scenario.ts';
 export { referenceBank } from './reference.ts';

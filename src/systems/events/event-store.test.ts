@@ -4,7 +4,6 @@ import type { DomainEvent, NewEvent } from './event.ts';
 import {
   append,
   emptyStore,
-  lastPosition,
   readAll,
   readStream,
   versionOf,
@@ -51,7 +50,7 @@ describe('a store', () => {
       ['c', 'order-8', 1, 3],
       ['d', 'order-7', 3, 4],
     ]);
-    expect([versionOf(store, 'order-7'), versionOf(store, 'order-9'), lastPosition(store)]).toEqual([
+    expect([versionOf(store, 'order-7'), versionOf(store, 'order-9'), store.events.length]).toEqual([
       3, 0, 4,
     ]);
   });

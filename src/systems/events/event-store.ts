@@ -36,8 +36,6 @@ export const emptyStore: EventStore<never> = { events: [] };
 export const versionOf = (store: EventStore, stream: string): number =>
   store.events.findLast((recorded) => recorded.stream === stream)?.version ?? 0;
 
-export const lastPosition = (store: EventStore): number => store.events.length;
-
 /** The events of one stream after one version, up to and including another. */
 export const readStream = <Event extends DomainEvent>(
   store: EventStore<Event>,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { catchUp, lagOf, initialProjection, type ProjectionState, type Projection } from './projection.ts';
+import { catchUp, initialProjection, type ProjectionState, type Projection } from './projection.ts';
 import { paidIn, paidOut, asRecordedEvents, type TillEvent } from './till.fixture.ts';
 
 /** Adds up the payments, and lists the positions of the events that it has processed. */
@@ -94,12 +94,5 @@ describe('a view', () => {
         expect(projected).toEqual(whole.projected);
       }),
     );
-  });
-
-  it('lags by the number of events that it does not show yet', () => {
-    const { projected } = catchUp(takings, initialProjection(takings), log.slice(0, 2));
-    expect([lagOf(initialProjection(takings), 5), lagOf(projected, 5), lagOf(projected, 2)]).toEqual([
-      5, 3, 0,
-    ]);
   });
 });

@@ -76,6 +76,3 @@ export function catchUp<View, Event extends DomainEvent>(
   }
   return { kind: 'caught-up', projected };
 }
-
-/** How many events the view does not show yet. */
-export const lagOf = ({ checkpoint }: ProjectionState<unknown>, last: number): number => last - checkpoint;

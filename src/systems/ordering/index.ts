@@ -3,23 +3,12 @@ export type { LamportClock, Timestamp } from './lamport.ts';
 export type { Answer, ClientRequest } from './request.ts';
 export { journal } from './journal-machine.ts';
 export { appliedCommands, oneOrder, checkReplicas, type ReplicaCheck } from './request-outcomes.ts';
-export {
-  receiverSolution,
-  sequencedReplica,
-  type ReceiverSolution,
-  type ReplicaState,
-} from './sequenced/replica.ts';
-export {
-  sequencer,
-  sequencerSolution,
-  type SequencerSolution,
-  type SequencerState,
-} from './sequenced/sequencer.ts';
+export { receiverSolution, sequencedReplica, type ReplicaState } from './sequenced/replica.ts';
+export { sequencer, sequencerSolution, type SequencerState } from './sequenced/sequencer.ts';
 export type { SequencerMessage } from './sequenced/messages.ts';
-export { sequencedSystem, type SequencedOptions } from './sequenced/system.ts';
+export { sequencedSystem } from './sequenced/system.ts';
 export { majorityOf } from './quorum/majority.ts';
-export { quorumMember, quorumSolution, type QuorumMemberState, type QuorumOptions } from './quorum/member.ts';
-export type { QuorumMessage } from './quorum/messages.ts';
+export { quorumSolution, type QuorumMemberState } from './quorum/member.ts';
 export { quorumSystem } from './quorum/system.ts';
 export { partitionFor } from './kafka/partitioner.ts';
 export {
@@ -30,4 +19,4 @@ export {
 } from './kafka/payment-fakes.ts';
 export type { BrokerState } from './kafka/broker.ts';
 export type { Acks } from './kafka/messages.ts';
-export { kafkaSystem, type KafkaOptions } from './kafka/system.ts';
+export { kafkaSystem } from './kafka/system.ts';

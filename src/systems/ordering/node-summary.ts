@@ -39,21 +39,19 @@ function summarizeSequencer({ sequencer: { entries }, gating, copied }: Sequence
   return { rows: [{ cells }] };
 }
 
-function summarizeBroker({ self, partitions }: BrokerState): NodeSummary {
+function summarizeBroker({ partitions }: BrokerState): NodeSummary {
   const leads = partitions.flatMap(({ partition, leading }) => (leading ? [partition] : []));
   const rows = partitions.map(({ partition, records, highWatermark }): SummaryRow => ({
     ...(partitions.length > 1 && { name: `p${partition}` }),
     cells: records.map(({ value }, at) => cellOf(value, at < highWatermark)),
   }));
-  const [first] = partitions;
-  const leader = first && first.leadership.leader !== self ? first.leadership.leader : undefined;
   if (leads.length > 0)
     return {
       role: 'leads',
       says: partitions.length > 1 ? `leader, partition ${leads.join(', ')}` : 'leader',
       rows,
     };
-  return { role: 'follows', ...(leader != null && { leader }), rows };
+  return { role: 'follows', rows };
 }
 
 function summarizeMember({
@@ -63,8 +61,7 @@ function summarizeMember({
   commit,
 }: QuorumMemberState<unknown, unknown, unknown>): NodeSummary {
   const rows = [{ cells: log.map((entry, at) => cellOf(entry, at < commit)) }];
-  if (role.kind === 'follower')
-    return { role: 'follows', term, ...(role.leader !== null && { leader: role.leader }), rows };
+  if (role.kind === 'follower') return { role: 'follows', term, rows };
   return role.kind === 'leader'
     ? { role: 'leads', says: `leader, term ${term}`, term, rows }
     : { role: 'stands', says: 'candidate', term, rows };

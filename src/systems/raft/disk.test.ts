@@ -150,10 +150,13 @@ describe('the disk', () => {
         });
         const until = 2_500;
         const script: Script<string> = [
-          { at: 0, intervention: { kind: 'storm', of: 'crashes', every: 400, lasting: [50, 400], until } },
           {
             at: 0,
-            intervention: { kind: 'storm', of: 'partitions', every: 400, lasting: [100, 500], until },
+            intervention: { kind: 'random-faults', of: 'crashes', every: 400, lasting: [50, 400], until },
+          },
+          {
+            at: 0,
+            intervention: { kind: 'random-faults', of: 'partitions', every: 400, lasting: [100, 500], until },
           },
           ...Array.from({ length: 40 }, (_, n) => ({
             at: 200 + 50 * n,

@@ -10,13 +10,10 @@
  * sentence by sentence.
  */
 export { raftServer, type RaftServer } from './step.ts';
-export type { RaftOptions } from './options.ts';
 export { standardRules, type TermAndVote, type Rules } from './rules.ts';
 export type { Effects } from './step-context.ts';
 export type { Voter } from './election.ts';
 export type { AppendEntriesResult } from './append-entries.ts';
-export type { ReplicationResult, FollowerProgress } from './progress.ts';
-export type { ReplicatedState, AppliedRequest } from './sessions.ts';
 export { restore, diskWrites, type RaftDiskRecord } from './disk.ts';
 export { entryAt, lastIndex, termAt } from './log.ts';
 export type {
@@ -24,33 +21,20 @@ export type {
   AppendEntries,
   AppendEntriesReply,
   Candidacy,
-  Conflict,
-  EntryContent,
   Entry,
   InstallSnapshot,
   Leader,
   Log,
   LogIndex,
   Message,
-  PendingRead,
   Position,
   Reply,
-  RaftRole,
   Server,
-  RaftClientSession,
   Sessions,
   RaftSnapshot,
   Term,
-  VoteReply,
 } from './types.ts';
-export {
-  isRead,
-  keyValueStore,
-  readCommand,
-  type KeyValueCommand,
-  type KeyValueOutput,
-  type KeyValues,
-} from './key-value.ts';
+export { isRead, keyValueStore, readCommand, type KeyValueCommand, type KeyValues } from './key-value.ts';
 export {
   retryingClients,
   raftProperties,
@@ -59,22 +43,10 @@ export {
   type RaftClusterOptions,
 } from './cluster.ts';
 export { observe, formatEntry, type RaftServerView } from './server-view.ts';
-export {
-  createChecker,
-  watchInvariants,
-  type InvariantViolation,
-  type InvariantChecker,
-  type CheckerOptions,
-} from './invariants/checker.ts';
+export { createChecker, watchInvariants } from './invariants/checker.ts';
 export { findViolation, checkEvent } from './invariants/check-trace.ts';
 export { labHash, type LabLink } from './lab-link.ts';
 export { checkLinearizability } from './linearizable.ts';
-export {
-  checkClusterInSteps,
-  checkCluster,
-  type AnyServer,
-  type ClusterTestOptions,
-} from './cluster-tests/check-cluster.ts';
-export type { SubmittedRequest, ClusterTestCase, ClusterTest } from './cluster-tests/cluster-test.ts';
+export { checkClusterInSteps, checkCluster, type AnyServer } from './cluster-tests/check-cluster.ts';
+export type { ClusterTestCase } from './cluster-tests/cluster-test.ts';
 export { clusterTestRandom, clusterTestCases } from './cluster-tests/cases.ts';
-export type { RpcCounts } from './cluster-tests/rpc-counts.ts';

@@ -18,9 +18,12 @@ const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const until = 4_000;
 
 const script: Script<string> = [
-  { at: 0, intervention: { kind: 'storm', of: 'crashes', every: 500, lasting: [50, 400], until } },
-  { at: 0, intervention: { kind: 'storm', of: 'pauses', every: 700, lasting: [100, 400], until } },
-  { at: 0, intervention: { kind: 'storm', of: 'partitions', every: 600, lasting: [100, 500], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'crashes', every: 500, lasting: [50, 400], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'pauses', every: 700, lasting: [100, 400], until } },
+  {
+    at: 0,
+    intervention: { kind: 'random-faults', of: 'partitions', every: 600, lasting: [100, 500], until },
+  },
   ...Array.from({ length: 60 }, (_, n) => ({
     at: 200 + 60 * n,
     intervention: { kind: 'request', client: `c${n}`, to: names[n % 5]!, command: `x${n}` } as const,

@@ -8,7 +8,6 @@ import { recordedJournal } from './replay/recorded-logs.ts';
 import { lastStateByNode } from './outcome/state-history.ts';
 import { runShop } from './run.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
-import { parseWorkload } from './workloads.ts';
 import { violationsOf, shortWorkload, randomFaultScript } from './testing.ts';
 
 const { nodes } = commandSourcing.system();
@@ -86,41 +85,5 @@ describe('a shop with command sourcing', () => {
     expect(sent).toHaveLength(open.length);
     expect(open.length).toBeGreaterThan(0);
     expect(requests.length).toBeGreaterThan(open.length);
-  });
-
-  it('replays each command under the rules that were in force at the time, even after a fix is deployed', () => {
-    const { architecture, trace } = runShop(commandSourcing, {
-      workload: parseWorkload(
-        [20, 'ana', 'create ana in Berlin, DE'],
-        [60, 'ana', 'order 1: lamp for 100.00 by ana'],
-        [200, 'ana', 'order 2: lamp for 100.00 by ana'],
-      ),
-      script: [
-        { at: 150, intervention: { kind: 'fire', node: 'orders', timer: 'deploy' } },
-        { at: 300, intervention: { kind: 'crash', node: 'orders' } },
-        { at: 350, intervention: { kind: 'restart', node: 'orders' } },
-      ],
-    });
-    const totals = architecture.orders(lastStateByNode(trace).get('orders')).map(({ total }) => total);
-    expect(totals).toEqual([10_000, 9_000]);
-    const rules = recordedJournal<OrderJournalCommand>(trace, 'orders').entries.map((entry) => entry.rules);
-    expect(rules).toEqual([1, 2]);
-  });
-
-  it('keeps the deployed rules after a crash', () => {
-    const { trace } = runShop(commandSourcing, {
-      workload: parseWorkload(
-        [20, 'ana', 'create ana in Berlin, DE'],
-        [200, 'ana', 'order 2: lamp for 100.00 by ana'],
-      ),
-      script: [
-        { at: 50, intervention: { kind: 'fire', node: 'orders', timer: 'deploy' } },
-        { at: 100, intervention: { kind: 'crash', node: 'orders' } },
-        { at: 150, intervention: { kind: 'restart', node: 'orders' } },
-      ],
-    });
-    expect(recordedJournal<OrderJournalCommand>(trace, 'orders').entries.map((entry) => entry.rules)).toEqual(
-      [2],
-    );
   });
 });

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { parseScenario, runScenario } from '../../sim/index.ts';
-import type { ProjectionState } from '../events/projection.ts';
-import { cqrs, cqrsWithStandbyReader } from './cqrs.ts';
-import type { ReaderState } from './cqrs/reader.ts';
+import { cqrs } from './cqrs.ts';
 import type { WriteSideState } from './cqrs/write-side.ts';
 import type { OrderRow, UserRow } from './domain/tables.ts';
 import { lastStateByNode } from './outcome/state-history.ts';
@@ -11,21 +9,19 @@ import type { ServiceNodeState } from './service-runtime.ts';
 import { violationsOf } from './testing.ts';
 
 const play = (...lines: readonly string[]) => {
-  const system = cqrsWithStandbyReader();
+  const system = cqrs.system();
   const { trace, failure } = runScenario(
     system,
     parseScenario(['latency 10ms', ...lines].join('\n'), system),
   );
   expect(failure).toBeNull();
   const states = lastStateByNode(trace);
-  const reader = (node: string): ProjectionState<unknown> =>
-    Object.values((states.get(node) as ServiceNodeState<ReaderState>).state.following.sources)[0]!;
   const responses = trace.events.flatMap((event) =>
     event.kind === 'return' ? [[event.node, event.at, event.reply] as const] : [],
   );
   const owner = <Row>(node: string) =>
     (states.get(node) as ServiceNodeState<WriteSideState<Row>>).state.tables;
-  return { trace, reader, answers: responses, owner };
+  return { trace, answers: responses, owner };
 };
 
 const bought = [
@@ -101,38 +97,5 @@ describe('a reader', () => {
           'This view has read up to position 0, but the query needs position 1. Retry later, or query another view.',
       },
     ]);
-  });
-
-  it('can join a running shop: it starts with a copy, and continues with the changes', () => {
-    const { reader } = play(
-      ...bought,
-      'at 400ms fire join of order-list-2',
-      'at 450ms client ana sends order 8: desk for 20.00 by ana to orders',
-      'at 500ms client ana sends pay 8 to orders',
-    );
-    expect(reader('order-list-2')).toEqual(reader('order-list'));
-    expect(Object.keys(reader('order-list-2').view as object)).toEqual(['7', '8']);
-  });
-
-  it('is the same after it is rebuilt', () => {
-    const before = play(...bought, 'until 600ms').reader('order-list');
-    const after = play(...bought, 'at 500ms fire rebuild of order-list', 'until 600ms').reader('order-list');
-    expect(after).toEqual(before);
-    expect(after.checkpoint).toBe(5);
-  });
-
-  it('on standby reads nothing, even after a crash', () => {
-    const { reader } = play(...bought, 'at 200ms crash order-list-2', 'at 250ms restart order-list-2');
-    expect(reader('order-list-2').checkpoint).toBe(0);
-  });
-
-  it('that has joined continues after a crash', () => {
-    const { reader } = play(
-      ...bought,
-      'at 150ms fire join of order-list-2',
-      'at 155ms crash order-list-2',
-      'at 400ms restart order-list-2',
-    );
-    expect(reader('order-list-2')).toEqual(reader('order-list'));
   });
 });

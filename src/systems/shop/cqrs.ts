@@ -1,6 +1,6 @@
 import type { NodeId } from '../../sim/index.ts';
-import type { ShopArchitecture, ShopOptions, ShopSystem, StoreDisplayContents } from './architecture.ts';
-import { buildArchitecture, createShopSystem, taxService } from './build-architecture.ts';
+import type { ShopArchitecture, StoreDisplayContents } from './architecture.ts';
+import { buildArchitecture, taxService } from './build-architecture.ts';
 import { readModelService, type ReaderState } from './cqrs/reader.ts';
 import { shippedOrdersReadModel, revenueReadModel, userListReadModel } from './cqrs/read-models.ts';
 import { invoicing, shipping, type WorkerState } from './cqrs/fulfillment-workers.ts';
@@ -11,8 +11,6 @@ import { orderTable, userTable } from './domain/tables.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
 import type { Release, ShopRequest } from './protocol.ts';
 
-const list = { model: shippedOrdersReadModel, sourceNode: 'orders', serves: 'list-shipped' } as const;
-
 const servicesOf = (release: Release) => ({
   users: writeSide(userTable),
   orders: writeSide(orderTable(release)),
@@ -20,7 +18,11 @@ const servicesOf = (release: Release) => ({
   invoicing,
   taxes: taxService,
   'user-list': readModelService({ model: userListReadModel, sourceNode: 'users', serves: 'list-users' }),
-  'order-list': readModelService(list),
+  'order-list': readModelService({
+    model: shippedOrdersReadModel,
+    sourceNode: 'orders',
+    serves: 'list-shipped',
+  }),
   revenue: readModelService({ model: revenueReadModel, sourceNode: 'orders', serves: 'show-revenue' }),
 });
 
@@ -44,13 +46,6 @@ export const cqrs: ShopArchitecture = {
       ? linesOf(node, (state as ServiceNodeState<ReaderState>).state)
       : [],
 };
-
-/** Includes a second `order-list` on standby. `fire join of order-list-2` starts it. */
-export const cqrsWithStandbyReader = ({ release = 1, faults }: ShopOptions = {}): ShopSystem =>
-  createShopSystem({
-    services: { ...servicesOf(release), 'order-list-2': readModelService({ ...list, joins: false }) },
-    faults,
-  });
 
 function linesOf(node: NodeId, { following }: ReaderState): readonly string[] {
   const view = Object.values(following.sources)[0]!.view as never;

@@ -63,8 +63,8 @@ export function testEveryCrashPoint(
 /** Random crashes of all nodes, cuts and a bad network until a given time, and no faults after it. */
 export const randomFaultScript = (nodes: readonly NodeId[], until: Time): readonly ScriptLine[] => [
   { at: 0, intervention: { kind: 'network', faults: { loss: 0.15, duplication: 0.15, reordering: 0.2 } } },
-  { at: 0, intervention: { kind: 'storm', of: 'crashes', every: 150, lasting: [20, 200], until } },
-  { at: 0, intervention: { kind: 'storm', of: 'cuts', every: 400, lasting: [50, 200], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'crashes', every: 150, lasting: [20, 200], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'cuts', every: 400, lasting: [50, 200], until } },
   { at: until, intervention: { kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } } },
   ...nodes.map((node) => ({ at: until, intervention: { kind: 'restart', node } }) as const),
 ];

@@ -1,10 +1,3 @@
 export { run, type StateMachine, type Transition } from '../../sim/state-machine.ts';
-export {
-  reportsAfter,
-  type Lagging,
-  type ReplicaFault,
-  type ReplicaGroup,
-  type SkippedInput,
-  type WrongValue,
-} from './replicas.ts';
+export { reportsAfter, type ReplicaFault, type ReplicaGroup } from './replicas.ts';
 export { vote, type VoteDecision, type ReplicaReport } from './vote.ts';

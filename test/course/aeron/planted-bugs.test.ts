@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { expectStormFindsBug } from '../expect-storm-finds-bug.ts';
+import { expectFuzzingFindsBug } from '../expect-fuzzing-finds-bug.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
-import { stormsWith } from './planted-bugs/mutation.ts';
+import { fuzzerWith } from './planted-bugs/mutation.ts';
 
 describe('a member of a cluster', () => {
-  it.each(plantedBugs)('that $name is found in a storm', async (bug) => {
-    const runStorm = await stormsWith(bug);
-    expectStormFindsBug(bug, (seed) => runStorm(seed).kind === 'broken');
+  it.each(plantedBugs)('that $name is found in a fuzz case', async (bug) => {
+    const runFuzzCase = await fuzzerWith(bug);
+    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed).kind === 'broken');
   });
 });
 
@@ -17,8 +17,8 @@ describe('the catalog of bugs', () => {
   });
 
   it('does not change the model permanently', async () => {
-    await stormsWith(plantedBugs[0]!);
-    const runStorm = await stormsWith({ name: 'makes no mistake' });
-    for (const seed of [1, 2, 3, 21]) expect(runStorm(seed)).toEqual({ kind: 'kept' });
+    await fuzzerWith(plantedBugs[0]!);
+    const runFuzzCase = await fuzzerWith({ name: 'makes no mistake' });
+    for (const seed of [1, 2, 3, 21]) expect(runFuzzCase(seed)).toEqual({ kind: 'kept' });
   });
 });

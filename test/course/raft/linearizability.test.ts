@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { createChecker, checkLinearizability, watchInvariants } from '../../../src/systems/raft/index.ts';
-import { generateRaftFuzzCase } from '../../../src/systems/raft/fuzz/storm.ts';
+import { generateRaftFuzzCase } from '../../../src/systems/raft/fuzz/fuzz-case.ts';
 import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clientBugs } from './planted-bugs/clients.ts';
 
@@ -12,7 +12,7 @@ import { clientBugs } from './planted-bugs/clients.ts';
 const until = 800;
 
 /**
- * Checks a storm's history for linearizability twice: guided by the Raft log, and by a full search. Returns
+ * Checks a fuzz case's history for linearizability twice: guided by the Raft log, and by a full search. Returns
  * undefined if another invariant is violated first.
  */
 function checkBothWays(seed: number, bug?: InjectedBug): readonly CheckResult['kind'][] | undefined {

@@ -22,7 +22,7 @@ const server = raftServer(keyValueStore, options);
 const withSnapshots = raftServer(keyValueStore, { ...options, snapshotAfter: snapshotThresholdEntries });
 
 /**
- * Runs a test case with each seed. Every eighth run also checks for mutated state, as storms do.
+ * Runs a test case with each seed. Every eighth run also checks for mutated state, as fuzz cases do.
  *
  * @throws Error that describes the first failing seed
  */

@@ -4,9 +4,9 @@ import { readText } from '../../../src/lib/node/read-text.ts';
 import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { clusterOptionsFor } from '../../../src/systems/raft/variant.ts';
 import { parseScenario, runScenario, type CheckResult } from '../../../src/sim/index.ts';
-import { expectStormFindsBug } from '../expect-storm-finds-bug.ts';
+import { expectFuzzingFindsBug } from '../expect-fuzzing-finds-bug.ts';
 import { plantedBugs } from './planted-bugs/index.ts';
-import { runStorm } from './storms.ts';
+import { runFuzzCase } from './fuzz.ts';
 
 function judgementOn(scenario: string, bug?: InjectedBug): CheckResult['kind'] {
   const text = readText(`${repoRoot}/src/systems/raft/scenarios/${scenario}.scenario`);
@@ -24,8 +24,8 @@ describe('a Raft server', () => {
     },
   );
 
-  it.each(plantedBugs.filter((bug) => 'seed' in bug))('that $name is found in a storm', (bug) =>
-    expectStormFindsBug(bug, (seed) => runStorm(seed, bug).kind === 'broken'),
+  it.each(plantedBugs.filter((bug) => 'seed' in bug))('that $name is found in a fuzz case', (bug) =>
+    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed, bug).kind === 'broken'),
   );
 });
 

@@ -6,7 +6,7 @@ import { rowIndexAt } from '../../../figures/sequence/find-row.ts';
 import { topics } from '../../../figures/sequence/topics.ts';
 import type { SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
 import { printScenario, type Intervention, type Time } from '../../../sim/index.ts';
-import type { ScenarioTextRun } from '../../../systems/run-scenario-text.ts';
+import type { ScenarioTextRun } from '../../../systems/registry.ts';
 import { SequenceDiagram } from '../../figures/SequenceDiagram/SequenceDiagram.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 

@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'react';
-import type { ScenarioTextRun } from '../../../systems/run-scenario-text.ts';
+import type { ScenarioTextRun } from '../../../systems/registry.ts';
 import { Button } from '../../ui/Button.tsx';
 import { ErrorBoundary } from '../../ui/ErrorBoundary.tsx';
 import { Notice } from '../../ui/Notice.tsx';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { runRegisteredScenario, errorMessages } from '../../../systems/registry.ts';
 import { readRunHash, encodeRunHash } from './run-link.ts';
 
-const text = 'system quorum\nseed 3\nlatency 10ms\nat 10ms client A sends A to n1\nuntil 200ms\n';
+const text = 'system gating\nseed 3\nlatency 10ms\nat 10ms client A sends A to sequencer\nuntil 200ms\n';
 
 describe('a link to a run', () => {
   it('carries the figure, the seed and the script', async () => {
@@ -44,13 +44,13 @@ describe('the text of a scenario', () => {
   };
 
   it('that cannot be read is reported line by line', () => {
-    expect(problems('system quorum\nseed 3\nexplode n1\nuntil 5ms')).toEqual([
+    expect(problems('system gating\nseed 3\nexplode n1\nuntil 5ms')).toEqual([
       expect.stringMatching(/^Line 3: /),
     ]);
   });
 
   it('that names no system, or an unknown one, lists the systems that exist', () => {
     expect(problems('seed 1')[0]).toContain('names no system');
-    expect(problems('system __proto__\nseed 1')[0]).toContain('Use one of: carried-state');
+    expect(problems('system __proto__\nseed 1')[0]).toContain('Use one of: aeron-auction');
   });
 });

@@ -110,50 +110,6 @@ describe('a snapshot', () => {
   });
 });
 
-describe('a cluster that is shut down', () => {
-  it('takes a last snapshot on every member, and then calls onTerminate on every service', () => {
-    const ended: number[] = [];
-    const ending: Application = {
-      ...auction,
-      service: () =>
-        Object.assign(auction.service(), { onTerminate: ({ memberId }: Cluster) => ended.push(memberId) }),
-    };
-    const { members, notes, answers } = runCluster(ending, [
-      bids[0]!,
-      'at 600ms fire shutdown of m0',
-      bids[1]!,
-      'until 2s',
-    ]);
-    expect(notes.filter((text) => /snapshot|terminates/.test(text)).sort()).toEqual(
-      all.flatMap((member) => [
-        `${member}: snapshot at position 384`,
-        `${member}: terminates at position 384`,
-      ]),
-    );
-    expect(ended.toSorted()).toEqual([0, 1, 2]);
-    expect(members.map(({ moduleState }) => moduleState)).toEqual(['CLOSED', 'CLOSED', 'CLOSED']);
-    expect(answers).toEqual(['accepted, best is 110 by 7']);
-  });
-
-  it('continues from that snapshot when it is started again', () => {
-    const { members } = runCluster(auction, [
-      bids[0]!,
-      'at 600ms fire shutdown of m0',
-      ...all.map((member) => `at 900ms stop ${member}`),
-      ...all.map((member) => `at 1s restart ${member}`),
-      'until 1500ms',
-    ]);
-    expect(members.map(({ service }) => service)).toMatchObject(best(110, 7));
-    expect(members.map(({ moduleState }) => moduleState)).toEqual(['ACTIVE', 'ACTIVE', 'ACTIVE']);
-  });
-
-  it('keeps running when the operator sends the request to a follower', () => {
-    const { notes } = runCluster(auction, ['at 600ms fire shutdown of m1', 'until 1s']);
-    expect(notes).toContain('m1: ignores SNAPSHOT: it isn’t the leader');
-    expect(notes.some((text) => text.includes('terminates'))).toBe(false);
-  });
-});
-
 describe('the role of a member', () => {
   it('is reported to its service when it starts or stops leading, but not when it is a candidate', () => {
     const roleChanges: string[] = [];
@@ -169,30 +125,6 @@ describe('the role of a member', () => {
     };
     runCluster(roleRecorder, ['at 600ms partition m0 | m1 m2 client', 'at 2s heal everything', 'until 3s']);
     expect(roleChanges).toEqual(['m0 LEADER LEADER', 'm0 FOLLOWER FOLLOWER', 'm2 LEADER LEADER']);
-  });
-});
-
-describe('a cluster that is suspended', () => {
-  it('appends no messages to its log until it is resumed', () => {
-    const { members, answers } = runCluster(auction, [
-      'at 500ms fire suspend of m0',
-      'at 600ms client ana sends "bid 110 by 7" to client',
-      'at 700ms fire resume of m0',
-      'at 800ms client ana sends "bid 105 by 7" to client',
-      'until 1s',
-    ]);
-    expect(answers).toEqual(['accepted, best is 105 by 7']);
-    expect(members.map(({ moduleState }) => moduleState)).toEqual(['ACTIVE', 'ACTIVE', 'ACTIVE']);
-  });
-
-  it('is suspended on all members, and takes no snapshot', () => {
-    const { members, notes } = runCluster(auction, [
-      'at 500ms fire suspend of m0',
-      'at 600ms fire snapshot of m0',
-      'until 800ms',
-    ]);
-    expect(members.map(({ moduleState }) => moduleState)).toEqual(['SUSPENDED', 'SUSPENDED', 'SUSPENDED']);
-    expect(notes).toContain('m0: ignores SNAPSHOT: the cluster is SUSPENDED');
   });
 });
 

@@ -28,10 +28,7 @@ export const snapshotKey = (logPosition: number): string => `snapshot-${logPosit
 /** Applies committed entries one by one, up to a position or to the end of the log. */
 export function applyUpTo(context: MemberStepContext, position: number): void {
   const { log, commitPosition } = context.state;
-  for (const entry of entriesBetween(log, commitPosition, position)) {
-    applyEntry(context, entry);
-    if (context.state.moduleState === 'CLOSED') return;
-  }
+  for (const entry of entriesBetween(log, commitPosition, position)) applyEntry(context, entry);
 }
 
 function applyEntry(context: MemberStepContext, entry: AeronLogEntry): void {
@@ -41,7 +38,6 @@ function applyEntry(context: MemberStepContext, entry: AeronLogEntry): void {
   updateState(context, { commitPosition: entry.position });
   for (const call of calls) executeServiceCall(context, call, entry);
   afterService(context, entry);
-  terminateIfDue(context);
   updateState(context, { service: context.container.fields() });
 }
 
@@ -145,28 +141,12 @@ function afterService(context: MemberStepContext, entry: AeronLogEntry): void {
     updateState(context, { sessions: state.sessions.filter(({ id }) => id !== entry.clusterSessionId) });
     if (session) confirmSessionClosed(context, session, entry.closeReason);
   }
-  if (entry.kind === 'ClusterActionRequest') applyClusterAction(context, entry);
+  if (entry.kind === 'ClusterActionRequest') {
+    updateState(context, { underWay: { ...state.underWay, action: null } });
+    takeSnapshot(context, entry);
+  }
   scheduleNextTimer(context);
   publishWaitingMessages(context);
-}
-
-function applyClusterAction(
-  context: MemberStepContext,
-  entry: Extract<AeronLogEntry, { kind: 'ClusterActionRequest' }>,
-): void {
-  updateState(context, { underWay: { ...context.state.underWay, action: null } });
-  if (entry.action === 'SNAPSHOT') takeSnapshot(context, entry);
-  if (entry.action === 'SUSPEND') updateState(context, { moduleState: 'SUSPENDED' });
-  if (entry.action === 'RESUME') updateState(context, { moduleState: 'ACTIVE' });
-}
-
-/** Terminates the member at the position at which an operator shuts the cluster down. It then ignores all messages. */
-export function terminateIfDue(context: MemberStepContext): void {
-  const { terminationPosition, commitPosition } = context.state;
-  if (terminationPosition === null || commitPosition < terminationPosition) return;
-  context.container.terminate(callbackContextOf(context));
-  updateState(context, { moduleState: 'CLOSED' });
-  addNote(context, `terminates at position ${commitPosition}`);
 }
 
 /** The request for the snapshot is in the log, so every member takes its snapshot at the same position. */

@@ -20,7 +20,6 @@ export function canvass(context: MemberStepContext, reason: string): void {
     peers: state.members.map(() => unknownPeer),
     canvass: { ...state.canvass, isOver: false },
     notifiedCommitPosition: 0,
-    terminationPosition: null,
   });
   enterElectionState(context, 'CANVASS', reason);
   notifyRoleChange(context);

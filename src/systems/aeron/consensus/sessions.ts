@@ -38,7 +38,7 @@ export function onIngress(context: MemberStepContext, client: NodeId, message: I
   }
   keepAlive(context, session);
   if (message.kind === 'SessionCloseRequest') closeSession(context, session, 'CLIENT_ACTION');
-  if (message.kind === 'SessionMessage' && context.state.moduleState === 'ACTIVE') {
+  if (message.kind === 'SessionMessage') {
     const { clusterSessionId, payload } = message;
     publish(context, { kind: 'SessionMessage', clusterSessionId, payload });
   }

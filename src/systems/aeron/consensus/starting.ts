@@ -13,7 +13,6 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
   members,
   role: 'follower',
   electionState: 'INIT',
-  moduleState: 'INIT',
   log: [],
   recordingLog: [],
   candidateTermId: -1,
@@ -33,7 +32,6 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
   serviceMessages: [],
   nextServiceMessageId: 1,
   underWay: noPendingAppends,
-  terminationPosition: null,
   service: null,
 });
 
@@ -60,7 +58,7 @@ export function start(context: MemberStepContext, disk: Disk): void {
     updateState(context, { ...module, commitPosition: recorded.logPosition });
   }
   context.container.start(callbackContextOf(context), snapshot && snapshot.service);
-  updateState(context, { service: context.container.fields(), moduleState: 'ACTIVE' });
+  updateState(context, { service: context.container.fields() });
   if (context.state.members.length > 1) {
     canvass(context, 'starts');
     return;

@@ -28,9 +28,6 @@ export const electionStates = [
 
 export type AeronElectionState = (typeof electionStates)[number];
 
-/** The states of Aeron's `ConsensusModule.State` that occur here. A snapshot takes a single step, so it needs no state. */
-type ConsensusModuleState = 'INIT' | 'ACTIVE' | 'SUSPENDED' | 'CLOSED';
-
 export interface AeronMemberState {
   readonly memberId: number;
   /** The names of all members, by member id. */
@@ -38,7 +35,6 @@ export interface AeronMemberState {
   readonly role: 'follower' | 'candidate' | 'leader';
   /** `CLOSED` outside of an election. */
   readonly electionState: AeronElectionState;
-  readonly moduleState: ConsensusModuleState;
 
   /** On disk: the log, the recording log, and the highest term in which this member was a candidate or voted. */
   readonly log: AeronLog;
@@ -72,8 +68,6 @@ export interface AeronMemberState {
   readonly nextServiceMessageId: number;
   /** What the leader has appended to the log but not applied yet, so that it does not append it twice. */
   readonly underWay: PendingAppends;
-  /** The log position at which an operator shuts the cluster down. */
-  readonly terminationPosition: number | null;
   /** The service's fields as plain data, for the trace and the invariants. */
   readonly service: unknown;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drill } from '../determinism-check.ts';
+import { checkDeterminism } from '../determinism-check.ts';
 import { runCluster } from '../testing.ts';
 import { echo } from './echo.ts';
 
@@ -15,6 +15,6 @@ describe('an echo', () => {
   });
 
   it('passes the determinism check: it has no state to lose', () => {
-    expect(drill(echo, { requests: ['one', 'two', 'three'], refusals: 2 }).sentence).toBeNull();
+    expect(checkDeterminism(echo, { requests: ['one', 'two', 'three'], refusals: 2 }).sentence).toBeNull();
   });
 });

@@ -8,5 +8,3 @@ export {
 } from './auction-house-protocol.ts';
 export { bidProtocol } from './bid-protocol.ts';
 export { AbstractBoxOffice } from './box-office.ts';
-export { echo } from './echo.ts';
-export { timedAuction } from './timed-auction.ts';

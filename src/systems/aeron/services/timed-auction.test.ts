@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { drill } from '../determinism-check.ts';
+import { checkDeterminism } from '../determinism-check.ts';
 import { runCluster } from '../testing.ts';
 import { EXTENSION, timedAuction, timedAuctionProtocol } from './timed-auction.ts';
 import { ExpandableArrayBuffer } from '../buffer.ts';
@@ -79,7 +79,7 @@ describe('an auction that ends by a timer', () => {
         'bid 11 by 8 in 1',
         'withdraw 1',
       ];
-      const { sentence, answers } = drill(timedAuction, { requests, seed, refusals: seed % 2 });
+      const { sentence, answers } = checkDeterminism(timedAuction, { requests, seed, refusals: seed % 2 });
       expect(sentence).toBeNull();
       expect(answers).toHaveLength(requests.length);
     },

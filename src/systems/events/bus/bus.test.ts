@@ -1,27 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld, send, type Program, type ScriptLine } from '../../../sim/index.ts';
 import type { NewEvent } from '../event.ts';
-import { bus, type BusOptions } from './bus.ts';
+import { bus } from './bus.ts';
 import type { BusMessage } from './messages.ts';
 
 /** Publishes events for a client, and records the bus's responses. */
-const publisher: Program<readonly BusMessage[], BusMessage, string | BusMessage> = {
+const publisher: Program<readonly BusMessage[], BusMessage, string> = {
   init: () => [],
   step: (received, input) => {
     if (input.kind === 'message') return { state: [...received, input.message], effects: [] };
     if (input.kind !== 'request') return { state: received, effects: [] };
     const { command } = input;
-    const message: BusMessage =
-      typeof command === 'string' ? { kind: 'publish', ...eventOf(command) } : command;
+    const message: BusMessage = { kind: 'publish', ...eventOf(command) };
     return { state: received, effects: [send('bus', message)] };
   },
 };
 
 /** Records and acknowledges the id of each event that it receives, including duplicates. */
-const subscriber: Program<readonly string[], BusMessage, BusMessage> = {
+const subscriber: Program<readonly string[], BusMessage> = {
   init: () => [],
   step: (received, input) => {
-    if (input.kind === 'request') return { state: received, effects: [send('bus', input.command)] };
     if (input.kind !== 'message' || input.message.kind !== 'event') return { state: received, effects: [] };
     const { delivery, metadata } = input.message;
     const { id } = metadata;
@@ -43,11 +41,11 @@ const publish = (at: number, id: string): ScriptLine<string> => ({
   intervention: { kind: 'request', client: 'c', to: 'orders', command: id },
 });
 
-function run(script: readonly ScriptLine<string | BusMessage>[], options: Partial<BusOptions> = {}) {
-  const world = createWorld<unknown, BusMessage, string | BusMessage>({
+function run(script: readonly ScriptLine<string>[]) {
+  const world = createWorld<unknown, BusMessage, string>({
     seed: 1,
     nodes: {
-      bus: bus({ topics, subscribers, ...options }) as Program<unknown, BusMessage, never, never>,
+      bus: bus({ topics, subscribers }) as Program<unknown, BusMessage, never, never>,
       orders: publisher as Program<unknown, BusMessage, never>,
       shipping: subscriber as Program<unknown, BusMessage, never>,
       invoicing: subscriber as Program<unknown, BusMessage, never>,
@@ -80,30 +78,10 @@ describe('A bus', () => {
     expect(world.now).toBe(40);
   });
 
-  it('sends a new subscriber no older events, and keeps its queue through a crash', () => {
-    const subscribe = { kind: 'subscribe', topic: 'OrderShipped' } as const;
-    const { shipping } = run([
-      publish(0, 'OrderShipped 1'),
-      { at: 50, intervention: { kind: 'request', client: 'c', to: 'shipping', command: subscribe } },
-      publish(100, 'OrderShipped 2'),
-      { at: 200, intervention: { kind: 'crash', node: 'bus' } },
-      { at: 210, intervention: { kind: 'restart', node: 'bus' } },
-      publish(250, 'OrderShipped 3'),
-    ]);
-    expect(shipping).toEqual(['OrderShipped 2', 'OrderShipped 3']);
-  });
-
   it('rejects an unknown topic, and delivers nothing', () => {
     const reason = 'There is no topic OrderPayed. The topics are OrderPaid, OrderShipped.';
-    const subscribe = { kind: 'subscribe', topic: 'OrderPayed' } as const;
-    const { publisher, invoicing } = run([
-      publish(0, 'OrderPayed 7'),
-      { at: 50, intervention: { kind: 'request', client: 'c', to: 'orders', command: subscribe } },
-    ]);
-    expect(publisher).toEqual([
-      { kind: 'rejected', id: 'OrderPayed 7', reason },
-      { kind: 'rejected', id: null, reason },
-    ]);
+    const { publisher, invoicing } = run([publish(0, 'OrderPayed 7')]);
+    expect(publisher).toEqual([{ kind: 'rejected', id: 'OrderPayed 7', reason }]);
     expect(invoicing).toEqual([]);
     expect(() => bus({ topics, subscribers: { shipping: ['OrderPayed'] } })).toThrow(new RangeError(reason));
   });
@@ -157,36 +135,6 @@ describe('A bus', () => {
           expect(shipping, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(confirmed));
           expect(invoicing, `crash at ${at} after ${after}`).toEqual(expect.arrayContaining(confirmed));
         }
-    });
-  });
-
-  describe('that delivers at most once', () => {
-    const delivery = 'at-most-once';
-
-    it('delivers once, and does not wait for an acknowledgment', () => {
-      const { shipping, world } = run(
-        [
-          { at: 0, intervention: { kind: 'lose', from: 'shipping', to: 'bus', nth: 1 } },
-          publish(0, 'OrderPaid 7'),
-        ],
-        { delivery },
-      );
-      expect(shipping).toEqual(['OrderPaid 7']);
-      expect(world.now).toBe(40);
-    });
-
-    it('loses the events for a subscriber that is down', () => {
-      const { shipping, invoicing } = run(
-        [
-          { at: 0, intervention: { kind: 'crash', node: 'shipping' } },
-          publish(10, 'OrderPaid 7'),
-          { at: 500, intervention: { kind: 'restart', node: 'shipping' } },
-          publish(600, 'OrderPaid 8'),
-        ],
-        { delivery },
-      );
-      expect(shipping).toEqual(['OrderPaid 8']);
-      expect(invoicing).toEqual(['OrderPaid 7', 'OrderPaid 8']);
     });
   });
 });

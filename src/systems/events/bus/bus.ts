@@ -10,35 +10,24 @@ import {
 } from '../../../sim/index.ts';
 import type { DomainEvent, NewEvent } from '../event.ts';
 import type { BusMessage } from './messages.ts';
-import {
-  acknowledge,
-  enqueue,
-  createSubscriberQueue,
-  subscribe,
-  type Delivery,
-  type SubscriberQueue,
-} from './queue.ts';
+import { acknowledge, enqueue, createSubscriberQueue, type Delivery, type SubscriberQueue } from './queue.ts';
 
 export interface BusOptions {
   readonly topics: readonly string[];
-  /**
-   * `at-most-once`: the bus sends each event once and doesn't store it. `at-least-once`: the bus writes each
-   * event to disk first, and resends it until it's acknowledged.
-   */
-  readonly delivery?: 'at-most-once' | 'at-least-once';
-  /** The nodes that have a queue from the start, and their topics. Others can subscribe later. */
-  readonly subscribers?: Readonly<Record<NodeId, readonly string[]>>;
-  /** How long the bus waits for an acknowledgment before it redelivers, in milliseconds. */
-  readonly redeliverAfter?: number;
+  /** The nodes that have a queue, and their topics. */
+  readonly subscribers: Readonly<Record<NodeId, readonly string[]>>;
 }
+
+/** How long the bus waits for an acknowledgment before it redelivers. */
+const redeliverAfterMs = 100;
 
 export interface BusState {
   readonly queues: Readonly<Record<NodeId, SubscriberQueue>>;
 }
 
 /**
- * A message broker with a queue for each subscriber. It doesn't interpret events. It stores an event only
- * until all subscribers have acknowledged it, so a later subscriber doesn't receive older events.
+ * A message broker with a queue for each subscriber. It doesn't interpret events. It writes each event to
+ * disk, and resends it until every subscriber has acknowledged it.
  *
  * An event can reach a subscriber twice: when the acknowledgment is lost, or when the publisher receives no
  * `published` and retries. The subscriber must deduplicate.
@@ -47,14 +36,11 @@ export interface BusState {
  */
 export function bus<Event extends DomainEvent = DomainEvent>({
   topics,
-  delivery = 'at-least-once',
-  subscribers = {},
-  redeliverAfter = 100,
+  subscribers,
 }: BusOptions): Program<BusState, BusMessage<Event>, never, never> {
   type Effects = Effect<BusMessage<Event>, never>[];
   type Result = { readonly state: BusState; readonly effects: Effects };
 
-  const isDurable = delivery === 'at-least-once';
   const unknownTopicError = (topic: string): string | undefined =>
     topics.includes(topic) ? undefined : `There is no topic ${topic}. The topics are ${topics.join(', ')}.`;
   const initial = Object.fromEntries(
@@ -67,7 +53,7 @@ export function bus<Event extends DomainEvent = DomainEvent>({
   const write = (node: NodeId, queue: SubscriberQueue) => persist(keyOf(node), queue);
   const deliver = (node: NodeId, waiting: Delivery): Effects => [
     send(node, { kind: 'event', ...(waiting as Delivery & NewEvent<Event>) }),
-    ...(isDurable ? [setTimer(timerOf(node, waiting.delivery), redeliverAfter)] : []),
+    setTimer(timerOf(node, waiting.delivery), redeliverAfterMs),
   ];
 
   function publish(state: BusState, from: NodeId, published: NewEvent): Result {
@@ -79,24 +65,15 @@ export function bus<Event extends DomainEvent = DomainEvent>({
       .filter(([, queue]) => queue.topics.includes(event.type))
       .map(([node, queue]) => [node, enqueue(queue, published)] as const);
     return {
-      state: withQueues(
-        state,
-        appended.map(([node, queue]) => [node, isDurable ? queue : { ...queue, waiting: [] }]),
-      ),
+      state: withQueues(state, appended),
       effects: [
         // A crash between these writes leaves the event in only some queues. The publisher then receives no
         // acknowledgment, and retries.
-        ...(isDurable ? appended.map(([node, queue]) => write(node, queue)) : []),
+        ...appended.map(([node, queue]) => write(node, queue)),
         send(from, { kind: 'published', id }),
         ...appended.flatMap(([node, { waiting }]) => deliver(node, waiting.at(-1)!)),
       ],
     };
-  }
-
-  /** Writes a changed queue to disk before it sends any message that depends on the change. */
-  function change(state: BusState, node: NodeId, queue: SubscriberQueue, then: Effects = []): Result {
-    if (queue === state.queues[node]) return { state, effects: then };
-    return { state: withQueues(state, [[node, queue]]), effects: [write(node, queue), ...then] };
   }
 
   return {
@@ -130,20 +107,11 @@ export function bus<Event extends DomainEvent = DomainEvent>({
           const { from, message } = input;
           if (message.kind === 'publish') return publish(state, from, message);
           const queue = state.queues[from];
-          if (message.kind === 'acknowledge')
-            return queue === undefined
-              ? { state, effects: [] }
-              : change(state, from, acknowledge(queue, message.delivery), [
-                  cancelTimer(timerOf(from, message.delivery)),
-                ]);
-          if (message.kind !== 'subscribe') return { state, effects: [] };
-          const { topic } = message;
-          const reason = unknownTopicError(topic);
-          return reason === undefined
-            ? change(state, from, subscribe(queue ?? createSubscriberQueue([]), topic), [
-                send(from, { kind: 'subscribed', topic }),
-              ])
-            : { state, effects: [send(from, { kind: 'rejected', id: null, reason })] };
+          if (message.kind !== 'acknowledge' || queue === undefined) return { state, effects: [] };
+          const cancel = cancelTimer(timerOf(from, message.delivery));
+          const rest = acknowledge(queue, message.delivery);
+          if (rest === queue) return { state, effects: [cancel] };
+          return { state: withQueues(state, [[from, rest]]), effects: [write(from, rest), cancel] };
         }
       }
     },

@@ -18,9 +18,6 @@ export const createSubscriberQueue = (topics: readonly string[]): SubscriberQueu
   waiting: [],
 });
 
-export const subscribe = (queue: SubscriberQueue, topic: string): SubscriberQueue =>
-  queue.topics.includes(topic) ? queue : { ...queue, topics: [...queue.topics, topic] };
-
 export const enqueue = (
   { topics, last, waiting }: SubscriberQueue,
   { event, metadata }: NewEvent,

@@ -2,7 +2,7 @@ import type { Latency, NodeId, Random, ScriptLine, Time } from '../../../sim/ind
 import { randomBetween, scriptLine, faultsEndMs, randomTimes } from './schedule.ts';
 import { randomMembershipChange } from './workload.ts';
 
-/** The settings of the network, the disks and the clocks for the whole storm. */
+/** The settings of the network, the disks and the clocks for the whole fuzz case. */
 export function environmentFaults(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   const latency = random.pick<Latency>([
     { kind: 'constant', ms: 5 },
@@ -42,7 +42,7 @@ export function randomFaults(random: Random, servers: readonly NodeId[]): Script
     ]);
     // With more servers, it takes more faults to hit one that matters.
     const every = Math.ceil((random.pick([150, 300, 600]) * 4) / servers.length);
-    return [scriptLine(0, { kind: 'storm', of, every, lasting, until: faultsEndMs })];
+    return [scriptLine(0, { kind: 'random-faults', of, every, lasting, until: faultsEndMs })];
   });
 }
 

@@ -29,7 +29,7 @@ export function adminActions(
 ): ScriptLine[] {
   const adminRequest = (at: Time, text: string) =>
     scriptLine(at, { kind: 'request', client: 'admin', to: random.pick(servers), command: text });
-  /** Adds lines at random times, but only in some storms. */
+  /** Adds lines at random times, but only in some fuzz cases. */
   const sometimes = (
     chance: number,
     every: readonly Time[],

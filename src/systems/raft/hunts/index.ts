@@ -3,7 +3,6 @@
  * violates a guarantee, and a correct cluster doesn't. The fuzzer must find the same bugs
  * (`test/course/raft/planted-bugs`).
  */
-export { isSolved, runHunt, createHuntTests, type HuntRuns, type HuntTests } from './judge.ts';
-export type { HuntProblem } from './parse-scenario.ts';
+export { isSolved, runHunt, createHuntTests } from './judge.ts';
 export type { Hunt } from './hunt.ts';
-export { huntNamed, hunts, huntSystem, huntSystemName, maxHuntClients } from './hunts.ts';
+export { huntNamed, hunts, huntSystemName } from './hunts.ts';

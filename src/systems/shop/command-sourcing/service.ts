@@ -1,4 +1,4 @@
-import { append, note, persist, type Disk } from '../../../sim/index.ts';
+import { append, note, type Disk } from '../../../sim/index.ts';
 import {
   appendCommand,
   replay,
@@ -23,11 +23,6 @@ import type { FulfillmentMessage, OutgoingRequest } from './rules.ts';
 export interface JournaledState<State, Command> {
   /** Stored. */
   readonly journal: CommandJournal<CommandEnvelope<Command>>;
-  /**
-   * Stored: the version of the rules in force. `fire deploy of orders` switches to the next version, for all
-   * later commands.
-   */
-  readonly rules: number;
 
   /** Derived, like all fields below: the users or the orders. */
   readonly state: State;
@@ -46,12 +41,10 @@ export interface PendingOutgoingRequest {
 export function recoverFromJournal<State, Command>(
   book: RuleVersions<State, CommandEnvelope<Command>, OutgoingRequest>,
   disk: Disk,
-  release = 1,
 ): JournaledState<State, Command> {
   const entries = (disk['journal'] ?? []) as readonly JournalEntry<CommandEnvelope<Command>>[];
   const fresh: JournaledState<State, Command> = {
     journal: { entries: [] },
-    rules: (disk['rules'] ?? release) as number,
     state: book[0]!.initialState(),
     replies: {},
     open: [],
@@ -106,14 +99,14 @@ export function journaledService<State, Command>(
   type Node = JournaledState<State, Command>;
 
   function execute(node: Node, envelope: CommandEnvelope<Command>) {
-    const entry = appendCommand(node.journal, envelope, node.rules).entries.at(-1)!;
-    const outcome = runDeterministic('execute', () => book[node.rules - 1]!.execute(node.state, envelope));
+    const entry = appendCommand(node.journal, envelope, release).entries.at(-1)!;
+    const outcome = runDeterministic('execute', () => book[release - 1]!.execute(node.state, envelope));
     return { state: applyOutcome(node, entry, outcome), effects: [append('journal', entry)] };
   }
 
   return {
     open(disk) {
-      const state = recoverFromJournal(book, disk, release);
+      const state = recoverFromJournal(book, disk);
       const { length } = state.journal.entries;
       const replayed = `has replayed ${length} commands without repeating their side effects; ${state.open.length} requests to other services are still pending`;
       return { state, effects: length === 0 ? [] : [note(replayed)] };
@@ -131,15 +124,6 @@ export function journaledService<State, Command>(
         : { state: node, effects: [] };
     },
     outbox: ({ open }) => open.map(outboxMessageOf),
-    /** The journal records the rules of each command, so that a replay gives the original results. */
-    fire(node, timer) {
-      if (timer !== 'deploy') return { state: node, effects: [] };
-      const rules = Math.min(node.rules + 1, book.length);
-      return {
-        state: { ...node, rules },
-        effects: [persist('rules', rules), note(`switches to rules version ${rules}`)],
-      };
-    },
   };
 }
 

@@ -26,15 +26,11 @@ interface ReaderOptions<View, Row> {
   /** The node whose changes it reads. */
   readonly sourceNode: NodeId;
   readonly serves: ShopQuery['kind'];
-  /** False for a reader on standby. It starts when an operator fires its timer `join`. */
-  readonly joins?: boolean;
 }
 
 export interface ReaderState<View = unknown> {
   /** Stored: the view and its checkpoint. */
   readonly following: SubscriptionState<View>;
-  /** Stored. */
-  readonly joined: boolean;
   /** Queries that need a position that the view has not reached yet. */
   readonly waiting: readonly (RequestOrigin & { readonly atLeast: number })[];
 }
@@ -43,15 +39,11 @@ export interface ReaderState<View = unknown> {
 const queryTimeoutMs = 150;
 const timeoutTimerPrefix = 'give up on ';
 
-/**
- * The read side: a view of the changes of another node, with a checkpoint. `fire rebuild of order-list` deletes the
- * view, and reads everything again.
- */
+/** The read side: a view of the changes of another node, with a checkpoint. */
 export function readModelService<View, Row extends AnyRow>({
   model,
   sourceNode,
   serves,
-  joins = true,
 }: ReaderOptions<View, Row>): Service<ReaderState<View>, CqrsMessage> {
   type Node = ReaderState<View>;
   const { projection } = model;
@@ -89,7 +81,6 @@ export function readModelService<View, Row extends AnyRow>({
     open: (disk) => ({
       state: {
         following: begin((disk['view'] ?? initialProjection(projection)) as ProjectionState<View>),
-        joined: joins || disk['joined'] === true,
         waiting: [],
       },
       effects: [],
@@ -112,8 +103,7 @@ export function readModelService<View, Row extends AnyRow>({
     },
 
     receive(node, received) {
-      if (!node.joined || (received.kind !== 'facts' && received.kind !== 'copy'))
-        return { state: node, effects: [] };
+      if (received.kind !== 'facts' && received.kind !== 'copy') return { state: node, effects: [] };
       const { following, outcome, confirm } = processChanges(
         node.following,
         projection,
@@ -134,14 +124,12 @@ export function readModelService<View, Row extends AnyRow>({
       };
     },
 
-    outbox: ({ joined, following }) => (joined ? pendingSubscribeMessages(following) : []),
+    outbox: ({ following }) => pendingSubscribeMessages(following),
 
     fire(node, timer) {
       if (timer.startsWith(timeoutTimerPrefix))
         return onQueryTimeout(node, timer.slice(timeoutTimerPrefix.length));
-      if (timer !== 'join' && timer !== 'rebuild') return { state: node, effects: [] };
-      const state = { ...node, joined: true, following: begin(initialProjection(projection)) };
-      return { state, effects: [persist('joined', true), persist('view', viewIn(state))] };
+      return { state: node, effects: [] };
     },
   };
 }

@@ -1,9 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { given } from '../../events/given-when-then.ts';
+import { fold, tryDecide, type Decider } from '../../events/decider.ts';
+import type { DomainEvent } from '../../events/event.ts';
 import { invoiceDecider } from './invoices.ts';
 import { orderDecider, type Customer, type OrderCommand, type OrderEvent } from './orders.ts';
 import { shipmentDecider } from './shipments.ts';
 import { userDecider, type UserEvent } from './users.ts';
+
+const given = <State, Command, Event extends DomainEvent>(
+  decider: Decider<State, Command, Event>,
+  ...history: readonly Event[]
+) => ({
+  when(command: Command) {
+    const decision = tryDecide(decider, fold(decider, history), command);
+    return {
+      then: (...events: readonly Event[]) => expect(decision).toEqual({ kind: decision.kind, events }),
+      thenRejected: () => (decision.kind === 'rejected' ? decision.reason : undefined),
+    };
+  },
+});
 
 const created: UserEvent = { type: 'UserCreated', data: { user: 'ana', address: 'Berlin', country: 'DE' } };
 const deleted: UserEvent = { type: 'UserDeleted', data: { user: 'ana', by: 'an administrator' } };

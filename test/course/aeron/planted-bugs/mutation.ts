@@ -1,11 +1,11 @@
-/** Mutation testing for the Aeron model: each planted bug must be detected by the invariants in a storm. */
+/** Mutation testing for the Aeron model: each planted bug must be detected by the invariants in a fuzz case. */
 import { resolve } from 'node:path';
 import { vi } from 'vitest';
 import { repoRoot } from '../../../../src/lib/node/repo-root.ts';
 import type { AeronMemberState } from '../../../../src/systems/aeron/consensus/state.ts';
-import type { Program, runStorm } from '../storms.ts';
+import type { Program, runFuzzCase } from '../fuzz.ts';
 
-/** A plausible bug, and the seed of a storm in which it violates an invariant. */
+/** A plausible bug, and the seed of a fuzz case in which it violates an invariant. */
 export interface PlantedBug extends MemberMutation {
   readonly seed: number;
 }
@@ -31,17 +31,17 @@ export const inModule = <Original>(
   functions: (original: Original) => Partial<Original>,
 ): Replacement => ({ module, functions: functions as Replacement['functions'] });
 
-/** Runs storms with a model that has the bug. */
-export async function stormsWith({ replace = [], around }: MemberMutation): Promise<typeof runStorm> {
+/** Runs fuzz cases with a model that has the bug. */
+export async function fuzzerWith({ replace = [], around }: MemberMutation): Promise<typeof runFuzzCase> {
   vi.resetModules();
   for (const { module, functions } of replace)
     vi.doMock(pathOf(module), async (importOriginal) => {
       const original = await importOriginal<object>();
       return { ...original, ...functions(original as never) };
     });
-  const storms = await import('../storms.ts');
+  const fuzzer = await import('../fuzz.ts');
   for (const { module } of replace) vi.doUnmock(pathOf(module));
-  return (seed) => storms.runStorm(seed, around);
+  return (seed) => fuzzer.runFuzzCase(seed, around);
 }
 
 const pathOf = (module: string): string => resolve(repoRoot, 'src/systems/aeron', module);

@@ -7,7 +7,7 @@ import type { PlantedBug } from './types.ts';
 import { snapshotBugs } from './snapshots.ts';
 
 /**
- * Raft servers with one deliberate bug each. They show that the invariants and storms can detect real bugs.
+ * Raft servers with one deliberate bug each. They show that the invariants and fuzz cases can detect real bugs.
  */
 export const plantedBugs: readonly PlantedBug[] = [
   ...electionBugs,

@@ -28,15 +28,15 @@ const faultsEndMs = 6_000;
 const runEndsMs = 14_000;
 
 /**
- * Runs the storm of a seed, and checks the cluster's invariants.
+ * Runs the fuzz case of a seed, and checks the cluster's invariants.
  *
  * @param around wraps each member's program, to plant a bug
  */
-export function runStorm(
+export function runFuzzCase(
   seed: number,
   around = (member: Program): Program => member,
 ): CheckResult<RunViolation> {
-  const { application, members, timings, scenario } = generateStorm(seed);
+  const { application, members, timings, scenario } = generateFuzzCase(seed);
   const system = clusterSystem(application, {
     members,
     timings,
@@ -78,7 +78,7 @@ const isEgress = (effect: Effect<ClusterMessage>): boolean =>
 
 const clients = ['c1', 'c2'];
 
-interface Storm {
+interface FuzzCase {
   readonly application: Application;
   readonly members: number;
   readonly timings: Timings;
@@ -89,7 +89,7 @@ interface Storm {
  * Six seconds of crashes, pauses, partitions, loss, duplicates and snapshots, followed by a calm period. Clocks
  * differ.
  */
-function generateStorm(seed: number): Storm {
+function generateFuzzCase(seed: number): FuzzCase {
   const random = seededRandom(seed);
   const members = [3, 3, 5, 4, 7][seed % 5]!;
   const isTimed = seed % 2 === 0;

@@ -5,7 +5,7 @@ import {
   generateRaftFuzzCase,
   typicalRecoveryMs,
   type RaftFuzzCase,
-} from '../../../src/systems/raft/fuzz/storm.ts';
+} from '../../../src/systems/raft/fuzz/fuzz-case.ts';
 import {
   keptUnless,
   printScenario,
@@ -21,9 +21,9 @@ import {
 } from '../../../src/sim/index.ts';
 
 /**
- * The cluster for a storm. If the storm ends with every fault healed, the final check also requires liveness.
+ * The cluster for a fuzz case. If the fuzz case ends with every fault healed, the final check also requires liveness.
  */
-export function stormCluster(
+export function fuzzCluster(
   { cluster, mustRecover: recovers, healing }: RaftFuzzCase,
   bug?: InjectedBug,
 ): Cluster {
@@ -45,34 +45,38 @@ export function stormCluster(
   };
 }
 
-/** Runs the storm for a seed and checks the invariants. Every eighth run also checks for mutated state. */
-export function runStorm(seed: number, bug?: InjectedBug): CheckResult<RunViolation> {
-  const storm = generateRaftFuzzCase(seed);
-  const system = stormCluster(storm, bug);
+/** Runs the fuzz case for a seed and checks the invariants. Every eighth run also checks for mutated state. */
+export function runFuzzCase(seed: number, bug?: InjectedBug): CheckResult<RunViolation> {
+  const fuzzCase = generateRaftFuzzCase(seed);
+  const system = fuzzCluster(fuzzCase, bug);
   const options = { checks: seed % 8 === 0, trace: 'clients' } as const;
-  const shortRun = runScenario(system, { ...storm.scenario, until: typicalRecoveryMs }, options).checkResult;
+  const shortRun = runScenario(
+    system,
+    { ...fuzzCase.scenario, until: typicalRecoveryMs },
+    options,
+  ).checkResult;
   // Split votes can delay recovery, so rerun at full length before reporting a failure of the final check.
   return shortRun.kind === 'broken' && shortRun.of === 'inTheEnd'
-    ? runScenario(system, storm.scenario, options).checkResult
+    ? runScenario(system, fuzzCase.scenario, options).checkResult
     : shortRun;
 }
 
-/** Shrinks a failing storm, and describes the minimal run and the command that reproduces the whole storm. */
-export function describeStormFailure(seed: number, bug?: InjectedBug): string {
-  const rerunHint = `The whole storm: npm run maintain -- fuzz --seed ${seed}`;
-  const checkResult = runStorm(seed, bug);
+/** Shrinks a failing fuzz case, and describes the minimal run and the command that reproduces the whole fuzz case. */
+export function describeFuzzFailure(seed: number, bug?: InjectedBug): string {
+  const rerunHint = `The whole fuzz case: npm run maintain -- fuzz --seed ${seed}`;
+  const checkResult = runFuzzCase(seed, bug);
   if (checkResult.kind !== 'broken') return `${formatCheckResult(checkResult)}\n${rerunHint}`;
-  const storm = generateRaftFuzzCase(seed);
-  const shrunk = shrink(stormCluster(storm, bug), storm.scenario);
+  const fuzzCase = generateRaftFuzzCase(seed);
+  const shrunk = shrink(fuzzCluster(fuzzCase, bug), fuzzCase.scenario);
   if (!shrunk)
     return `Seed ${seed} failed once and not again: the servers are not deterministic.\n${rerunHint}`;
-  return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n${rerunHint}`;
+  return `${describeFailure(shrunk)}\nThe cluster: ${JSON.stringify(fuzzCase.cluster)}\n${rerunHint}`;
 }
 
-/** Describes a storm event by event, followed by any violation. */
-export function describeStorm(seed: number): string {
-  const storm = generateRaftFuzzCase(seed);
-  const run = runScenario(stormCluster(storm), storm.scenario);
-  const failure = run.checkResult.kind === 'broken' ? `\n${describeStormFailure(seed)}\n` : '';
-  return `${printScenario(storm.scenario)}\nThe cluster: ${JSON.stringify(storm.cluster)}\n\n${formatRun(run)}${failure}`;
+/** Describes a fuzz case event by event, followed by any violation. */
+export function describeFuzzCase(seed: number): string {
+  const fuzzCase = generateRaftFuzzCase(seed);
+  const run = runScenario(fuzzCluster(fuzzCase), fuzzCase.scenario);
+  const failure = run.checkResult.kind === 'broken' ? `\n${describeFuzzFailure(seed)}\n` : '';
+  return `${printScenario(fuzzCase.scenario)}\nThe cluster: ${JSON.stringify(fuzzCase.cluster)}\n\n${formatRun(run)}${failure}`;
 }

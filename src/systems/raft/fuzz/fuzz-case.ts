@@ -12,7 +12,7 @@ import {
 import { adminActions, clientRequests } from './workload.ts';
 
 /**
- * A storm is one run of the fuzzer: a cluster, a workload and a fault schedule, all generated from one seed.
+ * A fuzz case is one run of the fuzzer: a cluster, a workload and a fault schedule, all generated from one seed.
  */
 export interface RaftFuzzCase {
   readonly cluster: RaftClusterOptions;
@@ -31,11 +31,12 @@ export const typicalRecoveryMs: Time = faultsEndMs + 1_000;
 const recoveryDeadlineMs: Time = faultsEndMs + 10_000;
 
 /**
- * Generates a storm by swarm testing (Groce et al. 2012): each one has only some kinds of faults, so that no
+ * Generates a fuzz case by swarm testing (Groce et al. 2012): each one has only some kinds of faults, so that no
  * kind masks the bugs that another would find. Afterward, all faults are healed, and the cluster must
  * recover.
  */
 export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
+  // The stream's name determines what each seed generates, so changing it would change recorded runs.
   const random = randomStream(seed, 'raft storm');
   const size = random.pick([3, 3, 3, 4, 5, 5, 5, 6, 7]);
   const changesMembers = random.chance(0.5);
@@ -65,7 +66,14 @@ export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
       entriesPerMessage: random.pick([1, 1, 2, 64]),
       maxSessions: random.pick([clients.length + 2, 1_000]),
     },
-    scenario: { title: `Storm ${seed}`, system: '', seed, nodes: servers, script, until: recoveryDeadlineMs },
+    scenario: {
+      title: `Fuzz case ${seed}`,
+      system: '',
+      seed,
+      nodes: servers,
+      script,
+      until: recoveryDeadlineMs,
+    },
   };
 }
 

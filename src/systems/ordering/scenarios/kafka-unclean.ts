@@ -1,3 +1,0 @@
-import { kafkaSystem } from '../kafka/system.ts';
-
-export const system = kafkaSystem({ topic: { uncleanLeaderElection: true } });

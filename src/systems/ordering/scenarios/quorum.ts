@@ -1,3 +1,0 @@
-import { quorumSystem } from '../quorum/system.ts';
-
-export const system = quorumSystem();

@@ -1,3 +1,0 @@
-import { sequencedSystem } from '../sequenced/system.ts';
-
-export const system = sequencedSystem();

@@ -1,2 +1,0 @@
-/** test/course/scenarios.ts finds this file beside the scenarios. */
-export { systemFor } from '../systems.ts';

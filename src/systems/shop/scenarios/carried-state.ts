@@ -1,3 +1,0 @@
-import { carriedState } from '../carried-state.ts';
-
-export const system = carriedState.system();

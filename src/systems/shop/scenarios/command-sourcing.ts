@@ -1,3 +1,0 @@
-import { commandSourcing } from '../command-sourcing.ts';
-
-export const system = commandSourcing.system();

@@ -1,3 +1,0 @@
-import { cqrsWithStandbyReader } from '../cqrs.ts';
-
-export const system = cqrsWithStandbyReader();

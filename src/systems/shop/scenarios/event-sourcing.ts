@@ -1,3 +1,0 @@
-import { eventSourcing } from '../event-sourcing.ts';
-
-export const system = eventSourcing.system();

@@ -1,3 +1,0 @@
-import { notification } from '../notification.ts';
-
-export const system = notification.system();

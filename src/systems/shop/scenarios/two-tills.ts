@@ -1,3 +1,0 @@
-import { twoWritersSystem } from '../two-writers.ts';
-
-export const system = twoWritersSystem(true);
