@@ -79,9 +79,11 @@ async function render() {
           }
         }
         // Draw the boxes as the site's server shape. A flowchart's node has its role as a class, and a sequence
-        // diagram's participant has it as its name.
+        // diagram's participant has it as a line of its name.
         for (const box of element.querySelectorAll('.node, g:has(> rect.actor)')) {
-          const words = box.matches('.node') ? [...box.classList] : [box.textContent.toLowerCase()];
+          const words = box.matches('.node')
+            ? [...box.classList]
+            : [...box.querySelectorAll('text')].map((line) => line.textContent.toLowerCase());
           const role = words.find((word) => /^(leader|follower|candidate)$/.test(word));
           if (role) box.setAttribute('data-role', role);
           for (const shape of box.querySelectorAll(

@@ -7,10 +7,7 @@ import {
 import { run, type StateMachine } from '../../../src/systems/voting/index.ts';
 import { send, type Program } from '../../../src/sim/index.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
-import type {
-  ModelSpec,
-  GlobalState,
-} from '../../../src/sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
 import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
 
 /** What a replica does when a message arrives. */
@@ -40,8 +37,7 @@ const account: StateMachine<number, string, string> = {
   initial: 0,
   apply(balance, command) {
     if (command === '+100') return { state: balance + 100, output: command };
-    if (command === '+10%')
-      return { state: Math.round(balance * 1.1), output: command };
+    if (command === '+10%') return { state: Math.round(balance * 1.1), output: command };
     return balance < 80
       ? { state: balance, output: `${command} rejected` }
       : { state: balance - 80, output: command };
@@ -55,9 +51,7 @@ const bank = (receive: Receive): Program<Bank, Message> => ({
     if (input.kind !== 'message') return { state, effects: [] };
     // This network loses nothing, so retransmission requests are ignored.
     const { receiver, effects } = receive(state.receiver, input.message);
-    const due = effects.flatMap((effect) =>
-      effect.kind === 'deliver' ? [effect.message.command] : [],
-    );
+    const due = effects.flatMap((effect) => (effect.kind === 'deliver' ? [effect.message.command] : []));
     const results = run(account, due, state.balance);
     const balance = results.at(-1)?.state ?? state.balance;
     const done = [...state.done, ...results.map(({ output }) => output)];
@@ -66,10 +60,7 @@ const bank = (receive: Receive): Program<Bank, Message> => ({
 });
 
 /** Sends all commands concurrently. Unnumbered messages have sequence number 0. */
-const sender = (
-  count: number,
-  isNumbered: boolean,
-): Program<null, Message> => ({
+const sender = (count: number, isNumbered: boolean): Program<null, Message> => ({
   init: () => null,
   step(state, input) {
     if (input.kind !== 'start') return { state, effects: [] };
@@ -79,27 +70,19 @@ const sender = (
     }));
     return {
       state,
-      effects: messages.flatMap((each) => [
-        send('Replica 1', each),
-        send('Replica 2', each),
-      ]),
+      effects: messages.flatMap((each) => [send('Replica 1', each), send('Replica 2', each)]),
     };
   },
 });
 
-const banks = (
-  receive: Receive,
-  count = 3,
-  copies = 0,
-): ModelSpec<Nodes, Message> => ({
+const banks = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     sender: sender(count, receive !== applyOnArrival),
     'Replica 1': bank(receive),
     'Replica 2': bank(receive),
   },
   faults: { copies },
-  broken: (at) =>
-    at.packets.length === 0 && differ(at) ? 'two balances' : null,
+  broken: (at) => (at.packets.length === 0 && differ(at) ? 'two balances' : null),
 });
 const differ = ({ nodes }: ReplicasState): boolean =>
   nodes['Replica 1'].state.balance !== nodes['Replica 2'].state.balance;
@@ -117,6 +100,7 @@ const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
   rounds: [
     {
       rules: banks(applyOnArrival, 2),
+      rule: 'A replica applies each command as it arrives, and rejects a withdrawal that exceeds its balance.',
       won: wonBy(
         'No message was lost and nothing crashed. The replicas applied the same commands in different orders.',
       ),
@@ -152,9 +136,7 @@ const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
       unit: 'in Ana’s account',
       ...(isOver && { is: differ(at) ? 'wrong' : 'good' }),
       notes: [
-        ...done.map(
-          (text, index) => `${index === 0 ? 'first' : 'then'} ${text}`,
-        ),
+        ...done.map((text, index) => `${index === 0 ? 'first' : 'then'} ${text}`),
         ...receiver.waiting.map(({ command }) => `${command} buffered`),
       ],
     };
@@ -176,10 +158,9 @@ const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
       return `${to} applies ${formatList(newlyApplied)}. Its balance is €${balance}.`;
     if (receiver.waiting.length > was.receiver.waiting.length)
       return `${to} buffers ${command} until #${receiver.next} arrives.`;
-    const isKnown = [
-      ...done,
-      ...receiver.waiting.map(({ command }) => command),
-    ].some((text) => text.startsWith(command));
+    const isKnown = [...done, ...receiver.waiting.map(({ command }) => command)].some((text) =>
+      text.startsWith(command),
+    );
     return `${to} drops ${command}, because it ${isKnown ? 'is a duplicate' : 'arrived too late'}.`;
   },
   ending: ({ nodes }) =>

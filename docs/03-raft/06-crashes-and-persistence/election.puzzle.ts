@@ -5,11 +5,7 @@ import {
   type Rules as RaftRules,
   type Server,
 } from '../../../src/systems/raft/index.ts';
-import type {
-  Packet,
-  ModelSpec,
-  GlobalState,
-} from '../../../src/sim/model-check/global-state.ts';
+import type { Packet, ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
 import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';
@@ -44,17 +40,13 @@ const elections = (
     past: {
       start: [],
       add: (past, nodes) =>
-        servers.filter(
-          (name) =>
-            (past as readonly Name[]).includes(name) || leads(nodes[name]),
-        ),
+        servers.filter((name) => (past as readonly Name[]).includes(name) || leads(nodes[name])),
     },
     broken: (at) => (elected(at).length > 1 ? 'two leaders' : null),
   };
 };
 
-const leads = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean =>
-  state.role.kind === 'leader';
+const leads = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean => state.role.kind === 'leader';
 /** The servers that have been elected, including any that crashed since. */
 const elected = ({ past }: ElectionPuzzleState) => past as readonly Name[];
 
@@ -66,6 +58,7 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
   rounds: [
     {
       rules: elections({ n2: 1 }, inMemory),
+      rule: 'A server votes only if it has no vote stored. It keeps its vote in memory, and restarts with empty memory after a crash.',
       won: () => ({
         headline: 'n1 *and n3* are both leaders.',
         why: 'n2 kept its vote only in memory, lost it in the crash, and voted again. Term 1 now has two leaders.',
@@ -87,18 +80,13 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
   displayNode(node, at) {
     const { state, disk } = at.nodes[node];
     const { votedFor, role } = state;
-    const kind =
-      role.kind === 'leader' || role.kind === 'candidate'
-        ? role.kind
-        : 'follower';
+    const kind = role.kind === 'leader' || role.kind === 'candidate' ? role.kind : 'follower';
     const vote = `voted for ${votedFor === node ? 'itself' : votedFor}`;
     const wasElected = elected(at).includes(node);
     return {
       name: node,
       role: kind,
-      value: { leader: 'Leader', candidate: 'Candidate', follower: 'Follower' }[
-        kind
-      ],
+      value: { leader: 'Leader', candidate: 'Candidate', follower: 'Follower' }[kind],
       ...(role.kind === 'candidate' && {
         unit: `${role.votes.length} of 3 votes`,
       }),
@@ -106,26 +94,18 @@ const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
         unit: kind === 'leader' ? '2 of 3 votes' : 'was leader',
       }),
       ...(wasElected && elected(at).length > 1 && { is: 'wrong' }),
-      notes: [
-        votedFor === null
-          ? 'no vote stored'
-          : `${vote} (${disk['vote'] ? 'on disk' : 'in memory'})`,
-      ],
+      notes: [votedFor === null ? 'no vote stored' : `${vote} (${disk['vote'] ? 'on disk' : 'in memory'})`],
     };
   },
   labelPacket({ from, to, message }) {
     const candidate = (to === 'n2' ? from : to) as Name;
-    const reply =
-      'voteGranted' in message &&
-      `${message.voteGranted ? 'Vote' : 'No vote'} for ${candidate}`;
+    const reply = 'voteGranted' in message && `${message.voteGranted ? 'Vote' : 'No vote'} for ${candidate}`;
     return {
       text: reply || `${candidate} requests a vote`,
     };
   },
   describeMove: (before, move, after) =>
-    'packet' in move
-      ? describeDelivery(move.packet, after)
-      : describeCrash(move.node as Name, before, after),
+    'packet' in move ? describeDelivery(move.packet, after) : describeCrash(move.node as Name, before, after),
   ending: (at) => {
     const [leader] = elected(at);
     return leader
@@ -143,22 +123,16 @@ function describeDelivery(
     return votedFor === from
       ? `${to} votes for ${from}.`
       : `${to} has already voted for ${votedFor}, so it rejects the request.`;
-  if (role.kind === 'leader')
-    return `${to} has two of three votes and becomes the leader.`;
+  if (role.kind === 'leader') return `${to} has two of three votes and becomes the leader.`;
   return `${to} receives n2’s reply, but ${role.kind === 'candidate' ? 'gets no vote' : 'is no longer a candidate'}.`;
 }
 
-function describeCrash(
-  node: Name,
-  before: ElectionPuzzleState,
-  after: ElectionPuzzleState,
-): string {
+function describeCrash(node: Name, before: ElectionPuzzleState, after: ElectionPuzzleState): string {
   const { votedFor, role } = before.nodes[node].state;
   const isKnown = after.nodes[node].state.votedFor !== null;
   return [
     `${node} crashes and restarts.`,
-    votedFor !== null &&
-      `It ${isKnown ? 'reads its vote from disk' : 'has lost its vote'}.`,
+    votedFor !== null && `It ${isKnown ? 'reads its vote from disk' : 'has lost its vote'}.`,
     role.kind !== 'follower' && 'It’s now a follower.',
   ]
     .filter(Boolean)

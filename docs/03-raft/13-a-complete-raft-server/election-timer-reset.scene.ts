@@ -1,8 +1,4 @@
-import {
-  defineScene,
-  type SceneArrow,
-  type SceneEvent,
-} from '../../../src/scenes/scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from '../../../src/scenes/scene.ts';
 
 const electionTimeout = 200;
 const delay = 10;
@@ -63,8 +59,7 @@ export default defineScene({
         },
         {
           name: 'n3',
-          role: 'candidate',
-          note: 'candidate',
+          note: 'log is behind',
           result: String(requestTimes.length),
           unit: 'elections lost',
         },
@@ -72,9 +67,7 @@ export default defineScene({
       arrows,
       marks,
       isReached: !leader,
-      headline: leader
-        ? 'n1 becomes the leader.'
-        : 'No leader is ever elected.',
+      headline: leader ? 'n1 becomes the leader.' : 'No leader is ever elected.',
       sentence: leader
         ? 'n1’s election timer fired before n3 could reset it, and n2 voted for n1.'
         : 'n3 can’t win, and its requests keep resetting the timers of the servers that could.',

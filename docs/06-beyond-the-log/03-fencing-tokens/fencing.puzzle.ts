@@ -1,14 +1,9 @@
 import { send, type Program } from '../../../src/sim/index.ts';
-import type {
-  ModelSpec,
-  GlobalState,
-} from '../../../src/sim/model-check/global-state.ts';
+import type { ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
 import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
 
 type Term = number;
-type Message =
-  | { readonly kind: 'write'; readonly token: Term }
-  | { readonly kind: 'elected' };
+type Message = { readonly kind: 'write'; readonly token: Term } | { readonly kind: 'elected' };
 
 interface Database {
   readonly highestToken: Term;
@@ -18,18 +13,13 @@ interface Database {
 interface Leader {
   readonly leads: boolean;
 }
-type Nodes = { readonly voters: null; readonly database: Database } & Readonly<
-  Record<'n1' | 'n2', Leader>
->;
+type Nodes = { readonly voters: null; readonly database: Database } & Readonly<Record<'n1' | 'n2', Leader>>;
 type FencingState = GlobalState<Nodes, Message>;
 
 const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
 
 /** Writes its price as soon as it becomes leader. */
-const leader = (
-  term: Term,
-  since: 'start' | 'message',
-): Program<Leader, Message> => ({
+const leader = (term: Term, since: 'start' | 'message'): Program<Leader, Message> => ({
   init: () => ({ leads: false }),
   step: (state, { kind }) =>
     kind === since && !state.leads
@@ -44,8 +34,7 @@ const leader = (
 const database = (isFenced: boolean): Program<Database, Message> => ({
   init: () => ({ highestToken: 0, terms: [] }),
   step(state, input) {
-    if (input.kind !== 'message' || input.message.kind === 'elected')
-      return { state, effects: [] };
+    if (input.kind !== 'message' || input.message.kind === 'elected') return { state, effects: [] };
     const { token } = input.message;
     // The leaders ignore replies, so none is sent.
     if (token < state.highestToken) return { state, effects: [] };
@@ -88,11 +77,12 @@ const hasStaleWrite = ({ nodes }: FencingState): boolean => {
 const fencingPuzzle: Puzzle<Nodes, Message> = {
   goal: 'Overwrite the new price with the old one.',
   story:
-    'n1, the leader of term 1, has sent the database a price of €10. The other servers have since voted for n2 in term 2. You control the network.',
+    'n1, the leader of term 1, has sent the database the old price, €10. The other servers have since voted for n2 in term 2. You control the network.',
   visibleNodes: ['n1', 'database', 'n2'],
   rounds: [
     {
       rules: writes(false),
+      rule: 'When n2 receives the votes, it becomes leader and sends the new price, €20. The database applies every write as it arrives.',
       won: () => ({
         headline: 'The *old price* is back.',
         why: 'n1’s write was delayed, and the database applied it. It can’t tell that n1 is no longer the leader.',
@@ -123,8 +113,8 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
     const { highestToken, terms } = database.state;
     return {
       name: 'Database',
-      value: prices[terms.at(-1) ?? 0] ?? '€0',
-      unit: 'price',
+      value: prices[terms.at(-1) ?? 0] ?? '–',
+      unit: 'stored price',
       ...(hasStaleWrite(at) && { is: 'wrong' }),
       notes: highestToken > 0 ? [`highest token: ${highestToken}`] : [],
     };
@@ -134,7 +124,7 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
       ? { text: 'Votes for n2' }
       : {
           text: `Write ${prices[message.token]}`,
-          note: `token ${message.token}`,
+          note: `from term ${message.token}`,
         },
   describeMove(before, move, after) {
     if (move.kind !== 'deliver') return 'The message is duplicated.';
@@ -144,9 +134,7 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
         ? 'n2 is already the leader.'
         : 'n2 becomes leader and sends its price. n1 hasn’t been notified.';
     const price = prices[message.token];
-    const isRejected =
-      after.nodes.database.state.terms.length ===
-      before.nodes.database.state.terms.length;
+    const isRejected = after.nodes.database.state.terms.length === before.nodes.database.state.terms.length;
     return isRejected
       ? `The database rejects ${price}, because it has seen a higher token.`
       : `The price is now ${price}.`;

@@ -51,7 +51,7 @@ export default defineScene({
         { on: 'n1', at: 0, text: 'reads €10' },
         { on: 'n1', at: 4, text: 'pauses' },
         { on: 'n1', at: wakes, text: 'resumes' },
-        { on: 'n2', at: 16, text: 'now leader', role: 'leader' },
+        { on: 'n2', at: 8, text: 'now leader', role: 'leader' },
       ],
       isReached: isWrong,
       headline: isWrong ? 'The stale price of €10 wins.' : 'The price is €110.',

@@ -67,7 +67,7 @@ const opinionLabels: Readonly<Record<ReplicaVoteStatus, string>> = {
   undecided: '? undecided',
 };
 
-const faultLabels = { 'wrong-value': 'corrupted', 'skipped-input': 'skipped', 'common-bug': 'bug' } as const;
+const faultLabels = { 'wrong-value': 'corrupt', 'skipped-input': 'skipped', 'common-bug': 'bug' } as const;
 
 function Balance({ cell }: { cell: BalanceCell | undefined }) {
   if (!cell)

@@ -74,7 +74,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
       <p className={styles.lead}>
         <TextWithCode text={(round.power && game.round === 0 && !won ? round.power : lead) ?? ''} />
       </p>
-      {round.rule && !won && (
+      {round.rule && (
         <p className={styles.rule}>
           <b>The rule</b> {round.rule}
         </p>

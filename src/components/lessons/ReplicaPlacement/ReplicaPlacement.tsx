@@ -21,7 +21,7 @@ export function ReplicaPlacement() {
   const [isRevealed, setRevealed] = useState(false);
   const { headline, why, next } = describeSiteFailureOutcome(servers, failedSite);
   return (
-    <div role="group" className={styles.places} aria-label="Place servers in data centers, and make one fail">
+    <div role="group" className={styles.places} aria-label="Place servers in sites, and make one fail">
       <OutcomeCaption outcome={{ headline, sentence: why, next }} />
       <Announcer sentence={isRevealed ? `${headline} ${why}` : ''} />
       <div className={styles.map}>
@@ -71,7 +71,10 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
       >
         <b>Site {name}</b>{' '}
         {Array.from({ length: count }, (_, index) => (
-          <i key={index} className="ls-server" data-status={hasFailed ? 'down' : undefined} />
+          <i key={index} className="ls-server" data-status={hasFailed ? 'down' : undefined} aria-hidden>
+            {name}
+            {index + 1}
+          </i>
         ))}
         <span>{hasFailed ? `${count} down` : `${count} ${count === 1 ? 'server' : 'servers'}`}</span>
       </button>
@@ -116,7 +119,8 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
   };
   return (
     <div className={styles.placements} data-waits={!isRevealed || undefined}>
-      <span>more servers in A →</span>
+      <b>All placements</b>
+      <span>Columns: servers in A. Rows: in B.</span>
       <div
         role="slider"
         tabIndex={0}
@@ -135,6 +139,8 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
               key={`${placement.A} ${placement.B}`}
               className="ls-cell"
               data-state={!isRevealed ? 'empty' : critical.length === 0 ? 'committed' : 'wrong'}
+              data-column={placement.B === 1 ? placement.A : undefined}
+              data-row={placement.A === 1 ? placement.B : undefined}
               data-own={(placement.A === servers.A && placement.B === servers.B) || undefined}
               onPointerDown={() => onPick(placement)}
             >
@@ -143,11 +149,10 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
           );
         })}
       </div>
-      <span>↓ more servers in B</span>
       <p>
-        Each square is one placement.{' '}
+        Yours is outlined. {!isRevealed && 'Make a site fail to see which ones survive.'}{' '}
         <span>
-          Its letters are the sites whose loss stops the cluster.{' '}
+          The letters are the sites whose loss stops the cluster.{' '}
           <b>
             {safe === 0 ? 'None' : safe} of {placements.length} {safe === 0 ? 'survives' : 'survive'} the loss
             of any one site.

@@ -45,7 +45,7 @@ export function describeSiteFailureOutcome(
     return {
       headline: 'Every site is up, and payments succeed.',
       why: `A payment commits once a majority of the ${all} servers has stored it.`,
-      next: 'Click a data center to make it fail.',
+      next: 'Click a site to make it fail.',
     };
   const left = all - placement[failedSite];
   const [other] = sitesWhoseLossBreaksQuorum(placement);
@@ -58,6 +58,6 @@ export function describeSiteFailureOutcome(
     : {
         headline: `${failedSite} is down, and payments stop.`,
         why: `${left} of ${all} servers are left, which is not a majority.`,
-        next: 'Use + and − to find a placement that survives the loss of either data center.',
+        next: 'Use + and − to find a placement that survives the loss of any one site.',
       };
 }
