@@ -281,7 +281,7 @@ const diagram: Diagram = {
         {
           at: 127,
           caption:
-            'Each replica applies the entry and computes €70 by itself. They never talk to each other.',
+            'Each replica applies the entry and computes €70 by itself. They never talk to each other. The voter still shows the previous results.',
           shows: { r1: '€70', r2: '€70', r3: '€70', 'r1>voter': '€70' },
         },
         {
@@ -292,7 +292,7 @@ const diagram: Diagram = {
         {
           at: 147,
           caption:
-            'The client sees a single account. Go back and crash any one replica: the other two still give it the same response.',
+            'The command was logged, then applied by each replica, and answered once two results matched. Go back and crash any one replica: the other two still give the same response.',
           shows: { client: 'sees €70' },
         },
       ],

@@ -115,7 +115,7 @@ interface StateAfterCommand {
 function lanesOf(history: readonly StateAfterCommand[], isStopped: boolean): Lanes {
   const statesOfB = history.map(({ at, stateA, stateB }): LaneChange => [
     at,
-    stateA === stateB ? stateB : { words: `${stateB} while unpaid`, tone: 'wrong' },
+    stateA === stateB ? stateB : { words: `${stateB} too early`, tone: 'wrong' },
   ]);
   const check = isStopped
     ? { at: history.at(-1)!.at, words: 'check halts' }

@@ -226,7 +226,7 @@ const diagram: Diagram = {
         {
           at: 51,
           caption:
-            'Every command goes through one **sequencer**, which gives it a number. All replicas apply the commands in that order, so they stay identical.',
+            'All commands go through one **sequencer**, which numbers them in the order of their arrival. The replicas apply them in that order, so they stay identical.',
           shows: {
             sequencer: 'next number: 1',
             r1: 'x = 100',
@@ -252,7 +252,7 @@ const diagram: Diagram = {
         {
           at: 77,
           caption:
-            'Once #1 is on disk, the sequencer broadcasts it to the replicas. Client B’s command becomes #2.',
+            'Once #1 is on disk, the sequencer broadcasts it to the replicas. Client B’s command arrived second, so it became #2 and is being logged.',
           shows: {
             log: '#1 add 10',
             'sequencer>r1': '#1 add 10',
@@ -266,7 +266,8 @@ const diagram: Diagram = {
         },
         {
           at: 97,
-          caption: 'Every replica has applied the same commands in the same order, so they all have x = 220.',
+          caption:
+            'Client A’s command reached the sequencer first, so it became #1. Each command was numbered, logged and then broadcast, so every replica added before it doubled, and has x = 220.',
           shows: { r1: 'x = 220', r2: 'x = 220', r3: 'x = 220' },
         },
       ],

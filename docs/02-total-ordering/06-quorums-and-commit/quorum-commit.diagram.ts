@@ -258,7 +258,7 @@ const diagram: Diagram = {
         {
           at: 221,
           caption:
-            'The followers apply entry 2 last, after the leader has told them that it’s committed. All three replicas have €20.',
+            'The client got its response once a majority had entry 2. The followers applied it later, when the leader told them that it’s committed. All three replicas have €20.',
           shows: { n1: '€20', n2: '€20', n3: '€20' },
         },
       ],

@@ -20,7 +20,7 @@ export default {
   title: 'A follower that only checks the length of its log',
   simplification: 'Unlike in real Raft, a follower here doesn’t compare the term of the preceding entry.',
   description:
-    'Two of five servers are shown. The leader, n1, appends Ben’s payment while it’s cut off from the majority, which elects n4. When the network recovers, n4 sends Mia’s payment to n1.',
+    'Two of five servers are shown. The leader, n1, appends Ben’s payment while it’s cut off from the majority, which elects n4. When the network recovers, n4 sends Mia’s payment to n1. Logs grow upward, and a no-op is a new leader’s empty entry.',
   time,
   fault: {
     label: 'Partition starts',

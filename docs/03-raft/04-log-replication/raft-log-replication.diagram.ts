@@ -201,7 +201,7 @@ const diagram: Diagram = {
         {
           at: 246,
           caption:
-            'The followers apply entry 3 too. All three servers now have the same log and the same state.',
+            'The client got its reply as soon as a majority had entry 3. The followers applied it later, when a heartbeat told them that it’s committed. All three servers now have the same state.',
           shows: {
             n1: ['3 x=1', 'x=1'],
             n2: ['3 x=1', 'x=1'],

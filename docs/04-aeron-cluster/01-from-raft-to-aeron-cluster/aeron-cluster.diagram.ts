@@ -309,7 +309,7 @@ const diagram: Diagram = {
         {
           at: 597,
           caption:
-            'A majority has reached 384, so that’s the **commit position**. The leader’s service applies the bid, and its response, the **egress**, goes to the client.',
+            'A majority has recorded the log up to byte 384, so that’s the **commit position**. The leader’s service applies the bid, and its response, the **egress**, goes to the client.',
           shows: {
             service0: '€90',
             'm0>client': 'best 90',
@@ -325,7 +325,8 @@ const diagram: Diagram = {
         },
         {
           at: 617,
-          caption: 'Every service has a best bid of €90, because each one applied the same committed log.',
+          caption:
+            'The leader’s service applied the bid once a majority had recorded it, and the followers’ services when they learned of that commit. All have a best bid of €90.',
           shows: { service0: '€90', service1: '€90', service2: '€90' },
         },
       ],

@@ -1,4 +1,4 @@
-import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
+import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
@@ -10,21 +10,29 @@ import precomputed from './stalled-aeron-election.demo.json' with { type: 'json'
 
 const crashAt = 700;
 const decideAt = 3_500;
-const time = [1_350, 5_000] as const;
+const time = [1_300, 4_900] as const;
 /** When the operator checks the status. */
 const statusCheckTimes: readonly Time[] = [1_350, 2_050, 2_750];
 const lastCheckAt = 4_150;
 
 const incidents = [
-  { name: 'Incident A', truth: 'The link between the members is cut.', trouble: 'partition m0 | m1' },
-  { name: 'Incident B', truth: 'The network is slow.', trouble: 'latency 60ms' },
+  {
+    name: 'Incident A',
+    truth: 'The link is cut, so the canvass finds no majority.',
+    trouble: 'partition m0 | m1',
+  },
+  {
+    name: 'Incident B',
+    truth: 'The link is slow: a vote takes 120 ms, and a ballot lasts 100.',
+    trouble: 'latency 60ms',
+  },
 ] as const;
 
 /** Two stalled elections report the same state. Only `candidateTermId` tells their causes apart. */
 export default {
   title: 'Two stalled elections',
   description:
-    'In two incidents, an Aeron cluster’s leader crashes, and Members 0 and 1 fail to elect a new one. Both times, Member 1’s status is “canvass”: it’s checking who would vote for it. Each time it does run for leader, its term rises.',
+    'In two incidents, an Aeron cluster’s leader crashes, and Members 0 and 1 fail to elect a new one. You check Member 1 four times. Its status “canvass” means that it’s asking who would vote for it. Each ballot, a round of voting, raises the term by one.',
   time,
   prediction: {
     id: 'which-night',
@@ -85,12 +93,17 @@ export default {
       else timings.electionTimeout = 400;
       const hasLeader = () =>
         ['m0', 'm1'].some((name) => (world.state(name) as AeronMemberState).role === 'leader');
+      let electedAt = Infinity;
+      for (let at = decideAt; at < lastCheckAt && !hasLeader(); at += 10) {
+        world.run({ until: at });
+        if (hasLeader()) electedAt = at;
+      }
       const last = checkStatus(lastCheckAt);
       const isBroken = !hasLeader();
-      if (!isBroken) last.words = 'leader elected';
+      if (!isBroken) last.words = 'done';
       return {
-        ...{ name, truth, isBroken, seen: [...statuses, last] },
-        action: repairsLink ? 'link repaired' : 'timeout raised',
+        ...{ name, truth, isBroken, electedAt, seen: [...statuses, last] },
+        action: repairsLink ? 'link repair' : 'longer timeout',
         outcome: isBroken ? 'Still no leader.' : 'A leader is elected.',
       };
     };
@@ -100,7 +113,7 @@ export default {
       ...(incidentB.isBroken
         ? {
             headline: 'Repairing the link doesn’t help in incident B.',
-            why: 'In A, the term stayed at 0 because the canvass couldn’t reach a majority. In B, it keeps rising: the link works, but the votes arrive after each ballot has timed out.',
+            why: 'In A, the canvass found no majority, so no ballot started and the term stayed at 0. In B, there’s nothing to repair: the canvass succeeds, but each vote arrives after its ballot has timed out, and the next ballot raises the term.',
           }
         : incidentA.isBroken
           ? {
@@ -112,25 +125,29 @@ export default {
               why: 'If candidateTermId stays at 0, Member 1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackScenarios(decideAt, [incidentA, incidentB], ({ seen, action }) => ({
+        stackScenarios(decideAt, [incidentA, incidentB], ({ seen, action, electedAt }) => ({
           messages: [],
           lanes: [
             {
-              name: 'Term',
+              name: 'Ballots',
               moments: [{ at: decideAt, words: action }],
-              bands: bandsFrom(
+              bands: bandsFrom(time, [
+                [time[0], seen[1]!.term === 0 ? 'no ballot starts' : 'ballot after ballot times out'],
+                [electedAt, { words: 'won', tone: 'good' }],
+              ]),
+            },
+            {
+              name: 'Term',
+              bands: eventsFrom(
                 time,
                 seen.map(({ at, term }) => [at, `term ${term}`]),
               ),
             },
             {
               name: 'Status',
-              bands: bandsFrom(
+              bands: eventsFrom(
                 time,
-                seen.map(({ at, words }) => [
-                  at,
-                  { words, tone: words === 'leader elected' ? 'good' : undefined },
-                ]),
+                seen.map(({ at, words }) => [at, words]),
               ),
             },
           ],

@@ -46,14 +46,12 @@ const diagram: Diagram = {
         },
         {
           at: 225,
-          caption:
-            'The bus stores the event and delivers it to its subscriber, the shipping service.',
+          caption: 'The bus stores the event and delivers it to its subscriber, the shipping service.',
           shows: { bus: 'OrderPaid #7', 'bus>shipping': 'OrderPaid #7' },
         },
         {
           at: 235,
-          caption:
-            'The event doesn’t say what to ship or where, so shipping queries the order service.',
+          caption: 'The event doesn’t say what to ship or where, so shipping queries the order service.',
           shows: {
             shipping: '#7 needs details (pending)',
             'shipping>orders': 'Order #7?',
@@ -66,8 +64,7 @@ const diagram: Diagram = {
         },
         {
           at: 255,
-          caption:
-            'Ana’s address belongs to the user service. That takes a second query.',
+          caption: 'Ana’s address belongs to the user service. That takes a second query.',
           shows: { 'shipping>users': 'Address?' },
         },
         {
@@ -77,8 +74,7 @@ const diagram: Diagram = {
         },
         {
           at: 275,
-          caption:
-            'Shipping sends the parcel, and publishes an event of its own.',
+          caption: 'Shipping sends the parcel, and publishes an event of its own.',
           shows: {
             shipping: '#7 to Berlin',
             'shipping>bus': 'OrderShipped #7',
@@ -92,7 +88,7 @@ const diagram: Diagram = {
         {
           at: 305,
           caption:
-            'The order is marked as shipped. The order service never called shipping, but shipping needed two other services to be up.',
+            '`OrderPaid` carried only an ID, so shipping had to query the order and then the address before it sent the parcel. Nobody called shipping, but it needed two other services to be up.',
           shows: { orders: '#7 lamp: shipped' },
         },
       ],
@@ -100,11 +96,7 @@ const diagram: Diagram = {
     {
       name: 'Shipping down',
       system,
-      script: [
-        ...script,
-        'at 190ms crash shipping',
-        'at 300ms restart shipping',
-      ],
+      script: [...script, 'at 190ms crash shipping', 'at 300ms restart shipping'],
       steps: [
         {
           at: 199,
@@ -118,8 +110,7 @@ const diagram: Diagram = {
         },
         {
           at: 215,
-          caption:
-            'The payment succeeds. A publisher doesn’t depend on its subscribers.',
+          caption: 'The payment succeeds. A publisher doesn’t depend on its subscribers.',
           shows: { orders: '#7 lamp: paid', 'orders>bus': 'OrderPaid #7' },
         },
         {
@@ -135,8 +126,7 @@ const diagram: Diagram = {
         },
         {
           at: 335,
-          caption:
-            'Shipping continues as in the normal case: it queries the order.',
+          caption: 'Shipping continues as in the normal case: it queries the order.',
           shows: { 'shipping>orders': 'Order #7?' },
         },
         {
@@ -166,8 +156,7 @@ const diagram: Diagram = {
         },
         {
           at: 255,
-          caption:
-            'Only the user service has the address, and the query fails.',
+          caption: 'Only the user service has the address, and the query fails.',
           shows: {
             'shipping>users': 'Address? (lost)',
             shipping: '#7 needs details (pending)',
@@ -181,8 +170,7 @@ const diagram: Diagram = {
         },
         {
           at: 475,
-          caption:
-            'The user service restarts, and the next retry gets through.',
+          caption: 'The user service restarts, and the next retry gets through.',
           shows: { 'shipping>users': 'Address?' },
         },
         {

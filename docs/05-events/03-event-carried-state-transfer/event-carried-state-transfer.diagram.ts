@@ -9,8 +9,7 @@ import {
 } from '../../../src/figures/diagram/shop-diagram-parts.ts';
 
 const system = shopSystem('fat');
-const movesAt = (time: number) =>
-  `at ${time}ms client ana sends move ana to Bonn to users`;
+const movesAt = (time: number) => `at ${time}ms client ana sends move ana to Bonn to users`;
 const [paid, moved] = ['OrderPaid #7: lamp, Ana', 'UserMoved: Ana, Bonn'];
 
 const diagram: Diagram = {
@@ -19,7 +18,7 @@ const diagram: Diagram = {
   height: { wide: 326, narrow: 503 },
   boxes: shopBoxes('fat'),
   arrows: [
-    ['orders', 'bus', 'publishes orders'],
+    ['orders', 'bus', 'order events'],
     ['users', 'bus', 'publishes addresses'],
     ['bus', 'shipping', 'delivers events with all the data'],
   ],
@@ -38,14 +37,12 @@ const diagram: Diagram = {
         },
         {
           at: 215,
-          caption:
-            'Ana pays for her lamp. The `OrderPaid` event says what she bought, and who she is.',
+          caption: 'Ana pays for her lamp. The `OrderPaid` event says what she bought, and who she is.',
           shows: { 'orders>bus': paid },
         },
         {
           at: 225,
-          caption:
-            'The bus stores the event and delivers it to the shipping service.',
+          caption: 'The bus stores the event and delivers it to the shipping service.',
           shows: { bus: paid, 'bus>shipping': paid },
         },
         {
@@ -64,14 +61,12 @@ const diagram: Diagram = {
         },
         {
           at: 275,
-          caption:
-            'Later, Ana moves. The user service owns her address, and publishes the new one.',
+          caption: 'Later, Ana moves. The user service owns her address, and publishes the new one.',
           shows: { users: 'Ana: Bonn', 'users>bus': moved },
         },
         {
           at: 285,
-          caption:
-            'Until the event arrives, shipping’s copy still says Berlin.',
+          caption: 'Until the event arrives, shipping’s copy still says Berlin.',
           shows: { shipping: 'Ana: Berlin', 'bus>shipping': moved },
         },
         {
@@ -85,11 +80,7 @@ const diagram: Diagram = {
     {
       name: 'User service down',
       system,
-      script: [
-        ...shopSetupScript,
-        'at 190ms crash users',
-        paymentScriptLine(200),
-      ],
+      script: [...shopSetupScript, 'at 190ms crash users', paymentScriptLine(200)],
       steps: [
         {
           at: 215,
@@ -132,8 +123,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 215,
-          caption:
-            'This time, Ana moves to Bonn first, and pays right afterward.',
+          caption: 'This time, Ana moves to Bonn first, and pays right afterward.',
           shows: { 'users>bus': moved },
         },
         {

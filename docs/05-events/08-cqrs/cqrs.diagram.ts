@@ -1,38 +1,18 @@
-import {
-  diskSection,
-  routine,
-  type Diagram,
-  type SectionRow,
-} from '../../../src/figures/diagram/diagram.ts';
-import type {
-  ClientSnapshot,
-  SystemSnapshot,
-} from '../../../src/figures/diagram/system-snapshot.ts';
+import { diskSection, routine, type Diagram, type SectionRow } from '../../../src/figures/diagram/diagram.ts';
+import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import type { Disk } from '../../../src/sim/index.ts';
 import type { ProjectionState } from '../../../src/systems/events/projection.ts';
 import { createShopSystem } from '../../../src/systems/shop/build-architecture.ts';
-import {
-  readModelService,
-  type ReaderState,
-} from '../../../src/systems/shop/cqrs/reader.ts';
-import {
-  userListReadModel,
-  type UserAddresses,
-} from '../../../src/systems/shop/cqrs/read-models.ts';
+import { readModelService, type ReaderState } from '../../../src/systems/shop/cqrs/reader.ts';
+import { userListReadModel, type UserAddresses } from '../../../src/systems/shop/cqrs/read-models.ts';
 import {
   writeSide,
   type WriteSideTables,
   type CqrsMessage,
 } from '../../../src/systems/shop/cqrs/write-side.ts';
-import {
-  userTable,
-  type UserRow,
-} from '../../../src/systems/shop/domain/tables.ts';
+import { userTable, type UserRow } from '../../../src/systems/shop/domain/tables.ts';
 import type { ServiceNodeState } from '../../../src/systems/shop/service-runtime.ts';
-import type {
-  ShopReply,
-  ShopRequest,
-} from '../../../src/systems/shop/protocol.ts';
+import type { ShopReply, ShopRequest } from '../../../src/systems/shop/protocol.ts';
 
 const system = createShopSystem({
   services: {
@@ -65,10 +45,8 @@ const projected = (view?: ProjectionState<UserAddresses>): Stored => ({
   city: view?.view['ana']?.address,
   version: view?.checkpoint ?? 0,
 });
-const inWriteDb = (disk: Disk) =>
-  written(disk['tables'] as WriteSideTables<UserRow>);
-const inReadDb = (disk: Disk) =>
-  projected(disk['view'] as ProjectionState<UserAddresses>);
+const inWriteDb = (disk: Disk) => written(disk['tables'] as WriteSideTables<UserRow>);
+const inReadDb = (disk: Disk) => projected(disk['view'] as ProjectionState<UserAddresses>);
 
 const short = ({ city, version }: Stored) => `${city} v${version}`;
 const showDb = ({ city, version }: Stored) => ({
@@ -77,9 +55,7 @@ const showDb = ({ city, version }: Stored) => ({
 });
 
 const cityIn = (reply: ShopReply) =>
-  reply.kind === 'answer'
-    ? /Berlin|Bonn/.exec(reply.lines.join())?.[0]
-    : undefined;
+  reply.kind === 'answer' ? /Berlin|Bonn/.exec(reply.lines.join())?.[0] : undefined;
 const repliesTo = (now: SystemSnapshot) =>
   now.client<ShopRequest, ShopReply>('ana').done.map(({ reply }) => reply);
 const heldQueries = (now: SystemSnapshot) =>
@@ -116,8 +92,7 @@ const diagram: Diagram = {
       wide: [578, 2, 140, 88],
       narrow: [183, 1, 140, 88],
       show: (_: unknown, disk) => showDb(inWriteDb(disk)),
-      write: (tables: WriteSideTables<UserRow>, key) =>
-        key === 'tables' ? short(written(tables)) : null,
+      write: (tables: WriteSideTables<UserRow>, key) => (key === 'tables' ? short(written(tables)) : null),
       read: (disk) => short(inWriteDb(disk)),
     },
     {
@@ -126,9 +101,7 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [260, 162, 180, 116],
       narrow: [168, 252, 170, 116],
-      show({
-        state: { following, waiting },
-      }: ServiceNodeState<ReaderState<UserAddresses>>) {
+      show({ state: { following, waiting } }: ServiceNodeState<ReaderState<UserAddresses>>) {
         const { city, version } = projected(following.sources['users']);
         const held = waiting.map(({ atLeast }): SectionRow => ({
           text: `query needs v${atLeast}`,
@@ -197,10 +170,7 @@ const diagram: Diagram = {
   },
 
   changes(before, after) {
-    const [write, read] = [
-      inWriteDb(after.disk('users')),
-      inReadDb(after.disk('user-list')),
-    ];
+    const [write, read] = [inWriteDb(after.disk('users')), inReadDb(after.disk('user-list'))];
     const replies = repliesTo(after).slice(repliesTo(before).length);
     return [
       write.version > inWriteDb(before.disk('users')).version &&
@@ -210,8 +180,7 @@ const diagram: Diagram = {
       heldQueries(after) > heldQueries(before) &&
         'The query needs a newer version than the read model has, so the read model holds it.',
       ...replies.map((reply) => {
-        if (reply.kind === 'done')
-          return routine('The client receives the confirmation.');
+        if (reply.kind === 'done') return routine('The client receives the confirmation.');
         if (reply.kind !== 'answer')
           return 'The query fails, because the read model didn’t catch up in time.';
         return cityIn(reply) === write.city
@@ -221,10 +190,7 @@ const diagram: Diagram = {
     ];
   },
   outcome(end) {
-    const [write, read] = [
-      inWriteDb(end.disk('users')),
-      inReadDb(end.disk('user-list')),
-    ];
+    const [write, read] = [inWriteDb(end.disk('users')), inReadDb(end.disk('user-list'))];
     const [writes, reads] = [end.isUp('users'), end.isUp('user-list')];
     if (!writes && !reads)
       return {
@@ -241,8 +207,7 @@ const diagram: Diagram = {
         kind: 'stalled',
         text: `Queries fail until you restart the read model. The write model still accepts commands, and has ${write.city}.`,
       };
-    if (read.version < write.version)
-      return { kind: 'failed', text: 'The read model never caught up.' };
+    if (read.version < write.version) return { kind: 'failed', text: 'The read model never caught up.' };
     const seen = repliesTo(end).map(cityIn).findLast(Boolean);
     return {
       kind: 'ok',
@@ -269,8 +234,7 @@ const diagram: Diagram = {
         },
         {
           at: 215,
-          caption:
-            'The write model validates the command and writes the new address to its database.',
+          caption: 'The write model validates the command and writes the new address to its database.',
           shows: { 'users>write-db': 'Bonn v2', 'write-db': 'Ana: Berlin' },
         },
         {
@@ -286,13 +250,12 @@ const diagram: Diagram = {
         {
           at: 235,
           caption:
-            'The read model updates its view of the data. This step is called a **projection**.',
+            'Ana already has her confirmation. Only now does the read model update its view, on disk and then in memory. This step is called a **projection**.',
           shows: { 'user-list>read-db': 'Bonn v2' },
         },
         {
           at: 245,
-          caption:
-            'Ana reloads the page. That’s a query, so it never touches the write model.',
+          caption: 'Ana reloads the page. That’s a query, so it never touches the write model.',
           shows: { 'ana>user-list': 'Address?', 'user-list': 'Ana: Bonn v2' },
         },
         {
@@ -303,7 +266,7 @@ const diagram: Diagram = {
         {
           at: 265,
           caption:
-            'Ana sees Bonn, because the change reached the read model before her query did. To serve more queries, you can add read models and keep a single write model.',
+            'The write model confirmed the move without waiting for the read model. Ana sees Bonn only because the change reached the read model’s copy before her query did.',
           shows: { ana: 'sees Bonn' },
         },
       ],
@@ -311,11 +274,7 @@ const diagram: Diagram = {
     {
       name: 'Read model lags',
       system,
-      script: [
-        ...script,
-        lag,
-        'at 232ms client ana sends list users to user-list',
-      ],
+      script: [...script, lag, 'at 232ms client ana sends list users to user-list'],
       steps: [
         {
           at: 225,
@@ -335,8 +294,7 @@ const diagram: Diagram = {
         },
         {
           at: 247,
-          caption:
-            'The read model still has version 1 and returns Berlin. This is a **stale read**.',
+          caption: 'The read model still has version 1 and returns Berlin. This is a **stale read**.',
           shows: { 'user-list>ana': 'Berlin', 'user-list': 'Ana: Berlin v1' },
         },
         {
@@ -355,16 +313,11 @@ const diagram: Diagram = {
     {
       name: 'Read your writes',
       system,
-      script: [
-        ...script,
-        lag,
-        'at 232ms client ana sends list users from position 2 to user-list',
-      ],
+      script: [...script, lag, 'at 232ms client ana sends list users from position 2 to user-list'],
       steps: [
         {
           at: 225,
-          caption:
-            'The change is slow again. Note that the confirmation carries its version, 2.',
+          caption: 'The change is slow again. Note that the confirmation carries its version, 2.',
           shows: { 'users>ana': 'OK v2', 'users>user-list': 'Bonn v2' },
         },
         {

@@ -1,4 +1,4 @@
-import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
+import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { allShops, runShop, parseWorkload } from '../../../src/systems/shop/index.ts';
@@ -9,11 +9,20 @@ const paidAt = 450;
 const time = [400, 560] as const;
 const [earliest, latest, step] = [paidAt - 40, paidAt + 65, 5];
 
+/** When each implementation reads the address. */
+const reads: Readonly<Record<string, string>> = {
+  notification: 'reads it after an order query',
+  'carried state': 'reads a copy on payment',
+  'event sourcing': 'reads a copy after packing',
+  'command sourcing': 'reads it on payment',
+  CQRS: 'reads it after packing',
+};
+
 /** Ana pays for a lamp and moves. Each architecture reads her address at a different time, so her move reaches some of them too late. */
 export default {
   title: 'When each architecture reads the address',
   description:
-    'Ana pays for a lamp, and changes her address from Berlin to Bonn. Each row is one implementation of the shop, and shows until when her change still arrives in time for the lamp.',
+    'Ana pays for a lamp, and changes her address from Berlin to Bonn. Each implementation of the shop reads the address once, at a different step. The later it reads, the longer a change is still in time. A copy lags slightly behind.',
   time,
   timeOf: (at) => `${at - paidAt} ms`.replace('-', '−'),
   fault: {
@@ -47,13 +56,14 @@ export default {
       why:
         late.length === 0
           ? `She changed her address ${when}. Every implementation reads it after the change has arrived.`
-          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % lamps.length > 1 ? '' : 's'} the address before the change arrives.`,
+          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % lamps.length > 1 ? '' : 's'} the address before the change arrives.${late.length < lamps.length ? ' The others read it after further steps, and so see Bonn.' : ''}`,
       draw: () => ({
         messages: [],
         lanes: [
-          ...lamps.map(({ shop, cutoff }, index): Lane => ({
+          { name: 'Ana', bands: eventsFrom(time, [[paidAt, 'pays']]) },
+          ...lamps.map(({ shop, cutoff }): Lane => ({
             name: shop[0]!.toUpperCase() + shop.slice(1),
-            moments: index === 0 ? [{ at: paidAt, words: 'Ana pays' }] : [],
+            statuses: [{ at: time[0], words: reads[shop]! }],
             bands: bandsFrom(time, [
               [time[0], at < cutoff ? { words: 'in time: to Bonn', tone: 'good' } : 'in time'],
               [cutoff, at > cutoff ? { words: 'too late: to Berlin', tone: 'wrong' } : 'too late'],

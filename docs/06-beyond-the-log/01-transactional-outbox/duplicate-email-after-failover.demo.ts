@@ -24,7 +24,7 @@ const time = [0, 540] as const;
 
 /** Only the leader sends email. It crashes, and its successor can’t tell what it sent. */
 export default {
-  title: 'A failover between sending and recording',
+  title: 'A failover right after an email is sent',
   description:
     'Three Raft servers apply Ana’s order, and whichever is the leader at that moment sends her a confirmation email. The leader, n1, crashes. The figure shows n1 and its successor.',
   time,

@@ -1,8 +1,4 @@
-import {
-  diskSection,
-  type DiagramBox,
-  type Diagram,
-} from '../../../src/figures/diagram/diagram.ts';
+import { diskSection, type DiagramBox, type Diagram } from '../../../src/figures/diagram/diagram.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import {
   orderEmailSystem,
@@ -37,9 +33,7 @@ const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
     wide: [286, 2, 156, 146],
     narrow: [183, 120, 156, 146],
     show: ({ orders, outbox }: OutboxTables) => {
-      const rows = outbox.map(
-        ({ key, isSent }) => `${key}: ${isSent ? 'sent' : 'unsent'}`,
-      );
+      const rows = outbox.map(({ key, isSent }) => `${key}: ${isSent ? 'sent' : 'unsent'}`);
       const tables = [
         diskSection(
           orders.map((order) => `#${order} for Ana`),
@@ -130,8 +124,7 @@ const diagram: Diagram = {
           : {
               kind: 'reply',
               text: 'exists',
-              reason:
-                'The database already has the order, so the retry changes nothing.',
+              reason: 'The database already has the order, so the retry changes nothing.',
             };
       case 'poll':
         return { text: 'unsent?', isIdle: true };
@@ -152,8 +145,7 @@ const diagram: Diagram = {
       case 'mark-sent':
         return {
           text: 'mark sent',
-          reason:
-            'The provider has accepted the email, so the relay marks the row as sent.',
+          reason: 'The provider has accepted the email, so the relay marks the row as sent.',
         };
     }
   },
@@ -164,8 +156,7 @@ const diagram: Diagram = {
       now.isStored &&
         !old.isStored &&
         `The database commits the order${now.row ? ' and its outbox row together, because they’re in one transaction' : ''}.`,
-      now.emails > old.emails &&
-        'The provider hasn’t seen this key before, so it delivers the email.',
+      now.emails > old.emails && 'The provider hasn’t seen this key before, so it delivers the email.',
       now.duplicates > old.duplicates &&
         'The provider recognizes the key, so it doesn’t deliver the email again.',
     ];
@@ -212,14 +203,12 @@ const diagram: Diagram = {
         },
         {
           at: 75,
-          caption:
-            'The service inserts the order and an outbox row for the email in **one transaction**.',
+          caption: 'The service inserts the order and an outbox row for the email in **one transaction**.',
           shows: { 'orders>db': 'order + email' },
         },
         {
           at: 85,
-          caption:
-            'The commit is **atomic**: a crash leaves both rows or neither.',
+          caption: 'The commit is **atomic**: a crash leaves both rows or neither.',
           shows: { db: ['#7 for Ana', 'order-7: unsent'] },
         },
         {
@@ -239,8 +228,7 @@ const diagram: Diagram = {
         },
         {
           at: 125,
-          caption:
-            'The relay sends the email, with the row’s ID as its **idempotency key**.',
+          caption: 'The relay sends the email, with the row’s ID as its **idempotency key**.',
           shows: { 'relay>provider': email },
         },
         {
@@ -259,7 +247,7 @@ const diagram: Diagram = {
         {
           at: 155,
           caption:
-            'Ana has one order and one email. If any step had failed, the unsent row would have caused a retry.',
+            'The order and its outbox row were stored together. The relay then sent the email, and only then marked the row as sent, so a failure in between would have caused a retry.',
           shows: { db: 'order-7: sent', provider: 'Thanks, Ana!' },
         },
       ],
@@ -276,8 +264,7 @@ const diagram: Diagram = {
         },
         {
           at: 135,
-          caption:
-            'The email is delivered, but the relay crashes before it can mark the row as sent.',
+          caption: 'The email is delivered, but the relay crashes before it can mark the row as sent.',
           shows: {
             relay: 'Crashed',
             provider: 'Thanks, Ana!',
@@ -286,14 +273,12 @@ const diagram: Diagram = {
         },
         {
           at: 275,
-          caption:
-            'The relay restarts and finds the unsent row. It can’t tell whether the email went out.',
+          caption: 'The relay restarts and finds the unsent row. It can’t tell whether the email went out.',
           shows: { 'db>relay': 'order-7' },
         },
         {
           at: 285,
-          caption:
-            'So it sends the email again. An outbox guarantees **at-least-once** delivery.',
+          caption: 'So it sends the email again. An outbox guarantees **at-least-once** delivery.',
           shows: { 'relay>provider': email },
           predict: {
             question: 'How many emails does Ana receive in total?',
@@ -342,8 +327,7 @@ const diagram: Diagram = {
       steps: [
         {
           at: 65,
-          caption:
-            'Without an outbox, the service writes to two systems, one after the other.',
+          caption: 'Without an outbox, the service writes to two systems, one after the other.',
           shows: { 'ana>orders': 'Order #7' },
         },
         {
@@ -363,8 +347,7 @@ const diagram: Diagram = {
         },
         {
           at: 105,
-          caption:
-            'Both writes succeeded this time. Go back and interrupt them.',
+          caption: 'Both writes succeeded this time. Go back and interrupt them.',
           shows: { provider: 'Thanks, Ana!' },
         },
       ],

@@ -33,7 +33,7 @@ export default {
     id: 'midnight',
     question:
       'n1 restarts and catches up. The check compares a digest (a hash) of each replica’s state as of entry 12. What does it find?',
-    at: close + 0.5,
+    at: close - 0.5,
     answers: [
       {
         id: 'n3-differs-because-it-has-sold-other-seats',
@@ -86,7 +86,7 @@ export default {
         : shared
           ? {
               headline: `${shared.first} and ${shared.second} both have seat ${shared.seat}.`,
-              why: `After its restart, n3 assigned different seats than n1, so it didn’t know that ${shared.first} had seat ${shared.seat}. Entry 12 then frees all seats on both replicas, and the check finds nothing.`,
+              why: `n3 restarted with its free seats in another order, so it didn’t record that n1 gave ${shared.first} seat ${shared.seat}, and as leader sold it to ${shared.second}. n1 then catches up, and entry 12 frees all seats on both, so the check finds equal states.`,
             }
           : {
               headline: 'No seat is sold twice.',
@@ -111,28 +111,33 @@ export default {
           `${who} ${cancels ? 'cancels' : 'books'}`,
         ]);
         const leader: LaneCell = { words: 'leader', tone: 'leader' };
-        const beforeCrash = [time[0], failover] as const;
+        const follower: LaneCell = { words: 'follower', tone: 'follower' };
+        const back = close - 0.5;
         return {
           messages: [],
           lanes: [
             {
               name: 'Replicated log',
-              moments: [{ at: close + 0.5, words: `check: digests ${isFound ? 'differ' : 'are equal'}` }],
+              moments: [{ at: close + 0.5, words: `check: ${isFound ? 'different' : 'equal'}` }],
               bands: bandsFrom(time, [...entries, [close - 0.5, 'close']]),
             },
             {
               name: 'n1',
-              downtime: [[failover, time[1]]],
+              downtime: [[failover, back]],
               bands: stackRows(
-                bandsFrom(beforeCrash, [[0, leader]]),
-                bandsFrom(beforeCrash, seatsOf(n1.answers, 1)),
+                bandsFrom(time, [
+                  [0, leader],
+                  [failover, undefined],
+                  [back, follower],
+                ]),
+                bandsFrom(time, seatsOf(n1.answers, 1)).filter(({ from }) => from < failover || from >= back),
               ),
             },
             {
               name: 'n3',
               bands: stackRows(
                 bandsFrom(time, [
-                  [0, { words: 'follower', tone: 'follower' }],
+                  [0, follower],
                   [failover, leader],
                 ]),
                 bandsFrom(time, seatsOf(n3.answers, n1Fails)),

@@ -114,7 +114,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
         {prediction && correct && !openQuestion && (
           <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={answer && answer === correct}>
             <small>
-              {prediction.question} {isMoved && '(This was about the first run.)'}
+              {prediction.question} {isMoved && fault && '(This was about the first run.)'}
             </small>{' '}
             {answer && <b>{answer === correct ? '✓ Correct.' : '✗ Not quite.'}</b>} The answer is:{' '}
             <em>{withFinalPeriod(correct.answer)}</em>{' '}
