@@ -125,33 +125,37 @@ export default {
               why: 'If candidateTermId stays at 0, Member 1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackScenarios(decideAt, [incidentA, incidentB], ({ seen, action, electedAt }) => ({
-          messages: [],
-          lanes: [
-            {
-              name: 'Ballots',
-              moments: [{ at: decideAt, words: action }],
-              bands: bandsFrom(time, [
-                [time[0], seen[1]!.term === 0 ? 'no ballot starts' : 'ballot after ballot times out'],
-                [electedAt, { words: 'won', tone: 'good' }],
-              ]),
-            },
-            {
-              name: 'Term',
-              bands: eventsFrom(
-                time,
-                seen.map(({ at, term }) => [at, `term ${term}`]),
-              ),
-            },
-            {
-              name: 'Status',
-              bands: eventsFrom(
-                time,
-                seen.map(({ at, words }) => [at, words]),
-              ),
-            },
-          ],
-        })),
+        stackScenarios(
+          isFixed ? undefined : decideAt,
+          [incidentA, incidentB],
+          ({ seen, action, electedAt }) => ({
+            messages: [],
+            lanes: [
+              {
+                name: 'Ballots',
+                moments: [{ at: decideAt, words: action }],
+                bands: bandsFrom(time, [
+                  [time[0], seen[1]!.term === 0 ? 'no ballot starts' : 'ballot after ballot times out'],
+                  [electedAt, { words: 'won', tone: 'good' }],
+                ]),
+              },
+              {
+                name: 'Term',
+                bands: eventsFrom(
+                  time,
+                  seen.map(({ at, term }) => [at, `term ${term}`]),
+                ),
+              },
+              {
+                name: 'Status',
+                bands: eventsFrom(
+                  time,
+                  seen.map(({ at, words }) => [at, words]),
+                ),
+              },
+            ],
+          }),
+        ),
     };
   },
 } satisfies Demo;

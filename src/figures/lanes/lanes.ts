@@ -13,7 +13,8 @@ export interface Lanes {
 
 /** Two scenarios, each with half of the lanes. The last lane of each half belongs to the node that can't tell them apart. */
 export interface ComparedScenarios {
-  readonly indistinguishableUntil: Time;
+  /** Undefined if a fix lets the node tell them apart from the start. */
+  readonly indistinguishableUntil: Time | undefined;
   readonly both: readonly [ComparedScenario, ComparedScenario];
 }
 

@@ -7,7 +7,7 @@ import type { ComparedScenario, Lanes } from './lanes.ts';
  * @param draw returns the lanes of one scenario. The last lane must be that node's.
  */
 export function stackScenarios<Scenario extends ComparedScenario>(
-  indistinguishableUntil: Time,
+  indistinguishableUntil: Time | undefined,
   both: readonly [Scenario, Scenario],
   draw: (branch: Scenario) => Lanes,
 ): Lanes {

@@ -272,7 +272,7 @@ export function LanesLegend({ picture, now, legend = {} }: LanesLegendProps) {
       words: 'link cut',
       mark: <path className={styles.cut} d="M0 7h22" />,
     },
-    picture.branches && {
+    picture.branches?.indistinguishableUntil !== undefined && {
       words: 'identical in both scenarios',
       mark: <rect className={styles.alike} {...swatch} />,
     },
