@@ -260,8 +260,12 @@ function explainRequest(step: RaftStep, who: Subject): string {
   switch (sentField(step, 'kind')) {
     case 'not-leader':
       return before.role === 'leader' ? '' : `${node} isn’t the leader, so it rejects the request.`;
-    case 'AppendEntries':
-      return `${node} appends nothing. Before it responds, it contacts its followers.`;
+    case 'AppendEntries': {
+      const waits = `${node} appends nothing. Before it responds, it contacts its followers.`;
+      return termAt(after.log, after.commitIndex) === after.currentTerm
+        ? waits
+        : `${waits} Until it commits an entry of its own term, its commit index may be out of date.`;
+    }
     case 'done':
       return describeLogChange(step, who, node) || `${node} responds immediately, from its own state.`;
     default:

@@ -30,7 +30,7 @@ const violation = (figure: Locator) =>
 test('the figure is drawn without JavaScript', async ({ newSession }) => {
   const page = await newSession({ javaScriptEnabled: false });
   await page.goto(lesson);
-  await expect(stepList(figureIn(page))).toContainText('Sequencer crashes.');
+  await expect(stepList(figureIn(page))).toContainText('The sequencer crashes.');
   await expect(violation(figureIn(page))).toBeVisible();
 });
 
@@ -55,7 +55,7 @@ test('a message can be dropped and a node crashed, and both can be undone', smok
   await figure.locator('[data-end]').first().click();
   await button(figure, 'Drop').click();
   await expect(scenarioField(figure)).toHaveValue(/lose message 1 from Ben to sequencer/);
-  await expect(stepList(figure)).toContainText('“-80” from Ben to Sequencer is lost');
+  await expect(stepList(figure)).toContainText('“-80” from Ben to the sequencer is lost');
   await button(figure, 'Undo').click();
   await expect(scenarioField(figure)).not.toHaveValue(/lose message/);
 
@@ -99,7 +99,7 @@ test('an edited scenario is validated, and its link opens the same run', async (
   await scenarioField(figure).fill('system non-gating\nseed 1\nexplode sequencer\nuntil 5ms');
   await button(figure, 'Run').click();
   await expect(figure.getByRole('alert').getByText(/^Line 3: /)).toBeVisible();
-  await expect(stepList(figure)).toContainText('Sequencer crashes.');
+  await expect(stepList(figure)).toContainText('The sequencer crashes.');
 
   await scenarioField(figure).fill(
     'system non-gating\nseed 9\nlatency 3ms to 30ms\nat 5ms client Z sends Q to sequencer\nuntil 90ms',
@@ -108,7 +108,7 @@ test('an edited scenario is validated, and its link opens the same run', async (
   await figure.getByRole('button', { name: 'Copy link' }).click();
   await expect(figure.getByText('Link copied.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  await expect(stepList(figure)).toContainText('Z sends “Q” to Sequencer');
+  await expect(stepList(figure)).toContainText('Z sends “Q” to the sequencer');
   const steps = (await stepList(figure).textContent())!;
 
   const linked = await openFigure(await newSession(), link);

@@ -42,7 +42,10 @@ export function Architectures() {
           <StaticComparison />
         )}
       </div>
-      <figcaption>Five architectures with the same workload and the same faults</figcaption>
+      <figcaption>
+        Five architectures with the same workload and the same faults. Above each bar is how that one gets a
+        parcel’s address. Click a name to choose the run to step through.
+      </figcaption>
     </figure>
   );
 }

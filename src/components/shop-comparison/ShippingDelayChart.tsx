@@ -1,7 +1,7 @@
 import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
 import type { RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
 import { longestWaitLabel, shopMetrics } from '../../features/shop-comparison/metrics.ts';
-import { architectureTitles } from './architecture-descriptions.ts';
+import { addressSources, architectureTitles } from './architecture-descriptions.ts';
 import styles from './ShippingDelayChart.module.css';
 
 interface ShippingDelayChartProps {
@@ -36,6 +36,7 @@ export const ShippingDelayChart = ({ runs, architecture, onChoose }: ShippingDel
               architectureTitles[name]
             )}
             <span>
+              {addressSources[name]}
               <i style={{ width: `${share * 100}%` }} />
             </span>
             <b>{text}</b>

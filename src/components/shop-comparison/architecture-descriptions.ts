@@ -11,6 +11,15 @@ export const architectureTitles: Readonly<Record<ArchitectureName, string>> = {
 export const midSentenceArchitectureTitle = (name: ArchitectureName): string =>
   name === 'cqrs' ? architectureTitles.cqrs : architectureTitles[name].toLowerCase();
 
+/** How each architecture gets the address for a parcel. */
+export const addressSources: Readonly<Record<ArchitectureName, string>> = {
+  notification: 'queries the user service',
+  'carried-state': 'reads a local copy',
+  'event-sourcing': 'reads a local copy',
+  'command-sourcing': 'queries the user service',
+  cqrs: 'queries the user service',
+};
+
 /** What to look for in a run of each architecture. */
 export const architectureDescriptions: Readonly<Record<ArchitectureName, string>> = {
   notification:

@@ -16,7 +16,8 @@ export function arrowLabel(flight: MessageFlight): string {
   if (type === 'voteGranted' || type === 'voteDenied')
     return `${(flight.message as { kind: string }).kind === 'PreVoteReply' ? 'pre-vote' : 'vote'} ${words}`;
   if (flight.role === 'request' && words.endsWith('?')) return `get ${words.slice(0, -1)}`;
-  const { server } = (flight.message ?? {}) as { readonly server?: unknown };
+  const { server, entry } = (flight.message ?? {}) as { server?: unknown; entry?: { sequence?: unknown } };
+  if (typeof entry?.sequence === 'number') return words.replace(' ', ` #${entry.sequence}: `);
   if (flight.role === 'request' && typeof server === 'string') return `${words.split('-')[0]} ${server}`;
   if (flight.role === 'reply' && /^-?\d+$/.test(words)) return `result ${words}`;
   // Without a kind or a known field, the short label is only the names of the fields.

@@ -29,7 +29,8 @@ export function captionOf(row: SequenceRow, indexedTrace: IndexedTrace, { nameOf
     row.kind === 'cut' || row.kind === 'heal'
       ? [describeLinks(context)]
       : [describeLateness(context), ...describeSteps(context), ...describeUndelivered(context)];
-  return withDisplayNames(sentences.filter(Boolean).join(' '), nameOf);
+  const text = withDisplayNames(sentences.filter(Boolean).join(' '), nameOf);
+  return text.replace(/(?<=^|\. )the /g, 'The ');
 }
 
 const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)];
@@ -74,10 +75,17 @@ function describeStep(
   const request = message?.role === 'request' && describeRequest(context, message);
   const input = describeInput(context, step, who, senders);
   const sync = effects.find((effect) => effect.kind === 'syncing');
+  const cause = request || ((!reason || step.event.kind === 'synced') && input) || '';
+  const changes = reason ? '' : describeChanges(step, who, context.row.label);
+  const isReceiver = !reason && message?.role === 'message';
+  const [opening, link] =
+    request || isReceiver
+      ? [cause.slice(0, -1), request ? ', which' : ', and']
+      : [cause, ` ${capitalize(who.it)}`];
   return [
-    request || ((!reason || step.event.kind === 'synced') && input),
-    reason || describeChanges(step, who, request ? who.name : capitalize(who.it)),
-    ...describeNotes(step, who),
+    changes ? `${opening}${link} ${changes}.`.trim() : cause,
+    reason,
+    ...describeNotes(step, who, isReceiver),
     sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
   ]
     .filter(Boolean)
@@ -107,7 +115,7 @@ function raftStepOf(
 function describeFault(context: Context, step: NodeStep, who: Subject): string | undefined {
   const { event, before } = step;
   const { name, it, its, verb } = who;
-  const leader = before.role === 'leader' ? `${name}, the leader,` : name;
+  const leader = before.role === 'leader' && !before.roleName ? `${name}, the leader,` : name;
   switch (event.kind) {
     case 'crash': {
       const { effects, lost } = event;
@@ -115,7 +123,7 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
       const executed = context.indexedTrace.trace.events.slice(step.index - (effects?.done ?? 0), step.index);
       const hasSent = executed.some(({ kind }) => kind === 'send' || kind === 'lose');
       const when = isInterrupted
-        ? ` in the middle of a step${hasSent ? '' : `, before ${it} ${verb('sends')} anything`}`
+        ? ` in the middle of a step${hasSent ? '' : `, before ${it} ${verb('sends')} that step’s messages`}`
         : '';
       const loss = lost.length > 0 ? `, and ${verb('loses')} the writes that ${it} hadn’t synced` : '';
       return `${leader} ${verb('crashes', 'crash')}${when}${loss}.`;
@@ -192,8 +200,8 @@ function describeInput(context: Context, step: NodeStep, who: Subject, senders: 
   return `${name} ${verb('receives')} “${label}” from ${sender}${why}.`;
 }
 
-/** The changes in a column, for a system whose rules the captions don't know. */
-function describeChanges(step: NodeStep, { verb }: Subject, subject: string): string {
+/** The changes in a column as a verb phrase, for a system whose rules the captions don't know. */
+function describeChanges(step: NodeStep, { verb }: Subject, rowLabel: string): string {
   const { before, after, effects } = step;
   const { added, committed, deleted } = cellChanges(before, after);
   const list = (cells: readonly VisibleCell[]) =>
@@ -206,21 +214,25 @@ function describeChanges(step: NodeStep, { verb }: Subject, subject: string): st
   const role = !hasNotes && after.role !== before.role && after.role;
   const isRepeated =
     added.length === 1 && after.cells!.filter(({ label }) => label === added[0]!.label).length > 1;
+  const isSent = added.length === 1 && !isRepeated && ` ${rowLabel}`.endsWith(` ${added[0]!.label}`);
+  const addition = isSent
+    ? `${verb('stores')} it`
+    : `now ${verb('has', 'have')} ${isRepeated ? 'another ' : ''}${list(added)}`;
   const changes = [
     role ? `${verb('becomes')} ${verb(`${role === 'leader' ? 'the' : 'a'} ${role}`, `${role}s`)}${term}` : '',
     !role && term ? `${verb('is', 'are')} now${term}` : '',
     deleted.length > 0 ? `${verb('deletes')} ${list(deleted)}` : '',
-    added.length > 0 ? `now ${verb('has', 'have')} ${isRepeated ? 'another ' : ''}${list(added)}` : '',
+    added.length > 0 ? addition : '',
     committed.length > 0 ? `${verb('marks')} ${list(committed)} as committed` : '',
   ].filter(Boolean);
   const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.position] : []));
   if (changes.length === 0 && applied.length > 0 && after.role === undefined)
-    return `${subject} ${verb('applies', 'apply')} ${formatEntryRange(applied[0]!, applied.at(-1)!)}.`;
-  return changes.length > 0 ? `${subject} ${formatList(changes)}.` : '';
+    return `${verb('applies', 'apply')} ${formatEntryRange(applied[0]!, applied.at(-1)!)}`;
+  return changes.length > 0 ? formatList(changes) : '';
 }
 
 /** A note is a verb phrase (`drops the entry`), a state with a reason (`CANVASS: no leader`), or any other text. */
-function describeNotes(step: NodeStep, { name, it, verb }: Subject): readonly string[] {
+function describeNotes(step: NodeStep, { name, it, verb }: Subject, isNamed = false): readonly string[] {
   const notes = step.notes.map((note) => note.replace(/\.$/, ''));
   const isState = (note: string) => /^[A-Z_]{4,}(:|$)/.test(note);
   return notes.flatMap((note, at) => {
@@ -228,7 +240,7 @@ function describeNotes(step: NodeStep, { name, it, verb }: Subject): readonly st
     if (isState(note))
       return notes.slice(at + 1).some(isState) ? [] : `${capitalize(it)} ${verb('enters')} ${note}.`;
     return /^(?!its )[a-z]+s\b/.test(note)
-      ? `${verb(name, `Each of ${name}`)} ${note}.`
+      ? `${isNamed ? verb('It', 'Each') : verb(name, `Each of ${name}`)} ${note}.`
       : `${name}: ${note}.`;
   });
 }

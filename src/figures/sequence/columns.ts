@@ -24,9 +24,14 @@ export function columnsOf({ nodes, clients }: Trace, { columns, hidden = [] }: S
   return {
     names,
     columnOf: new Map([...headers].map(([node, name]) => [node, names.indexOf(name)])),
-    nameOf: (node) => (columns && headers.get(node)) ?? displayName(node),
+    nameOf: (node) => (columns && headers.get(node)) ?? nameInSentence(node),
   };
 }
+
+const nameInSentence = (node: NodeId): string =>
+  /^(sequencer|standby|controller|producer|consumer|admin|shop|client)$/.test(node)
+    ? `the ${node}`
+    : displayName(node);
 
 /** The name that the lessons use for an ID: `n1`, `Member 0`, `Broker 1`, `Replica 1`, `Ana`. */
 export const displayName = (node: NodeId): string =>

@@ -24,7 +24,7 @@ export const topics = {
     state: ({ role, cells = [] }) => ({
       role: role === 'candidate' ? 'follower' : role,
       cells: cells
-        .filter(({ label }) => !/^(no-op|term \d+)$/.test(label))
+        .filter(({ label }) => !/^(no-op|start of term \d+)$/.test(label))
         .map((cell) => ({ ...cell, isCommitted: cell.isCommitted && role === 'leader' })),
     }),
     showsMessage: (flight) => (isHousekeeping(flight) ? false : undefined),

@@ -11,17 +11,18 @@ const roles = { leads: 'leader', follows: 'follower', stands: 'candidate' } as c
 export function visibleStateOf(state: unknown): VisibleState {
   const server = readRaftState(state);
   if (server) return visibleRaftState(server);
-  const { role, says, term, rows } = summarizeNode(state);
+  const { role, roleName, says, term, rows } = summarizeNode(state);
   const text = says === 'candidate' || /^leader(, term|$)/.test(says ?? '') ? undefined : says;
   return {
     role: role && (nodeRole(state) ?? roles[role]),
+    roleName,
     // During an Aeron election, the term is still the old one.
     term: text === undefined ? term : undefined,
     text: text && withDisplayNames(text),
     cells: rows.flatMap(({ name, cells }) =>
       cells.map(({ words, isUnsure }) => ({
         label: name === undefined ? words : `${name}: ${words}`,
-        isCommitted: role !== undefined && isUnsure === false,
+        isCommitted: role !== undefined && roleName === undefined && isUnsure === false,
       })),
     ),
   };

@@ -7,6 +7,8 @@ export interface NodeSummary {
   readonly role?: 'leads' | 'stands' | 'follows';
   /** The role as a label: `leader, term 2`, `candidate`. */
   readonly says?: string;
+  /** The system's own word for the role: `Active`. */
+  readonly roleName?: string;
   readonly term?: number;
   readonly rows: readonly SummaryRow[];
   /** State that isn't shown but counts as a change, such as an Aeron member's candidate term. */

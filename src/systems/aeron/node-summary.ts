@@ -47,14 +47,14 @@ function cellOf(entry: AeronLogEntry, commitPosition: number): readonly SummaryC
 function labelOf(entry: AeronLogEntry): string | undefined {
   switch (entry.kind) {
     case 'NewLeadershipTermEvent':
-      return `term ${entry.leadershipTermId}`;
+      return `start of term ${entry.leadershipTermId}`;
     case 'SessionMessage':
     case 'ServiceMessage':
       return abbreviateCommand(entry.payload.says);
     case 'TimerEvent':
       return 'timer';
     case 'ClusterActionRequest':
-      return entry.action.toLowerCase();
+      return `${entry.action.toLowerCase()} request`;
     default:
       return undefined;
   }

@@ -6,8 +6,8 @@ import {
 } from '../../sim/trace/node-summary.ts';
 import type { BrokerState } from './kafka/broker.ts';
 import type { QuorumMemberState } from './quorum/member.ts';
+import type { PrimaryState } from './sequenced/failover.ts';
 import type { ReplicaState } from './sequenced/replica.ts';
-import type { SequencerState } from './sequenced/sequencer.ts';
 import type { StandbyState } from './sequenced/standby.ts';
 
 /**
@@ -15,10 +15,14 @@ import type { StandbyState } from './sequenced/standby.ts';
  * the states of other systems.
  */
 export function summarizeOrderingNode(state: object): NodeSummary | undefined {
-  if ('sequencer' in state) return summarizeSequencer(state as SequencerState);
+  if ('sequencer' in state) return summarizeSequencer(state as PrimaryState);
   if ('partitions' in state && 'self' in state) return summarizeBroker(state as BrokerState);
   if ('receiver' in state && 'entries' in state)
-    return { rows: [{ cells: (state as StandbyState).entries.map((entry) => cellOf(entry, true)) }] };
+    return {
+      role: 'follows',
+      roleName: 'Passive',
+      rows: [{ cells: (state as StandbyState).entries.map((entry) => cellOf(entry, true)) }],
+    };
   if ('logTerm' in state) return summarizeMember(state as QuorumMemberState<unknown, unknown, unknown>);
   // A controller and a producer have no log to show. Their effects appear on other nodes.
   if ('sessions' in state && 'version' in state) return { rows: [], knows: state.version };
@@ -33,10 +37,15 @@ const cellOf = (entry: unknown, isCommitted: boolean): SummaryCell => {
   return { words: label, isUnsure: !isCommitted };
 };
 
-function summarizeSequencer({ sequencer: { entries }, gating, copied }: SequencerState): NodeSummary {
+function summarizeSequencer({
+  sequencer: { entries },
+  gating,
+  copied,
+  isReplaced,
+}: PrimaryState): NodeSummary {
   // With gating, an entry counts once the standby has it.
   const cells = entries.map((entry, at) => cellOf(entry, !gating || at < copied));
-  return { rows: [{ cells }] };
+  return { ...(!isReplaced && { role: 'leads', roleName: 'Active' }), rows: [{ cells }] };
 }
 
 function summarizeBroker({ partitions }: BrokerState): NodeSummary {

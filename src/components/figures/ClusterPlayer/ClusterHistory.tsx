@@ -41,7 +41,7 @@ export function ClusterHistory({ playback, selected, onSelect, seen = Infinity }
   );
 
   const element = useRef<HTMLElement>(null);
-  useLayoutEffect(() => scrollToCurrentRow(element.current!), [currentRow]);
+  useLayoutEffect(() => scrollToCurrentRow(element.current!), [currentRow, isPlaying]);
   return (
     <section ref={element} className={styles.history} aria-label="History">
       <SequenceDiagram
@@ -57,12 +57,13 @@ export function ClusterHistory({ playback, selected, onSelect, seen = Infinity }
 }
 
 /** In pixels: the column names at the top and the message buttons at the bottom cover the rows. */
-const [topMargin, bottomMargin] = [30, 60];
+const [topMargin, buttonsHeight] = [30, 60];
 
 /** Unlike `scrollIntoView`, this never scrolls the page. */
 function scrollToCurrentRow(history: HTMLElement): void {
   const row = history.querySelector('[data-time="current"]')?.getBoundingClientRect();
   if (!row) return;
   const { top, bottom } = history.getBoundingClientRect();
+  const bottomMargin = history.querySelector('[role="group"]') ? buttonsHeight : 8;
   history.scrollTop += Math.min(row.top - top - topMargin, Math.max(0, row.bottom - bottom + bottomMargin));
 }

@@ -19,6 +19,7 @@ export const ColumnBoxes = ({ columns, states, isTop = false }: ColumnBoxesProps
         <div key={column} className="ls-server" data-role={state.role} data-status={state.status}>
           <b>{columns[column]}</b>
           <span className={styles.role}>{state.status ? capitalize(state.status) : roleName(state)}</span>
+          {state.status === 'down' && !!state.cells?.length && <span>It had:</span>}
           {state.term !== undefined && <span>term {state.term}</span>}
           {state.text && <span>{breakable(state.text)}</span>}
           <Cells cells={state.cells ?? []} />
@@ -48,6 +49,8 @@ export function StateChange({
   const { added, committed, deleted } = cellChanges(before, after);
   return (
     <div className={styles.change}>
+      {/* A commit can cause a change of role, so it comes first. */}
+      {role && <Cells cells={committed} />}
       {(role || term) && (
         <span className="ls-server" data-role={after.role}>
           {role && <span className={styles.role}>{role}</span>}
@@ -58,7 +61,7 @@ export function StateChange({
         <span className={styles.text}>{breakable(after.text)}</span>
       )}
       <Cells cells={deleted} isDeleted />
-      <Cells cells={[...committed, ...added]} />
+      <Cells cells={role ? added : [...committed, ...added]} />
     </div>
   );
 }
@@ -70,7 +73,7 @@ function Cells({ cells, isDeleted }: { readonly cells: readonly VisibleCell[]; r
   if (cells.length === 0) return null;
   return (
     <span className={styles.cells}>
-      {shown !== cells && <span className={styles.text}>{cells.length - shown.length} more</span>}
+      {shown !== cells && <span className={styles.text}>{cells.length - shown.length} earlier</span>}
       {shown.map(({ label, isCommitted }, at) => (
         <span
           key={at}

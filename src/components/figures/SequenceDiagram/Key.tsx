@@ -5,6 +5,9 @@ import styles from './SequenceDiagram.module.css';
 export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
   const arrows = rows.flatMap((row) => row.arrows);
   const cells = (rows.at(-1)?.after ?? []).flatMap((state) => state.cells ?? []);
+  const hasNoOp = (rows.at(-1)?.after ?? []).some((state) =>
+    state.cells?.slice(-2).some(({ label }) => label === 'no-op'),
+  );
   const arrowMarks = [
     { name: 'message', end: 'arrived', isUsed: arrows.some(({ isReply }) => !isReply) },
     { name: 'reply', end: 'arrived', isUsed: arrows.some(({ isReply }) => isReply) },
@@ -26,6 +29,7 @@ export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
           committed
         </span>
       )}
+      {hasNoOp && <span>A no-op is a new leader’s empty entry.</span>}
       {arrows.length > 0 && <span>Times are arrival times.</span>}
     </p>
   );

@@ -16,7 +16,6 @@ interface RowDrawingProps extends RowProps {
 /** One row: its arrows or its label, and below them what it changes. */
 export const RowDrawing = memo(function RowDrawing(props: RowDrawingProps) {
   const { row, index, time, onSelectRow } = props;
-  const [start, end] = [Math.round(row.at), Math.round(row.endsAt)];
   return (
     <div
       className={styles.row}
@@ -26,8 +25,7 @@ export const RowDrawing = memo(function RowDrawing(props: RowDrawingProps) {
     >
       <span className={styles.gutter}>
         <b className={styles.number}>{index + 1}</b>
-        <span>{start}</span>
-        {end > start && <span>–{end}</span>}
+        <span>{Math.round(row.at)}</span>
       </span>
       <div className={styles.bands}>
         <Band states={row.before}>

@@ -17,6 +17,8 @@ import styles from './ScenarioFigure.module.css';
 export interface ScenarioFigureProps extends ScenarioExcerpt {
   /** Summarizes the figure for readers who can't see it. */
   readonly alt: string;
+  /** Follows the title, and says why the run goes as it does. */
+  readonly caption?: string;
   /** The scenario. From src/plugins/remark-lesson-files.ts. */
   readonly source: string;
 }
@@ -31,7 +33,16 @@ async function load() {
 }
 
 /** A scenario that runs in the page, as a sequence diagram. The reader can change it, run it, and share it. */
-export function ScenarioFigure({ alt, source, title, from, until, hide, show }: ScenarioFigureProps) {
+export function ScenarioFigure({
+  alt,
+  caption,
+  source,
+  title,
+  from,
+  until,
+  hide,
+  show,
+}: ScenarioFigureProps) {
   const excerpt = { title, from, until, hide, show };
   const figure = useRef<HTMLElement>(null);
   useFocusRecovery(figure);
@@ -96,7 +107,7 @@ export function ScenarioFigure({ alt, source, title, from, until, hide, show }: 
           )}
         </details>
       </Panel>
-      <figcaption>{title}</figcaption>
+      <figcaption>{caption && text === source ? `${title}. ${caption}` : title}</figcaption>
     </figure>
   );
 }

@@ -19,7 +19,7 @@ describe('a snapshot', () => {
   it('is taken by all members at the same log position when an operator requests it from the leader', () => {
     const { members, notes } = runCluster(auction, [...bids, 'at 600ms fire snapshot of m0', 'until 1s']);
     expect(notes.filter((text) => text.includes('snapshot'))).toEqual(
-      all.map((member) => `${member}: snapshot at position 384`),
+      all.map((member) => `${member}: takes a snapshot at position 384`),
     );
     for (const { recordingLog } of members)
       expect(recordingLog.filter(({ type }) => type === 'SNAPSHOT')).toMatchObject([

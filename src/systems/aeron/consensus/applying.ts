@@ -175,7 +175,7 @@ function takeSnapshot(context: MemberStepContext, entry: AeronLogEntry): void {
   });
   // The service's snapshot is recorded first. If a crash prevents the second record, the snapshot does not count.
   recordInRecordingLog(context, snapshotEntry(0), snapshotEntry(consensusModuleServiceId));
-  addNote(context, `snapshot at position ${entry.position}`);
+  addNote(context, `takes a snapshot at position ${entry.position}`);
 }
 
 /** Notifies the service if its member's role has changed. */
