@@ -75,9 +75,7 @@ export default defineScene({
           : []),
       ],
       isReached: hasForgotten,
-      headline: hasForgotten
-        ? 'There are two leaders.'
-        : 'n2 is the only leader.',
+      headline: hasForgotten ? 'There are two leaders.' : 'n2 is the only leader.',
       sentence: hasForgotten
         ? 'n1 has forgotten its vote by the time n3’s request arrives, and votes again. No test covered such a long delay.'
         : 'n1 has already voted for n2, so it rejects n3’s request.',

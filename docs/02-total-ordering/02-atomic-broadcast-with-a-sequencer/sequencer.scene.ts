@@ -51,13 +51,8 @@ export default defineScene({
   },
   play({ order, taken, one, two }) {
     const waits = order === 0;
-    const numbered = [deposit, { ...withdrawal, at: taken }].sort(
-      (a, b) => a.at - b.at,
-    );
-    const replicas = [
-      replica('Replica 1', one),
-      replica('Replica 2', two),
-    ] as const;
+    const numbered = [deposit, { ...withdrawal, at: taken }].sort((a, b) => a.at - b.at);
+    const replicas = [replica('Replica 1', one), replica('Replica 2', two)] as const;
     const differ = replicas[0].balance !== replicas[1].balance;
 
     function replica(on: string, first: number) {
@@ -112,9 +107,7 @@ export default defineScene({
         })),
       ],
       isReached: differ,
-      headline: differ
-        ? 'The replicas have diverged.'
-        : `Both replicas end at €${replicas[0].balance}.`,
+      headline: differ ? 'The replicas have diverged.' : `Both replicas end at €${replicas[0].balance}.`,
       sentence: differ
         ? `They applied the commands as they arrived, and ${one > two ? 'Replica 1' : 'Replica 2'} received #2 before #1.`
         : waits

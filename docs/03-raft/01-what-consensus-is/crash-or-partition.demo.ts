@@ -58,9 +58,7 @@ export default {
         checks: false,
       });
       world.run({ until: time[1] });
-      const owners = ['A', 'B'].flatMap(
-        (node) => world.state(node).soldTo ?? [],
-      );
+      const owners = ['A', 'B'].flatMap((node) => world.state(node).soldTo ?? []);
       const outcome = [
         'Nobody can buy the seat.',
         `${owners[0]} has the seat.`,
@@ -104,10 +102,7 @@ export default {
   },
 } satisfies Demo;
 
-type Message =
-  | 'alive'
-  | { readonly asksFor: string }
-  | { readonly votesFor: string };
+type Message = 'alive' | { readonly asksFor: string } | { readonly votesFor: string };
 
 interface Server {
   readonly self: string;
@@ -135,11 +130,7 @@ const server = (
         case 'start':
           return {
             state,
-            effects: [
-              self === 'A'
-                ? setTimer('heartbeat', 500)
-                : setTimer('timeout', 1_200),
-            ],
+            effects: [self === 'A' ? setTimer('heartbeat', 500) : setTimer('timeout', 1_200)],
           };
         case 'timer':
           return input.timer === 'heartbeat'
@@ -161,10 +152,8 @@ const server = (
         }
         case 'message': {
           const { from, message } = input;
-          if (message === 'alive')
-            return { state, effects: [setTimer('timeout', 1_200)] };
-          if ('votesFor' in message)
-            return { state: withVote(state, message.votesFor), effects: [] };
+          if (message === 'alive') return { state, effects: [setTimer('timeout', 1_200)] };
+          if ('votesFor' in message) return { state: withVote(state, message.votesFor), effects: [] };
           const buyer = votesFor ?? message.asksFor;
           const isYes = buyer === message.asksFor;
           return {
@@ -180,8 +169,7 @@ const server = (
 /** The sale that a server has made, or else what it knows about A. */
 const labelOf = (state: unknown): LaneCell | string => {
   const { self, soldTo, votes, isAUp } = state as Server;
-  if (soldTo !== undefined)
-    return { words: `sold to ${soldTo}`, tone: 'filled' };
+  if (soldTo !== undefined) return { words: `sold to ${soldTo}`, tone: 'filled' };
   if (self === 'A') return 'running';
   if (votes > 0) return { words: '1 of 3 votes', isUnsure: true };
   return isAUp ? 'A is up' : { words: 'no heartbeat', isUnsure: true };

@@ -2,11 +2,7 @@ import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import {
-  raftSystem,
-  type KeyValues,
-  type Server,
-} from '../../../src/systems/raft/index.ts';
+import { raftSystem, type KeyValues, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './log-compaction.demo.json' with { type: 'json' };
 
@@ -16,8 +12,7 @@ const time = [40, 240] as const;
 /** A server takes a snapshot and deletes its whole log, including entries that it hasn't applied yet. */
 export default {
   title: 'Compacting the log during a sale',
-  simplification:
-    'Unlike in real Raft, this server deletes its whole log after it takes a snapshot.',
+  simplification: 'Unlike in real Raft, this server deletes its whole log after it takes a snapshot.',
   description:
     'The leader, n1, sells theater seats. Each sale is appended to its log, and added to the count of sold seats once it’s committed. To free disk space, n1 saves that count as a snapshot.',
   time,
@@ -43,10 +38,7 @@ export default {
       checks: false,
     });
     world.run({ until: at });
-    const { log, lastApplied, machine } = world.state('n1') as Server<
-      KeyValues,
-      unknown
-    >;
+    const { log, lastApplied, machine } = world.state('n1') as Server<KeyValues, unknown>;
     const { entries } = log;
     // BEGIN DISPLAYED CODE
     function entriesToKeep() {
@@ -76,8 +68,7 @@ export default {
         const [count] = lanesFromTrace(trace, {
           names: { n1: 'n1’s state' },
           time: until,
-          cellsOfState: (state) =>
-            formatSold((state as Server<KeyValues, unknown>).machine.seat),
+          cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),
           roles: 'none',
         }).lanes;
         const rest = waiting.map((name, index): LaneStateBand => {
@@ -113,19 +104,13 @@ export default {
   },
 } satisfies Demo;
 
-const formatSold = (sold: number | undefined): string =>
-  sold === undefined ? '' : `${sold} sold`;
+const formatSold = (sold: number | undefined): string => (sold === undefined ? '' : `${sold} sold`);
 
-const nameOf = (
-  entry: Server<KeyValues, unknown>['log']['entries'][number],
-): string => (entry.kind === 'command' ? entry.client : '');
+const nameOf = (entry: Server<KeyValues, unknown>['log']['entries'][number]): string =>
+  entry.kind === 'command' ? entry.client : '';
 
 /** Entry 1 is the leader's no-op, so it has no customer. */
-const withName = ({
-  layer,
-  words,
-  ...band
-}: LaneStateBand): readonly LaneStateBand[] => {
+const withName = ({ layer, words, ...band }: LaneStateBand): readonly LaneStateBand[] => {
   const index = (layer?.nth ?? 0) - 1;
   return index < 0
     ? []

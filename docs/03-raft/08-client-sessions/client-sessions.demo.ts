@@ -27,8 +27,7 @@ const scenarios = [
 /** The leader crashes, and the client can't tell whether its command was replicated. */
 export default {
   title: 'Retrying after the leader crashes',
-  simplification:
-    'These servers have no client sessions: they execute every committed command.',
+  simplification: 'These servers have no client sessions: they execute every committed command.',
   description:
     'Ana’s phone sends a €10 payment to the leader, n1, which crashes. n2 takes over. The phone gets no response, and can’t tell which of these two scenarios it’s in.',
   time,
@@ -100,10 +99,7 @@ export default {
         trace: world.trace(),
       };
     };
-    const [requestLost, responseLost] = [
-      payOn(scenarios[0]),
-      payOn(scenarios[1]),
-    ];
+    const [requestLost, responseLost] = [payOn(scenarios[0]), payOn(scenarios[1])];
     return {
       isBroken: requestLost.isBroken || responseLost.isBroken,
       ...(responseLost.isBroken
@@ -126,19 +122,14 @@ export default {
             names: { n2: 'n2', n1: 'n1', ana: phone },
             time,
             cellsOfState: (state) =>
-              (state as Server<unknown, unknown>).self === 'n1'
-                ? ''
-                : labelOf(state),
+              (state as Server<unknown, unknown>).self === 'n1' ? '' : labelOf(state),
             roles: 'none',
             labelMessage(_, { role, from, to, changesLane, sentAt }) {
               if (role === 'request') return to === 'n1' ? 'pay' : 'retry';
               if (role === 'reply') return 'OK';
-              return from === 'n1' && changesLane && sentAt > sendAt
-                ? 'replicate'
-                : undefined;
+              return from === 'n1' && changesLane && sentAt > sendAt ? 'replicate' : undefined;
             },
-            cellOfReply: (reply) =>
-              `paid €${(reply as { readonly output: number }).output}`,
+            cellOfReply: (reply) => `paid €${(reply as { readonly output: number }).output}`,
           });
           return { lanes: retries ? lanes : lanes.map(withGiveUp), messages };
         }),
@@ -147,19 +138,14 @@ export default {
 } satisfies Demo;
 
 const paidIn = (state: unknown): number =>
-  (state as { readonly machine: Readonly<Record<string, number>> }).machine[
-    'ana'
-  ] ?? 0;
+  (state as { readonly machine: Readonly<Record<string, number>> }).machine['ana'] ?? 0;
 
 /** What Ana has paid, or her payment before it is committed. */
 function labelOf(state: unknown): LaneCell | string {
   const paid = paidIn(state);
-  if (paid > 0)
-    return { words: `paid €${paid}`, tone: paid > 10 ? 'wrong' : 'filled' };
+  if (paid > 0) return { words: `paid €${paid}`, tone: paid > 10 ? 'wrong' : 'filled' };
   const { log } = state as Server<unknown, unknown>;
-  return log.entries.some(({ kind }) => kind === 'command')
-    ? { words: 'logged', isUnsure: true }
-    : '';
+  return log.entries.some(({ kind }) => kind === 'command') ? { words: 'logged', isUnsure: true } : '';
 }
 
 /** Giving up isn't an event in the trace, so it's drawn by hand. */

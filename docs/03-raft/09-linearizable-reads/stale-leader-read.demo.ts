@@ -1,16 +1,7 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import {
-  raftSystem,
-  type KeyValues,
-  type Reply,
-  type Server,
-} from '../../../src/systems/raft/index.ts';
+import { raftSystem, type KeyValues, type Reply, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './stale-leader-read.demo.json' with { type: 'json' };
 
@@ -27,8 +18,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'The shop reads from n1',
-    instruction:
-      'Drag the read to a time at which the shop gets the new limit.',
+    instruction: 'Drag the read to a time at which the shop gets the new limit.',
     sign: 'request',
     on: 'Shop',
     start: 260,
@@ -55,25 +45,16 @@ export default {
         },
       },
     });
-    const partitionDuration =
-      seed === 0 ? 150 : 100 + seededRandom(seed).integer(151);
-    const world = startScenario(
-      system,
-      parseScenario(scriptOf(at, partitionDuration), system),
-      {
-        checks: false,
-      },
-    );
+    const partitionDuration = seed === 0 ? 150 : 100 + seededRandom(seed).integer(151);
+    const world = startScenario(system, parseScenario(scriptOf(at, partitionDuration), system), {
+      checks: false,
+    });
     world.run({ until: at + 10 });
-    const hasSteppedDown =
-      (world.state('n1') as Server<KeyValues, unknown>).role.kind !== 'leader';
+    const hasSteppedDown = (world.state('n1') as Server<KeyValues, unknown>).role.kind !== 'leader';
     world.run({ until: at + 400 });
     const trace = world.trace();
-    const response = trace.events.find(
-      (event) => event.kind === 'return' && event.node === 'shop',
-    );
-    const shopReply =
-      response && 'reply' in response ? response.reply : undefined;
+    const response = trace.events.find((event) => event.kind === 'return' && event.node === 'shop');
+    const shopReply = response && 'reply' in response ? response.reply : undefined;
     const limit = limitIn(shopReply);
     const isBroken = limit !== '0';
     return {
@@ -94,11 +75,7 @@ export default {
           labelMessage(message, { role, from, to }) {
             if (role === 'request') return from === 'ana' ? 'set €0' : 'read';
             if (role !== 'reply') return undefined;
-            return (message as Reply).kind === 'not-leader'
-              ? 'redirect'
-              : to === 'ana'
-                ? 'OK'
-                : '';
+            return (message as Reply).kind === 'not-leader' ? 'redirect' : to === 'ana' ? 'OK' : '';
           },
           cellOfReply: (reply) =>
             reply === shopReply
@@ -118,8 +95,7 @@ export default {
   },
 } satisfies Demo;
 
-const limitIn = (reply: unknown): string =>
-  String((reply as { readonly output?: number }).output);
+const limitIn = (reply: unknown): string => String((reply as { readonly output?: number }).output);
 
 /** The script of the lesson’s own example (docs/03-raft/09-linearizable-reads/main.ts). */
 const scriptOf = (readAt: Time, partitionDuration: Time): string => `

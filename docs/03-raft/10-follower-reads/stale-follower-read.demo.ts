@@ -1,10 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  reply,
-  startScenario,
-  type Request,
-} from '../../../src/sim/index.ts';
+import { parseScenario, reply, startScenario, type Request } from '../../../src/sim/index.ts';
 import { raftSystem, type Cluster } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './stale-follower-read.demo.json' with { type: 'json' };
@@ -32,8 +27,7 @@ export default {
     to: 490,
     step: 5,
   },
-  seedVariation:
-    'In those runs, a message between n1 and n3 takes 10 to 90 ms.',
+  seedVariation: 'In those runs, a message between n1 and n3 takes 10 to 90 ms.',
   precomputed,
   play({ at, isFixed, seed }) {
     const raft = raftSystem();
@@ -66,17 +60,13 @@ export default {
     minIndex = (world.state('n1') as State).lastApplied;
     world.do({ kind: 'request', client: 'ana', to: 'n3', command: 'get ana' });
     world.run({ until: 900 });
-    const answered = world
-      .trace()
-      .events.findLast(({ kind }) => kind === 'return');
+    const answered = world.trace().events.findLast(({ kind }) => kind === 'return');
     const lastReply = (answered as { readonly reply: unknown }).reply;
     const balance = balanceIn(lastReply);
     const isStale = balance !== '€70';
     return {
       isBroken: isStale,
-      headline: isStale
-        ? `Ana sees €70, and then ${balance} again.`
-        : 'Both servers return €70.',
+      headline: isStale ? `Ana sees €70, and then ${balance} again.` : 'Both servers return €70.',
       why: isStale
         ? 'n3 served the read before it learned that the payment was committed.'
         : isFixed
@@ -92,9 +82,7 @@ export default {
             return to === 'n3' && changesLane ? 'it’s committed' : undefined;
           },
           cellOfReply: (reply) =>
-            isStale && reply === lastReply
-              ? { words: balance, tone: 'wrong' }
-              : balanceIn(reply),
+            isStale && reply === lastReply ? { words: balance, tone: 'wrong' } : balanceIn(reply),
           roles: 'bands',
           cellsOfState: (state) => [euros((state as State).machine['ana'])],
         }),
@@ -103,8 +91,7 @@ export default {
 } satisfies Demo;
 
 const euros = (amount: unknown): string => `€${String(amount)}`;
-const balanceIn = (reply: unknown): string =>
-  euros((reply as { readonly output?: unknown }).output);
+const balanceIn = (reply: unknown): string => euros((reply as { readonly output?: unknown }).output);
 
 /** A standard Raft follower would redirect the client. This one serves the read, or checks its state again after a millisecond. */
 const withFollowerReads = (
@@ -137,10 +124,6 @@ function readRequestIn(
   input: Parameters<RaftServer['step']>[1],
 ): Pick<Request<unknown>, 'client' | 'request'> | undefined {
   if (input.kind === 'timer' && input.timer.startsWith(readTimerPrefix))
-    return JSON.parse(
-      input.timer.slice(readTimerPrefix.length),
-    ) as Request<unknown>;
-  return input.kind === 'request' && input.command === 'get ana'
-    ? input
-    : undefined;
+    return JSON.parse(input.timer.slice(readTimerPrefix.length)) as Request<unknown>;
+  return input.kind === 'request' && input.command === 'get ana' ? input : undefined;
 }

@@ -1,16 +1,6 @@
 import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
-import {
-  parseScenario,
-  startScenario,
-  type NodeId,
-  type Time,
-} from '../../../src/sim/index.ts';
-import {
-  keyValueStore,
-  raftServer,
-  raftSystem,
-  type Reply,
-} from '../../../src/systems/raft/index.ts';
+import { parseScenario, startScenario, type NodeId, type Time } from '../../../src/sim/index.ts';
+import { keyValueStore, raftServer, raftSystem, type Reply } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './membership-change.demo.json' with { type: 'json' };
 
@@ -27,8 +17,7 @@ const restarts: Readonly<Record<NodeId, Time>> = {
 /** During a rolling change of the configuration, two disjoint majorities can exist. */
 export default {
   title: 'Replacing a server with a rolling restart',
-  simplification:
-    'These servers read their member list from a file, and n4 replaces n3 in a single step.',
+  simplification: 'These servers read their member list from a file, and n4 replaces n3 in a single step.',
   description:
     'To replace n3 with n4, the servers restart one by one with a new member list. Partway through, a partition separates n1 and n4 from n2 and n3. Mia asks n1 for the next free seat, and Tom asks n2.',
   time,
@@ -107,10 +96,7 @@ export default {
                     during: [at, time[1]] as const,
                   }))
                 : [],
-            downtime:
-              name === 'n3' && !isFixed
-                ? [[restarts.n3!, time[1]] as const]
-                : [],
+            downtime: name === 'n3' && !isFixed ? [[restarts.n3!, time[1]] as const] : [],
           })),
           customer('Tom'),
         ],
@@ -120,14 +106,10 @@ export default {
 } satisfies Demo;
 
 /** Who gets which seat during the partition. */
-function sell(
-  listOf: (name: NodeId) => readonly NodeId[],
-  at: Time,
-): ReadonlyMap<NodeId, number> {
+function sell(listOf: (name: NodeId) => readonly NodeId[], at: Time): ReadonlyMap<NodeId, number> {
   const system = {
     ...raftSystem({ servers: ['n1', 'n2', 'n3', 'n4'] }),
-    program: (name: NodeId) =>
-      raftServer(keyValueStore, { members: listOf(name) }),
+    program: (name: NodeId) => raftServer(keyValueStore, { members: listOf(name) }),
   };
   const script = `
     seed 1
@@ -144,11 +126,8 @@ function sell(
   world.run({ until: 1_500 });
   return new Map(
     world.trace().events.flatMap((event) => {
-      const reply =
-        event.kind === 'return' ? (event.reply as Reply) : undefined;
-      return reply?.kind === 'done' && 'node' in event
-        ? [[event.node, reply.output as number] as const]
-        : [];
+      const reply = event.kind === 'return' ? (event.reply as Reply) : undefined;
+      return reply?.kind === 'done' && 'node' in event ? [[event.node, reply.output as number] as const] : [];
     }),
   );
 }

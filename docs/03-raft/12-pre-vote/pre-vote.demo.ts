@@ -1,10 +1,6 @@
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  startScenario,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import {
   standardRules,
@@ -37,8 +33,7 @@ export default {
   time: [startAt, end],
   fault: {
     label: 'n3 reconnects',
-    instruction:
-      'Drag the reconnection to a time at which Tom doesn’t have to wait.',
+    instruction: 'Drag the reconnection to a time at which Tom doesn’t have to wait.',
     sign: 'reconnect',
     on: 'n3',
     start: 1_300,
@@ -55,11 +50,8 @@ export default {
       program: () => ({
         ...withPreVote,
         step(server, input) {
-          const isTimeout =
-            input.kind === 'timer' && input.timer === 'election';
-          return isTimeout
-            ? onElectionTimeout(server)
-            : withPreVote.step(server, input);
+          const isTimeout = input.kind === 'timer' && input.timer === 'election';
+          return isTimeout ? onElectionTimeout(server) : withPreVote.step(server, input);
           // BEGIN DISPLAYED CODE
           function onElectionTimeout(server: Member) {
             if (isFixed && !couldWin(server)) return runPreVote();
@@ -75,24 +67,16 @@ export default {
         },
       }),
     };
-    const world = startScenario(
-      cluster,
-      parseScenario(scriptOf(at, seed), cluster),
-      { checks: false },
-    );
+    const world = startScenario(cluster, parseScenario(scriptOf(at, seed), cluster), { checks: false });
     world.run({ until: at + 1_000 });
     const trace = world.trace();
-    const response = trace.events.find(
-      (event) => event.kind === 'return' && event.node === 'tom',
-    );
+    const response = trace.events.find((event) => event.kind === 'return' && event.node === 'tom');
     const waitMs = Math.round((response?.at ?? Infinity) - at - pause);
     const isBroken = waitMs > acceptableWait;
     const isDeposed = (world.state('n1') as Member).currentTerm > 1;
     return {
       isBroken,
-      headline: isBroken
-        ? `Tom waits ${waitMs} ms for his seat.`
-        : 'Tom gets his seat without delay.',
+      headline: isBroken ? `Tom waits ${waitMs} ms for his seat.` : 'Tom gets his seat without delay.',
       why: isBroken
         ? 'n3 rejoins with a higher term, which forces n1 to step down. Tom has to retry until a leader is elected again.'
         : isDeposed
@@ -106,10 +90,7 @@ export default {
           time: [startAt, end],
           roles: 'none',
           labelMessage: (_, { from, role, changesLane, sentAt }) =>
-            from === 'n3' &&
-            role === 'message' &&
-            changesLane &&
-            sentAt < at + pause
+            from === 'n3' && role === 'message' && changesLane && sentAt < at + pause
               ? 'higher term'
               : undefined,
           cellOfReply: () => ({
@@ -125,9 +106,7 @@ export default {
 /** Whether n1 is the leader, and n3's term. */
 function cellOf({ self, currentTerm, role: { kind } }: Member): LaneCell {
   if (self === 'n1')
-    return kind === 'leader'
-      ? { words: `leader, term ${currentTerm}`, tone: kind }
-      : { words: 'steps down' };
+    return kind === 'leader' ? { words: `leader, term ${currentTerm}`, tone: kind } : { words: 'steps down' };
   return { words: `term ${currentTerm}` };
 }
 

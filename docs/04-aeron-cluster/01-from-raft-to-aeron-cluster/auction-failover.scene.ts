@@ -71,9 +71,7 @@ export default defineScene({
         { on: 'Standby', at: crash + 5, text: 'now primary', role: 'leader' },
       ],
       isReached: !standbyHasBid,
-      headline: standbyHasBid
-        ? 'Ana gets the painting.'
-        : 'Ben gets the painting for €50.',
+      headline: standbyHasBid ? 'Ana gets the painting.' : 'Ben gets the painting for €50.',
       sentence: sentence(isReceived, isCopied),
     };
   },

@@ -62,9 +62,7 @@ export default defineScene({
         { on: 'Shipping', at: gone, text: 'sold out' },
       ],
       isReached: !hasLamp,
-      headline: hasLamp
-        ? 'Ana gets the lamp that she pays for.'
-        : 'Ana pays for nothing.',
+      headline: hasLamp ? 'Ana gets the lamp that she pays for.' : 'Ana pays for nothing.',
       sentence: hasLamp
         ? 'The event was published before anyone checked the stock. This time, a lamp was available.'
         : 'The event says that the order has shipped, but the shipping service has no lamp.',

@@ -5,10 +5,7 @@ import {
   accountScenarioLines,
   accountRestartScenarioLines,
 } from '../../../src/figures/diagram/shared-account-diagram.ts';
-import {
-  accountService,
-  eventSourcing,
-} from '../../../src/systems/sourced-account.ts';
+import { accountService, eventSourcing } from '../../../src/systems/sourced-account.ts';
 
 const system = accountService(eventSourcing);
 
@@ -41,8 +38,7 @@ const diagram: Diagram = {
         },
         {
           at: 105,
-          caption:
-            'Ana wants to withdraw 30. That’s a **command**: a request that can be rejected.',
+          caption: 'Ana wants to withdraw 30. That’s a **command**: a request that can be rejected.',
           shows: { 'ana>account': 'Withdraw 30' },
         },
         {
@@ -73,8 +69,7 @@ const diagram: Diagram = {
         },
         {
           at: 165,
-          caption:
-            'The balance doesn’t cover it, so the handler rejects the command.',
+          caption: 'The balance doesn’t cover it, so the handler rejects the command.',
           shows: {
             'account>ana': 'Rejected',
             'account>log': 'not Withdrawn 100',
@@ -105,8 +100,7 @@ const diagram: Diagram = {
             log: ['Deposited 100', 'Withdrawn 30', 'not Withdrawn 100'],
           },
           predict: {
-            question:
-              'Does recovery check the withdrawals against the rule again?',
+            question: 'Does recovery check the withdrawals against the rule again?',
             options: ['Yes', 'No'],
             answer: 1,
           },
@@ -142,8 +136,7 @@ const diagram: Diagram = {
         },
         {
           at: 235,
-          caption:
-            'The service restarts with the new rule, and replays the events.',
+          caption: 'The service restarts with the new rule, and replays the events.',
           shows: {
             account: 'rule: balance ≥ -50',
             'log>state': 'Deposited 100',

@@ -5,10 +5,7 @@ import {
   accountScenarioLines,
   accountRestartScenarioLines,
 } from '../../../src/figures/diagram/shared-account-diagram.ts';
-import {
-  accountService,
-  commandSourcing,
-} from '../../../src/systems/sourced-account.ts';
+import { accountService, commandSourcing } from '../../../src/systems/sourced-account.ts';
 
 const system = accountService(commandSourcing);
 
@@ -41,14 +38,12 @@ const diagram: Diagram = {
         },
         {
           at: 105,
-          caption:
-            'Ana wants to withdraw 30. That’s a **command**: a request that can be rejected.',
+          caption: 'Ana wants to withdraw 30. That’s a **command**: a request that can be rejected.',
           shows: { 'ana>account': 'Withdraw 30' },
         },
         {
           at: 115,
-          caption:
-            'The handler **logs first**. It appends the command without checking the balance.',
+          caption: 'The handler **logs first**. It appends the command without checking the balance.',
           shows: { 'account>log': 'Withdraw 30', state: 'balance: 100' },
         },
         {
@@ -108,8 +103,7 @@ const diagram: Diagram = {
             log: ['Deposit 100', 'Withdraw 30', 'Withdraw 100'],
           },
           predict: {
-            question:
-              'Does recovery check the withdrawals against the rule again?',
+            question: 'Does recovery check the withdrawals against the rule again?',
             options: ['Yes', 'No'],
             answer: 0,
           },
@@ -151,8 +145,7 @@ const diagram: Diagram = {
         },
         {
           at: 235,
-          caption:
-            'The service restarts with the new rule, and replays the commands.',
+          caption: 'The service restarts with the new rule, and replays the commands.',
           shows: { state: 'rule: balance ≥ -50', 'log>state': 'Deposit 100' },
         },
         {
@@ -167,8 +160,7 @@ const diagram: Diagram = {
         },
         {
           at: 255,
-          caption:
-            'The withdrawal that was rejected is still in the log, and the new rule allows it.',
+          caption: 'The withdrawal that was rejected is still in the log, and the new rule allows it.',
           shows: { 'log>state': 'Withdraw 100' },
         },
         {

@@ -70,9 +70,7 @@ export default defineScene({
         { on: 'Standby', at: crash + 3, text: 'now primary', role: 'leader' },
       ],
       isReached: !isCopied,
-      headline: isCopied
-        ? 'Ana and Ben have different seats.'
-        : 'Seat 3 is sold twice.',
+      headline: isCopied ? 'Ana and Ben have different seats.' : 'Seat 3 is sold twice.',
       sentence: isCopied
         ? 'Ana’s sale reached the standby before the crash.'
         : 'The primary confirmed Ana’s sale, and crashed before replicating it.',

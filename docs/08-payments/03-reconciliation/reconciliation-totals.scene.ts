@@ -1,8 +1,4 @@
-import {
-  defineScene,
-  type SceneArrow,
-  type SceneEvent,
-} from '../../../src/scenes/scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from '../../../src/scenes/scene.ts';
 
 const latency = 2;
 const payments = [
@@ -29,30 +25,27 @@ export default defineScene({
   play({ midnight }) {
     const booked = payments.filter(({ isAnswered }) => isAnswered);
     const charged = payments.filter(({ sent }) => sent + latency < midnight);
-    const sum = (list: typeof payments) =>
-      list.reduce((euros, each) => euros + each.euros, 0);
+    const sum = (list: typeof payments) => list.reduce((euros, each) => euros + each.euros, 0);
     const areEqual = sum(booked) === sum(charged);
-    const arrows = payments.flatMap(
-      ({ name, euros, sent, isAnswered }): SceneArrow[] => {
-        const arrives = sent + latency;
-        return [
-          {
-            from: 'Ledger',
-            to: 'Acquirer',
-            at: [sent, arrives],
-            text: `charge ${name} €${euros}`,
-          },
-          {
-            from: 'Acquirer',
-            to: 'Ledger',
-            at: [arrives + 4, arrives + 4 + latency],
-            text: isAnswered ? 'charged' : 'lost',
-            isReply: true,
-            isLost: !isAnswered,
-          },
-        ];
-      },
-    );
+    const arrows = payments.flatMap(({ name, euros, sent, isAnswered }): SceneArrow[] => {
+      const arrives = sent + latency;
+      return [
+        {
+          from: 'Ledger',
+          to: 'Acquirer',
+          at: [sent, arrives],
+          text: `charge ${name} €${euros}`,
+        },
+        {
+          from: 'Acquirer',
+          to: 'Ledger',
+          at: [arrives + 4, arrives + 4 + latency],
+          text: isAnswered ? 'charged' : 'lost',
+          isReply: true,
+          isLost: !isAnswered,
+        },
+      ];
+    });
     const marks = booked.map(({ sent, euros }): SceneEvent => ({
       on: 'Ledger',
       at: sent + 2 * latency + 4,
@@ -78,9 +71,7 @@ export default defineScene({
       arrows,
       marks,
       isReached: areEqual,
-      headline: areEqual
-        ? "The totals match, but Ana's €20 is missing."
-        : 'The totals differ by €20.',
+      headline: areEqual ? "The totals match, but Ana's €20 is missing." : 'The totals differ by €20.',
       sentence: areEqual
         ? "The ledger is missing Ana's €20 and the file is missing Ben's, so the two differences cancel out."
         : "The acquirer charged Ana's card, and the ledger has no record of it.",
