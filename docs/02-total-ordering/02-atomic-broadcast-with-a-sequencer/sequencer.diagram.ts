@@ -130,7 +130,8 @@ const diagram: Diagram = {
       narrow: [1, 140, 124, 54],
       show: (state: SequencerState) => ({
         role: 'leader',
-        status: `next number: ${state.sequencer.nextSequence}`,
+        // The state of a step is shown only after its write, so the next number would be one behind.
+        status: `${state.sequencer.entries.length} logged`,
       }),
     },
     {
@@ -228,7 +229,7 @@ const diagram: Diagram = {
           caption:
             'All commands go through one **sequencer**, which numbers them in the order of their arrival. The replicas apply them in that order, so they stay identical.',
           shows: {
-            sequencer: 'next number: 1',
+            sequencer: '0 logged',
             r1: 'x = 100',
             r2: 'x = 100',
             r3: 'x = 100',
