@@ -136,7 +136,7 @@ export function SolutionSimulation(props: SolutionSimulationProps) {
             <TraceDiagram
               // The diagram keeps its position while the learner edits, and resets when the outcome changes.
               key={shown.kind + shown.run.checkResult.kind}
-
+              opensAt={violation === undefined ? 'first-fault' : 'end'}
               trace={shown.run.trace}
               title={system?.about ?? exercise.title}
               violation={violation}
