@@ -195,9 +195,12 @@ test('a check that is stopped while the runner loads isn’t an attempt', async 
   await holdRequests(page, /lockstep-full\./);
   await page.goto(exercisePath(exercise.id), { waitUntil: 'domcontentloaded' });
   await submit(page, solution);
+  const stop = button(page, 'Stop');
+  await expect(stop).toBeVisible();
   await expect(async () => {
-    await button(page, 'Stop').click({ timeout: 1_000 });
-    await expect(button(page, 'Stop')).toBeHidden({ timeout: 1_000 });
+    // On a busy machine, the previous click may have taken effect only now.
+    if (await stop.isVisible()) await stop.click({ timeout: 1_000 });
+    await expect(stop).toBeHidden({ timeout: 1_000 });
   }).toPass();
   expect(await storedText(page)).not.toContain('verdict:');
 });

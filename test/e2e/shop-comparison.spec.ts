@@ -92,10 +92,12 @@ test('the comparison works by keyboard, validates the seed, and is accessible', 
   await page.keyboard.press('ArrowRight');
   await expect(tab(shop, 'Carried state')).toBeFocused();
   const time = await timeOf(shop);
-  const crash = steps(shop).filter({ hasText: 'Orders crashes' });
-  while ((await crash.count()) === 0) await button(shop, 'Earlier').press('Enter');
-  await crash.press('Enter');
+  await button(shop, 'Earlier').press('Enter');
+  await steps(shop).first().press('Enter');
   await expect.poll(() => timeOf(shop)).toBeLessThan(time);
+  await expect(orderService(shop)).not.toContainText('down', rendered);
+  await button(shop, 'Later').press('Enter');
+  await steps(shop).filter({ hasText: 'Orders crashes' }).press('Enter');
   await expect(orderService(shop)).toContainText('down', rendered);
 
   const seed = shop.getByRole('spinbutton', { name: 'Seed' });
