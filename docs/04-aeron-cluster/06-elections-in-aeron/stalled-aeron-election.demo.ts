@@ -40,14 +40,14 @@ export default {
     at: decideAt,
     answers: [
       {
-        id: 'tonight-m1-has-tried-term-after-term-and',
+        id: 'incident-b',
         answer: 'Incident B: Member 1 starts term after term and never wins',
         reason:
           'That’s how basic Raft behaves. An Aeron member first checks who would vote for it, and doesn’t start a term if it can’t reach a majority.',
         on: 'Term, Incident B',
       },
       {
-        id: 'a-month-ago-m1-has-not-even-tried',
+        id: 'incident-a',
         answer: 'Incident A: Member 1 never becomes a candidate',
         reason:
           'A member starts a term only when it knows that a majority could vote for it, and Member 1 has received nothing from Member 0.',
