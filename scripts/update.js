@@ -58,7 +58,7 @@ function update(chosenRemote) {
     );
     if (!course.isCourse)
       console.log(
-        "If that's a fork, it can be behind. Run git remote add upstream <the course's URL>, and update again.",
+        "If that's your personal fork, it can be behind. Run git remote add upstream <the URL that you forked>, and update again.",
       );
   } finally {
     fs.rmSync(scratch(), { recursive: true, force: true });
