@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { sampleTests } from './cached.ts';
 
 const folder = '.lockstep/cached-test';
 let runs: number;
@@ -61,6 +62,7 @@ it('every cached test runs when LOCKSTEP_FRESH is set', async () => {
 });
 
 describe('in a real run of Vitest,', () => {
+  sampleTests();
   const write = (file: string, text: string) => writeFileSync(`${repoRoot}/${folder}/${file}`, text);
   const writeTests = (tests: string) =>
     write(

@@ -8,6 +8,9 @@ import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.t
 import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, toProgressFile } from '../../src/features/progress/progress-file.ts';
+import { sampleTests } from './cached.ts';
+
+sampleTests();
 
 /** Runs a script from package.json directly, without npm's overhead. */
 function run(command: keyof typeof packageJson.scripts, ...args: readonly string[]) {

@@ -14,6 +14,7 @@ import { runInDiagram } from '../../src/systems/harness/diagrams.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { runSolutionInDiagram, type DiagramRunResult } from '../../src/features/exercise/run-in-diagram.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
+import { sampleOf } from './cached.ts';
 
 const diagrams = await importDiagrams();
 
@@ -51,7 +52,7 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
     const faults = buildDiagramSteps(diagram, of).flatMap((step) =>
       availableFaultActions(step.frame).map((action) => faultsAfterAction(step, action)),
     );
-    for (const each of [[], ...faults]) {
+    for (const each of [[], ...sampleOf(faults)]) {
       const run = runInDiagram(exercise, {}, scenarioWithFaults(of, each));
       const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
       expect(run.violation ?? run.error).toBeUndefined();

@@ -5,7 +5,7 @@ import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-ou
 import { createTaskLineFinder } from '../../src/features/course/find-task-line.ts';
 import { visibleLineCount } from '../../src/features/course/example-folding.ts';
 import { readExamples } from './examples.ts';
-import { cachedTest } from './cached.ts';
+import { cachedTest, sampleOf } from './cached.ts';
 import { ownPages } from './house-style.ts';
 import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -22,7 +22,12 @@ const runner = [
   'test/course/examples.test.ts',
 ];
 
-describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entry, expectation, task }) => {
+const examples = readExamples();
+const typeChecked = sampleOf(examples);
+
+describe.each(examples)('$lesson: $title', (example) => {
+  const { lesson, files, sources, entry, expectation, task } = example;
+
   it('prints the output that the lesson shows', async () => {
     expect(existsSync(expectation), 'Run: npm run maintain -- examples').toBe(true);
     await cachedTest(`run-of-${sources[0]}`, [...sources, `${sources[0]}.out`, ...runner], async () =>
@@ -33,7 +38,7 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
     );
   });
 
-  it('has no type errors', () =>
+  it.runIf(typeChecked.includes(example))('has no type errors', () =>
     cachedTest(
       `types-of-${sources[0]}`,
       [...sources, 'src/grading/typecheck', 'test/course/examples.test.ts'],
@@ -41,7 +46,8 @@ describe.each(readExamples())('$lesson: $title', ({ lesson, files, sources, entr
         const diagnose = await loadTypeChecker();
         for (const path of Object.keys(files)) expect(diagnose(files, path), path).toEqual([]);
       },
-    ));
+    ),
+  );
 
   it.runIf(task)('has a task that only the correct line solves', () =>
     cachedTest(

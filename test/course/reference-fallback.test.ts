@@ -9,6 +9,9 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
+import { sampleTests } from './cached.ts';
+
+sampleTests();
 
 const course = `${repoRoot}/test/course/fixture`;
 

@@ -3,6 +3,9 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readReferenceSolution, transitiveExerciseDependencies } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { sampleTests } from './cached.ts';
+
+sampleTests();
 
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';

@@ -8,6 +8,7 @@ import { chapterFolders, withoutNumber } from '../../src/grading/cli/catalogue.t
 import { parseSettings, type CourseSettings } from '../../src/grading/cli/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { sampleTests } from './cached.ts';
 import defaults from './default-settings.json' with { type: 'json' };
 import { isRenamed } from './house-style.ts';
 
@@ -131,6 +132,8 @@ it.each([
 });
 
 describe('with disabled chapters, the command line', () => {
+  sampleTests();
+
   it.each([
     ['--import tsx scripts/grade.ts --json', 'raft/request-vote', disabledName],
     ['node_modules/vitest/vitest.mjs list --filesOnly', 'raft/request-vote', disabledName],

@@ -18,7 +18,7 @@ import { exerciseFilePaths, readStub } from '../../src/grading/cli/catalogue.ts'
 import { generateScenarioStub, generateStub } from '../../src/grading/verdict/generate-stub.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { sampleTests } from './cached.ts';
+import { sampleOf, sampleTests } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 
 sampleTests();
@@ -595,9 +595,10 @@ describe('after an interruption', () => {
     const { learner } = setUp({ before: moved('old', 'moved\n'), after });
     learner.commit(solutions);
     const start = learner.git('rev-parse', 'HEAD');
-    let nth = 1;
-    // A step of three still reaches both copies and renames, which alternate.
-    for (; killAt(learner, nth); nth += 3) {
+    // A step of three, or of 15 in a sample, still reaches both copies and renames, which alternate.
+    const starts = sampleOf([1, 4, 7, 10, 13]);
+    let nth = starts[0]!;
+    for (; killAt(learner, nth); nth += 15 / starts.length) {
       expect(learner.update()).toMatchObject({ status: 0 });
       learner.expectFiles({ ...newRelease, ...after, ...solutions });
       expect(learner.git('status', '--porcelain')).toBe('');
