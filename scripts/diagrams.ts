@@ -7,14 +7,17 @@ import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
 import type { Mermaid } from 'mermaid';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
-import { filesUnder } from '../src/grading/cli/catalogue.ts';
-import { readMermaidDiagrams, readRenderedSvg, maxDiagramWidthPx } from '../src/plugins/mermaid-diagrams.ts';
+import {
+  findUnusedRenderedSvgs,
+  readMermaidDiagrams,
+  readRenderedSvg,
+  maxDiagramWidthPx,
+} from '../src/plugins/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
 const all = readMermaidDiagrams();
 const outdated = all.filter(({ file, hash }) => readRenderedSvg(file, hash) === undefined);
-for (const file of filesUnder(`${repoRoot}/docs`, '.svg').map((file) => `docs/${file}`)) {
-  if (all.some((diagram) => diagram.file === file)) continue;
+for (const file of findUnusedRenderedSvgs(all)) {
   rmSync(`${repoRoot}/${file}`);
   console.log(`${file} was deleted because no figure uses it.`);
 }

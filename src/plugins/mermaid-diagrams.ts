@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { filesUnder, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 
@@ -55,6 +55,20 @@ export function readMermaidDiagrams(): MermaidDiagram[] {
     ),
   );
 }
+
+/**
+ * The rendered SVGs in `docs` that none of the diagrams uses. An author's own SVG images don't count.
+ *
+ * @returns their paths from the root
+ */
+export const findUnusedRenderedSvgs = (
+  diagrams: readonly Pick<MermaidDiagram, 'file'>[],
+  root = repoRoot,
+): string[] =>
+  filesUnder(`${root}/docs`, '.svg')
+    .map((file) => `docs/${file}`)
+    .filter((file) => !diagrams.some((diagram) => diagram.file === file))
+    .filter((file) => readText(`${root}/${file}`).includes('<svg data-fence="'));
 
 /** @returns the committed SVG, or undefined if it's missing or was rendered from a different source */
 export function readRenderedSvg(file: string, hash: string): string | undefined {

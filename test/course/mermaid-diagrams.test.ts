@@ -1,7 +1,9 @@
-import { describe, expect, it } from 'vitest';
-import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
+  findUnusedRenderedSvgs,
   readMermaidDiagrams,
   readRenderedSvg,
   maxDiagramWidthPx,
@@ -35,7 +37,16 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
   });
 });
 
-it('every SVG file belongs to a figure', () => {
-  const drawings = filesUnder(`${repoRoot}/docs`, '.svg').map((file) => `docs/${file}`);
-  expect(drawings.filter((file) => !diagrams.some((diagram) => diagram.file === file))).toEqual([]);
+it('every rendered SVG belongs to a figure', () => {
+  expect(findUnusedRenderedSvgs(diagrams), 'Run: npm run maintain -- diagrams').toEqual([]);
+});
+
+it('an author’s own SVG image doesn’t count as unused, so it isn’t deleted', () => {
+  const root = mkdtempSync(`${tmpdir()}/lockstep-svgs-`);
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(`${root}/docs`);
+  for (const name of ['used', 'unused'])
+    copyFileSync(`${repoRoot}/${diagrams[0]!.file}`, `${root}/docs/${name}.svg`);
+  writeFileSync(`${root}/docs/ledger.svg`, '<svg xmlns="http://www.w3.org/2000/svg" />');
+  expect(findUnusedRenderedSvgs([{ file: 'docs/used.svg' }], root)).toEqual(['docs/unused.svg']);
 });
