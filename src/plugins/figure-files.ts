@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Plugin } from '@docusaurus/types';
 import { filesUnder } from '../grading/cli/catalogue.ts';
@@ -30,9 +31,16 @@ export function figureFiles(kind: FigureKind): ReadonlyMap<string, string> {
   return paths;
 }
 
+/** The latest result of `figureFiles` for each kind. A build looks up every figure tag, and listing `docs` is slow. */
+const listed = new Map<FigureKind, ReadonlyMap<string, string>>();
+
 /** @throws Error that lists the known names, if no lesson has this definition */
 export function figureFile(kind: FigureKind, name: string): string {
+  const known = listed.get(kind)?.get(name);
+  // Under `npm start`, an author can add, move or delete a definition at any time.
+  if (known !== undefined && existsSync(`${repoRoot}/${known}`)) return known;
   const paths = figureFiles(kind);
+  listed.set(kind, paths);
   const path = paths.get(name);
   if (path !== undefined) return path;
   throw new Error(
