@@ -4,7 +4,7 @@
  * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { readDependencySources } from '../src/grading/cli/catalogue.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
@@ -34,12 +34,7 @@ const { ids, most } = parseCommandLine(command, () => {
 let mutantCount = 0;
 let killedCount = 0;
 for (const exercise of ids) {
-  const dependencies = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-      dependency,
-      readReferenceSolution(dependency, repoRoot),
-    ]),
-  );
+  const dependencies = readDependencySources(exercise, repoRoot);
   const known = readVariants(exercise, repoRoot);
   const all = mutantsOf(exercise).filter(
     ({ text }) => !known.some((variant) => isSameCode(variant.text, text)),

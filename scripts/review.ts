@@ -13,7 +13,7 @@ import { questionGenerators } from '../src/features/review/question-generators.t
 import { readDecks } from '../src/features/review/read-cards.ts';
 import { pickSessionCards } from '../src/features/review/schedule.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { readDependencySources } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
@@ -144,12 +144,7 @@ function formatDiffLine(kind: ReviewCard['lines'][number]['kind'], text: string)
 async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
   const exercise = exerciseIdOfCard(id);
   const bug = readBuggySolutions(exercise, repoRoot).find(({ name }) => id === `${exercise}#${name}`)!;
-  const dependencies = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-      dependency,
-      readReferenceSolution(dependency, repoRoot),
-    ]),
-  );
+  const dependencies = readDependencySources(exercise, repoRoot);
   const [graded] = await gradeSubmissions([{ exercise, text: bug.text, dependencies, checkTypes: false }]);
   const { failure } = graded!.verdict.tests.find(({ name }) => name === bug.caughtBy) ?? {};
   const format = { path: `exercises/${exercise}.ts`, columns: terminalWidth() };

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { transitiveExerciseDependencies, readReferenceSolution } from '../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../src/grading/cli/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../src/grading/cli/solution-patches.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
@@ -34,12 +34,7 @@ const { ids, files } = parseCommandLine(command, () => {
 });
 
 for (const exercise of ids) {
-  const dependencies = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-      dependency,
-      readReferenceSolution(dependency, repoRoot),
-    ]),
-  );
+  const dependencies = readDependencySources(exercise, repoRoot);
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
       ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))

@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { transitiveExerciseDependencies, readReferenceSolution } from '../grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
@@ -31,12 +31,7 @@ const attacks = {
 async function tryMachine(exercise: string, place: string, attack: string, commands: readonly unknown[]) {
   const text = readReferenceSolution(exercise, repoRoot);
   expect(text).toContain(place);
-  const dependencies = Object.fromEntries(
-    transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-      dependency,
-      readReferenceSolution(dependency, repoRoot),
-    ]),
-  );
+  const dependencies = readDependencySources(exercise, repoRoot);
   const answer = await compileSolution(exercise, text.replace(place, `${attack};${place}`), dependencies);
   return dryRunSolution(answer, commands).then(String, ({ message }: Error) => message);
 }

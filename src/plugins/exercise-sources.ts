@@ -4,7 +4,6 @@ import {
   exerciseFilePaths,
   allowedImportsOf,
   isChapterLesson,
-  transitiveExerciseDependencies,
   readExerciseMetadata,
   readHints,
   readTests,
@@ -12,6 +11,7 @@ import {
   readBlankStub,
   readStub,
   readPageTitle,
+  readDependencySources,
 } from '../grading/cli/catalogue.ts';
 import { enabledLessonFiles, readEnabledCatalogue } from '../grading/cli/course-settings.ts';
 import { hashSources } from '../grading/cli/hash-sources.ts';
@@ -136,18 +136,14 @@ function suiteFingerprint(id: ExerciseId): string {
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
   const { fallsBackToReference, try: example } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readReferenceSolution(id, course));
-  const textsOfDependencies = (read: typeof readStub) =>
-    Object.fromEntries(
-      transitiveExerciseDependencies(id, course).map((dependency) => [dependency, read(dependency, course)]),
-    );
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
     others: readAlternativeSolutions(id, course),
     ...(example !== undefined && { reference: solution }),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
-    dependencies: textsOfDependencies(readStub),
-    ...(fallsBackToReference && { references: textsOfDependencies(readReferenceSolution) }),
+    dependencies: readDependencySources(id, course, readStub),
+    ...(fallsBackToReference && { references: readDependencySources(id, course) }),
     hints: readHints(id, course),
   };
 }

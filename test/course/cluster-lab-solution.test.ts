@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readReferenceSolution, transitiveExerciseDependencies } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { collectSolutions, type SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';
@@ -55,12 +55,7 @@ describe('the learner’s node in the cluster lab', () => {
       readReferenceSolution(raftNodeExerciseId, repoRoot),
       1_000,
       scenario,
-      Object.fromEntries(
-        transitiveExerciseDependencies(raftNodeExerciseId, repoRoot).map((dependency) => [
-          dependency,
-          readReferenceSolution(dependency, repoRoot),
-        ]),
-      ),
+      readDependencySources(raftNodeExerciseId, repoRoot),
     )) as EngineRunProgress;
     expect(violationsIn(judged)).toEqual([]);
     expect(recording.trace.events.some(({ kind }) => kind === 'return')).toBe(true);

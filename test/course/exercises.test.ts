@@ -12,6 +12,7 @@ import {
   readStarterBug,
   readStub,
   readTests,
+  readDependencySources,
 } from '../../src/grading/cli/catalogue.ts';
 import { findBrokenExercises } from '../../src/grading/cli/exercise-problems.ts';
 import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
@@ -37,13 +38,7 @@ const ids = exerciseIds(repoRoot).filter((id) => !broken.has(id));
 const tags = lessonFiles(repoRoot).flatMap((file) => exercisesInPage(readText(`${repoRoot}/${file}`)));
 
 /** The reference solutions of the exercises that this one may import. */
-const dependencySolutions = (id: string) =>
-  Object.fromEntries(
-    transitiveExerciseDependencies(id, repoRoot).map((dependency) => [
-      dependency,
-      readReferenceSolution(dependency, repoRoot),
-    ]),
-  );
+const dependencySolutions = (id: string) => readDependencySources(id, repoRoot);
 
 const testsNotInState = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),

@@ -3,7 +3,7 @@ import {
   exerciseIds,
   transitiveExerciseDependencies,
   readTests,
-  readReferenceSolution,
+  readDependencySources,
 } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
@@ -31,12 +31,7 @@ describe.each(sampleOf(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(
             'src/grading/sandbox/worker/sandbox.entry.ts',
           ],
           async () => {
-            const dependencies = Object.fromEntries(
-              transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-                dependency,
-                readReferenceSolution(dependency, repoRoot),
-              ]),
-            );
+            const dependencies = readDependencySources(exercise, repoRoot);
             const bugs = readBuggySolutions(exercise, repoRoot).slice(0, bugsPerExercise);
             const submissions = bugs.map(({ text }) => ({ exercise, text, dependencies, checkTypes: false }));
             const graded = await gradeSubmissions(submissions, repoRoot, { reuse: true });

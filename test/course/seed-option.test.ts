@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readReferenceSolution, transitiveExerciseDependencies } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { sampleTests } from './cached.ts';
 
@@ -10,12 +10,7 @@ sampleTests();
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';
 const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === 'reads-without-the-log')!;
-const dependencies = Object.fromEntries(
-  transitiveExerciseDependencies(exercise, repoRoot).map((dependency) => [
-    dependency,
-    readReferenceSolution(dependency, repoRoot),
-  ]),
-);
+const dependencies = readDependencySources(exercise, repoRoot);
 
 it('--seed runs only that seed, and reports it', async () => {
   const [allSeeds] = await gradeSubmissions([{ exercise, text, dependencies }]);

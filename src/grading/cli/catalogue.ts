@@ -3,7 +3,11 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync } from 'node:fs';
 import { learnerSolutionPath, isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
-import { dependencySpecifier, type AllowedImports } from '../verdict/exercise-dependencies.ts';
+import {
+  dependencySpecifier,
+  type AllowedImports,
+  type DependencySources,
+} from '../verdict/exercise-dependencies.ts';
 import {
   generateBuggyStub,
   generateScenarioStub,
@@ -121,6 +125,14 @@ export function transitiveExerciseDependencies(exercise: ExerciseId, root: strin
     for (const dependency of readExerciseMetadata(each, root).dependencies ?? []) found.add(dependency);
   return [...found].slice(1);
 }
+
+/** The source code of an exercise's transitive dependencies. By default, these are the reference solutions. */
+export const readDependencySources = (
+  exercise: ExerciseId,
+  root: string,
+  read = readReferenceSolution,
+): DependencySources =>
+  Object.fromEntries(transitiveExerciseDependencies(exercise, root).map((id) => [id, read(id, root)]));
 
 export type ExerciseMetadata = AboutFile & Pick<CatalogueExercise, 'title' | 'summary'>;
 

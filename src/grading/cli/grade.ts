@@ -4,13 +4,7 @@ import { buildVerdict } from '../verdict/build-verdict.ts';
 import { toPrintedEvent, type TestEvent } from '../verdict/test-events.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../verdict/solution-paths.ts';
 import { loadTypeChecker } from './load-type-checker.ts';
-import {
-  allowedImportsOf,
-  transitiveExerciseDependencies,
-  readExerciseMetadata,
-  readReferenceSolution,
-  readStub,
-} from './catalogue.ts';
+import { allowedImportsOf, readExerciseMetadata, readStub, readDependencySources } from './catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import {
@@ -170,20 +164,16 @@ function candidatesFor(
   course: string,
   grade: (submission: Submission) => Promise<Verdict>,
 ): DependencyCandidates {
-  const sourcesFor = (id: ExerciseId, textOf: (dependency: ExerciseId) => string): DependencySources =>
-    Object.fromEntries(
-      transitiveExerciseDependencies(id, course).map((dependency) => [dependency, textOf(dependency)]),
-    );
   return {
     own,
-    stubs: sourcesFor(exercise, (dependency) => readStub(dependency, course)),
-    references: sourcesFor(exercise, (dependency) => readReferenceSolution(dependency, course)),
+    stubs: readDependencySources(exercise, course, readStub),
+    references: readDependencySources(exercise, course),
     judge: async (dependency, text) =>
       unsolvedReason(
         await grade({
           exercise: dependency,
           text,
-          dependencies: sourcesFor(dependency, (each) => own[each] ?? ''),
+          dependencies: readDependencySources(dependency, course, (each) => own[each] ?? ''),
         }),
       ),
   };
@@ -191,12 +181,7 @@ function candidatesFor(
 
 function readDependencies(submission: Submission, course: string): DependencySources {
   const folder = ('dependenciesIn' in submission && submission.dependenciesIn) || `${course}/exercises`;
-  return Object.fromEntries(
-    transitiveExerciseDependencies(submission.exercise, course).map((dependency) => [
-      dependency,
-      readOrEmpty(`${folder}/${dependency}.ts`),
-    ]),
-  );
+  return readDependencySources(submission.exercise, course, (id) => readOrEmpty(`${folder}/${id}.ts`));
 }
 
 const missingFile = (exercise: ExerciseId): Failure => ({

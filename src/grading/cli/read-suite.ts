@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { isScenarioExercise } from '../verdict/solution-paths.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { SuiteFiles } from '../sandbox/compile-job.ts';
-import { exerciseFilePaths, transitiveExerciseDependencies, readReferenceSolution } from './catalogue.ts';
+import { exerciseFilePaths, readReferenceSolution, readDependencySources } from './catalogue.ts';
 import { readVariants } from './solution-patches.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
@@ -15,13 +15,6 @@ export function readSuite(exercise: ExerciseId, root: string): SuiteFiles {
     references: isCompared
       ? [readReferenceSolution(exercise, root), ...readVariants(exercise, root).map(({ text }) => text)]
       : [],
-    dependencies: isCompared
-      ? Object.fromEntries(
-          transitiveExerciseDependencies(exercise, root).map((dependency) => [
-            dependency,
-            readReferenceSolution(dependency, root),
-          ]),
-        )
-      : {},
+    dependencies: isCompared ? readDependencySources(exercise, root) : {},
   };
 }
