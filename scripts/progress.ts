@@ -34,6 +34,7 @@ import {
   prepareOutputFile,
   exitWithUsageError,
 } from './command-line.ts';
+import { alignColumns } from '../src/lib/text/align-columns.ts';
 
 const usage = {
   usage: [
@@ -106,15 +107,7 @@ async function exportTo(chosenFile: string | undefined): Promise<void> {
 function showTeam(files: readonly string[]): void {
   const { rows, problems } = teamResults([...new Set(files)].map(openProgressFile));
   if (rows.length > 0) {
-    const table = [['Person', ...resultColumns], ...rows];
-    const widthOf = (column: number) => Math.max(...table.map((row) => row[column]!.length));
-    for (const row of table)
-      console.log(
-        row
-          .map((cell, column) => cell.padEnd(widthOf(column)))
-          .join('  ')
-          .trimEnd(),
-      );
+    console.log(alignColumns([['Person', ...resultColumns], ...rows]).join('\n'));
     printLine(`\n${selfReportedNote}`);
   }
   if (problems.length > 0) exitWithUsageError(problems.join('\n'));

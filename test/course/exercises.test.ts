@@ -19,7 +19,7 @@ import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/g
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { dependencySourcesByPath } from '../../src/grading/verdict/exercise-dependencies.ts';
-import { exportedNames } from '../../src/grading/verdict/static-checks.ts';
+import { exportedNames } from '../../src/grading/compiler/ast.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';

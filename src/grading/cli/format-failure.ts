@@ -3,6 +3,7 @@ import type { PrintedCall, PrintedValue } from '../verdict/format-call.ts';
 import { failureKindLabels } from '../verdict/format-verdict.ts';
 import type { Failure, ValueDifference } from '../verdict/verdict.ts';
 import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
+import { alignColumns } from '../../lib/text/align-columns.ts';
 
 type Paint = (text: string) => string;
 
@@ -65,23 +66,17 @@ export function formatCall({ name, args, result }: PrintedCall, isFull = false):
 /** Values are never cut off: if the columns don't fit, each value gets a line of its own. */
 function formatTable(differences: readonly ValueDifference[], columns: number, quiet: Paint): string[] {
   if (differences.length === 0) return [];
-  const header = ['field', 'expected', 'received'] as const;
   const rows = differences.map(
     ({ at, expected = '(nothing)', received = '(missing)' }) => [at, expected, received] as const,
   );
-  const widths = header.map((_, column) => Math.max(...[header, ...rows].map((row) => row[column]!.length)));
-  if (widths.reduce((sum, width) => sum + width + 2, -2) > columns)
+  const lines = alignColumns([['field', 'expected', 'received'], ...rows]);
+  if (lines.some((line) => line.length > columns))
     return rows.flatMap(([at, expected, received]) => [
       at,
       `  ${quiet('expected')}  ${expected}`,
       `  ${quiet('received')}  ${received}`,
     ]);
-  const align = (row: readonly string[]) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd();
-  return [quiet(align(header)), ...rows.map(align)];
+  return [quiet(lines[0]!), ...lines.slice(1)];
 }
 
 function formatLocation(

@@ -65,3 +65,21 @@ export function exportedNames(program: Program): Set<string> {
   }
   return names;
 }
+
+/** The modules that a module imports or exports from, each with the offset of its statement. */
+export const importsOf = (program: Program): { from: string; offset: number }[] =>
+  program.body.flatMap((node) =>
+    'source' in node && node.source ? { from: String(node.source.value), offset: node.start } : [],
+  );
+
+/** The named and default imports of a module. `local` is the name under which the module uses one. */
+export const importedNames = (program: Program): { name: string; local: string; from: string }[] =>
+  program.body
+    .filter((node) => node.type === 'ImportDeclaration')
+    .flatMap(({ specifiers, source }) =>
+      specifiers.flatMap((each) => {
+        if (each.type === 'ImportNamespaceSpecifier') return [];
+        const name = each.type === 'ImportSpecifier' ? importOrExportName(each.imported) : 'default';
+        return { name, local: each.local.name, from: String(source.value) };
+      }),
+    );

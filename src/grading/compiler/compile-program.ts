@@ -2,7 +2,7 @@ import type { Program as Tree } from 'acorn';
 import { courseModules } from './course-modules.ts';
 import { compile, CompileError, wrapModule, type CompileOptions } from './compile.ts';
 import { resolveRelative } from './resolve-import.ts';
-import { exportedNames, importOrExportName } from './ast.ts';
+import { exportedNames, importOrExportName, importedNames, importsOf } from './ast.ts';
 
 /** Modules that any program may import. */
 export const builtinModuleNames: readonly string[] = [
@@ -50,7 +50,7 @@ export function compileProgram(files: SourceFiles, entry: string): CompiledProgr
     modules[path] = module;
     exported.set(path, exportedNames(program));
     for (const target of Object.values(module.imports)) if (has(target)) add(target);
-    for (const { name, from } of importedNames(program)) {
+    for (const { name, from } of usedImports(program)) {
       const names = exported.get(module.imports[from]!);
       if (names && !names.has(name) && !names.has('*'))
         throw missingExportError(name, from, path, files[path]!);
@@ -71,9 +71,7 @@ export const compileModule = (
 function compileWithAst(source: string, path: string, resolve: ImportResolver, options: CompileOptions = {}) {
   const compiled = compile(source, path, options);
   const imports: Record<string, string> = {};
-  for (const node of compiled.program.body) {
-    if (!('source' in node) || !node.source) continue;
-    const specifier = String(node.source.value);
+  for (const { from: specifier } of importsOf(compiled.program)) {
     const target = resolve(specifier, path);
     if (target === undefined) throw unresolvedImportError(specifier, path, source);
     imports[specifier] = target;
@@ -87,7 +85,7 @@ const isPath = (specifier: string) => /^[./]/.test(specifier);
  * The imported names that the module itself uses. A name that it only re-exports can be a type, which doesn't
  * exist at run time.
  */
-function importedNames(program: Tree): { name: string; from: string }[] {
+function usedImports(program: Tree): { name: string; from: string }[] {
   const reexported = new Set(
     program.body.flatMap((node) =>
       node.type === 'ExportNamedDeclaration'
@@ -95,17 +93,7 @@ function importedNames(program: Tree): { name: string; from: string }[] {
         : [],
     ),
   );
-  return program.body.flatMap((node) =>
-    node.type !== 'ImportDeclaration'
-      ? []
-      : node.specifiers.flatMap((specifier) => {
-          if (specifier.type === 'ImportNamespaceSpecifier' || reexported.has(specifier.local.name))
-            return [];
-          const name =
-            specifier.type === 'ImportSpecifier' ? importOrExportName(specifier.imported) : 'default';
-          return { name, from: String(node.source.value) };
-        }),
-  );
+  return importedNames(program).filter(({ local }) => !reexported.has(local));
 }
 
 const missingExportError = (name: string, from: string, path: string, source: string) =>

@@ -1,3 +1,5 @@
+import { partitionPoint } from '../../lib/data/partition-point.ts';
+
 /** Replaces the text between `at` and `end`; without `end`, only inserts `text`. */
 export interface TextEdit {
   readonly at: number;
@@ -28,14 +30,5 @@ export function applyEdits(code: string, edits: readonly TextEdit[]): string {
 export function createLineLookup(code: string): (offset: number) => number {
   const starts = [0];
   for (let i = 0; i < code.length; i++) if (code.charCodeAt(i) === 10) starts.push(i + 1);
-  return (offset) => {
-    let low = 0;
-    let high = starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if (starts[middle]! <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return low + 1;
-  };
+  return (offset) => partitionPoint(starts, (start) => start <= offset);
 }

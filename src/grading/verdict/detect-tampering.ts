@@ -30,7 +30,6 @@ type Snapshot = { path: string; object: object; properties: Map<PropertyKey, Pro
  * as `Array.prototype.map`
  */
 export function detectTampering(): () => string | undefined {
-  const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = { ...reflect };
   const snapshot: Snapshot = builtInNames.flatMap((name) => {
     const object = globalThis[name as 'Object'] as unknown as { prototype?: object };
     const targets = [{ path: name as string, object: object as object }];
@@ -92,9 +91,4 @@ const fieldOf = (path: string, key: PropertyKey) =>
 
 const sameValue = Object.is;
 
-const reflect = {
-  defineProperty: Reflect.defineProperty,
-  deleteProperty: Reflect.deleteProperty,
-  getOwnPropertyDescriptor: Reflect.getOwnPropertyDescriptor,
-  ownKeys: Reflect.ownKeys,
-};
+const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;

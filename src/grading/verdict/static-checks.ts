@@ -3,7 +3,7 @@ import { formatList } from '../../lib/text/format-list.ts';
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { asCompileError, parseModule, stripTypes } from '../compiler/compile.ts';
 import { courseModules } from '../compiler/course-modules.ts';
-import { exportedNames, importOrExportName } from '../compiler/ast.ts';
+import { exportedNames, importedNames, importsOf } from '../compiler/ast.ts';
 import { compiledSolutionPath, isScenarioExercise } from './solution-paths.ts';
 import {
   parseDependencySpecifier,
@@ -11,8 +11,6 @@ import {
   type DependencySources,
 } from './exercise-dependencies.ts';
 import type { ExerciseId, Failure } from './verdict.ts';
-
-export { exportedNames };
 
 /**
  * The modules that a solution can import: only those that its exercise lists. Other course modules contain
@@ -37,7 +35,9 @@ export const moduleContractOf = (
   suite: string,
   mayImport: AllowedImports,
 ): ModuleContract => ({
-  requiredExports: importedNames(parseModule(stripTypes(suite, 'suite'), 'suite'), `#exercise/${exercise}`),
+  requiredExports: importedNames(parseModule(stripTypes(suite, 'suite'), 'suite'))
+    .filter(({ from }) => from === `#exercise/${exercise}`)
+    .map(({ name }) => name),
   mayImport,
 });
 
@@ -124,30 +124,4 @@ function disallowedImportMessage(from: string, allowed: readonly string[]): stri
   if (/^(node:.+|fs|path|os|crypto|util|events|assert|http)$/.test(from))
     return `This file imports '${from}', a Node module. Solutions also run in the browser, so this one can only import ${formatList(allowed)}.`;
   return `This file imports '${from}', which does not exist. An exercise is a single file, and this one can import ${formatList(allowed)}.`;
-}
-
-export function* importsOf(program: Program): Iterable<{ from: string; offset: number }> {
-  for (const node of program.body) {
-    if (
-      node.type === 'ImportDeclaration' ||
-      node.type === 'ExportAllDeclaration' ||
-      node.type === 'ExportNamedDeclaration'
-    ) {
-      if (node.source) yield { from: String(node.source.value), offset: node.start };
-    }
-  }
-}
-
-function importedNames(program: Program, from: string): string[] {
-  return program.body.flatMap((node) =>
-    node.type === 'ImportDeclaration' && node.source.value === from
-      ? node.specifiers.flatMap((specifier) =>
-          specifier.type === 'ImportSpecifier'
-            ? [importOrExportName(specifier.imported)]
-            : specifier.type === 'ImportDefaultSpecifier'
-              ? ['default']
-              : [],
-        )
-      : [],
-  );
 }

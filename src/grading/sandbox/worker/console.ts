@@ -4,6 +4,7 @@ import { tracePlaceholder } from '../../compiler/trace-placeholder.ts';
 import { errorMessageOf, formatConsoleArguments, inspectValue } from '../../compiler/inspect-value.ts';
 import { restoreStackPaths } from '../../compiler/evaluate-script.ts';
 import type { ConsoleEntry } from '../runner-types.ts';
+import { alignColumns } from '../../../lib/text/align-columns.ts';
 
 export interface ConsoleSink {
   write(entries: ConsoleEntry[], dropped: number): void;
@@ -178,15 +179,7 @@ function table(value: unknown): unknown {
     ['', ...columns],
     ...rows.map(([key, row]) => [key, ...columns.map((column) => cell(row, column))]),
   ];
-  const widths = cells[0]!.map((_, column) => Math.max(...cells.map((row) => row[column]!.length)));
-  return cells
-    .map((row) =>
-      row
-        .map((text, column) => text.padEnd(widths[column]!))
-        .join('  ')
-        .trimEnd(),
-    )
-    .join('\n');
+  return alignColumns(cells).join('\n');
 }
 
 /** The learner's line that made the call, from the stack: files in the page have absolute virtual paths. */
