@@ -1,6 +1,6 @@
 import { formatReferenceFallback } from '../grading/verdict/reference-fallback.ts';
 import { timeLimitsMs } from '../grading/verdict/time-limits.ts';
-import type { AllowedImports, DependencySources } from '../grading/verdict/exercise-dependencies.ts';
+import type { DependencySources } from '../grading/verdict/exercise-dependencies.ts';
 import { findStaticFailure } from '../grading/verdict/static-checks.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { allowedImportsOf } from '../grading/cli/catalogue.ts';
@@ -28,8 +28,8 @@ export async function compileSolution(
   exercise: ExerciseId,
   text: string,
   dependencies: DependencySources = {},
-  mayImport: AllowedImports = allowedImportsOf(exercise, repoRoot),
 ): Promise<CompiledSolution> {
+  const mayImport = allowedImportsOf(exercise, repoRoot);
   const program = withTimeLimit(timeLimitsMs.compile, () => {
     const failure = findStaticFailure(
       exercise,

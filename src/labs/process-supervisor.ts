@@ -1,5 +1,5 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { closeSync, mkdirSync, openSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 
 /** How to start a server. It runs in its own folder, and its output goes to `server.log` there. */
@@ -129,3 +129,10 @@ function launch({ folder, command, args, env }: ServerLaunchSpec): ChildProcess 
   writeFileSync(`${folder}/server.pid`, String(child.pid));
   return child;
 }
+
+/** A server's output so far, or an empty string. */
+export const readServerLog = (folder: string): string =>
+  existsSync(`${folder}/server.log`) ? readFileSync(`${folder}/server.log`, 'utf8').trim() : '';
+
+export const describeServerExit = ({ name, folder }: ServerLaunchSpec, exitReason: string): string =>
+  `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${readServerLog(folder).split('\n').slice(-5).join('\n')}`;

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { serialize } from 'node:v8';
 import { ignoringFsErrors, writeAtomically } from '../lib/node/cache-file.ts';
 import { devServerUrl } from '../grading/cli/dev-server-registration.ts';
@@ -8,7 +8,7 @@ import { serverNumbers, type EngineModule, type RunEnvironment } from './engine-
 import type { EngineInfo } from './engine-registry.ts';
 import { labRunHashPrefix } from './run-link-prefix.ts';
 import { measureDowntimeAndThroughput } from './downtime-and-throughput.ts';
-import { startProcessSupervisor } from './process-supervisor.ts';
+import { startProcessSupervisor, describeServerExit, readServerLog } from './process-supervisor.ts';
 import { labRunToTrace } from './lab-run-to-trace.ts';
 import { startReplicas } from './replica-processes.ts';
 import type { LabReport } from './report.ts';
@@ -71,12 +71,8 @@ async function runOn(
   const startedAt = performance.now();
   let fail: (message: string) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = (message) => reject(new Error(message))));
-  const processes = startProcessSupervisor(
-    keep ? undefined : environment.folder,
-    ({ name, folder }, exitReason) =>
-      fail(
-        `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${logOf(folder).split('\n').slice(-5).join('\n')}`,
-      ),
+  const processes = startProcessSupervisor(keep ? undefined : environment.folder, (server, exitReason) =>
+    fail(describeServerExit(server, exitReason)),
   );
   const { open } = (await import(`./engines/${engine.name}.ts`)) as EngineModule;
   const running = open(environment, processes);
@@ -103,11 +99,10 @@ async function runOn(
   }
 }
 
-const logOf = (folder: string): string =>
-  existsSync(`${folder}/server.log`) ? readFileSync(`${folder}/server.log`, 'utf8').trim() : '';
-
 const diskIsFull = ({ folder }: RunEnvironment): boolean =>
-  serverNumbers.some((server) => /no space left|not enough space/i.test(logOf(`${folder}/n${server}`)));
+  serverNumbers.some((server) =>
+    /no space left|not enough space/i.test(readServerLog(`${folder}/n${server}`)),
+  );
 
 function formatResult(
   { engine, acknowledged, downtimeMs, perSecond, loggedTwice }: LabReport,

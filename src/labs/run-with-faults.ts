@@ -3,6 +3,7 @@ import { serverNumbers, type LogEngine } from './engine-interface.ts';
 import type { ReplicaHistory } from './replica.ts';
 import type { KillTarget } from './report.ts';
 import { preciseUnixTimeMs, pause, pollUntil } from './wait.ts';
+import { formatList } from '../lib/text/format-list.ts';
 
 export interface FaultPlan {
   readonly commands: number;
@@ -127,9 +128,6 @@ export function serversToKill(kill: KillTarget, leader: number): readonly number
 
 /** Such as `n1, n2 (the leader) and n3`. */
 const formatServers = (victims: readonly number[], leader?: number): string =>
-  victims
-    .map((server) => `n${server}${server === leader ? ' (the leader)' : ''}`)
-    .join(', ')
-    .replace(/, ([^,]*)$/, ' and $1');
+  formatList(victims.map((server) => `n${server}${server === leader ? ' (the leader)' : ''}`));
 
 export const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { ensureWorkFolder } from '../lib/node/work-folder.ts';
 import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 import { callEtcd, etcdCommandOf, leaderOf, type EtcdStatus } from './engines/etcd.ts';
-import { startProcessSupervisor } from './process-supervisor.ts';
+import { startProcessSupervisor, describeServerExit } from './process-supervisor.ts';
 import { prerequisitePath, setpriv, strace } from './prerequisites.ts';
 import { serverFolder, serverName, createServerGroup } from './server-group.ts';
 import { createRunEnvironment } from './run-environment.ts';
@@ -40,8 +40,8 @@ export async function runSlowLeaderLab(
   const environment = await createRunEnvironment(ensureWorkFolder('labs'), megabytes);
   let fail: (error: Error) => void = () => {};
   const failure = new Promise<never>((_, reject) => (fail = reject));
-  const processes = startProcessSupervisor(environment.folder, ({ name, folder }, exitReason) =>
-    fail(new Error(describeExit(name, lastLines(folder), exitReason))),
+  const processes = startProcessSupervisor(environment.folder, (server, exitReason) =>
+    fail(new Error(explainExit(server.name, describeServerExit(server, exitReason)))),
   );
   const running = createServerGroup(environment, processes, (server) => {
     const { command, args } = etcdCommandOf(environment, server);
@@ -188,12 +188,7 @@ const formatMs = (time: number | undefined): string =>
 const row = (first: string, others: readonly string[]): string =>
   [first.padEnd(8), ...others.map((each) => each.padEnd(12))].join('').trimEnd();
 
-const describeExit = (name: string, lines: string, exitReason: string): string =>
-  /ptrace/i.test(lines)
+const explainExit = (name: string, message: string): string =>
+  /ptrace/i.test(message)
     ? `strace doesn’t have permission to slow down ${name}’s disk. In a container, start it with --cap-add=SYS_PTRACE; elsewhere, /proc/sys/kernel/yama/ptrace_scope must be 0 or 1.`
-    : `Server ${name} exited unexpectedly with ${exitReason}. Its last output:\n${lines}`;
-
-const lastLines = (folder: string): string =>
-  existsSync(`${folder}/server.log`)
-    ? readFileSync(`${folder}/server.log`, 'utf8').trim().split('\n').slice(-5).join('\n')
-    : '';
+    : message;
