@@ -54,9 +54,9 @@ export default function remarkLessonFiles() {
           ? value
           : file.fail(`<${element.name}> needs ${name}="…".`, node);
       };
-      const setSource = (source: object) => {
-        element.attributes.push({ type: 'mdxJsxAttribute', name: 'source', value: JSON.stringify(source) });
-      };
+      const setAttribute = (name: string, value: string) =>
+        void element.attributes.push({ type: 'mdxJsxAttribute', name, value });
+      const setSource = (source: object) => setAttribute('source', JSON.stringify(source));
       const fail = (message: string) => file.fail(message, node);
       if (element.name === 'LiveExample') {
         const title = read('title');
@@ -83,8 +83,7 @@ export default function remarkLessonFiles() {
         if (titles.has(title))
           fail(`"${title}" occurs twice. Give each figure and live example its own title.`);
         titles.add(title);
-        const value = readScenarioText(read('scenario'), fail);
-        element.attributes.push({ type: 'mdxJsxAttribute', name: 'source', value });
+        setAttribute('source', readScenarioText(read('scenario'), fail));
       }
       for (const [tag, kind] of Object.entries(figureKindByTag)) {
         if (element.name !== tag) continue;
@@ -95,13 +94,8 @@ export default function remarkLessonFiles() {
           fail((error as Error).message);
         }
       }
-      if (element.name === 'ClusterLab') {
-        element.attributes.push({
-          type: 'mdxJsxAttribute',
-          name: 'about',
-          value: JSON.stringify(describePreset(read('preset'), fail)),
-        });
-      }
+      if (element.name === 'ClusterLab')
+        setAttribute('about', JSON.stringify(describePreset(read('preset'), fail)));
       if (element.name === 'Exercise') {
         const card = readCheckedCard(read('id'), fail);
         exercises.push({ id: read('id'), minutes: card.minutes });

@@ -84,12 +84,8 @@ const namesIn = (folder: string): string[] =>
  * The exercises whose files an import would change. The user should confirm, because `npm test` will run that
  * code.
  */
-export function exercisesChangedByImport(
-  root: string,
-  text: string,
-  now = Date.now(),
-): readonly ExerciseId[] {
-  const planned = planImport(root, text, now);
+export function exercisesChangedByImport(root: string, text: string): readonly ExerciseId[] {
+  const planned = planImport(root, text, Date.now());
   return typeof planned === 'string' ? [] : planned.changes.map(({ id }) => id);
 }
 
@@ -106,7 +102,7 @@ export function importProgressToDisk(root: string, text: string, now = Date.now(
   });
   const planned = planImport(root, text, now);
   if (typeof planned === 'string') return rejected(planned);
-  const { file, mine: local, theirs, after, changes } = planned;
+  const { file, local, theirs, after, changes } = planned;
   const saved: string[] = [];
   const older: string[] = [];
   try {
@@ -134,7 +130,7 @@ function planImport(root: string, text: string, now: number) {
     const theirs = markAsImported(file, local);
     const after = mergeProgress(local, theirs);
     const changes = exerciseIds(root).flatMap((id) => changeOf(root, id, after.exercises[id]));
-    return { file, mine: local, theirs, after, changes };
+    return { file, local, theirs, after, changes };
   } catch (error) {
     if (error instanceof InvalidProgressError) return error.message;
     throw error;
