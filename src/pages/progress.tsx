@@ -60,7 +60,7 @@ function Overview() {
         <CoreProgress />
         <p>The grid shows the full course. Exercises with a dashed outline are optional.</p>
       </div>
-      <p className={styles.whole} data-not-core>
+      <p data-not-core>
         {step.kind === 'begin'
           ? `You haven’t solved an exercise yet. The course has ${exercises.length} exercises, all listed here.`
           : `${describeSolvedCount(exercises)}.`}

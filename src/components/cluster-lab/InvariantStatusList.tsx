@@ -24,7 +24,7 @@ export function InvariantStatusList({ judged: statuses, trace, goTo, run }: Inva
   const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
   return (
     <div className={styles.invariants}>
-      <ul className={styles.kept} aria-label="Invariants">
+      <ul className={`clean-list ${styles.kept}`} aria-label="Invariants">
         {statuses.map(({ invariant, kind }) => (
           <li key={invariant} className={kind === 'kept' ? undefined : styles[kind]}>
             <svg width={14} height={14} aria-hidden>

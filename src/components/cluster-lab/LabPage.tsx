@@ -40,6 +40,7 @@ export function LabPage() {
             <button
               key={id}
               type="button"
+              className="clean-btn"
               aria-current={id === about?.id}
               onClick={() => setSource({ kind: 'preset', id })}
             >

@@ -15,7 +15,7 @@ export function AlternativeSolutions({ others }: AlternativeSolutionsProps) {
       <summary>
         {others.length === 1 ? 'Another correct solution' : `${others.length} other correct solutions`}
       </summary>
-      <ul>
+      <ul className="clean-list">
         {others.map(({ does, because, ...listing }) => (
           <li key={does}>
             <p>

@@ -1,4 +1,4 @@
-import { HtmlClassNameProvider, PageMetadata } from '@docusaurus/theme-common';
+import { PageMetadata } from '@docusaurus/theme-common';
 import LayoutProvider from '@theme/Layout/Provider';
 import * as client from '../../grading/sandbox/client.ts';
 import { visibleCodeElements } from '../../grading/sandbox/visible-code-elements.ts';
@@ -12,11 +12,11 @@ if (typeof document !== 'undefined')
 /** An exercise's route. It fills the window, without the navbar or the sidebar. */
 export default function ExercisePage({ exercise }: { exercise: ExercisePageData }) {
   return (
-    <HtmlClassNameProvider className="workbench-page">
+    <>
       <PageMetadata title={exercise.title} description={exercise.summary} />
       <LayoutProvider>
         <ExerciseWorkspace key={exercise.id} exercise={exercise} />
       </LayoutProvider>
-    </HtmlClassNameProvider>
+    </>
   );
 }

@@ -244,6 +244,7 @@ export function ExerciseWorkspace({ exercise }: { exercise: ExercisePageData }) 
             <button
               key={id}
               type="button"
+              className="clean-btn"
               data-column={id}
               aria-current={column === id || undefined}
               data-beside-code={leftColumn === id}

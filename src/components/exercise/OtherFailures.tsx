@@ -31,7 +31,7 @@ export function OtherFailures({ failed, test, onSelect }: OtherFailuresProps) {
           </Button>
         )}
       </p>
-      <ul aria-labelledby={label}>
+      <ul className="clean-list" aria-labelledby={label}>
         {(showsAll ? others : others.slice(0, maxNames)).map((name) => (
           <li key={name}>
             <Button look="link" onClick={() => onSelect(name)}>

@@ -112,7 +112,7 @@ const focus = (element: HTMLElement | null) => element?.focus();
 
 /** Lists the dependencies for which the reference solution was used, with links to their exercises. */
 const FallbackList = ({ fallbacks }: { readonly fallbacks: readonly ReferenceFallback[] }) => (
-  <ul className={styles.fallbacks}>
+  <ul className={`clean-list ${styles.fallbacks}`}>
     {fallbacks.map((each) => (
       <li key={each.exercise}>
         <Link to={exercisePath(each.exercise)}>{each.exercise}</Link>

@@ -133,7 +133,7 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
         <button
           id={`${id}count`}
           type="button"
-          className={styles.dots}
+          className={`clean-btn ${styles.dots}`}
           aria-expanded={isOpen}
           title="Show the test names"
           onClick={() => setIsOpen(!isOpen)}

@@ -261,7 +261,7 @@ function FailingRun({ game, condition, onWatch }: FailingRunProps) {
   return (
     <div className={styles.story}>
       <h2>{game.is === 'own' ? 'Your run' : 'The shortest failing run'}</h2>
-      <ol>
+      <ol className="clean-list">
         {game.story.map(({ move, result }, index) => (
           <li key={index}>
             {move}

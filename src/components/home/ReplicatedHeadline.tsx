@@ -57,11 +57,12 @@ export function ReplicatedHeadline({ onBegin, onInteract }: ReplicatedHeadlinePr
         {servers.map((server) => (
           <div key={server} className={styles.copy} data-outvoted={isOutvoted(server) || undefined}>
             <span className={`ls-server ${styles.server}`}>Server {server}</span>
-            <ul aria-label={`Server ${server}`}>
+            <ul className="clean-list" aria-label={`Server ${server}`}>
               {copies[server - 1]!.map((word, wordIndex) => (
                 <li key={wordIndex}>
                   <button
                     type="button"
+                    className="clean-btn"
                     aria-pressed={word !== correctWords[wordIndex]}
                     onClick={() => change(server, wordIndex)}
                   >

@@ -9,7 +9,7 @@ import styles from './Syllabus.module.css';
 
 /** The chapters, each with what it teaches, its duration and the learner's progress. */
 export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOverview[] }) => (
-  <ol className={styles.syllabus}>
+  <ol className={`clean-list ${styles.syllabus}`}>
     {(syllabus as readonly SyllabusChapter[]).map(({ id, number, title, goal, topics }) => {
       const withExercises = chapters.find((chapter) => chapter.id === id);
       return (

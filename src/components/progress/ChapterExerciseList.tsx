@@ -14,7 +14,7 @@ import styles from './Progress.module.css';
 export const ChapterExerciseList = ({ chapter, now }: { chapter: ChapterOverview; now: number }) => (
   <section className={styles.chapter}>
     <h3>{chapter.title}</h3>
-    <ul className={styles.exercises}>
+    <ul className={`clean-list ${styles.exercises}`}>
       {chapter.exercises.map((exercise) => (
         <Exercise key={exercise.id} exercise={exercise} now={now} />
       ))}

@@ -13,7 +13,7 @@ import styles from './ProgressDots.module.css';
 
 /** A progress grid in the style of the logo: a row for each chapter, and a dot for each exercise. */
 export const ProgressDots = ({ map }: { map: readonly ChapterOverview[] }) => (
-  <ol className={styles.rows} aria-label="Chapters">
+  <ol className={`clean-list ${styles.rows}`} aria-label="Chapters">
     {map.map((chapter) => (
       <Row key={chapter.id} chapter={chapter} />
     ))}
@@ -30,7 +30,7 @@ function Row({ chapter }: { chapter: ChapterOverview }) {
         <Link to={path}>{chapter.title}</Link>
         <OptionalLabel path={path} />
       </h2>
-      <ul className={styles.dots}>
+      <ul className={`clean-list ${styles.dots}`}>
         {chapter.exercises.map(({ id, title, status }) => {
           const isOptional = isOptionalPage(exercisePath(id));
           return (

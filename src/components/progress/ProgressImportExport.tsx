@@ -75,7 +75,7 @@ function ConfirmImport({ changes, onImport, onCancel }: ConfirmImportProps) {
   return (
     <div ref={focus} className={styles.status} role="alertdialog" aria-labelledby="changes" tabIndex={-1}>
       <p id="changes">This file will replace the code in these editors:</p>
-      <ul className={styles.changes}>
+      <ul className={`clean-list ${styles.changes}`}>
         {changes.map((id) => (
           <li key={id}>
             {titles.get(id) ??

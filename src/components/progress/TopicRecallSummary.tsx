@@ -38,7 +38,7 @@ const TopicList = ({ title, exercises }: { title: string; exercises: readonly Ex
   exercises.length > 0 && (
     <>
       <h3>{title}</h3>
-      <ul>
+      <ul className="clean-list">
         {exercises.map(({ id, title }) => (
           <li key={id}>
             <Link to={exercisePath(id)}>{title}</Link>

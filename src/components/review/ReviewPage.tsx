@@ -9,6 +9,7 @@ import {
 } from '../../features/progress/read-progress.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import progress from '../progress/Progress.module.css';
 import styles from './Review.module.css';
 
 /** The cards and the schedule load here, and on no other page. */
@@ -22,7 +23,7 @@ export function ReviewPage() {
   const exercises = useCourseOverview().flatMap(({ exercises }) => exercises);
   const idsOf = (list: readonly ExerciseOverview[]) => list.map(({ id }) => id);
   return (
-    <main className={styles.page}>
+    <main className={`${progress.page} ${styles.page}`}>
       <h1>Review</h1>
       <noscript>
         <p>Review needs JavaScript, because the cards are based on the progress stored in this browser.</p>

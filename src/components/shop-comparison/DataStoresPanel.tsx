@@ -72,7 +72,7 @@ function Store({ name, kind, rows, checkpoint }: StoreSnapshot) {
       {rows.length === 0 ? (
         checkpoint === undefined && <p className={styles.nothing}>empty</p>
       ) : (
-        <ol>
+        <ol className="clean-list">
           {rows.map((row, index) => (
             // Rows have no ids, and a log may contain the same row twice.
             <Row key={`${row.text} ${row.mark === 'removed' ? 'removed' : ''} ${index}`} {...row} />

@@ -149,7 +149,7 @@ function Lines({ title, lines }: { readonly title: string; readonly lines: reado
       {lines.length === 0 ? (
         <p className={styles.nothing}>none</p>
       ) : (
-        <ul>
+        <ul className="clean-list">
           {lines.map((line) => (
             <li key={line}>{line}</li>
           ))}

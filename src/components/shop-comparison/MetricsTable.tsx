@@ -1,16 +1,13 @@
-import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
+import { architectureNames } from '../../systems/shop/architecture.ts';
 import type { RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
 import { shopMetrics, type MetricValue } from '../../features/shop-comparison/metrics.ts';
-import { architectureTitles } from './architecture-descriptions.ts';
+import { ArchitectureButton, type ArchitectureChoice } from './ArchitectureButton.tsx';
 import styles from './MetricsTable.module.css';
 
-interface MetricsTableProps {
+interface MetricsTableProps extends ArchitectureChoice {
   readonly runs: RunsByArchitecture;
-  /** The selected architecture. */
-  readonly architecture: ArchitectureName;
   /** Whether the runs are from an earlier setting, because the new ones are not finished. */
   readonly isStale: boolean;
-  readonly onChoose?: (architecture: ArchitectureName) => void;
 }
 
 /**
@@ -33,13 +30,7 @@ export function MetricsTable({ runs, architecture, isStale, onChoose }: MetricsT
               <th scope="col">Measurement</th>
               {architectureNames.map((name) => (
                 <th key={name} scope="col" data-chosen={name === architecture || undefined}>
-                  {onChoose ? (
-                    <button type="button" aria-pressed={name === architecture} onClick={() => onChoose(name)}>
-                      {architectureTitles[name]}
-                    </button>
-                  ) : (
-                    architectureTitles[name]
-                  )}
+                  <ArchitectureButton {...{ name, architecture, onChoose }} />
                 </th>
               ))}
             </tr>

@@ -10,7 +10,7 @@ export function RequestList({ asked: requests }: { readonly asked: readonly Shop
   useLayoutEffect(() => scrollIntoPanel(list.current?.lastElementChild ?? null), [requests.length]);
   if (requests.length === 0) return <p className={styles.nothing}>There are no requests yet.</p>;
   return (
-    <ol ref={list} className={styles.asked}>
+    <ol ref={list} className={`clean-list ${styles.asked}`}>
       {requests.map(({ client, request, to, at, attempts, response }) => (
         <li key={`${client} ${at} ${printRequest(request)}`}>
           <span className={styles.time}>{at} ms</span>

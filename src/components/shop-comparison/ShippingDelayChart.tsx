@@ -1,14 +1,12 @@
-import { architectureNames, type ArchitectureName } from '../../systems/shop/architecture.ts';
+import { architectureNames } from '../../systems/shop/architecture.ts';
 import type { RunsByArchitecture } from '../../features/shop-comparison/comparison.ts';
 import { longestWaitLabel, shopMetrics } from '../../features/shop-comparison/metrics.ts';
-import { addressSources, architectureTitles } from './architecture-descriptions.ts';
+import { addressSources } from './architecture-descriptions.ts';
+import { ArchitectureButton, type ArchitectureChoice } from './ArchitectureButton.tsx';
 import styles from './ShippingDelayChart.module.css';
 
-interface ShippingDelayChartProps {
+interface ShippingDelayChartProps extends ArchitectureChoice {
   readonly runs: RunsByArchitecture;
-  /** The selected architecture. */
-  readonly architecture: ArchitectureName;
-  readonly onChoose?: (architecture: ArchitectureName) => void;
 }
 
 /** The wait that fills a bar. */
@@ -21,20 +19,14 @@ const row = shopMetrics.findIndex(({ label }) => label === longestWaitLabel);
 export const ShippingDelayChart = ({ runs, architecture, onChoose }: ShippingDelayChartProps) => (
   <>
     <p className={styles.title}>{longestWaitLabel}</p>
-    <ul className={styles.waits}>
+    <ul className={`clean-list ${styles.waits}`}>
       {architectureNames.map((name) => {
         const text = runs.get(name)?.answers[row]?.text ?? '…';
         // “forever” fills the bar.
         const share = text === '…' ? 0 : Math.min(1, (Number.parseInt(text, 10) || fullBarMs) / fullBarMs);
         return (
           <li key={name}>
-            {onChoose ? (
-              <button type="button" aria-pressed={name === architecture} onClick={() => onChoose(name)}>
-                {architectureTitles[name]}
-              </button>
-            ) : (
-              architectureTitles[name]
-            )}
+            <ArchitectureButton {...{ name, architecture, onChoose }} />
             <span>
               {addressSources[name]}
               <i style={{ width: `${share * 100}%` }} />

@@ -151,7 +151,7 @@ function Row({ row, onGoTo }: { row: ConsoleEntry; onGoTo: ConsoleProps['onGoTo'
 
 function SourceLink({ file, line, onGoTo }: { file: string; line: number; onGoTo: ConsoleProps['onGoTo'] }) {
   return (
-    <button type="button" className={styles.place} onClick={() => onGoTo(file, line)}>
+    <button type="button" className={`clean-btn ${styles.place}`} onClick={() => onGoTo(file, line)}>
       {file.slice(1)}:{line}
     </button>
   );

@@ -121,7 +121,7 @@ function Network({ playback, selected, onSelect, places, cluster }: NetworkProps
             <button
               key={node.name}
               type="button"
-              className={styles.server}
+              className={`clean-btn ${styles.server}`}
               style={{
                 left: percent(x, width),
                 top: percent(y, height),

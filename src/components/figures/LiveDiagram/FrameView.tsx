@@ -108,7 +108,7 @@ function FrameDrawing({
             <button
               key={action.target}
               type="button"
-              className={styles.action}
+              className={`clean-btn ${styles.action}`}
               style={percent(target.rect)}
               data-action={action.kind}
               aria-label={action.label}

@@ -38,7 +38,7 @@ export function Legend({ meanings = {}, frame, children }: LegendProps) {
       </LegendEntry>
     );
   return (
-    <ul className={styles.legend} aria-label="Legend">
+    <ul className={`clean-list ${styles.legend}`} aria-label="Legend">
       {entry(needsIcons && 'in memory', <StorageIcon storage="memory" at={middle} />)}
       {entry(needsIcons && 'on disk', <StorageIcon storage="disk" at={middle} />)}
       {entry(

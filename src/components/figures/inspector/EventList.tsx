@@ -41,7 +41,7 @@ export const EventList = memo(function EventList({
       <p className={styles.range} role="status">
         Steps {steps.length === 0 ? 0 : first + 1} to {first + shownSteps.length} of {steps.length}
       </p>
-      <ol start={first + 1}>
+      <ol className="clean-list" start={first + 1}>
         {shownSteps.map((step, index) => (
           <li
             key={step.start}

@@ -162,7 +162,7 @@ const maxShownChanges = 40;
 function Changes({ changes, unchanged }: { changes: readonly ValueChange[]; unchanged: number }) {
   return (
     <>
-      <ul className={styles.changes}>
+      <ul className={`clean-list ${styles.changes}`}>
         {changes.slice(0, maxShownChanges).map((change) => (
           <li key={formatPath(change.path)}>
             <span className={styles.path}>{formatPath(change.path)}</span>{' '}

@@ -26,7 +26,7 @@ export function Lessons({ source }: { source: string }) {
   return (
     <>
       {chapter && <ChapterProgressBar chapter={chapter} />}
-      <ol className={styles.lessons}>
+      <ol className={`clean-list ${styles.lessons}`}>
         {lessons.map((item) => (
           <Lesson
             key={item.docId}

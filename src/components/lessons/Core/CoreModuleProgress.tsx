@@ -58,7 +58,7 @@ export function CoreLessons({ section }: { readonly section: string }) {
       <p>
         <b>Lessons and exercises</b>
       </p>
-      <ul>
+      <ul className="clean-list">
         {lessons.map(({ path, title }) => (
           <li key={path}>
             <Link to={path}>{title}</Link> <small>{minutes[path]} min</small>

@@ -38,6 +38,7 @@ export const OptionButtons = ({
       <button
         key={answer}
         type="button"
+        className="clean-btn"
         aria-pressed={index === chosen}
         onClick={() => onChoose(index)}
         onPointerEnter={() => onPoint?.(on)}

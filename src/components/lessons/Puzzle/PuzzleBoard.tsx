@@ -61,7 +61,7 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
       ))}
       <div className={styles.network}>
         {children ?? (
-          <ul aria-label="Messages in flight">
+          <ul className="clean-list" aria-label="Messages in flight">
             {packets.map((packet, index) => {
               const { text, note } = puzzle.labelPacket(packet);
               const to = puzzle.displayNode(packet.to, at).name;

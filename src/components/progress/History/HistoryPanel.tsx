@@ -55,12 +55,12 @@ export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
         </p>
       ) : (
         <div className={styles.columns}>
-          <ol className={styles.versions} aria-label="Versions, newest first">
+          <ol className={`clean-list ${styles.versions}`} aria-label="Versions, newest first">
             {older.map((each) => (
               <li key={`${each.at}-${each.session}`}>
                 <button
                   type="button"
-                  className={styles.version}
+                  className={`clean-btn ${styles.version}`}
                   aria-pressed={each === version}
                   onClick={() => setChosen(each)}
                 >
