@@ -15,10 +15,8 @@ import { Notice } from '../components/ui/Notice.tsx';
 import styles from '../components/progress/Progress.module.css';
 
 /** Loaded lazily, because it imports the review scheduler. */
-const TopicRecallSummary = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/TopicRecallSummary.tsx').then(
-    ({ TopicRecallSummary }) => TopicRecallSummary,
-  ),
+const TopicRecallSummary = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-ideas" */ '../components/progress/TopicRecallSummary.tsx'),
 );
 
 /**

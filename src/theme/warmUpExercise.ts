@@ -4,8 +4,8 @@
  */
 import type { ClientModule } from '@docusaurus/types';
 import siteConfig from '@generated/docusaurus.config';
-import globalData from '@generated/globalData';
-import { exercisePath, type ChapterSummary } from '../features/course/catalogue-types-and-paths.ts';
+import { exercisePath } from '../features/course/catalogue-types-and-paths.ts';
+import { chapters } from '../components/progress/course-data.ts';
 
 /** Leaves time for the lesson's own figures to compile first. */
 const delayMs = 3_000;
@@ -14,9 +14,6 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 
 export const onRouteDidUpdate: ClientModule['onRouteDidUpdate'] = ({ location }) => {
   clearTimeout(timer);
-  const { chapters } = globalData['lockstep-exercises']!['default'] as {
-    chapters: readonly ChapterSummary[];
-  };
   const exercise = chapters
     .flatMap((chapter) => chapter.exercises)
     .find(({ lesson }) => location.pathname.endsWith(lesson));

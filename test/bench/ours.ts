@@ -133,10 +133,9 @@ const docusaurus: Readonly<Record<string, string>> = {
     const location = { pathname: '/', hash: '', search: '' };
     export const useLocation = () => location;
     export const useHistory = () => globalThis.history;`,
-  globalData: "export default { 'lockstep-exercises': { default: { chapters: [] } } };",
-  useGlobalData: `
+  globalData: `
     const data = { chapters: [], coreSteps: [{ path: '${coreReviewPath}', title: 'Review' }] };
-    export const usePluginData = () => data;`,
+    export default { 'lockstep-exercises': { default: data } };`,
   client: `
     const docs = { versions: [{ docs: [] }] };
     export const useDocsData = () => docs;

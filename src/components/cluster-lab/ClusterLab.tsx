@@ -5,7 +5,7 @@ import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
 const PresetLab = lazyComponent(
-  () => import(/* webpackChunkName: "lockstep-lab" */ './PresetLab.tsx').then(({ PresetLab }) => PresetLab),
+  () => import(/* webpackChunkName: "lockstep-lab" */ './PresetLab.tsx'),
   LabLoadError,
 );
 

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import { playheadAfterEvents } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { labShortcuts } from '../../features/cluster-lab/shortcuts.ts';
-import { SelectionDetails } from '../figures/inspector/SelectionDetails.tsx';
+import SelectionDetails from '../figures/inspector/SelectionDetails.tsx';
 import { EventList } from '../figures/inspector/EventList.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { Tabs } from '../ui/Tabs.tsx';
@@ -36,13 +36,7 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
         panels={[
           {
             name: 'Events',
-            show: () => (
-              <EventList
-                {...{ indexedTrace, event }}
-                selected={event > 0 ? event - 1 : null}
-                onSelect={toEvent}
-              />
-            ),
+            show: () => <EventList {...{ indexedTrace, event }} onSelect={toEvent} />,
           },
           {
             name: 'Latest event',

@@ -42,7 +42,7 @@ interface Opened {
 }
 
 /** The lab with a preset, or with the run from a link. */
-export function LabLoader({ source, onOpen }: LabLoaderProps) {
+export default function LabLoader({ source, onOpen }: LabLoaderProps) {
   const [opened, setOpened] = useState<Opened>();
   const [version, setVersion] = useState(0);
   useEffect(() => {

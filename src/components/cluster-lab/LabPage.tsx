@@ -13,7 +13,7 @@ import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
 const LabLoader = lazyComponent(
-  () => import(/* webpackChunkName: "lockstep-lab" */ './LabLoader.tsx').then(({ LabLoader }) => LabLoader),
+  () => import(/* webpackChunkName: "lockstep-lab" */ './LabLoader.tsx'),
   LabLoadError,
 );
 

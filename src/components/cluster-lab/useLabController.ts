@@ -132,7 +132,6 @@ function playheadStoreOf({
   settled,
   animateTo,
   settle,
-  setSilently,
   subscribe,
 }: AnimatedStore<ClusterLabState>): PlayheadStore {
   const canMove = () => now().pendingSeek === null;
@@ -141,7 +140,6 @@ function playheadStoreOf({
     settled: () => settled().moment,
     animateTo: (to) => canMove() && animateTo(labs.withPlayhead(now(), to)),
     settle: (to) => canMove() && settle(to && labs.withPlayhead(now(), to)),
-    setSilently: (to) => setSilently(labs.withPlayhead(now(), to)),
     subscribe,
   };
 }

@@ -69,7 +69,7 @@ export interface EditorProps {
  * The code editor: Sandpack's CodeMirror wrapper, without its bundler (src/grading/sandbox runs the code).
  * Sandpack is a project requirement; plain CodeMirror would otherwise be enough.
  */
-export function Editor(props: EditorProps) {
+export default function Editor(props: EditorProps) {
   const { files, active } = props;
   // Sandpack treats a new setup object as a new project and discards the user's edits, so the setup must
   // never change. It also creates a new editor for each file, so we give it only one, and fileSwitcher.ts

@@ -23,6 +23,7 @@ import { afterComposition } from './imeComposition.ts';
 import { announceEffect } from './announce.ts';
 import type { LanguageSupportContext } from './languageSupportContext.ts';
 import { didOtherFilesChange } from './otherFilesChanged.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
 
 /** The delay after the last keystroke before linting, so that a half-typed word isn't flagged. */
 const lintDelayMs = 100;
@@ -119,9 +120,7 @@ function describeProblemCount(found: readonly Diagnostic[], noun: string): strin
     [found.length - tests, noun],
     [tests, 'failed test'],
   ] as const;
-  const parts = counted.flatMap(([count, what]) =>
-    count === 0 ? [] : `${count} ${what}${count === 1 ? '' : 's'}`,
-  );
+  const parts = counted.flatMap(([count, what]) => (count === 0 ? [] : formatCount(count, what)));
   if (parts.length === 0) return `No ${noun}s.`;
   return `${parts.join(' and ')}. Press F8 to go to ${found.length === 1 ? 'it' : 'the next one'}.`;
 }

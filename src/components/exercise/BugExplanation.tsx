@@ -2,6 +2,7 @@ import type { HuntBug, LazyExerciseData } from '../../features/exercise/load-exe
 import { countScenarioCommands } from '../editor/code/scenarioTokens.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
+import { formatCount } from '../../lib/text/format-count.ts';
 
 export interface BugExplanationProps {
   readonly solution: LazyExerciseData['solution'];
@@ -20,10 +21,10 @@ export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationPr
       <StaticCode code={bug.code} label="The buggy lines" wraps />
       <h2>The shortest known scenario</h2>
       <p>
-        It has {commands(countScenarioCommands(solution.code))}.{' '}
+        It has {formatCount(countScenarioCommands(solution.code), 'command')}.{' '}
         {learnerCommands > 0 && (
           <Button look="link" onClick={() => onGoTo(1)}>
-            Yours has {commands(learnerCommands)}.
+            Yours has {formatCount(learnerCommands, 'command')}.
           </Button>
         )}
       </p>
@@ -31,5 +32,3 @@ export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationPr
     </>
   );
 }
-
-const commands = (count: number) => `${count} ${count === 1 ? 'command' : 'commands'}`;

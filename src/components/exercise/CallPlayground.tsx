@@ -17,7 +17,7 @@ interface CallPlaygroundProps {
 }
 
 /** Lets the learner type a function call, and compares their solution's result with the reference's. */
-export function CallPlayground({ exercise: { id, example = '' }, text }: CallPlaygroundProps) {
+export default function CallPlayground({ exercise: { id, example = '' }, text }: CallPlaygroundProps) {
   const [call, setCall] = useState(example);
   const [result, setResult] = useState<Differences | string>();
   useEffect(() => {

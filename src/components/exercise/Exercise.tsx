@@ -7,7 +7,7 @@ import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-ty
 import { coreExercises } from '../../features/course/core-module.ts';
 import type { ExerciseCardData } from '../../features/exercise/page-data-types.ts';
 import { ExerciseStatusLabel } from '../progress/ChapterProgressBar.tsx';
-import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import { useExercises } from '../progress/useCourseOverview.ts';
 import { useNextCoreStep } from '../progress/usePath.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import styles from './Exercise.module.css';
@@ -18,9 +18,7 @@ import styles from './Exercise.module.css';
  */
 export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
   const { title, summary, task, minutes } = useMemo(() => JSON.parse(source) as ExerciseCardData, [source]);
-  const exercise = useCourseOverview()
-    .flatMap((chapter) => chapter.exercises)
-    .find((each) => each.id === id);
+  const exercise = useExercises().find((each) => each.id === id);
   const isHunt = isScenarioExercise(id);
   const isOptional = !coreExercises.includes(id);
   // On the core path, only the exercise that's next has a filled button.

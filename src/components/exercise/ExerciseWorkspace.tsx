@@ -64,31 +64,21 @@ function folds(text: string) {
   return to > 2 ? { from: 1, to } : undefined;
 }
 
-const SolutionSimulation = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './SolutionSimulation.tsx').then(
-    ({ SolutionSimulation }) => SolutionSimulation,
-  ),
+const SolutionSimulation = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-stage" */ './SolutionSimulation.tsx'),
 );
 
-const CallPlayground = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './CallPlayground.tsx').then(
-    ({ CallPlayground }) => CallPlayground,
-  ),
+const CallPlayground = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-stage" */ './CallPlayground.tsx'),
 );
 
-const HuntRun = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx').then(({ HuntRun }) => HuntRun),
-);
+const HuntRun = lazyComponent(() => import(/* webpackChunkName: "lockstep-systems" */ './HuntRun.tsx'));
 
 /** A production build has no files to sync with, so the bundler leaves this code out. */
 const FileSyncStatus =
   process.env.NODE_ENV === 'production'
     ? undefined
-    : lazyComponent(() =>
-        import(/* webpackChunkName: "lockstep-disk" */ './FileSyncStatus.tsx').then(
-          ({ FileSyncStatus }) => FileSyncStatus,
-        ),
-      );
+    : lazyComponent(() => import(/* webpackChunkName: "lockstep-disk" */ './FileSyncStatus.tsx'));
 
 /**
  * The exercise page: the task and the result on the left, the editor on the right. A bug hunt's scenario is short, so

@@ -11,7 +11,7 @@ interface ExtraFaultsPickerProps {
 }
 
 /** Lets the learner turn on more faults, or change the seed, after solving an exercise. */
-export function ExtraFaultsPicker({ exercise, onChange }: ExtraFaultsPickerProps) {
+export default function ExtraFaultsPicker({ exercise, onChange }: ExtraFaultsPickerProps) {
   const system = exerciseSystemOf(exercise);
   const [on, setEnabled] = useState(() => system.faults.map(({ on }) => on === true));
   const [seed, setSeed] = useState(0);

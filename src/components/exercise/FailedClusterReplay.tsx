@@ -5,7 +5,7 @@ import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
 import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
-import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
+import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import styles from './FeedbackPanel.module.css';
 
@@ -15,7 +15,7 @@ interface Replay {
 }
 
 /** Replays the cluster run of a failed test. `to` is its link to the cluster lab. */
-export function FailedClusterReplay({ to }: { readonly to: string }) {
+export default function FailedClusterReplay({ to }: { readonly to: string }) {
   const [replay, setReplay] = useState<Replay | string>();
   const isPaused = useIsAutoRunPaused();
   useEffect(() => {

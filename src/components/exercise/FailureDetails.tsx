@@ -9,10 +9,8 @@ import { DifferenceTable } from './DifferenceTable.tsx';
 import styles from './FailureDetails.module.css';
 
 /** Lazy, because replaying a cluster needs the cluster lab's code. */
-const FailedClusterReplay = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-cluster-run" */ './FailedClusterReplay.tsx').then(
-    ({ FailedClusterReplay }) => FailedClusterReplay,
-  ),
+const FailedClusterReplay = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-cluster-run" */ './FailedClusterReplay.tsx'),
 );
 
 /** What follows a failed test's headline: its label, its history, the first wrong call and the differences. */

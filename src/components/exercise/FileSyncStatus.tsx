@@ -6,7 +6,7 @@ import { runFileSyncSession } from '../../features/progress/file-sync-session.ts
 import type { FileSyncState } from '../../features/progress/file-sync.ts';
 
 /** Under `npm start`, syncs the editor with the exercise's file and shows the status. */
-export function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExercisePageData }) {
+export default function FileSyncStatus({ exercise: { id, stub } }: { readonly exercise: ExercisePageData }) {
   const [state, setState] = useState<FileSyncState>();
   useEffect(() => {
     const server = findDevServer();

@@ -19,7 +19,7 @@ interface HuntRunProps {
  * Runs the learner's scenario on the buggy cluster. While the scenario doesn't parse, the previous run stays
  * visible.
  */
-export function HuntRun({ text, onFeedback }: HuntRunProps) {
+export default function HuntRun({ text, onFeedback }: HuntRunProps) {
   const last = useRef<ScenarioRun>(undefined);
   const run = useMemo(() => (last.current = tryRun(text) ?? last.current), [text]);
   const checkResult = run?.checkResult;

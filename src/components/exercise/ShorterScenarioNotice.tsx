@@ -14,7 +14,7 @@ interface ShorterScenarioNoticeProps {
  * Reports whether a shorter scenario also solves the bug hunt. The search yields after each attempt, so the
  * page stays responsive.
  */
-export function ShorterScenarioNotice({ exercise, text }: ShorterScenarioNoticeProps) {
+export default function ShorterScenarioNotice({ exercise, text }: ShorterScenarioNoticeProps) {
   const [message, setMessage] = useState<string>();
   useEffect(() => {
     const steps = minimizeSolution(huntNamed(exercise.split('/')[1]!), text);

@@ -14,7 +14,7 @@ import {
 } from '../../features/exercise/simulate.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
-import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
+import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
 import { SharedCodePreview } from './SharedCodePreview.tsx';
 import { useSharedRun } from './useSharedRun.ts';
@@ -41,7 +41,7 @@ interface SolutionSimulationProps {
  * Simulates the learner's solution at each pause in typing, and draws the run. A check searches
  * for the shortest run that violates an invariant. That counterexample is then replayed after every edit.
  */
-export function SolutionSimulation(props: SolutionSimulationProps) {
+export default function SolutionSimulation(props: SolutionSimulationProps) {
   const { exercise, text, verdict, faultScenario, sharedCodeSlot, onAdopt, onFeedback } = props;
   const { id, stub } = exercise;
   const system = useMemo(() => systems.find((system) => system.exercise === id), [id]);

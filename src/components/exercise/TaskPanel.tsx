@@ -16,16 +16,12 @@ import type { HintsAndSolutionState } from './useHintsAndSolution.ts';
 import { BugLineQuiz } from './BugLineQuiz.tsx';
 import styles from './TaskPanel.module.css';
 
-const ExtraFaultsPicker = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaultsPicker.tsx').then(
-    ({ ExtraFaultsPicker }) => ExtraFaultsPicker,
-  ),
+const ExtraFaultsPicker = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-stage" */ './ExtraFaultsPicker.tsx'),
 );
 
-const ShorterScenarioNotice = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenarioNotice.tsx').then(
-    ({ ShorterScenarioNotice }) => ShorterScenarioNotice,
-  ),
+const ShorterScenarioNotice = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-systems" */ './ShorterScenarioNotice.tsx'),
 );
 
 interface TaskPanelProps {

@@ -4,10 +4,8 @@ import { lazyComponent } from '../ui/lazyComponent.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import styles from './LoggedTrace.module.css';
 
-const TraceDiagram = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-run" */ './SequenceDiagram/TraceDiagram.tsx').then(
-    ({ TraceDiagram }) => TraceDiagram,
-  ),
+const TraceDiagram = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-run" */ './SequenceDiagram/TraceDiagram.tsx'),
 );
 
 interface LoggedTraceProps {

@@ -29,6 +29,7 @@ import { EmphasizedText } from '../lessons/Puzzle/EmphasizedText.tsx';
 import { PassFailGrid } from '../lessons/Puzzle/PassFailGrid.tsx';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { IdempotencyLessonLink } from './IdempotencyLessonLink.tsx';
+import { useDelayedFlag } from '../ui/useDelayedFlag.ts';
 import styles from './DedupConditionEditor.module.css';
 
 type Moves = readonly ModelAction<PaymentMessage>[];
@@ -77,7 +78,8 @@ export function DedupConditionEditor({
     ],
     [counterexample],
   );
-  const showsFailures = useRevealDelay();
+  // The delay lets the reader see the grid turn red.
+  const showsFailures = useDelayedFlag(true, 500);
   const allPassing = useMemo(() => new Uint8Array(start.violations.length), [start]);
 
   // Preload the sandbox while the reader reads.
@@ -295,16 +297,6 @@ function feedbackFor({ is, broken }: PaymentCounterexample, failedAttempts: numb
   return is === 'own'
     ? `The bank still pays twice in your run.${hint}`
     : `That fixes your run, but *another run still fails.*${hint}`;
-}
-
-/** Becomes true 500 ms after mounting, so that the reader sees the grid turn red. */
-function useRevealDelay(): boolean {
-  const [isLater, setIsLater] = useState(false);
-  useEffect(() => {
-    const timer = setTimeout(() => setIsLater(true), 500);
-    return () => clearTimeout(timer);
-  }, []);
-  return isLater;
 }
 
 /** Runs the condition like all other learner code: in a worker without network access. */

@@ -3,6 +3,7 @@ import { flushSync } from 'react-dom';
 import { useLocation } from '@docusaurus/router';
 import { lessonKeyFromPath, progressReader } from '../../features/progress/read-progress.ts';
 import { Button } from '../ui/Button.tsx';
+import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
 import styles from './Answer.module.css';
 
 /** Whether the reader may see the answer to a prediction in this lesson. */
@@ -10,7 +11,7 @@ export function useAnswerVisibility(prediction: string | undefined) {
   const { pathname, hash } = useLocation();
   const lesson = lessonKeyFromPath(pathname);
   const chosen = useSyncExternalStore(
-    subscribe,
+    subscribeToProgress,
     () => prediction !== undefined && progressReader().readPrediction(lesson, prediction) !== undefined,
     () => false,
   );
@@ -28,8 +29,6 @@ export function useAnswerVisibility(prediction: string | undefined) {
     open,
   };
 }
-
-const subscribe = (listener: () => void) => progressReader().subscribe(listener);
 
 interface AnswerCoverProps {
   readonly answer: ReturnType<typeof useAnswerVisibility>;

@@ -5,11 +5,10 @@ import { progressReader } from '../../features/progress/read-progress.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useStorageWarningOwner } from '../progress/History/useStorageWarningOwner.ts';
 
-const StorageWarning = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-history" */ '../progress/History/DraftNotices.tsx').then(
-    ({ StorageWarning }) => StorageWarning,
-  ),
-);
+const StorageWarning = lazyComponent(async () => ({
+  default: (await import(/* webpackChunkName: "lockstep-history" */ '../progress/History/DraftNotices.tsx'))
+    .StorageWarning,
+}));
 
 /** Preloads the module that saves progress, so that it's ready when the reader answers. */
 export const preloadProgressStore = () => void loadProgressStore().catch(() => undefined);

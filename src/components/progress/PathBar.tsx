@@ -1,19 +1,17 @@
 import Link from '@docusaurus/Link';
-import { usePluginData } from '@docusaurus/useGlobalData';
 import { choosePath, readActivePath } from '../../features/course/active-path.ts';
-import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { coreModulePath } from '../../features/course/core-module-constants.ts';
 import { describeCorePosition, isOptionalPage } from '../../features/course/course-path.ts';
 import { describeSolvedCount } from '../../features/course/progress-overview.ts';
 import { Button } from '../ui/Button.tsx';
 import { useCoreExercises, usePagePath } from './usePath.ts';
+import { chapters } from './course-data.ts';
 import styles from './PathBar.module.css';
 
 /** Shows the active path and the page's position in it, and switches paths. Hidden until the core module is begun. */
 export function PathBar({ isInPane = false }: { readonly isInPane?: boolean }) {
   const page = usePagePath();
   const exercises = useCoreExercises();
-  const { chapters } = usePluginData('lockstep-exercises') as { chapters: readonly ChapterSummary[] };
   const isCoursework = ['exercises', ...chapters.map(({ id }) => id)].includes(page.split('/')[1]!);
   const position =
     isCoursework && isOptionalPage(page) ? 'This page is optional' : describeCorePosition(page);

@@ -1,6 +1,4 @@
 import { useState } from 'react';
-import { usePluginData } from '@docusaurus/useGlobalData';
-import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import type { ProgressStore } from '../../features/progress/progress-store.ts';
 import { loadProgressStore } from '../../features/progress/load-progress-store.ts';
 import { downloadProgress } from './History/downloadProgress.ts';
@@ -9,6 +7,7 @@ import { FilePickerButton, useFileDrop } from '../ui/FilePickerButton.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { NameField } from './NameField.tsx';
 import { openProgressFile } from './openProgressFile.ts';
+import { chapters } from './course-data.ts';
 import styles from './Progress.module.css';
 
 type TransferStatus =
@@ -70,7 +69,6 @@ interface ConfirmImportProps {
 
 function ConfirmImport({ changes, onImport, onCancel }: ConfirmImportProps) {
   // Not `useCourseOverview`, which reads stored progress: this must work even if that is corrupt.
-  const { chapters } = usePluginData('lockstep-exercises') as { chapters: readonly ChapterSummary[] };
   const titles = new Map(chapters.flatMap(({ exercises }) => exercises).map(({ id, title }) => [id, title]));
   return (
     <div ref={focus} className={styles.status} role="alertdialog" aria-labelledby="changes" tabIndex={-1}>

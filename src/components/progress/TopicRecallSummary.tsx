@@ -11,7 +11,11 @@ import styles from './TopicRecallSummary.module.css';
 /**
  * Lists the topics that the learner remembers and those that need practice, based on their review results.
  */
-export function TopicRecallSummary({ exercises }: { readonly exercises: readonly ExerciseOverview[] }) {
+export default function TopicRecallSummary({
+  exercises,
+}: {
+  readonly exercises: readonly ExerciseOverview[];
+}) {
   const text = useSyncExternalStore(sharedVersionedStore().subscribe, () =>
     JSON.stringify(readReviews(sharedVersionedStore())),
   );

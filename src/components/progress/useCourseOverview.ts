@@ -1,9 +1,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { useDocsData } from '@docusaurus/plugin-content-docs/client';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { usePluginData } from '@docusaurus/useGlobalData';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
 import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import {
   buildProgressOverview,
@@ -14,22 +12,23 @@ import {
 } from '../../features/course/progress-overview.ts';
 import { resolveRenamedLesson } from '../../features/course/renamed-lessons.ts';
 import { progressReader, type ExerciseProgress } from '../../features/progress/read-progress.ts';
+import { chapters } from './course-data.ts';
 
 /**
  * The course's chapters, with the status of every exercise. On the server and during hydration, all exercises
  * are not started.
  */
 export function useCourseOverview(): readonly ChapterOverview[] {
-  const { chapters } = usePluginData('lockstep-exercises') as { chapters: ChapterSummary[] };
   const entries = useSyncExternalStore(subscribe, read, readOnServer);
-  return useMemo(() => buildProgressOverview(chapters, entries), [chapters, entries]);
+  return useMemo(() => buildProgressOverview(chapters, entries), [entries]);
 }
+
+/** All exercises of the course, with their status. */
+export const useExercises = () => useCourseOverview().flatMap(({ exercises }) => exercises);
 
 /** The title of an exercise, or its id if no lesson contains it. */
 export const useExerciseTitle = (id: ExerciseId): string =>
-  useCourseOverview()
-    .flatMap(({ exercises }) => exercises)
-    .find((exercise) => exercise.id === id)?.title ?? id;
+  useExercises().find((exercise) => exercise.id === id)?.title ?? id;
 
 /**
  * The learner's next step in the full course. On the server and during hydration, it's the first exercise.

@@ -1,7 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { usePluginData } from '@docusaurus/useGlobalData';
 import { readActivePath } from '../../features/course/active-path.ts';
 import { coreFinishPath } from '../../features/course/core-module-constants.ts';
 import {
@@ -19,7 +18,8 @@ import {
 } from '../../features/course/progress-overview.ts';
 import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
 import { useCoreReviewResult } from './useCoreReviewResult.ts';
-import { useCourseOverview, useLastOpenedLesson } from './useCourseOverview.ts';
+import { useExercises, useCourseOverview, useLastOpenedLesson } from './useCourseOverview.ts';
+import { coreSteps } from './course-data.ts';
 
 /**
  * The path that the learner follows. It's undefined on the server and during hydration, so markup whose size depends
@@ -37,14 +37,7 @@ export function useToSitePath(): (href: string) => string {
 /** The current page's path, relative to the base URL. */
 export const usePagePath = (): string => useToSitePath()(useLocation().pathname);
 
-export const useCoreSteps = (): readonly PathStep[] =>
-  (usePluginData('lockstep-exercises') as { coreSteps: readonly PathStep[] }).coreSteps;
-
-export const useCoreExercises = (): readonly ExerciseOverview[] =>
-  exercisesOnPath(
-    'core',
-    useCourseOverview().flatMap(({ exercises }) => exercises),
-  );
+export const useCoreExercises = (): readonly ExerciseOverview[] => exercisesOnPath('core', useExercises());
 
 /** The chapter that a link leads to. On the core path, it has only its core exercises, unless it's optional as a whole. */
 export function useChapterOnPath(href: string | undefined): ChapterOverview | undefined {
@@ -57,7 +50,7 @@ export function useChapterOnPath(href: string | undefined): ChapterOverview | un
 /** Where the learner should continue in the core module. */
 export function useSuggestedCoreStep(): CoreModuleStep {
   const isReviewed = useCoreReviewResult().unanswered.length === 0;
-  return suggestCoreStep(useCoreSteps(), useCourseOverview(), useLastOpenedLesson(), isReviewed);
+  return suggestCoreStep(coreSteps, useCourseOverview(), useLastOpenedLesson(), isReviewed);
 }
 
 /**
@@ -65,8 +58,8 @@ export function useSuggestedCoreStep(): CoreModuleStep {
  * left the path. Undefined if there's nothing to go back to, because they've completed the module.
  */
 export function useNextCoreStep(): PathStep | undefined {
-  const [steps, page, exercises] = [useCoreSteps(), usePagePath(), useCoreExercises()];
+  const [page, exercises] = [usePagePath(), useCoreExercises()];
   const suggested = useSuggestedCoreStep();
   const isSolved = (id: string) => exercises.find((each) => each.id === id)?.status.kind === 'solved';
-  return nextStep(steps, page, isSolved) ?? (suggested.path === coreFinishPath ? undefined : suggested);
+  return nextStep(coreSteps, page, isSolved) ?? (suggested.path === coreFinishPath ? undefined : suggested);
 }

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
 import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { exerciseIdOfCard, bugIdOf } from '../../features/review/card.ts';
-import { TraceDiagram } from '../figures/SequenceDiagram/TraceDiagram.tsx';
+import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import {
   simulateSolution,
   searchForCounterexample,
@@ -22,7 +22,7 @@ interface CardCounterexampleProps {
  * Shows the shortest run in which a card's buggy code violates an invariant. Renders nothing if the exercise
  * has no simulated system, or if no such run is found.
  */
-export function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
+export default function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
   const [shown, setShown] = useState<ShownSimulation>();
   useEffect(() => {
     const text = buggySolutions[bugIdOf(card)];

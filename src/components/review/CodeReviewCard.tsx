@@ -14,10 +14,8 @@ import {
 } from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
-const CardCounterexample = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-broken-run" */ './CardCounterexample.tsx').then(
-    ({ CardCounterexample }) => CardCounterexample,
-  ),
+const CardCounterexample = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-broken-run" */ './CardCounterexample.tsx'),
 );
 
 /**

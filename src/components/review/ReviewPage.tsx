@@ -8,19 +8,17 @@ import {
   predictionKey,
 } from '../../features/progress/read-progress.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
-import { useCourseOverview } from '../progress/useCourseOverview.ts';
+import { useExercises } from '../progress/useCourseOverview.ts';
 import progress from '../progress/Progress.module.css';
 import styles from './Review.module.css';
 
 /** The cards and the schedule load here, and on no other page. */
-const ReviewSession = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-review" */ './ReviewSession.tsx').then(
-    ({ ReviewSession }) => ReviewSession,
-  ),
+const ReviewSession = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-review" */ './ReviewSession.tsx'),
 );
 
 export function ReviewPage() {
-  const exercises = useCourseOverview().flatMap(({ exercises }) => exercises);
+  const exercises = useExercises();
   const idsOf = (list: readonly ExerciseOverview[]) => list.map(({ id }) => id);
   return (
     <main className={`${progress.page} ${styles.page}`}>

@@ -51,7 +51,7 @@ const startRound = (cards: readonly string[], seed = Date.now() % 1_000_000): Ro
 });
 
 /** A review session: up to five cards on topics that the learner has visited, or the card in the URL hash. */
-export function ReviewSession({ solved, visited }: ReviewSessionProps) {
+export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
   const { hash } = useLocation();
   const availableIds = allCardIds
     .filter(

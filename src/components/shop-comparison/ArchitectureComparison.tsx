@@ -13,7 +13,6 @@ import {
   type ShopSettings,
 } from '../../features/shop-comparison/settings.ts';
 import { Announcer } from '../figures/inspector/Announcer.tsx';
-import { Notice } from '../ui/Notice.tsx';
 import { Panel } from '../ui/Panel.tsx';
 import { TabList } from '../ui/Tabs.tsx';
 import {
@@ -36,15 +35,13 @@ interface ComparisonProps {
   readonly initial: ShopSettings;
   /** Whether the settings came from a link. If so, all sections start expanded. */
   readonly isLinked: boolean;
-  /** Why the setting in a link was not opened. */
-  readonly notice?: string;
 }
 
 /**
  * One workload with the same faults on five architectures: the run of one of them, and the measurements of
  * all.
  */
-export function ArchitectureComparison({ initial, isLinked, notice }: ComparisonProps) {
+export function ArchitectureComparison({ initial, isLinked }: ComparisonProps) {
   const [setting, setSetting] = useState(initial);
   const [touched, setTouched] = useState(false);
   const { architecture, faults, seed } = setting;
@@ -60,51 +57,48 @@ export function ArchitectureComparison({ initial, isLinked, notice }: Comparison
   const id = useId();
 
   return (
-    <>
-      {notice !== undefined && <Notice role="status">{notice}</Notice>}
-      <div className={styles.comparison} data-ready={isFresh || undefined}>
-        <Panel className={styles.settings} aria-label="Time to ship">
-          <FaultSwitch fault={initialFault} {...{ faults, onToggle }} />
-          <ShippingDelayChart {...{ runs, architecture, onChoose }} />
-        </Panel>
-        <CollapsibleSection
-          title={`Step through the run (${midSentenceArchitectureTitle(architecture)})`}
-          isOpen={isLinked}
-        >
-          <Panel aria-label="A run of the workload">
-            <TabList
-              id={id}
-              label="Architecture"
-              names={architectureNames.map((name) => architectureTitles[name])}
-              open={architectureNames.indexOf(architecture)}
-              onOpen={(tab) => onChoose(architectureNames[tab]!)}
-            />
-            <div id={id} role="tabpanel" aria-labelledby={`${id}${architectureTitles[architecture]}`}>
-              <p className={styles.about}>{architectureDescriptions[architecture]}</p>
-              <div className={styles.run}>
-                {shown && <WorkloadRun run={shown.run} at={setting.at ?? undefined} onTime={onTime} />}
-              </div>
-            </div>
-          </Panel>
-        </CollapsibleSection>
-        <CollapsibleSection
-          title={`Replay the log (${midSentenceArchitectureTitle(architecture)})`}
-          isOpen={isLinked}
-        >
-          {shown && <LogReplayPanel run={shown.run} at={setting.at} />}
-        </CollapsibleSection>
-        <CollapsibleSection title="More faults" isOpen={isLinked}>
-          <FaultsPanel
-            {...{ faults, seed, onToggle }}
-            onSeed={(seed) => change((setting) => ({ ...setting, seed }))}
+    <div className={styles.comparison} data-ready={isFresh || undefined}>
+      <Panel className={styles.settings} aria-label="Time to ship">
+        <FaultSwitch fault={initialFault} {...{ faults, onToggle }} />
+        <ShippingDelayChart {...{ runs, architecture, onChoose }} />
+      </Panel>
+      <CollapsibleSection
+        title={`Step through the run (${midSentenceArchitectureTitle(architecture)})`}
+        isOpen={isLinked}
+      >
+        <Panel aria-label="A run of the workload">
+          <TabList
+            id={id}
+            label="Architecture"
+            names={architectureNames.map((name) => architectureTitles[name])}
+            open={architectureNames.indexOf(architecture)}
+            onOpen={(tab) => onChoose(architectureNames[tab]!)}
           />
-        </CollapsibleSection>
-        <CollapsibleSection title="All measurements" isOpen={isLinked}>
-          <MetricsTable {...{ runs, architecture, onChoose }} isStale={!isFresh} />
-        </CollapsibleSection>
-        <Announcer sentence={touched && isFresh && shown ? announcement(setting, shown) : ''} />
-      </div>
-    </>
+          <div id={id} role="tabpanel" aria-labelledby={`${id}${architectureTitles[architecture]}`}>
+            <p className={styles.about}>{architectureDescriptions[architecture]}</p>
+            <div className={styles.run}>
+              {shown && <WorkloadRun run={shown.run} at={setting.at ?? undefined} onTime={onTime} />}
+            </div>
+          </div>
+        </Panel>
+      </CollapsibleSection>
+      <CollapsibleSection
+        title={`Replay the log (${midSentenceArchitectureTitle(architecture)})`}
+        isOpen={isLinked}
+      >
+        {shown && <LogReplayPanel run={shown.run} at={setting.at} />}
+      </CollapsibleSection>
+      <CollapsibleSection title="More faults" isOpen={isLinked}>
+        <FaultsPanel
+          {...{ faults, seed, onToggle }}
+          onSeed={(seed) => change((setting) => ({ ...setting, seed }))}
+        />
+      </CollapsibleSection>
+      <CollapsibleSection title="All measurements" isOpen={isLinked}>
+        <MetricsTable {...{ runs, architecture, onChoose }} isStale={!isFresh} />
+      </CollapsibleSection>
+      <Announcer sentence={touched && isFresh && shown ? announcement(setting, shown) : ''} />
+    </div>
   );
 }
 

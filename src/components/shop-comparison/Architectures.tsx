@@ -9,10 +9,7 @@ import { Notice } from '../ui/Notice.tsx';
 import styles from './Architectures.module.css';
 
 const ComparisonFromLink = lazyComponent(
-  () =>
-    import(/* webpackChunkName: "lockstep-shop" */ './ComparisonFromLink.tsx').then(
-      ({ ComparisonFromLink }) => ComparisonFromLink,
-    ),
+  () => import(/* webpackChunkName: "lockstep-shop" */ './ComparisonFromLink.tsx'),
   () => <Notice role="alert">The comparison didn’t load. Check your connection and reload the page.</Notice>,
 );
 

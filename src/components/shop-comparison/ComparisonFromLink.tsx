@@ -7,19 +7,18 @@ import {
   type ShopSettings,
 } from '../../features/shop-comparison/settings.ts';
 import { ArchitectureComparison } from './ArchitectureComparison.tsx';
+import { Notice } from '../ui/Notice.tsx';
 
 /**
  * The comparison with the settings from a link, or with the default settings if `hash` is empty or invalid.
  */
-export function ComparisonFromLink({ hash }: { readonly hash: string }) {
+export default function ComparisonFromLink({ hash }: { readonly hash: string }) {
   const { setting, notice } = useMemo(() => read(hash), [hash]);
   return (
-    <ArchitectureComparison
-      key={hash}
-      initial={setting}
-      isLinked={hash !== ''}
-      {...(notice !== undefined && { notice })}
-    />
+    <>
+      {notice !== undefined && <Notice role="status">{notice}</Notice>}
+      <ArchitectureComparison key={hash} initial={setting} isLinked={hash !== ''} />
+    </>
   );
 }
 

@@ -7,11 +7,6 @@ import { lazy, type ComponentType } from 'react';
  * @param fallback the component to render if loading fails
  */
 export const lazyComponent = <Props extends object>(
-  load: () => Promise<ComponentType<Props>>,
+  load: () => Promise<{ default: ComponentType<Props> }>,
   fallback: ComponentType<Props> = () => null,
-) =>
-  lazy(() =>
-    load()
-      .catch(() => fallback)
-      .then((component) => ({ default: component })),
-  );
+) => lazy(() => load().catch(() => ({ default: fallback })));

@@ -51,8 +51,8 @@ export const shownBranchOf = ({ branches }: ClusterLabState): BranchName =>
 export const shownScenarioOf = ({ branches }: ClusterLabState): Scenario =>
   branches.kind === 'two' ? branches[branches.shown] : branches.first;
 
-export function createLabState(first: Scenario, moment: Playhead = startOfRun): ClusterLabState {
-  return { branches: { kind: 'one', first }, moment, seen: moment.event, pendingSeek: null };
+export function createLabState(first: Scenario): ClusterLabState {
+  return { branches: { kind: 'one', first }, moment: startOfRun, seen: startOfRun.event, pendingSeek: null };
 }
 
 /** Opens a scenario, and shows a time as soon as the run has reached it. */

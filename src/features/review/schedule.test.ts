@@ -4,11 +4,12 @@ import { createProgressStore } from '../progress/progress-store.ts';
 import { readReviews, saveReview } from '../progress/review-attempts.ts';
 import { memoryStorage } from '../progress/storage.ts';
 import { simulateSharedTabStorage } from '../progress/testing.ts';
-import { pickSessionCards, cardDueTimeMs, recallByTopic, type ReviewHistory } from './schedule.ts';
+import { pickSessionCards, memoryOf, recallByTopic, type ReviewHistory } from './schedule.ts';
 
 const day = 86_400_000;
 const monday = Date.UTC(2027, 0, 4, 18);
 const days = (at: number) => Math.round((at - monday) / day);
+const cardDueTimeMs = (...args: Parameters<typeof memoryOf>) => memoryOf(...args)?.due.getTime();
 const chapters = ['state-machines', 'raft', 'events', 'capstone'];
 const available = chapters.flatMap((chapter) =>
   ['a', 'b', 'c'].flatMap((exercise) => ['x', 'y', 'z'].map((card) => `${chapter}/${exercise}#${card}`)),

@@ -26,7 +26,7 @@ const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false, maximum_i
  * A card's FSRS state, or undefined if it was never attempted. It's recomputed from the attempts each time,
  * so their origin and arrival order don't matter.
  */
-function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory | undefined {
+export function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory | undefined {
   let memory: Memory | undefined;
   let last = -Infinity;
   for (const { right, at } of reviews.toSorted((one, other) => one.at - other.at)) {
@@ -39,12 +39,6 @@ function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory |
   return memory;
 }
 
-/** When the card is due, in milliseconds since 1970. Undefined if it was never attempted. */
-export const cardDueTimeMs = (
-  reviews: readonly ReviewAttempt[] | undefined,
-  now: number,
-): number | undefined => memoryOf(reviews, now)?.due.getTime();
-
 /** The IDs of previously attempted cards that are due. The core module's final review has no schedule. */
 export const dueCards = (reviews: ReviewHistory, now: number): readonly string[] =>
   Object.keys(reviews).filter((card) => {
@@ -53,7 +47,7 @@ export const dueCards = (reviews: ReviewHistory, now: number): readonly string[]
   });
 
 /**
- * Picks up to `count` cards for a session: due cards first, least remembered first, and then new ones.
+ * Picks up to five cards for a session: due cards first, least remembered first, and then new ones.
  *
  * @param available the IDs of the cards on topics that the learner has covered
  */
@@ -61,7 +55,6 @@ export function pickSessionCards(
   available: readonly string[],
   reviews: ReviewHistory,
   now: number,
-  count = 5,
 ): readonly string[] {
   const waiting = available
     .map((id) => ({ id, memory: memoryOf(reviews[id], now) }))
@@ -76,7 +69,7 @@ export function pickSessionCards(
     }))
     .toSorted((one, other) => Number(one.isNew) - Number(other.isNew) || one.rank - other.rank);
   const chosen: string[] = [];
-  while (chosen.length < count && waiting.length > 0) {
+  while (chosen.length < 5 && waiting.length > 0) {
     // Interleave topics: prefer the chapters and exercises with the fewest cards chosen so far.
     const repetition = (id: string) =>
       chosen.filter((other) => chapterOf(other) === chapterOf(id)).length +

@@ -15,7 +15,7 @@ const before = (time: number) =>
 
 describe('the requests and their responses', () => {
   it('are complete at the end', () => {
-    expect(clientRequestsUpToEvent(trace, null).map(({ request }) => request)).toEqual(
+    expect(clientRequestsUpToEvent(trace, Infinity).map(({ request }) => request)).toEqual(
       workload.map(({ request }) => request),
     );
   });
@@ -26,13 +26,13 @@ describe('the requests and their responses', () => {
   });
 
   it('count retries', () => {
-    const again = clientRequestsUpToEvent(trace, null).filter(({ attempts: times }) => times > 1);
+    const again = clientRequestsUpToEvent(trace, Infinity).filter(({ attempts: times }) => times > 1);
     expect(again.length).toBeGreaterThan(0);
     for (const { to } of again) expect(to).toBe('orders');
   });
 
   it('include the reason for a rejection', () => {
-    const rejected = clientRequestsUpToEvent(trace, null).find(({ client }) => client === 'zoe');
+    const rejected = clientRequestsUpToEvent(trace, Infinity).find(({ client }) => client === 'zoe');
     expect(rejected?.response?.reply).toEqual({ kind: 'rejected', reason: 'There is no user zoe.' });
   });
 });

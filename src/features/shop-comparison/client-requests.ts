@@ -13,15 +13,10 @@ export interface ShopClientRequest {
   readonly response: { readonly at: Time; readonly reply: ShopReply } | null;
 }
 
-/**
- * The requests up to and including an event, in the order they were made. A null event means the whole run.
- */
-export function clientRequestsUpToEvent(
-  { events }: Trace,
-  event: number | null,
-): readonly ShopClientRequest[] {
+/** The requests up to and including an event, in the order they were made. */
+export function clientRequestsUpToEvent({ events }: Trace, event: number): readonly ShopClientRequest[] {
   const requests = new Map<string, ShopClientRequest>();
-  for (const each of event === null ? events : events.slice(0, event + 1)) {
+  for (const each of events.slice(0, event + 1)) {
     if (each.kind !== 'invoke' && each.kind !== 'retry' && each.kind !== 'return') continue;
     const { at, node: client, request: number } = each;
     const key = `${client} ${number}`;

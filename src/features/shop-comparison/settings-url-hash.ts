@@ -1,5 +1,6 @@
 import { shopHashPrefix } from './link-prefix.ts';
 import { isArchitectureName, isFaultId, defaultShopSettings, type ShopSettings } from './settings.ts';
+import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
 
 /** `#shop=cqrs&faults=loss+cut&seed=7&at=620`: short enough for people to read. */
 export function shopHash({ architecture, faults, seed, at }: ShopSettings): string {
@@ -43,7 +44,7 @@ function readCount(text: string, what: string): number {
   return count;
 }
 
-const shorten = (text: string): string => (text.length <= 40 ? text : `${text.slice(0, 39)}…`);
+const shorten = (text: string): string => truncateWithEllipsis(text, 40);
 
 const linkError = (why: string) =>
   new Error(`The setting in this link was not opened: ${why}. Ask for the link again, and copy all of it.`);

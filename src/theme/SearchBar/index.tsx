@@ -1,14 +1,13 @@
-import { lazy, Suspense, useEffect, useId, useRef, useState } from 'react';
+import { Suspense, useEffect, useId, useRef, useState } from 'react';
 import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
 import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
+import { lazyComponent } from '../../components/ui/lazyComponent.ts';
 import styles from './styles.module.css';
 
 // Only the box itself is loaded with the page; the search engine and the list load when the box first gets the focus.
-const SearchResults = lazy<React.ComponentType<SearchResultsProps>>(() =>
-  import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/SearchResults.tsx').then(
-    ({ SearchResults }) => ({ default: SearchResults }),
-    () => ({ default: Unavailable }),
-  ),
+const SearchResults = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-search" */ '../../components/ui/Search/SearchResults.tsx'),
+  Unavailable,
 );
 
 /**

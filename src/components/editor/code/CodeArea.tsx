@@ -7,13 +7,9 @@ import { onPrint } from './onPrint.ts';
 import { StaticCode } from './StaticCode.tsx';
 import styles from './code.module.css';
 
-const Editor = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-editor" */ '../Editor.tsx').then(({ Editor }) => Editor),
-);
+const Editor = lazyComponent(() => import(/* webpackChunkName: "lockstep-editor" */ '../Editor.tsx'));
 
-const PrintedCode = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-print" */ './PrintedCode.tsx').then(({ PrintedCode }) => PrintedCode),
-);
+const PrintedCode = lazyComponent(() => import(/* webpackChunkName: "lockstep-print" */ './PrintedCode.tsx'));
 
 interface CodeAreaProps extends Omit<EditorProps, 'placeholder' | 'onReady'> {
   /** True once the editor can load. Edits are saved from then on. */

@@ -12,7 +12,7 @@ interface PrintedCodeProps {
 }
 
 /** Renders all files in full for printing, because the editor renders only the lines in view. */
-export function PrintedCode({ files, active }: PrintedCodeProps) {
+export default function PrintedCode({ files, active }: PrintedCodeProps) {
   const container = useRef<HTMLDivElement>(null);
   const [printed, setPrinted] = useState<SourceFiles>();
 

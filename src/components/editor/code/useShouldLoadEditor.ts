@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react';
+import { useDelayedFlag } from '../../ui/useDelayedFlag.ts';
 
 const maxDelayMs = 600;
 
@@ -11,12 +12,7 @@ const maxDelayMs = 600;
  */
 export function useShouldLoadEditor(near: boolean, waiting: boolean): boolean {
   const [shouldLoad, setShouldLoad] = useState(false);
-  const [isOverdue, setIsOverdue] = useState(false);
-  useEffect(() => {
-    if (!near) return;
-    const timer = setTimeout(() => setIsOverdue(true), maxDelayMs);
-    return () => clearTimeout(timer);
-  }, [near]);
+  const isOverdue = useDelayedFlag(near, maxDelayMs);
   const canLoad = near && (isOverdue || !waiting);
   useEffect(() => {
     if (!canLoad) return;

@@ -1,10 +1,9 @@
-import { useState, type Dispatch, type SetStateAction } from 'react';
-import { PlayButtons, useStepPlayback } from '../inspector/PlayButtons.tsx';
-import stage from '../inspector/figure-panel.module.css';
+import { useEffect, useState } from 'react';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { BalanceTable } from './BalanceTable.tsx';
 import {
+  type VotingSettings,
   changeSettings,
   faultKinds,
   isLogDelivered,
@@ -15,6 +14,7 @@ import {
   type FaultKind,
   type VotingState,
 } from './model.ts';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './ReplicaVoting.module.css';
 
 const stepMs = 900;
@@ -22,53 +22,64 @@ const stepMs = 900;
 /** Replicas, the faults that the learner switches on, and what a voter concludes from the replicas' reports. */
 export function ReplicaVoting() {
   const [voting, setVoting] = useState(initialState);
-  const play = useStepPlayback({
-    step: () => setVoting(deliverNextLogEntry),
-    restart: () => setVoting((voting) => ({ ...voting, delivered: 0 })),
-    isOver: isLogDelivered(voting),
-    stepMs,
+  const [isWanted, setWanted] = useState(false);
+  const isOver = isLogDelivered(voting);
+  const isPlaying = isWanted && !isOver;
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setTimeout(() => setVoting(deliverNextLogEntry), stepMs);
+    return () => clearTimeout(timer);
   });
+  function go(to: VotingState, play = false) {
+    setVoting(to);
+    setWanted(play);
+  }
+  const start = { ...voting, delivered: 0 };
   const { lanes, truth, sentence, truthSentence } = buildVotingView(voting);
 
   return (
-    <Panel className={stage.stage} aria-label="Replicas and a voter">
-      <Controls voting={voting} setVoting={setVoting} />
+    <Panel className={styles.stage} aria-label="Replicas and a voter">
+      <Controls voting={voting} onChange={setVoting} />
       <div className={styles.verdict}>
         {/* During playback, a screen reader would announce every step. */}
-        <div className={styles.sentences} aria-live={play.playing ? 'off' : 'polite'}>
-          <p className={stage.said}>{sentence}</p>
-          <p className={stage.aside}>{truthSentence}</p>
+        <div className={styles.sentences} aria-live={isPlaying ? 'off' : 'polite'}>
+          <p className={styles.said}>{sentence}</p>
+          <p className={styles.aside}>{truthSentence}</p>
         </div>
-        <PlayButtons {...play} />
+        <ButtonRow className={styles.controls}>
+          <Button onClick={() => go(deliverNextLogEntry(voting))} aria-disabled={isOver}>
+            Step
+          </Button>
+          <Button onClick={() => go(isOver ? start : voting, !isPlaying)}>
+            {isPlaying ? 'Pause' : 'Play'}
+          </Button>
+          <Button onClick={() => go(start)}>Reset</Button>
+        </ButtonRow>
       </div>
       <BalanceTable lanes={lanes} truth={truth} delivered={voting.delivered} />
     </Panel>
   );
 }
 
-interface ControlsProps {
-  readonly voting: VotingState;
-  readonly setVoting: Dispatch<SetStateAction<VotingState>>;
-}
-
-function Controls({ voting: { settings }, setVoting }: ControlsProps) {
-  const { replicas, faulty, kinds, commonBug } = settings;
+function Controls({ voting, onChange }: { voting: VotingState; onChange: (to: VotingState) => void }) {
+  const { replicas, faulty, kinds, commonBug } = voting.settings;
+  const change = (to: Partial<VotingSettings>) => onChange(changeSettings(voting, to));
   return (
-    <div className={stage.settings}>
+    <div className={styles.settings}>
       <div className={styles.sliders}>
         <Slider
           name="Replicas"
           value={replicas}
           min={1}
           max={7}
-          onChange={(replicas) => setVoting((voting) => changeSettings(voting, { replicas }))}
+          onChange={(replicas) => change({ replicas })}
         />
         <Slider
           name="Affected replicas"
           value={faulty}
           min={0}
           max={replicas}
-          onChange={(faulty) => setVoting((voting) => changeSettings(voting, { faulty }))}
+          onChange={(faulty) => change({ faulty })}
         />
       </div>
       <fieldset className={styles.faults}>
@@ -78,15 +89,12 @@ function Controls({ voting: { settings }, setVoting }: ControlsProps) {
             <Checkbox
               key={kind}
               checked={kinds.includes(kind)}
-              onChange={() => setVoting((voting) => toggleFaultKind(voting, kind))}
+              onChange={() => onChange(toggleFaultKind(voting, kind))}
             >
               {kindNames[kind]}
             </Checkbox>
           ))}
-          <Checkbox
-            checked={commonBug}
-            onChange={() => setVoting((voting) => changeSettings(voting, { commonBug: !commonBug }))}
-          >
+          <Checkbox checked={commonBug} onChange={(commonBug) => change({ commonBug })}>
             same bug in all
           </Checkbox>
         </div>
@@ -111,8 +119,8 @@ interface SliderProps {
 
 function Slider({ name, value, min, max, onChange }: SliderProps) {
   return (
-    <label className={stage.setting}>
-      <span className={stage.name}>
+    <label className={styles.setting}>
+      <span className={styles.name}>
         {name} <b aria-hidden>{value}</b>
       </span>
       <input

@@ -1,4 +1,5 @@
 import type { VoteDecision, ReplicaReport } from '../../../systems/voting/index.ts';
+import { subjectOf } from '../../../lib/text/subject.ts';
 
 export type Cents = number;
 
@@ -44,12 +45,6 @@ export function describeVoteCorrectness(decision: VoteDecision<Cents>, truth: re
 
 export const formatEuros = (cents: Cents): string => String(cents / 100);
 
-function names(replicas: readonly number[]): string {
-  const last = replicas.at(-1);
-  if (replicas.length === 1) return `replica ${last}`;
-  return `replicas ${replicas.slice(0, -1).join(', ')} and ${last}`;
-}
-
 function whyNoMajority(reports: readonly ReplicaReport<Cents>[]): string {
   const furthest = Math.max(...reports.map(({ position }) => position));
   const there = reports.filter(({ position }) => position === furthest);
@@ -67,6 +62,6 @@ function whyNoMajority(reports: readonly ReplicaReport<Cents>[]): string {
 
 function describeReplicas(replicas: readonly number[], what: string): string {
   if (replicas.length === 0) return '';
-  const who = names(replicas);
-  return ` ${who.charAt(0).toUpperCase()}${who.slice(1)} ${replicas.length === 1 ? 'is' : 'are'} ${what}.`;
+  const { name, verb } = subjectOf(replicas.map(String));
+  return ` ${verb('Replica', 'Replicas')} ${name} ${verb('is', 'are')} ${what}.`;
 }

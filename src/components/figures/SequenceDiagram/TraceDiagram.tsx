@@ -9,10 +9,8 @@ import { Checkbox } from '../../ui/Checkbox.tsx';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { SequenceDiagram } from './SequenceDiagram.tsx';
 
-const SelectionDetails = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-events" */ '../inspector/SelectionDetails.tsx').then(
-    ({ SelectionDetails }) => SelectionDetails,
-  ),
+const SelectionDetails = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-events" */ '../inspector/SelectionDetails.tsx'),
 );
 
 /** A run this short shows every message, even one without a visible effect. */
@@ -33,7 +31,13 @@ export interface TraceDiagramProps {
  * The sequence diagram of any trace, for finding out what a program did. Selecting a row shows the whole message and
  * the node's state.
  */
-export function TraceDiagram({ trace, title, violation, referenceTrace, opensAt }: TraceDiagramProps) {
+export default function TraceDiagram({
+  trace,
+  title,
+  violation,
+  referenceTrace,
+  opensAt,
+}: TraceDiagramProps) {
   const [showsAll, setShowsAll] = useState(false);
   const [prefersReference, setPrefersReference] = useState(false);
   const shown = (prefersReference && referenceTrace) || trace;

@@ -8,8 +8,6 @@ interface EventListProps {
   readonly indexedTrace: IndexedTrace;
   /** The number of events that have happened. */
   readonly event: number;
-  /** The event that the reader has selected. */
-  readonly selected: number | null;
   readonly onSelect: (event: number) => void;
 }
 
@@ -19,12 +17,8 @@ const pageSize = 30;
  * A paginated list of a run's steps and their events. It follows the playhead until the reader selects
  * another page. It's memoized, because playback renders more often than events happen.
  */
-export const EventList = memo(function EventList({
-  indexedTrace,
-  event,
-  selected,
-  onSelect,
-}: EventListProps) {
+export const EventList = memo(function EventList({ indexedTrace, event, onSelect }: EventListProps) {
+  const selected = event - 1;
   const { steps, trace } = indexedTrace;
   const latest = latestStepIndex(steps, event);
   const playheadPage = Math.floor(Math.max(0, latest) / pageSize);
@@ -50,7 +44,7 @@ export const EventList = memo(function EventList({
           >
             <StepEvents
               {...{ indexedTrace, step, onSelect }}
-              selected={selected !== null && step.start <= selected && selected < step.end ? selected : null}
+              selected={step.start <= selected && selected < step.end ? selected : null}
             />
           </li>
         ))}
@@ -70,7 +64,8 @@ export const EventList = memo(function EventList({
   );
 });
 
-type StepProps = Pick<EventListProps, 'indexedTrace' | 'selected' | 'onSelect'> & {
+type StepProps = Pick<EventListProps, 'indexedTrace' | 'onSelect'> & {
+  readonly selected: number | null;
   readonly step: TraceStep;
 };
 

@@ -1,6 +1,6 @@
 import { useEffect, useId, useState, type ReactNode } from 'react';
 import { Field } from '../../ui/Field.tsx';
-import stage from './figure-panel.module.css';
+import styles from './SeedInput.module.css';
 
 interface SeedInputProps {
   readonly id: string;
@@ -34,7 +34,7 @@ export function SeedInput({ id, seed, onSeed, children }: SeedInputProps) {
       />{' '}
       {children}
       {!isSeed && (
-        <span id={problem} role="alert" className={stage.problem}>
+        <span id={problem} role="alert" className={styles.problem}>
           The seed must be a whole number, 0 or more. Until you enter one, the run keeps seed {seed}.
         </span>
       )}

@@ -39,7 +39,12 @@ interface SelectionDetailsProps {
 }
 
 /** The details of the selection or, without one, of the latest event. */
-export function SelectionDetails({ indexedTrace, playhead, selected, onEvent }: SelectionDetailsProps) {
+export default function SelectionDetails({
+  indexedTrace,
+  playhead,
+  selected,
+  onEvent,
+}: SelectionDetailsProps) {
   const { event, time } = playhead;
   const node = useMemo(
     () =>

@@ -1,24 +1,18 @@
 import { useSyncExternalStore } from 'react';
 import type { Playhead } from '../../../figures/playhead.ts';
 
-/** An observable value. */
-export interface ReadableStore<State> {
-  now(): State;
-  subscribe(listener: () => void): () => void;
-}
-
 /**
  * A store for state that changes on every animation frame during playback. Only a few small components render
  * `now`. The rest render `settled`, which is updated much less often.
  */
-export interface AnimatedStore<State> extends ReadableStore<State> {
+export interface AnimatedStore<State> {
+  now(): State;
   settled(): State;
   /** Sets only the current state. */
   animateTo(to: State): void;
   /** Sets both the current and the settled state. Without an argument, it settles the current one. */
   settle(to?: State): void;
-  /** Like `settle`, but it doesn't notify listeners, so it can be called during rendering. */
-  setSilently(to: State): void;
+  subscribe(listener: () => void): () => void;
 }
 
 /** The playhead that the figures of a run share. */
@@ -38,9 +32,6 @@ export function createAnimatedStore<State>(initial: State): AnimatedStore<State>
     settle(to = now) {
       now = settled = to;
       notify();
-    },
-    setSilently(to) {
-      now = settled = to;
     },
     subscribe(listener) {
       listeners.add(listener);

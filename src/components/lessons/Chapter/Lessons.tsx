@@ -6,7 +6,7 @@ import { exercisePath } from '../../../features/course/catalogue-types-and-paths
 import { isOptionalPage } from '../../../features/course/course-path.ts';
 import type { ExerciseOverview } from '../../../features/course/progress-overview.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
-import { useCourseOverview } from '../../progress/useCourseOverview.ts';
+import { useExercises } from '../../progress/useCourseOverview.ts';
 import { OptionalLabel } from '../../progress/OptionalLabel.tsx';
 import { useChapterOnPath } from '../../progress/usePath.ts';
 import styles from './Lessons.module.css';
@@ -19,8 +19,7 @@ import styles from './Lessons.module.css';
 export function Lessons({ source }: { source: string }) {
   const minutes = useMemo(() => JSON.parse(source) as Readonly<Record<string, number>>, [source]);
   const { items, href: chapterHref } = useCurrentSidebarCategory();
-  const map = useCourseOverview();
-  const exercises = map.flatMap((chapter) => chapter.exercises);
+  const exercises = useExercises();
   const chapter = useChapterOnPath(chapterHref);
   const lessons = items.flatMap((item) => (item.type === 'link' && item.docId ? [item] : []));
   return (

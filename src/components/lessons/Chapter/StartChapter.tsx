@@ -1,7 +1,8 @@
 import { useCurrentSidebarCategory } from '@docusaurus/plugin-content-docs/client';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../../progress/useCourseOverview.ts';
-import { useActivePath, useCoreSteps, useSuggestedCoreStep } from '../../progress/usePath.ts';
+import { useActivePath, useSuggestedCoreStep } from '../../progress/usePath.ts';
+import { coreSteps } from '../../progress/course-data.ts';
 
 /** Links from a chapter's page to its first lesson on the active path, or to where the learner left off. */
 export function StartChapter() {
@@ -10,7 +11,7 @@ export function StartChapter() {
   const step = useSuggestedCourseStep(chapters, `/${chapters[0]?.id}/`);
   const first = items.find((item) => item.type === 'link');
   const [path, coreStep] = [useActivePath(), useSuggestedCoreStep()];
-  const coreLessons = useCoreSteps().filter(({ path }) => path.startsWith(`/${chapters[0]?.id}/`));
+  const coreLessons = coreSteps.filter(({ path }) => path.startsWith(`/${chapters[0]?.id}/`));
   if (path === 'core' && coreLessons[0]) {
     const isInChapter = coreStep.path.includes(`/${chapters[0]!.id}/`);
     return (

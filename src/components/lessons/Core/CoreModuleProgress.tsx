@@ -9,7 +9,8 @@ import { countSolved } from '../../../features/course/progress-overview.ts';
 import { formatCount } from '../../../lib/text/format-count.ts';
 import { ChapterProgressBar, ExerciseStatusLabel } from '../../progress/ChapterProgressBar.tsx';
 import { ContinueLink } from '../../progress/ContinueLink.tsx';
-import { useCoreExercises, useCoreSteps, useSuggestedCoreStep } from '../../progress/usePath.ts';
+import { useCoreExercises, useSuggestedCoreStep } from '../../progress/usePath.ts';
+import { coreSteps } from '../../progress/course-data.ts';
 import styles from './CoreModuleProgress.module.css';
 
 const minutes = coreMinutes as Readonly<Record<string, number>>;
@@ -51,7 +52,7 @@ export function CoreProgress() {
 /** The core lessons and exercises of one chapter, for its section of the module's overview. */
 export function CoreLessons({ section }: { readonly section: string }) {
   const exercises = useCoreExercises();
-  const lessons = useCoreSteps().filter(({ path }) => path.startsWith(`/${section}/`));
+  const lessons = coreSteps.filter(({ path }) => path.startsWith(`/${section}/`));
   if (lessons.length === 0) return null;
   return (
     <div className={styles.core}>

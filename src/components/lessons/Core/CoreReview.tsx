@@ -4,13 +4,13 @@ import { nextStep } from '../../../features/course/course-path.ts';
 import { coreReviewCards, coreReviewKey } from '../../../features/course/core-review.ts';
 import { sharedVersionedStore } from '../../../features/progress/read-progress.ts';
 import { saveReview } from '../../../features/progress/review-attempts.ts';
-import { useCoreSteps } from '../../progress/usePath.ts';
 import type { CoreReviewCard } from '../../review/CoreReviewCard.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { LessonsToReread } from './LessonsToReread.tsx';
 import { useCoreReviewResult } from '../../progress/useCoreReviewResult.ts';
+import { coreSteps } from '../../progress/course-data.ts';
 import styles from './CoreResults.module.css';
 
 const session = `review-${Math.random().toString(36).slice(2, 10)}`;
@@ -25,7 +25,7 @@ interface Round {
 /** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
 export function CoreReview() {
   const { correct, missed, unanswered } = useCoreReviewResult();
-  const next = nextStep(useCoreSteps(), coreReviewPath)!;
+  const next = nextStep(coreSteps, coreReviewPath)!;
   const [round, setRound] = useState<Round>();
   const id = round?.cards[0];
   const container = useRef<HTMLDivElement>(null);

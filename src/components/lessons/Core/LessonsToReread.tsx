@@ -1,13 +1,12 @@
 import Link from '@docusaurus/Link';
 import { useDocsVersion } from '@docusaurus/plugin-content-docs/client';
 import { exerciseIdOfCard } from '../../../features/review/card.ts';
-import { useCourseOverview } from '../../progress/useCourseOverview.ts';
+import { useExercises } from '../../progress/useCourseOverview.ts';
 
 /** Links to the lessons of the review cards that the learner missed. */
 export function LessonsToReread({ missed }: { readonly missed: readonly string[] }) {
   const { docs } = useDocsVersion();
-  const lessons = useCourseOverview()
-    .flatMap(({ exercises }) => exercises)
+  const lessons = useExercises()
     .filter(({ id }) => missed.some((card) => exerciseIdOfCard(card) === id))
     .map(({ lesson }) => lesson);
   if (lessons.length === 0) return null;

@@ -25,7 +25,7 @@ import { EditorToolbar } from '../../editor/code/EditorToolbar.tsx';
 import { editorHeightPx } from '../../editor/code/StaticCode.tsx';
 import { useShouldLoadEditor } from '../../editor/code/useShouldLoadEditor.ts';
 import { Console } from '../../editor/console/Console.tsx';
-import { HistoryButton, CodeHistory, useHistoryToggle } from '../../progress/History/CodeHistory.tsx';
+import { LazyDraftNotices, LazyHistoryPanel, useHistoryToggle } from '../../progress/History/CodeHistory.tsx';
 import { useSavedCode } from '../../progress/History/useSavedCode.ts';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { AnswerCover, useAnswerVisibility } from '../Answer.tsx';
@@ -39,18 +39,15 @@ import { OverflowMenu } from '../../ui/OverflowMenu.tsx';
 import { AutoRunPausedNotice, resumeAutoRun, useIsAutoRunPaused } from '../../ui/AutoRunPausedNotice.tsx';
 import { Panel } from '../../ui/Panel.tsx';
 import { TabList } from '../../ui/Tabs.tsx';
+import { useDelayedFlag } from '../../ui/useDelayedFlag.ts';
 import styles from './LiveExample.module.css';
 
-const ShareCodeAction = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx').then(
-    ({ ShareCodeAction }) => ShareCodeAction,
-  ),
+const ShareCodeAction = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx'),
 );
-const SharedCodeBanner = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx').then(
-    ({ SharedCodeBanner }) => SharedCodeBanner,
-  ),
-);
+const SharedCodeBanner = lazyComponent(async () => ({
+  default: (await import(/* webpackChunkName: "lockstep-share" */ './ShareCodeAction.tsx')).SharedCodeBanner,
+}));
 
 interface LiveExampleProps {
   readonly title: string;
@@ -76,7 +73,8 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
   const [types, onTypes] = useTypeErrors();
   const runner = useRun(expected);
   const { run, stop, clear, running } = runner;
-  const isLong = useIsLongRunning(running);
+  // A button that changed to Stop sooner would flicker.
+  const isLong = useDelayedFlag(running, 400);
   const editing = useShouldLoadEditor(near && draft !== undefined, runner.expected);
   const [asTyped, setAsTyped] = useRunAsTyped();
   const panel = useId();
@@ -239,7 +237,11 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
           <Button look="primary" className={styles.run} onClick={isLong ? stopNow : runOnce} data-does-it>
             {isLong ? 'Stop' : 'Run'}
           </Button>
-          {!shared.shown && <HistoryButton history={history} />}
+          {!shared.shown && (
+            <Button ref={history.button} aria-expanded={history.open} onClick={history.toggle}>
+              History
+            </Button>
+          )}
           <OverflowMenu>
             {!shared.shown && <Button onClick={reset}>Reset</Button>}
             <Button onClick={() => share('link')}>Share</Button>
@@ -255,7 +257,10 @@ export function LiveExample({ title, source, answers }: LiveExampleProps) {
           <span className={styles.wayOut}>Esc, then Tab to leave</span>
         </EditorToolbar>
       </div>
-      {!shared.shown && <CodeHistory of="example" saved={saved} history={history} />}
+      {!shared.shown && <LazyDraftNotices of="example" saved={saved} />}
+      {!shared.shown && history.open && (
+        <LazyHistoryPanel of="example" saved={saved} onClose={history.close} />
+      )}
       {sharing && (
         <Suspense>
           <ShareCodeAction key={sharing.time} as={sharing.as} title={title} files={sharing.files} />
@@ -364,17 +369,6 @@ function useRun(expected: readonly string[]) {
   );
   const draws = useMemo(() => expected.some(isTracePlaceholder), [expected]);
   return { state, running, expected: isExpected, trace, draws, run, stop, clear };
-}
-
-/** True once `isActive` has been true for 400 ms. A button that changed sooner would flicker. */
-function useIsLongRunning(isActive: boolean): boolean {
-  const [isLongRunning, setLongRunning] = useState(false);
-  useEffect(() => {
-    if (!isActive) return setLongRunning(false);
-    const timer = setTimeout(() => setLongRunning(true), 400);
-    return () => clearTimeout(timer);
-  }, [isActive]);
-  return isLongRunning;
 }
 
 /** The key under which the reader's edits are stored. It doesn't depend on the base URL. */

@@ -14,7 +14,7 @@ interface ShareCodeActionProps {
 }
 
 /** Copies a link to the code, or downloads it, when it mounts, and reports the result. */
-export function ShareCodeAction({ as, title, files }: ShareCodeActionProps) {
+export default function ShareCodeAction({ as, title, files }: ShareCodeActionProps) {
   const [result, setResult] = useState<CopyLinkResult>();
 
   useEffect(() => {

@@ -2,32 +2,17 @@ import { Suspense, useCallback, useRef, useState } from 'react';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import type { SavedCode } from './useSavedCode.ts';
 import { useStorageWarningOwner } from './useStorageWarningOwner.ts';
-import { Button } from '../../ui/Button.tsx';
 
-const DraftNotices = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-history" */ './DraftNotices.tsx').then(
-    ({ DraftNotices }) => DraftNotices,
-  ),
+const DraftNotices = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-history" */ './DraftNotices.tsx'),
 );
-const HistoryPanel = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-history" */ './HistoryPanel.tsx').then(
-    ({ HistoryPanel }) => HistoryPanel,
-  ),
+const HistoryPanel = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-history" */ './HistoryPanel.tsx'),
 );
 
 interface SavedProps {
   readonly of: 'exercise' | 'example';
   readonly saved: SavedCode;
-}
-
-/** Shown below an editor: notices about its text, and its history on request. */
-export function CodeHistory({ of, saved, history }: SavedProps & { readonly history: HistoryToggle }) {
-  return (
-    <>
-      <LazyDraftNotices of={of} saved={saved} />
-      {history.open && <LazyHistoryPanel of={of} saved={saved} onClose={history.close} />}
-    </>
-  );
 }
 
 /** Notices about changes that the learner didn't type, and about failures to save. */
@@ -75,14 +60,4 @@ export function useHistoryToggle({ open: load }: Pick<SavedCode, 'open'>) {
     );
   }, [load]);
   return { open, close, toggle, button };
-}
-
-export type HistoryToggle = ReturnType<typeof useHistoryToggle>;
-
-export function HistoryButton({ history: { open, toggle, button } }: { history: HistoryToggle }) {
-  return (
-    <Button ref={button} aria-expanded={open} onClick={toggle}>
-      History
-    </Button>
-  );
 }

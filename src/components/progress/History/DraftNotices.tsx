@@ -16,7 +16,7 @@ interface DraftNoticesProps {
 }
 
 /** Notices about changes that the learner didn't type, each with a way to undo it. */
-export function DraftNotices({ of, draft, state, showsStorageWarning }: DraftNoticesProps) {
+export default function DraftNotices({ of, draft, state, showsStorageWarning }: DraftNoticesProps) {
   const { notice, saved, oldOriginal } = state;
   return (
     <>

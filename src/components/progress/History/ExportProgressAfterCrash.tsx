@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx';
 import { downloadProgress } from './downloadProgress.ts';
 
 /** Lets the learner export their work from a page that has crashed. */
-export function ExportProgressAfterCrash() {
+export default function ExportProgressAfterCrash() {
   const [message, setMessage] = useState('Your code and its history are still stored in this browser.');
   const save = () =>
     loadProgressStore().then(

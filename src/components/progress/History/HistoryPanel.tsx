@@ -16,7 +16,7 @@ interface HistoryPanelProps {
 }
 
 /** The versions of a text, newest first. The reader can compare one with the editor's text, and restore it. */
-export function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
+export default function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
   const { versions, now, current } = useVersions(draft);
   const [chosen, setChosen] = useState<CodeVersion>();
   const heading = useRef<HTMLHeadingElement>(null);

@@ -1,16 +1,12 @@
-import globalData from '@generated/globalData';
-import type { ChapterSummary } from '../../../features/course/catalogue-types-and-paths.ts';
 import { refreshSolutions } from '../../../features/progress/refresh-solutions.ts';
 import type { ProgressStore } from '../../../features/progress/progress-store.ts';
 import { progressFileName } from '../../../features/progress/progress-file.ts';
 import { recordExportTime } from '../../../features/progress/export-reminder.ts';
 import { saveAsFile } from '../../ui/saveAsFile.ts';
+import { chapters } from '../course-data.ts';
 
 /** Saves all progress as a download that “Import progress” can read. @returns the file's name */
 export async function downloadProgress(store: ProgressStore): Promise<string> {
-  const { chapters } = globalData['lockstep-exercises']!['default'] as {
-    chapters: readonly ChapterSummary[];
-  };
   // An export can be the last chance to save the browser's copy, so nothing prevents it.
   await refreshSolutions(chapters.flatMap(({ exercises }) => exercises.map(({ id }) => id))).catch(() => {});
   recordExportTime();

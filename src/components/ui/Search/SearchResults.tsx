@@ -32,7 +32,15 @@ interface SearchResponse {
 }
 
 /** The search results, as a list below the search box. */
-export function SearchResults({ query, entered, open, list, keysRef, onPopup, onLeave }: SearchResultsProps) {
+export default function SearchResults({
+  query,
+  entered,
+  open,
+  list,
+  keysRef,
+  onPopup,
+  onLeave,
+}: SearchResultsProps) {
   const { baseUrl } = useDocusaurusContext().siteConfig;
   const history = useHistory();
   const [response, setResponse] = useState<SearchResponse>({ query: '', found: { hits: [] } });

@@ -27,7 +27,7 @@ const editorShortcuts = [
 ] as const;
 
 /** A dialog that lists all shortcuts. When it closes, the focus returns to where it was. */
-export function ShortcutsDialog({ onClose }: { onClose: () => void }) {
+export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   const [on, setOn] = useState(areSingleKeyShortcutsEnabled);

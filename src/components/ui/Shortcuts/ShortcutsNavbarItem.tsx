@@ -3,10 +3,8 @@ import { lazyComponent } from '../lazyComponent.ts';
 import { useSiteShortcuts } from './useSiteShortcuts.ts';
 import styles from './Shortcuts.module.css';
 
-const ShortcutsDialog = lazyComponent(() =>
-  import(/* webpackChunkName: "lockstep-shortcuts" */ './ShortcutsDialog.tsx').then(
-    ({ ShortcutsDialog }) => ShortcutsDialog,
-  ),
+const ShortcutsDialog = lazyComponent(
+  () => import(/* webpackChunkName: "lockstep-shortcuts" */ './ShortcutsDialog.tsx'),
 );
 
 /**

@@ -2,13 +2,14 @@ import Link from '@docusaurus/Link';
 import Paginator from '@theme-original/DocItem/Paginator';
 import { PartEnd } from '../../../components/lessons/Core/PartEnd.tsx';
 import { ContinueLink } from '../../../components/progress/ContinueLink.tsx';
-import { useCoreSteps, useNextCoreStep, usePagePath } from '../../../components/progress/usePath.ts';
+import { useNextCoreStep, usePagePath } from '../../../components/progress/usePath.ts';
 import {
   coreFinishPath,
   coreModulePath,
   coreReviewPath,
 } from '../../../features/course/core-module-constants.ts';
 import { nextStep, type PathStep } from '../../../features/course/course-path.ts';
+import { coreSteps } from '../../../components/progress/course-data.ts';
 import styles from './styles.module.css';
 
 /** Previous and Next, for both paths. CSS shows those of the active one. The overview always leads into the core module. */
@@ -30,12 +31,11 @@ export default function DocItemPaginator() {
 }
 
 function CorePaginator({ page, next }: { readonly page: string; readonly next: PathStep }) {
-  const steps = useCoreSteps();
-  const at = steps.findIndex(({ path }) => path === page);
-  const previous = steps.slice(0, Math.max(0, at)).findLast(({ exercise }) => exercise === undefined);
+  const at = coreSteps.findIndex(({ path }) => path === page);
+  const previous = coreSteps.slice(0, Math.max(0, at)).findLast(({ exercise }) => exercise === undefined);
   // The learner might solve the exercises later, or in the terminal.
-  const afterExercises = nextStep(steps, page, () => true);
-  const lastStep = steps[steps.findIndex((step) => step === afterExercises) - 1];
+  const afterExercises = nextStep(coreSteps, page, () => true);
+  const lastStep = coreSteps[coreSteps.findIndex((step) => step === afterExercises) - 1];
   return (
     <nav
       className={styles.path}
