@@ -39,7 +39,6 @@ export function clusterSystem(
     clients = ['client'],
     retries = false,
     timings = quick,
-    fileSyncLevel = 1,
     refusals,
   }: ClusterOptions = {},
 ): ClusterSystem {
@@ -54,7 +53,6 @@ export function clusterSystem(
             memberId: members.indexOf(node),
             service,
             timings,
-            fileSyncLevel,
             refusals,
             describe: (bytes) => describeMessage(protocol, bytes),
           }),

@@ -32,7 +32,7 @@ describe('the determinism check', () => {
     const service = withBug((it) => {
       const { onSessionMessage } = AuctionClusteredService.prototype;
       return {
-        onSessionMessage(...values: Parameters<ClusteredService['onSessionMessage']>) {
+        onSessionMessage(...values: Parameters<typeof onSessionMessage>) {
           onSessionMessage.apply(it, values);
           Object.assign(it, { lastBidAt: Date.now() });
         },
@@ -62,14 +62,13 @@ describe('the determinism check', () => {
       };
     });
     expect(check(service).sentence).toMatch(/wasLeader is (true|false)/);
-    expect(check(service, { local: ['wasLeader'] }).sentence).toBeNull();
   });
 
   it('finds state that is not in the snapshot, and names the snapshot', () => {
     const service = withBug((it) => {
       const { onSessionMessage } = AuctionClusteredService.prototype;
       return {
-        onSessionMessage(...values: Parameters<ClusteredService['onSessionMessage']>) {
+        onSessionMessage(...values: Parameters<typeof onSessionMessage>) {
           onSessionMessage.apply(it, values);
           const { bids = 0 } = it as { bids?: number };
           Object.assign(it, { bids: bids + 1 });
@@ -137,17 +136,7 @@ describe('the determinism check', () => {
         buffer: DirectBuffer,
         _offset: number,
         length: number,
-        header: never,
-      ) =>
-        AuctionClusteredService.prototype.onSessionMessage.call(
-          it,
-          session,
-          timestamp,
-          buffer,
-          0,
-          length,
-          header,
-        ),
+      ) => AuctionClusteredService.prototype.onSessionMessage.call(it, session, timestamp, buffer, 0, length),
     }));
     expect(check(service).answers).not.toContain('accepted, best is 160 by 1');
   });

@@ -1,8 +1,8 @@
-import { parseScenario, runScenario, type Trace } from '../../sim/index.ts';
+import { parseScenario, runScenario } from '../../sim/index.ts';
 import { clusterSystem, membersOf, type Application, type ClusterOptions } from './cluster.ts';
-import { clusterInvariants, type ClusterInvariantOptions } from './invariants.ts';
+import { clusterInvariants } from './invariants.ts';
 
-export interface DeterminismCheckOptions extends ClusterOptions, ClusterInvariantOptions {
+export interface DeterminismCheckOptions extends ClusterOptions {
   readonly seed?: number;
   /** The requests of clients, as text that the application's protocol encodes. */
   readonly requests: readonly string[];
@@ -16,7 +16,6 @@ export interface DeterminismCheckResult {
    */
   readonly sentence: string | null;
   readonly answers: readonly string[];
-  readonly trace: Trace;
 }
 
 /**
@@ -27,12 +26,12 @@ export interface DeterminismCheckResult {
  */
 export function checkDeterminism(
   application: Application,
-  { seed = 1, requests, local, ...options }: DeterminismCheckOptions,
+  { seed = 1, requests, ...options }: DeterminismCheckOptions,
 ): DeterminismCheckResult {
   const members = membersOf(options.members ?? 3);
   const system = {
     ...clusterSystem(application, { retries: true, ...options }),
-    always: clusterInvariants({ local }),
+    always: clusterInvariants(),
   };
   const snapshot = (at: number) => members.map((member) => `at ${at}ms fire snapshot of ${member}`);
   const half = Math.ceil(requests.length / 2);
@@ -59,5 +58,5 @@ export function checkDeterminism(
   ];
   const { trace, failure } = runScenario(system, parseScenario(lines.join('\n'), system));
   const answers = trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : []));
-  return { sentence: failure?.sentence ?? null, answers, trace };
+  return { sentence: failure?.sentence ?? null, answers };
 }

@@ -5,21 +5,16 @@ import type { AeronMemberState } from './consensus/state.ts';
 import { entriesBetween, type AeronLogEntry } from './log.ts';
 import type { SnapshotEntry } from './recording-log.ts';
 
-export interface ClusterInvariantOptions {
-  /** Fields of the service that may differ between members, such as its role. No replicated state may depend on them. */
-  readonly local?: readonly string[];
-}
-
 /**
  * Creates a check of the safety invariants, to run after every event: a term has one leader, all members have
  * the same committed log and lose none of it, cluster time is monotonic, and at each position the service,
  * its sessions and its timers have the same state on every member. The check returns a message for the first
  * violation, or undefined.
  */
-export function clusterInvariants(options: ClusterInvariantOptions = {}): InvariantCheck {
+export function clusterInvariants(): InvariantCheck {
   const checks = new WeakMap<World<AeronNodeState, string>, InvariantCheck>();
   return (world) => {
-    const check = checks.get(world) ?? createRunCheck(options);
+    const check = checks.get(world) ?? createRunCheck();
     checks.set(world, check);
     return check(world);
   };
@@ -28,7 +23,7 @@ export function clusterInvariants(options: ClusterInvariantOptions = {}): Invari
 type InvariantCheck = (world: World<AeronNodeState, string>) => string | undefined;
 
 /** Creates the check for one run. It keeps the leaders, entries and service states that it has seen. */
-function createRunCheck({ local = [] }: ClusterInvariantOptions): InvariantCheck {
+function createRunCheck(): InvariantCheck {
   const leaders = new Map<number, number>();
   const entries = new Map<number, { readonly json: string; readonly timestamp: number }>();
   const services = new Map<number, ReplicatedState>();
@@ -84,7 +79,7 @@ function createRunCheck({ local = [] }: ClusterInvariantOptions): InvariantCheck
     );
     const current: ReplicatedState = {
       memberId,
-      service: without(local, service),
+      service,
       module: moduleOf(state),
       starts,
       snapshotPosition: snapshot?.logPosition ?? 0,
@@ -138,11 +133,6 @@ const isUnchanged = (one: AeronMemberState, other: AeronMemberState): boolean =>
   one.timers === other.timers &&
   one.serviceMessages === other.serviceMessages &&
   one.nextServiceMessageId === other.nextServiceMessageId;
-
-const without = (names: readonly string[], service: unknown): unknown =>
-  names.length === 0 || typeof service !== 'object' || service === null
-    ? service
-    : Object.fromEntries(Object.entries(service).filter(([name]) => !names.includes(name)));
 
 function describeEntry(log: readonly AeronLogEntry[], position: number): string {
   const entry = log.find((each) => each.position === position);

@@ -139,7 +139,6 @@ function onMessage(context: MemberStepContext, sender: string, message: ClusterM
     case 'SessionConnectRequest':
     case 'SessionMessage':
     case 'SessionKeepAlive':
-    case 'SessionCloseRequest':
       return onIngress(context, sender, message);
     case 'SessionEvent':
     case 'NewLeaderEvent':

@@ -68,11 +68,6 @@ export type IngressMessage =
       readonly kind: 'SessionKeepAlive';
       readonly clusterSessionId: number;
       readonly leadershipTermId: number;
-    }
-  | {
-      readonly kind: 'SessionCloseRequest';
-      readonly clusterSessionId: number;
-      readonly leadershipTermId: number;
     };
 
 interface SessionEvent {

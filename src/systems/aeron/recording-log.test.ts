@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { firstTermAfter, invalidate, lastTerm, type SnapshotEntry } from './recording-log.ts';
+import { firstTermAfter, invalidate, lastTerm, type SnapshotEntry, latestSnapshot } from './recording-log.ts';
 import { term } from './testing.ts';
 
 const snapshot = (logPosition: number, serviceId: number, isValid = true): SnapshotEntry => ({
@@ -30,5 +30,28 @@ describe('the recording log', () => {
     expect(cut).toHaveLength(3);
     expect(cut.map(({ isValid }) => isValid)).toEqual([true, true, false]);
     expect(lastTerm(cut)?.leadershipTermId).toBe(1);
+  });
+});
+
+describe('the snapshot that a member loads', () => {
+  it('is neither invalid nor partial', () => {
+    const loaded = latestSnapshot([
+      snapshot(480, 0),
+      snapshot(480, -1),
+      snapshot(1_440, 0, false),
+      snapshot(1_440, -1, false),
+      snapshot(1_920, 0),
+    ]);
+    expect(loaded).toEqual(snapshot(480, -1));
+  });
+
+  it('is the complete one with the highest position', () => {
+    const loaded = latestSnapshot([
+      snapshot(1_440, 0),
+      snapshot(1_440, -1),
+      snapshot(480, 0),
+      snapshot(480, -1),
+    ]);
+    expect(loaded).toEqual(snapshot(1_440, -1));
   });
 });

@@ -40,6 +40,17 @@ export const firstTermAfter = (recordingLog: RecordingLog, leadershipTermId: num
       entry.type === 'TERM' && entry.isValid && entry.leadershipTermId > leadershipTermId,
   ) ?? null;
 
+/**
+ * The snapshot that a member loads at startup, as in Aeron's `RecordingLog.createRecoveryPlan`: the one with the highest
+ * position of those that are complete. The consensus module's part is recorded last, so it proves that.
+ */
+export const latestSnapshot = (recordingLog: RecordingLog): SnapshotEntry | undefined =>
+  recordingLog
+    .filter((entry) => entry.type === 'SNAPSHOT')
+    .filter(({ serviceId, isValid }) => isValid && serviceId === consensusModuleServiceId)
+    .sort((one, other) => one.logPosition - other.logPosition)
+    .at(-1);
+
 /** Marks terms as invalid that begin after the position at which the log was truncated. */
 export const invalidate = (recordingLog: RecordingLog, position: number): RecordingLog =>
   recordingLog.map((entry) =>

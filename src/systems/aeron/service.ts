@@ -26,7 +26,6 @@ export interface ClusteredService {
    * replicated state may depend on it. A service starts as a follower, and its role is never `CANDIDATE`.
    */
   onRoleChange(newRole: Role): void;
-  /** Called when an operator shuts the cluster down, but not when the process is killed. */
   /** Aeron calls this at a shutdown. The model's members only crash or stop, so it never does. */
   onTerminate(cluster: Cluster): void;
   onNewLeadershipTermEvent?(

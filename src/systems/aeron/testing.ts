@@ -30,7 +30,6 @@ export function createTestMember({ service }: Application = echo, options: Clust
     memberId: 0,
     service,
     timings: quick,
-    fileSyncLevel: 1,
     refusals: options.refusals,
   });
   let state = initialState('m0', names);

@@ -99,7 +99,6 @@ describe('a member that receives a leader’s term', () => {
       kind: 'append',
       key: 'log',
       record: { truncatedTo: 192 },
-      sync: true,
     });
     expect(states(member).at(-1)).toBe('CLOSED');
   });
@@ -181,7 +180,8 @@ describe('a follower', () => {
     const member = following();
     member.receive('m1', { kind: 'Log', leadershipTermId: 5, from: 192, entries: leaderLog.slice(3) });
     expect(member.effects.map(({ kind }) => kind)).toEqual(['append', 'send']);
-    expect(member.effects[0]).toMatchObject({ key: 'log', sync: true });
+    expect(member.effects[0]).toMatchObject({ key: 'log' });
+    expect(member.effects[0]).not.toHaveProperty('sync');
   });
 
   it('accepts no entries from the leader of another term', () => {

@@ -100,17 +100,6 @@ describe('a session', () => {
     expect(events(member)).toMatchObject([{ to: 'ana', code: 'CLOSED', detail: 'TIMEOUT' }]);
   });
 
-  it('is closed by its client', () => {
-    const member = withSession();
-    const closes: ClusterMessage = { kind: 'SessionCloseRequest', clusterSessionId: 1, leadershipTermId: 0 };
-    member.receive('ana', closes);
-    member.receive('ana', closes);
-    commit(member);
-    expect(member.state.log.filter(({ kind }) => kind === 'SessionCloseEvent')).toMatchObject([
-      { closeReason: 'CLIENT_ACTION' },
-    ]);
-  });
-
   it('ignores messages with an earlier term: its client does not know the new leader yet', () => {
     const member = withSession();
     member.receive('ana', {
@@ -119,7 +108,6 @@ describe('a session', () => {
       leadershipTermId: -1,
       payload: { bytes: '00', says: '' },
     });
-    member.receive('ana', { kind: 'SessionCloseRequest', clusterSessionId: 1, leadershipTermId: -1 });
     expect(member.effects).toEqual([]);
     expect(member.state.log.map(({ kind }) => kind)).toEqual(['NewLeadershipTermEvent', 'SessionOpenEvent']);
   });

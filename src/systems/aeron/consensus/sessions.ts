@@ -37,7 +37,6 @@ export function onIngress(context: MemberStepContext, client: NodeId, message: I
     return;
   }
   keepAlive(context, session);
-  if (message.kind === 'SessionCloseRequest') closeSession(context, session, 'CLIENT_ACTION');
   if (message.kind === 'SessionMessage') {
     const { clusterSessionId, payload } = message;
     publish(context, { kind: 'SessionMessage', clusterSessionId, payload });

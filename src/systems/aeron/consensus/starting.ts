@@ -1,7 +1,12 @@
 import { isTorn, type Disk, type NodeId } from '../../../sim/index.ts';
-import { appendPositionOf, truncate, type AeronLog, type AeronLogEntry } from '../log.ts';
-import { invalidate, type RecordingLog, type RecordingLogEntry } from '../recording-log.ts';
-import { createRecoveryPlan } from '../recovery-plan.ts';
+import { truncate, type AeronLog, type AeronLogEntry } from '../log.ts';
+import {
+  invalidate,
+  lastTerm,
+  latestSnapshot,
+  type RecordingLog,
+  type RecordingLogEntry,
+} from '../recording-log.ts';
 import { callbackContextOf, snapshotKey, type MemberSnapshot } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { lead } from './leading.ts';
@@ -39,11 +44,8 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
 export function start(context: MemberStepContext, disk: Disk): void {
   const recordingLog = readRecordingLog(disk['recording-log']);
   const log = readLog(disk['log']);
-  const { lastLeadershipTermId: leadershipTermId, snapshots } = createRecoveryPlan(
-    recordingLog,
-    { startPosition: 0, stopPosition: appendPositionOf(log) },
-    1,
-  );
+  const recorded = latestSnapshot(recordingLog);
+  const leadershipTermId = (lastTerm(recordingLog) ?? recorded)?.leadershipTermId ?? -1;
   const nodeState = disk['node-state'] as { readonly candidateTermId: number } | undefined;
   updateState(context, {
     recordingLog,
@@ -51,7 +53,6 @@ export function start(context: MemberStepContext, disk: Disk): void {
     leadershipTermId,
     candidateTermId: Math.max(nodeState?.candidateTermId ?? -1, leadershipTermId),
   });
-  const [recorded] = snapshots;
   const snapshot = recorded ? (disk[snapshotKey(recorded.logPosition)] as MemberSnapshot) : null;
   if (recorded && snapshot) {
     const { service: _service, ...module } = snapshot;

@@ -5,28 +5,25 @@ import { appendPositionOf, type ClusterAction, type AeronLog, type Payload } fro
 import { lastTerm, type RecordingLog } from '../recording-log.ts';
 
 /** Aeron's `ElectionState`, in its order. States in which Aeron only waits for a subscription or a counter take no time here. */
-export const electionStates = [
-  'INIT',
-  'CANVASS',
-  'NOMINATE',
-  'CANDIDATE_BALLOT',
-  'FOLLOWER_BALLOT',
-  'LEADER_LOG_REPLICATION',
-  'LEADER_REPLAY',
-  'LEADER_INIT',
-  'LEADER_READY',
-  'FOLLOWER_LOG_REPLICATION',
-  'FOLLOWER_REPLAY',
-  'FOLLOWER_CATCHUP_INIT',
-  'FOLLOWER_CATCHUP_AWAIT',
-  'FOLLOWER_CATCHUP',
-  'FOLLOWER_LOG_INIT',
-  'FOLLOWER_LOG_AWAIT',
-  'FOLLOWER_READY',
-  'CLOSED',
-] as const;
-
-export type AeronElectionState = (typeof electionStates)[number];
+export type AeronElectionState =
+  | 'INIT'
+  | 'CANVASS'
+  | 'NOMINATE'
+  | 'CANDIDATE_BALLOT'
+  | 'FOLLOWER_BALLOT'
+  | 'LEADER_LOG_REPLICATION'
+  | 'LEADER_REPLAY'
+  | 'LEADER_INIT'
+  | 'LEADER_READY'
+  | 'FOLLOWER_LOG_REPLICATION'
+  | 'FOLLOWER_REPLAY'
+  | 'FOLLOWER_CATCHUP_INIT'
+  | 'FOLLOWER_CATCHUP_AWAIT'
+  | 'FOLLOWER_CATCHUP'
+  | 'FOLLOWER_LOG_INIT'
+  | 'FOLLOWER_LOG_AWAIT'
+  | 'FOLLOWER_READY'
+  | 'CLOSED';
 
 export interface AeronMemberState {
   readonly memberId: number;

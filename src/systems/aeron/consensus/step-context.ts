@@ -19,11 +19,6 @@ import { appendPosition, type AeronElectionState, type AeronMemberState, type Pe
 
 export interface MemberOptions {
   readonly timings: Timings;
-  /**
-   * Above 0, every write is on disk before the next effect. Aeron's default is 0: a process can crash without loss, but a
-   * machine that loses power loses what the operating system had not written yet.
-   */
-  readonly fileSyncLevel: 0 | 1 | 2;
 }
 
 /** The mutable context of one step of a member: the state and the effects so far. */
@@ -85,11 +80,9 @@ export function updatePeer(context: MemberStepContext, from: number, reported: P
   });
 }
 
-const syncOption = ({ options }: MemberStepContext) => ({ sync: options.fileSyncLevel > 0 });
-
-/** Appends entries to the recorded log, which Aeron's archive writes. */
+/** Appends entries to the recorded log, which Aeron's archive writes. They're synced, as with a `fileSyncLevel` above 0. */
 export function record(context: MemberStepContext, entries: AeronLog): void {
-  context.effects.push(...entries.map((entry) => append('log', entry, syncOption(context))));
+  context.effects.push(...entries.map((entry) => append('log', entry)));
   updateState(context, { log: [...context.state.log, ...entries] });
 }
 
@@ -98,7 +91,7 @@ export function record(context: MemberStepContext, entries: AeronLog): void {
  * terms before them may have ended at other positions.
  */
 export function recordTruncation(context: MemberStepContext, position: number): void {
-  context.effects.push(append('log', { truncatedTo: position }, syncOption(context)));
+  context.effects.push(append('log', { truncatedTo: position }));
   context.effects.push(append('recording-log', { termsInvalidAfter: position }));
   const { log, recordingLog } = context.state;
   updateState(context, { log: truncate(log, position), recordingLog: invalidate(recordingLog, position) });

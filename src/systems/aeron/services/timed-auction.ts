@@ -1,15 +1,8 @@
-import { ExpandableArrayBuffer, type DirectBuffer } from '../buffer.ts';
+import type { DirectBuffer } from '../buffer.ts';
 import type { ClientMessageCodec } from '../client.ts';
 import type { Application } from '../cluster.ts';
-import {
-  ADMIN_ACTION,
-  BACK_PRESSURED,
-  type ClientSession,
-  type Cluster,
-  type ClusteredService,
-  type ExclusivePublication,
-  type Image,
-} from '../service.ts';
+import type { ClientSession, Cluster, ClusteredService, ExclusivePublication, Image } from '../service.ts';
+import { loadLongs, putLongs, readLongs, saveLongs, sendLongs } from './longs.ts';
 
 /** In milliseconds, like all times in this file. */
 export const EXTENSION = 300;
@@ -18,9 +11,6 @@ export const EXTENSION = 300;
 const OPEN = 1;
 const BID = 2;
 const WITHDRAW = 3;
-
-/** How many times a response is offered before it is dropped. */
-const MAX_ATTEMPTS = 3;
 
 interface Auction {
   readonly isOpen: boolean;
@@ -62,9 +52,7 @@ class AuctionHouse implements ClusteredService {
     if (!auction) return false;
     const nobody = { bestPrice: 0, winner: -1 };
     this.auctions.set(id, { ...auction, ...nobody, isOpen: false });
-    const { cluster } = this;
-    cluster.idleStrategy.reset();
-    while (!cluster.cancelTimer(id)) cluster.idleStrategy.idle();
+    while (!this.cluster.cancelTimer(id)) this.cluster.idleStrategy.idle();
     return true;
   }
 
@@ -75,9 +63,7 @@ class AuctionHouse implements ClusteredService {
   }
 
   private schedule(id: number, deadline: number): void {
-    const { cluster } = this;
-    cluster.idleStrategy.reset();
-    while (!cluster.scheduleTimer(id, deadline)) cluster.idleStrategy.idle();
+    while (!this.cluster.scheduleTimer(id, deadline)) this.cluster.idleStrategy.idle();
   }
 
   onTimerEvent(correlationId: number, timestamp: number): void {
@@ -98,7 +84,8 @@ class AuctionHouse implements ClusteredService {
 
   onStart(cluster: Cluster, snapshotImage: Image | null): void {
     this.cluster = cluster;
-    if (snapshotImage !== null) this.loadSnapshot(snapshotImage);
+    for (const [id = 0, open, deadline = 0, bestPrice = 0, winner = -1] of loadLongs(snapshotImage))
+      this.auctions.set(id, { isOpen: open === 1, deadline, bestPrice, winner });
   }
 
   onSessionMessage(
@@ -123,14 +110,7 @@ class AuctionHouse implements ClusteredService {
    * open, its deadline, best price and winner.
    */
   private tell(session: ClientSession, correlationId: number, isDone: boolean, id: number): void {
-    const longs = [correlationId, isDone ? 1 : 0, ...this.longsOf(id)];
-    const buffer = bufferOf(longs);
-    this.cluster.idleStrategy.reset();
-    for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-      const result = session.offer(buffer, 0, 8 * longs.length);
-      if (result !== BACK_PRESSURED && result !== ADMIN_ACTION) return;
-      this.cluster.idleStrategy.idle();
-    }
+    sendLongs(this.cluster, session, [correlationId, isDone ? 1 : 0, ...this.longsOf(id)]);
   }
 
   private longsOf(id: number): number[] {
@@ -141,53 +121,13 @@ class AuctionHouse implements ClusteredService {
   }
 
   onTakeSnapshot(snapshotPublication: ExclusivePublication): void {
-    for (const id of this.auctions.keys()) {
-      const longs = this.longsOf(id);
-      const buffer = bufferOf(longs);
-      const offer = () => snapshotPublication.offer(buffer, 0, 8 * longs.length);
-      if (this.untilTaken(offer) < 0) throw new Error('No snapshot was written.');
-    }
-  }
-
-  /** Retries without a limit, so use it only for snapshots. */
-  private untilTaken(offer: () => number): number {
-    for (;;) {
-      const result = offer();
-      if (result !== BACK_PRESSURED && result !== ADMIN_ACTION) return result;
-      this.cluster.idleStrategy.idle();
-    }
-  }
-
-  private loadSnapshot(snapshotImage: Image): void {
-    while (!snapshotImage.isEndOfStream) {
-      const fragments = snapshotImage.poll((buffer, offset, length) => {
-        const longs = readLongs(buffer, offset, length);
-        const [id = 0, open, deadline = 0, bestPrice = 0, winner = -1] = longs;
-        this.auctions.set(id, {
-          isOpen: open === 1,
-          deadline,
-          bestPrice,
-          winner,
-        });
-      }, 1);
-      this.cluster.idleStrategy.idle(fragments);
-    }
+    for (const id of this.auctions.keys()) saveLongs(this.cluster, snapshotPublication, this.longsOf(id));
   }
 
   onSessionOpen(): void {}
   onSessionClose(): void {}
   onRoleChange(): void {}
   onTerminate(): void {}
-}
-
-/** Reads as many complete longs as fit in `length`. */
-const readLongs = (buffer: DirectBuffer, offset: number, length: number): number[] =>
-  Array.from({ length: length >> 3 }, (_, at) => buffer.getLong(offset + 8 * at));
-
-function bufferOf(longs: readonly number[]): ExpandableArrayBuffer {
-  const buffer = new ExpandableArrayBuffer(8 * longs.length);
-  longs.forEach((long, at) => buffer.putLong(8 * at, long));
-  return buffer;
 }
 
 const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
@@ -204,9 +144,7 @@ export const timedAuctionProtocol: ClientMessageCodec = {
       throw new Error(
         `“${text}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1`,
       );
-    const longs = [correlationId, ...longsOf!(...form.exec(text)!.slice(1).map(Number))];
-    longs.forEach((long, at) => buffer.putLong(8 * at, long));
-    return 8 * longs.length;
+    return putLongs(buffer, [correlationId, ...longsOf!(...form.exec(text)!.slice(1).map(Number))]);
   },
   decode(buffer) {
     const [correlationId = 0, isDone, ...auction] = readLongs(buffer, 0, 7 * 8);
