@@ -5,7 +5,7 @@ import { notification } from '../../../src/systems/shop/notification.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './thin-event-producer-crash.demo.json' with { type: 'json' };
 
-const shop = notification.system({});
+const shop = notification.system();
 const [orders, shipping] = ['Order service', 'Shipping service'];
 const outage = 100;
 const time = [90, 370] as const;

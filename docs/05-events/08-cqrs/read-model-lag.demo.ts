@@ -7,7 +7,7 @@ import type { ShopReply } from '../../../src/systems/shop/protocol.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
 import precomputed from './read-model-lag.demo.json' with { type: 'json' };
 
-const shop = cqrs.system({ release: 1 });
+const shop = cqrs.system();
 const page = 'Browser';
 type Done = ShopReply & { readonly kind: 'done' };
 const savedAt = 120;

@@ -73,12 +73,8 @@ export const shopMetrics: readonly Metric[] = [
       'The time between shipping a parcel and its appearing in every response to “list shipped”, on every node.',
     compute({ outcome }) {
       return longest(
-        outcome.orders.flatMap(({ parcels: [first], seen }) =>
-          first
-            ? seen
-                .filter(({ query }) => query === 'list-shipped')
-                .map(({ at }) => (at === null ? undefined : Math.max(0, at - first.at)))
-            : [],
+        outcome.orders.flatMap(({ parcels: [first], listedAt }) =>
+          first ? [listedAt === null ? undefined : Math.max(0, listedAt - first.at)] : [],
         ),
       );
     },
@@ -98,8 +94,7 @@ export const shopMetrics: readonly Metric[] = [
     label: 'Messages per paid order',
     definition:
       'The average number of messages that services exchange to place and pay for one order, including retries.',
-    compute: ({ outcome: { messages } }) =>
-      good(messages.perPaidOrder === null ? 'no order was paid' : messages.perPaidOrder.toFixed(1)),
+    compute: ({ outcome }) => good(outcome.messagesPerPaidOrder?.toFixed(1) ?? 'no order was paid'),
   },
   {
     label: 'Other services that store addresses',

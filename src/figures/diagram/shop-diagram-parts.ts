@@ -8,7 +8,6 @@ import { orderTable, userTable, type OrderRow, type UserRow } from '../../system
 import { shipPaidOrder } from '../../systems/shop/bus-architecture.ts';
 import {
   busService,
-  topics,
   type EventPayloadStyle,
   type BusServiceState,
   type BusShopEvent,
@@ -31,7 +30,6 @@ export const shopSystem = (events: EventPayloadStyle): System =>
     },
     others: {
       bus: bus({
-        topics,
         subscribers:
           events === 'thin'
             ? { orders: ['OrderShipped'], shipping: ['OrderPaid'] }

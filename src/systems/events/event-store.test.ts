@@ -55,15 +55,15 @@ describe('a store', () => {
     ]);
   });
 
-  it('reads a stream after one version and up to another', () => {
+  it('reads a stream up to a version', () => {
     const store = storeOf('order-7 a b c d', 'order-8 e');
-    expect(idsOf(readStream(store, 'order-7', { after: 1, upTo: 3 }))).toEqual(['b', 'c']);
+    expect(idsOf(readStream(store, 'order-7', { upTo: 3 }))).toEqual(['a', 'b', 'c']);
     expect(readStream(store, 'order-9')).toEqual([]);
   });
 
-  it('reads all streams after a position, up to a limit', () => {
+  it('reads all streams after a position', () => {
     const store = storeOf('order-7 a b', 'order-8 c', 'order-7 d');
-    expect(idsOf(readAll(store, { after: 1, limit: 2 }))).toEqual(['b', 'c']);
+    expect(idsOf(readAll(store, { after: 1 }))).toEqual(['b', 'c', 'd']);
     expect(readAll(store, { after: 4 })).toEqual([]);
   });
 
@@ -81,8 +81,6 @@ describe('an append', () => {
   it.each<[string, string, ExpectedVersion, string]>([
     ['the version that the stream has', 'order-7', 1, 'appended'],
     ['version 0 of a stream that does not exist', 'order-9', 0, 'appended'],
-    ['no stream, and there is none', 'order-9', 'no-stream', 'appended'],
-    ['an existing stream, and there is one', 'order-7', 'stream-exists', 'appended'],
     ['nothing', 'order-7', 'any', 'appended'],
     [
       'an older version',
@@ -95,18 +93,6 @@ describe('an append', () => {
       'order-9',
       2,
       'order-9 was expected to be at version 2, but it does not exist. Reread the stream and retry the command.',
-    ],
-    [
-      'no stream, and there is one',
-      'order-7',
-      'no-stream',
-      'order-7 was expected not to exist, but it is at version 1. Reread the stream and retry the command.',
-    ],
-    [
-      'an existing stream, and there is none',
-      'order-9',
-      'stream-exists',
-      'order-9 was expected to exist, but it does not exist. Reread the stream and retry the command.',
     ],
   ])('that expects %s', (_name, stream, expected, sentence) => {
     expect(sentenceOf(append(one, stream, [placed('b')], expected))).toBe(sentence);
@@ -174,7 +160,7 @@ describe('an append', () => {
         fc.tuple(id, fc.constantFrom(1, 2)).map(([each, cents]) => placed(each, cents)),
         { maxLength: 3 },
       ),
-      expected: fc.constantFrom<ExpectedVersion>(0, 1, 2, 'no-stream', 'stream-exists', 'any'),
+      expected: fc.constantFrom<ExpectedVersion>(0, 1, 2, 'any'),
     });
     fc.assert(
       fc.property(fc.array(attempt, { maxLength: 12 }), (attempts) => {

@@ -13,10 +13,8 @@ export interface EventStore<Event extends DomainEvent = DomainEvent> {
   readonly events: readonly RecordedEvent<Event>[];
 }
 
-/**
- * What the writer expects: that the stream has a certain version, that it does not exist, that it exists, or nothing.
- */
-export type ExpectedVersion = number | 'no-stream' | 'stream-exists' | 'any';
+/** The version that the writer expects the stream to have, or `any` to skip the check. */
+export type ExpectedVersion = number | 'any';
 
 type Appended<Event extends DomainEvent> =
   | {
@@ -36,15 +34,13 @@ export const emptyStore: EventStore<never> = { events: [] };
 export const versionOf = (store: EventStore, stream: string): number =>
   store.events.findLast((recorded) => recorded.stream === stream)?.version ?? 0;
 
-/** The events of one stream after one version, up to and including another. */
+/** The events of one stream, up to and including a version. */
 export const readStream = <Event extends DomainEvent>(
   store: EventStore<Event>,
   stream: string,
-  { after = 0, upTo = Infinity }: { readonly after?: number; readonly upTo?: number } = {},
+  { upTo = Infinity }: { readonly upTo?: number } = {},
 ): readonly RecordedEvent<Event>[] =>
-  store.events.filter(
-    (recorded) => recorded.stream === stream && recorded.version > after && recorded.version <= upTo,
-  );
+  store.events.filter((recorded) => recorded.stream === stream && recorded.version <= upTo);
 
 /**
  * The events of all streams after a position, in the order in which they were appended, as a subscription receives
@@ -52,8 +48,8 @@ export const readStream = <Event extends DomainEvent>(
  */
 export const readAll = <Event extends DomainEvent>(
   store: EventStore<Event>,
-  { after = 0, limit = Infinity }: { readonly after?: number; readonly limit?: number } = {},
-): readonly RecordedEvent<Event>[] => store.events.slice(after, after + limit);
+  { after = 0 }: { readonly after?: number } = {},
+): readonly RecordedEvent<Event>[] => store.events.slice(after);
 
 /**
  * Appends all of the events, or none. It's idempotent: if the stream already has these events, the append
@@ -68,7 +64,7 @@ export function append<Event extends DomainEvent>(
   const known = findExisting(store, stream, events);
   if (known !== undefined) return typeof known === 'string' ? duplicate(known) : repeated(store, known);
   const actual = versionOf(store, stream);
-  if (!isMet(expected, actual)) return wrongVersion(stream, expected, actual);
+  if (expected !== 'any' && expected !== actual) return wrongVersion(stream, expected, actual);
   const recorded = events.map((each, index) => ({
     ...each,
     stream,
@@ -119,24 +115,11 @@ const repeated = <Event extends DomainEvent>(
 
 const duplicate = (reason: string): Appended<never> => ({ kind: 'duplicate-id', reason });
 
-const isMet = (expected: ExpectedVersion, actual: number): boolean => {
-  if (expected === 'any') return true;
-  if (expected === 'no-stream') return actual === 0;
-  if (expected === 'stream-exists') return actual > 0;
-  return expected === actual;
-};
-
-function wrongVersion(stream: string, expected: ExpectedVersion, actual: number): Appended<never> {
-  const expectations = {
-    'no-stream': 'not to exist',
-    'stream-exists': 'to exist',
-    any: 'to be at any version',
-  };
-  const was = typeof expected === 'number' ? `to be at version ${expected}` : expectations[expected];
+function wrongVersion(stream: string, expected: number, actual: number): Appended<never> {
   const is = actual === 0 ? 'it does not exist' : `it is at version ${actual}`;
   return {
     kind: 'wrong-expected-version',
     actual,
-    reason: `${stream} was expected ${was}, but ${is}. Reread the stream and retry the command.`,
+    reason: `${stream} was expected to be at version ${expected}, but ${is}. Reread the stream and retry the command.`,
   };
 }

@@ -42,13 +42,10 @@ describe('a view', () => {
     expect(catchUp(takings, start, [])).toEqual({ kind: 'caught-up', projected: start });
   });
 
-  it('stops at a gap, and says from which position to read again', () => {
+  it('stops at a gap', () => {
     expect(catchUp(takings, initialProjection(takings), [log[0]!, log[1]!, log[3]!, log[4]!])).toEqual({
       kind: 'gap',
       projected: { view: { cents: 500, seen: [1, 2] }, checkpoint: 2 },
-      missing: 3,
-      reason:
-        'Position 3 is missing before 4. Read again from position 3, because a view that skips an event stays incorrect.',
     });
   });
 
@@ -57,7 +54,6 @@ describe('a view', () => {
     expect(stuck).toEqual({
       kind: 'stuck',
       projected: { view: { cents: 500, seen: [1, 2] }, checkpoint: 2 },
-      at: 3,
       reason:
         'The projection threw an error on PaidIn at position 3, and stopped after position 2. Nothing is lost: fix the projection and resume, or rebuild the view. The error was: no such customer',
     });
@@ -69,7 +65,6 @@ describe('a view', () => {
     const born = { ...takings, initialView: () => ({ cents: Date.now(), seen: [] }) };
     expect(catchUp(stamped, initialProjection(takings), log)).toMatchObject({
       kind: 'stuck',
-      at: 1,
       reason: expect.stringContaining('project called Date.now.') as string,
     });
     expect(() => initialProjection(born)).toThrow('initialView called Date.now.');
@@ -89,7 +84,7 @@ describe('a view', () => {
             log.slice(0, projected.checkpoint).map((each) => each.position),
           );
           if (result.kind === 'gap')
-            ({ projected } = catchUp(takings, projected, log.slice(result.missing - 1)));
+            ({ projected } = catchUp(takings, projected, log.slice(result.projected.checkpoint)));
         }
         expect(projected).toEqual(whole.projected);
       }),

@@ -21,19 +21,9 @@ export interface ProjectionState<View> {
 export type CaughtUp<View> =
   | { readonly kind: 'caught-up'; readonly projected: ProjectionState<View> }
   /** Events are missing. Those before the gap have been processed. */
-  | {
-      readonly kind: 'gap';
-      readonly projected: ProjectionState<View>;
-      readonly missing: number;
-      readonly reason: string;
-    }
+  | { readonly kind: 'gap'; readonly projected: ProjectionState<View> }
   /** The projection threw an error. It stops before the event, and will get it again. */
-  | {
-      readonly kind: 'stuck';
-      readonly projected: ProjectionState<View>;
-      readonly at: number;
-      readonly reason: string;
-    };
+  | { readonly kind: 'stuck'; readonly projected: ProjectionState<View>; readonly reason: string };
 
 /** The initial view of a projection, at checkpoint 0. */
 export const initialProjection = <View>(projection: Projection<View, never>): ProjectionState<View> => ({
@@ -52,13 +42,7 @@ export function catchUp<View, Event extends DomainEvent>(
     const { position, event } = recorded;
     const next = projected.checkpoint + 1;
     if (position < next) continue;
-    if (position > next)
-      return {
-        kind: 'gap',
-        projected,
-        missing: next,
-        reason: `Position ${next} is missing before ${position}. Read again from position ${next}, because a view that skips an event stays incorrect.`,
-      };
+    if (position > next) return { kind: 'gap', projected };
     const { view } = projected;
     try {
       projected = {
@@ -69,7 +53,6 @@ export function catchUp<View, Event extends DomainEvent>(
       return {
         kind: 'stuck',
         projected,
-        at: position,
         reason: `The projection threw an error on ${event.type} at position ${position}, and stopped after position ${projected.checkpoint}. Nothing is lost: fix the projection and resume, or rebuild the view. The error was: ${error instanceof Error ? error.message : String(error)}`,
       };
     }

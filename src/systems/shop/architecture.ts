@@ -1,5 +1,5 @@
-import type { NodeId, SomeFaults, System, Time } from '../../sim/index.ts';
-import type { Country, Release, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
+import type { NodeId, System, Time } from '../../sim/index.ts';
+import type { Country, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
 export const architectureNames = [
   'notification',
@@ -18,7 +18,7 @@ export type ArchitectureName = (typeof architectureNames)[number];
  */
 export interface ShopArchitecture {
   readonly name: ArchitectureName;
-  system(options?: ShopOptions): ShopSystem;
+  system(): ShopSystem;
   /** Which node a request goes to. */
   route(request: ShopRequest): NodeId;
   /** The stores of a node in readable form, from its state in a trace. Empty while the node is down. */
@@ -26,10 +26,8 @@ export interface ShopArchitecture {
   /** The users and orders that their owners know, from the state of `users` and of `orders` in a trace. */
   users(state: unknown): readonly ShopUserRecord[];
   orders(state: unknown): readonly ShopOrderRecord[];
-  /** All nodes that can serve the query, not only the one to which `route` sends it. */
-  readers(query: ShopQuery): readonly NodeId[];
   /**
-   * The result that such a node would return now, from its state in a trace, in the format of
+   * The result that the query's node would return now, from its state in a trace, in the format of
    * `queryResultLines`.
    */
   answer(query: ShopQuery, node: NodeId, state: unknown): readonly string[];
@@ -64,11 +62,6 @@ export const requestId = ({
   readonly client: NodeId;
   readonly request: number;
 }): string => `${client}/${request}`;
-
-export interface ShopOptions {
-  readonly release?: Release;
-  readonly faults?: SomeFaults;
-}
 
 export type ShopSystem = System<unknown, unknown, ShopRequest, ShopReply>;
 

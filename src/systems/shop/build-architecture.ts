@@ -1,4 +1,4 @@
-import type { ClientOptions, NodeId, Program, SomeFaults } from '../../sim/index.ts';
+import type { ClientOptions, NodeId, Program } from '../../sim/index.ts';
 import type {
   ShopArchitecture,
   ArchitectureName,
@@ -10,7 +10,7 @@ import type {
 import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
 import { queryResultLines, taxRateRows, type ShopRow } from './domain/rows.ts';
 import { serviceProgram, type ServiceNodeState, type Service } from './service-runtime.ts';
-import type { Release, ShopReply, ShopRequest } from './protocol.ts';
+import type { ShopReply, ShopRequest } from './protocol.ts';
 import { printRequest, parseShopRequest } from './request-syntax.ts';
 
 // oxlint-disable-next-line @typescript-eslint/no-explicit-any -- each service has a state and messages of its own
@@ -21,7 +21,7 @@ type ShopPrograms = Readonly<Record<NodeId, Program<unknown, unknown, ShopReques
 interface ArchitectureSpec {
   readonly name: ArchitectureName;
   /** By node. */
-  services(release: Release): Services;
+  readonly services: Services;
   /** Nodes that are not services, such as a bus. */
   readonly others?: ShopPrograms;
   /** The stores of a node in readable form. */
@@ -36,13 +36,11 @@ export function buildArchitecture({
   stores,
 }: ArchitectureSpec): ShopArchitecture {
   const rowsOf = (node: NodeId, state: unknown): readonly ShopRow[] =>
-    state === null ? [] : (services(1)[node]?.rows?.((state as ServiceNodeState<unknown>).state) ?? []);
+    state === null ? [] : (services[node]?.rows?.((state as ServiceNodeState<unknown>).state) ?? []);
   return {
     name,
-    system: ({ release = 1, faults } = {}) =>
-      createShopSystem({ services: services(release), others, faults }),
+    system: () => createShopSystem({ services, others }),
     route: ({ kind }) => ownerByRequestKind[kind],
-    readers: ({ kind }) => [ownerByRequestKind[kind]],
     stores(node, running) {
       if (running === null) return [];
       if (node in others) return stores(node, running);
@@ -66,21 +64,19 @@ export function buildArchitecture({
 interface Nodes {
   readonly services: Services;
   readonly others?: ShopPrograms;
-  readonly faults?: SomeFaults | undefined;
 }
 
 /**
  * A system of services and their clients. A client retries at the same node, because no other node can handle
  * its request.
  */
-export function createShopSystem({ services, others, faults }: Nodes): ShopSystem {
+export function createShopSystem({ services, others }: Nodes): ShopSystem {
   const nodes = Object.keys({ ...services, ...others });
   return {
     nodes,
     program: (node) => others?.[node] ?? serviceProgram(node, services[node]!),
     clients: clientOptions,
     readCommand: parseShopRequest,
-    ...(faults && { faults }),
   };
 }
 

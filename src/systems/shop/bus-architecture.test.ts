@@ -76,7 +76,7 @@ describe('Copies', () => {
   });
 
   it('need fewer messages for a paid order than callbacks', () => {
-    const messages = (shop: typeof notification) => runShop(shop).outcome.messages.perPaidOrder!;
+    const messages = (shop: typeof notification) => runShop(shop).outcome.messagesPerPaidOrder!;
     expect(messages(carriedState)).toBeLessThan(messages(notification));
   });
 });

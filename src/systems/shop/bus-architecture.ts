@@ -7,7 +7,6 @@ import { sortByOrderNumber, taxRateRows, formatRecord } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
 import {
   busService,
-  topics,
   type EventPayloadStyle,
   type BusServiceState,
   type BusShopEvent,
@@ -25,15 +24,15 @@ interface BusArchitectureSpec {
 export const busArchitecture = ({ name, events, subscribers }: BusArchitectureSpec): ShopArchitecture =>
   buildArchitecture({
     name,
-    services: (release) => ({
+    services: {
       users: busService('users', events, { table: userTable }),
-      orders: busService('orders', events, { table: orderTable(release) }),
+      orders: busService('orders', events, { table: orderTable(1) }),
       // A thin event would not contain the rate.
       taxes: events === 'thin' ? taxService : busService('taxes', events, { first: taxRateRows }),
       shipping: busService('shipping', events, { work: shipPaidOrder, publishes: 'OrderShipped' }),
       invoicing: busService('invoicing', events, { work: invoicePaidOrder, publishes: 'OrderInvoiced' }),
-    }),
-    others: { bus: bus({ topics, subscribers }) },
+    },
+    others: { bus: bus({ subscribers }) },
     stores,
   });
 

@@ -1,4 +1,4 @@
-import { note, persist, send, type Append, type NodeId } from '../../sim/index.ts';
+import { persist, send, type Append, type NodeId } from '../../sim/index.ts';
 import type { BusMessage } from '../events/bus/messages.ts';
 import type { DomainEvent, NewEvent } from '../events/event.ts';
 import type { Invoice, Parcel } from './domain/external-effects.ts';
@@ -37,8 +37,7 @@ const changes = {
   'pay-order': 'OrderPaid',
 } as const satisfies Record<ServiceCommand['kind'], string>;
 
-export const topics = [...Object.values(changes), 'OrderShipped', 'OrderInvoiced', 'TaxRateSet'] as const;
-type Topic = (typeof topics)[number];
+type Topic = (typeof changes)[keyof typeof changes] | 'OrderShipped' | 'OrderInvoiced' | 'TaxRateSet';
 
 export interface BusServiceState {
   /** Stored, in one write for each step, before anything is sent. */
@@ -220,12 +219,9 @@ export function busService(
         const ack = send(from, { kind: 'acknowledge', delivery, id: metadata.id } as const);
         return { state: after, effects: [...effects, ack] };
       }
-      if (message.kind !== 'published' && message.kind !== 'rejected') return { state, effects: [] };
+      if (message.kind !== 'published') return { state, effects: [] };
       const outbox = kept.outbox.filter(({ metadata }) => metadata.id !== message.id);
-      const step = finishTasks(state, outbox.length < kept.outbox.length ? { ...kept, outbox } : kept);
-      return message.kind === 'published'
-        ? step
-        : { ...step, effects: [...step.effects, note(message.reason)] };
+      return finishTasks(state, outbox.length < kept.outbox.length ? { ...kept, outbox } : kept);
     },
 
     outbox: ({ kept }) => [

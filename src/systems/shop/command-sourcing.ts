@@ -30,16 +30,16 @@ import { isRowResponse, type RowResponse } from './service-runtime.ts';
  */
 export const commandSourcing: ShopArchitecture = buildArchitecture({
   name: 'command-sourcing',
-  services: (release) => ({
-    users: journaledService(userRuleVersions, 1, { rowsOf: (users) => userRows(Object.values(users)) }),
-    orders: journaledService(orderRuleVersions, release, {
+  services: {
+    users: journaledService(userRuleVersions, { rowsOf: (users) => userRows(Object.values(users)) }),
+    orders: journaledService(orderRuleVersions, {
       rowsOf: (orders) => orderRows(Object.values(orders)),
       toJournalCommand,
     }),
     shipping,
     invoicing,
     taxes: taxService,
-  }),
+  },
   stores,
 });
 

@@ -9,11 +9,11 @@ import { ownerByRequestKind } from './domain/routing-and-rejections.ts';
 import { formatRecord } from './domain/rows.ts';
 import { orderTable, userTable } from './domain/tables.ts';
 import type { ServiceNodeState } from './service-runtime.ts';
-import type { Release, ShopRequest } from './protocol.ts';
+import type { ShopRequest } from './protocol.ts';
 
-const servicesOf = (release: Release) => ({
+const services = {
   users: writeSide(userTable),
-  orders: writeSide(orderTable(release)),
+  orders: writeSide(orderTable(1)),
   shipping,
   invoicing,
   taxes: taxService,
@@ -24,7 +24,7 @@ const servicesOf = (release: Release) => ({
     serves: 'list-shipped',
   }),
   revenue: readModelService({ model: revenueReadModel, sourceNode: 'orders', serves: 'show-revenue' }),
-});
+};
 
 const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
   ...ownerByRequestKind,
@@ -38,9 +38,8 @@ const nodeFor: Readonly<Record<ShopRequest['kind'], NodeId>> = {
  * **derived** from the row changes, on a separate node for each query, and can be rebuilt.
  */
 export const cqrs: ShopArchitecture = {
-  ...buildArchitecture({ name: 'cqrs', services: servicesOf, stores }),
+  ...buildArchitecture({ name: 'cqrs', services, stores }),
   route: ({ kind }) => nodeFor[kind],
-  readers: ({ kind }) => [nodeFor[kind]],
   answer: ({ kind }, node, state) =>
     state !== null && nodeFor[kind] === node
       ? linesOf(node, (state as ServiceNodeState<ReaderState>).state)

@@ -34,7 +34,7 @@ import { eventSourcedService, type ShopEvent, type EventSourcedState } from './e
 export const eventSourcing: ShopArchitecture = buildArchitecture({
   name: 'event-sourcing',
 
-  services: (release) => ({
+  services: {
     users: eventSourcedService<User, UserCommand, UserEvent>({
       decider: userDecider,
       streamOf: ({ user }) => `user-${user}`,
@@ -42,7 +42,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
     }),
 
     orders: eventSourcedService<OrderState, OrderCommand, OrderEvent>({
-      decider: orderDecider(release),
+      decider: orderDecider(1),
       streamOf: ({ order }) => `order-${order}`,
       rowsOf: orderRows,
       follows: ['shipping'],
@@ -94,7 +94,7 @@ export const eventSourcing: ShopArchitecture = buildArchitecture({
     }),
 
     taxes: taxService,
-  }),
+  },
 
   stores,
 });

@@ -10,7 +10,7 @@ import {
 import type { ShopArchitecture, ShopFault } from './architecture.ts';
 import { outcomeFromTrace, type Outcome } from './outcome/outcome.ts';
 import { standardWorkload } from './workloads.ts';
-import type { Release, ShopWorkload } from './protocol.ts';
+import type { ShopWorkload } from './protocol.ts';
 
 export interface ShopRunOptions {
   readonly seed?: number;
@@ -18,7 +18,6 @@ export interface ShopRunOptions {
   readonly faults?: readonly ShopFault[];
   /** More events, as in the script of a scenario. */
   readonly script?: readonly ScriptLine[];
-  readonly release?: Release;
   /** When the run ends. Without it, the run continues until nothing is left to happen. */
   readonly until?: Time;
 }
@@ -34,27 +33,17 @@ export interface ShopRun {
 
 /** Runs a workload (`workload`) on a shop of one architecture, with faults. */
 export function runShop(architecture: ShopArchitecture, options: ShopRunOptions = {}): ShopRun {
-  const { workload = standardWorkload, release = 1 } = options;
-  const { trace, failure } = runScenario(
-    architecture.system({ release }),
-    shopScenario(architecture, options),
-  );
+  const { workload = standardWorkload } = options;
+  const { trace, failure } = runScenario(architecture.system(), shopScenario(architecture, options));
   return { architecture, workload, trace, outcome: outcomeFromTrace(architecture, trace), failure };
 }
 
 /** The same run as a scenario, which the page runs step by step. */
 export function shopScenario(
   architecture: ShopArchitecture,
-  {
-    seed = 1,
-    workload = standardWorkload,
-    faults = [],
-    script = [],
-    release = 1,
-    until,
-  }: ShopRunOptions = {},
+  { seed = 1, workload = standardWorkload, faults = [], script = [], until }: ShopRunOptions = {},
 ): Scenario {
-  const { nodes } = architecture.system({ release });
+  const { nodes } = architecture.system();
   const requests = workload.map(({ at, client, request }): ScriptLine => ({
     at,
     intervention: { kind: 'request', client, to: architecture.route(request), command: request },

@@ -33,7 +33,6 @@ const eventOf = (id: string): NewEvent => ({
   metadata: { id },
 });
 
-const topics = ['OrderPaid', 'OrderShipped'];
 const subscribers = { shipping: ['OrderPaid'], invoicing: ['OrderPaid', 'OrderShipped'] };
 
 const publish = (at: number, id: string): ScriptLine<string> => ({
@@ -45,7 +44,7 @@ function run(script: readonly ScriptLine<string>[]) {
   const world = createWorld<unknown, BusMessage, string>({
     seed: 1,
     nodes: {
-      bus: bus({ topics, subscribers }) as Program<unknown, BusMessage, never, never>,
+      bus: bus({ subscribers }) as Program<unknown, BusMessage, never, never>,
       orders: publisher as Program<unknown, BusMessage, never>,
       shipping: subscriber as Program<unknown, BusMessage, never>,
       invoicing: subscriber as Program<unknown, BusMessage, never>,
@@ -76,14 +75,6 @@ describe('A bus', () => {
   it('delivers nothing again once everything is acknowledged', () => {
     const { world } = run([publish(0, 'OrderPaid 7')]);
     expect(world.now).toBe(40);
-  });
-
-  it('rejects an unknown topic, and delivers nothing', () => {
-    const reason = 'There is no topic OrderPayed. The topics are OrderPaid, OrderShipped.';
-    const { publisher, invoicing } = run([publish(0, 'OrderPayed 7')]);
-    expect(publisher).toEqual([{ kind: 'rejected', id: 'OrderPayed 7', reason }]);
-    expect(invoicing).toEqual([]);
-    expect(() => bus({ topics, subscribers: { shipping: ['OrderPayed'] } })).toThrow(new RangeError(reason));
   });
 
   describe('that delivers at least once', () => {

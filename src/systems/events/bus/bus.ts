@@ -13,7 +13,6 @@ import type { BusMessage } from './messages.ts';
 import { acknowledge, enqueue, createSubscriberQueue, type Delivery, type SubscriberQueue } from './queue.ts';
 
 export interface BusOptions {
-  readonly topics: readonly string[];
   /** The nodes that have a queue, and their topics. */
   readonly subscribers: Readonly<Record<NodeId, readonly string[]>>;
 }
@@ -31,24 +30,16 @@ export interface BusState {
  *
  * An event can reach a subscriber twice: when the acknowledgment is lost, or when the publisher receives no
  * `published` and retries. The subscriber must deduplicate.
- *
- * @throws RangeError if `subscribers` names a topic that doesn't exist
  */
 export function bus<Event extends DomainEvent = DomainEvent>({
-  topics,
   subscribers,
 }: BusOptions): Program<BusState, BusMessage<Event>, never, never> {
   type Effects = Effect<BusMessage<Event>, never>[];
   type Result = { readonly state: BusState; readonly effects: Effects };
 
-  const unknownTopicError = (topic: string): string | undefined =>
-    topics.includes(topic) ? undefined : `There is no topic ${topic}. The topics are ${topics.join(', ')}.`;
   const initial = Object.fromEntries(
     Object.entries(subscribers).map(([node, subscribed]) => [node, createSubscriberQueue(subscribed)]),
   );
-  for (const { topics: subscribed } of Object.values(initial))
-    for (const topic of subscribed)
-      if (unknownTopicError(topic)) throw new RangeError(unknownTopicError(topic));
 
   const write = (node: NodeId, queue: SubscriberQueue) => persist(keyOf(node), queue);
   const deliver = (node: NodeId, waiting: Delivery): Effects => [
@@ -59,8 +50,6 @@ export function bus<Event extends DomainEvent = DomainEvent>({
   function publish(state: BusState, from: NodeId, published: NewEvent): Result {
     const { event, metadata } = published;
     const { id } = metadata;
-    const reason = unknownTopicError(event.type);
-    if (reason !== undefined) return { state, effects: [send(from, { kind: 'rejected', id, reason })] };
     const appended = Object.entries(state.queues)
       .filter(([, queue]) => queue.topics.includes(event.type))
       .map(([node, queue]) => [node, enqueue(queue, published)] as const);

@@ -6,8 +6,6 @@ export type BusMessage<Event extends DomainEvent = DomainEvent> =
   | ({ readonly kind: 'publish' } & NewEvent<Event>)
   /** From the bus: it has accepted the event, so the publisher can stop retrying. */
   | { readonly kind: 'published'; readonly id: string }
-  /** From the bus: it rejected the event. */
-  | { readonly kind: 'rejected'; readonly id: string; readonly reason: string }
   /** To a subscriber. `delivery` is the number of the event in its queue. */
   | ({ readonly kind: 'event'; readonly delivery: number } & NewEvent<Event>)
   /** From a subscriber: it has the event, and the bus can remove it from the queue. */

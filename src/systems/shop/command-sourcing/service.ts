@@ -17,7 +17,7 @@ import {
   type RowQuery,
   type Service,
 } from '../service-runtime.ts';
-import type { Release, ShopReply } from '../protocol.ts';
+import type { ShopReply } from '../protocol.ts';
 import type { FulfillmentMessage, OutgoingRequest } from './rules.ts';
 
 export interface JournaledState<State, Command> {
@@ -89,18 +89,17 @@ interface Owner<State, Command> {
 
 /**
  * A service that records each command in a journal before it executes it, and recovers by replaying the
- * journal.
+ * journal. It runs release 1 of the rules.
  */
 export function journaledService<State, Command>(
   book: RuleVersions<State, CommandEnvelope<Command>, OutgoingRequest>,
-  release: Release,
   owner: Owner<State, Command>,
 ): Service<JournaledState<State, Command>, FulfillmentMessage> {
   type Node = JournaledState<State, Command>;
 
   function execute(node: Node, envelope: CommandEnvelope<Command>) {
-    const entry = appendCommand(node.journal, envelope, release).entries.at(-1)!;
-    const outcome = runDeterministic('execute', () => book[release - 1]!.execute(node.state, envelope));
+    const entry = appendCommand(node.journal, envelope, 1).entries.at(-1)!;
+    const outcome = runDeterministic('execute', () => book[0]!.execute(node.state, envelope));
     return { state: applyOutcome(node, entry, outcome), effects: [append('journal', entry)] };
   }
 

@@ -18,17 +18,13 @@ export function findInvariantViolations({ architecture, trace, outcome, failure 
   const states = lastStateByNode(trace);
   const { orders, requests } = outcome;
   const end: FinalState = { users: architecture.users(states.get('users') ?? null), orders };
-  const readers = queries.flatMap((query) =>
-    architecture.readers(query).map((node) => ({
-      query,
-      node,
-      lines: architecture.answer(query, node, states.get(node) ?? null),
-    })),
-  );
   return [
     ...orders.flatMap((order) => checkOrder(order, end.users)),
     ...requests.flatMap((request) => checkRequest(request, requests, end)),
-    ...readers.flatMap(({ query, node, lines }) => checkReader(node, query, lines, end)),
+    ...queries.flatMap((query) => {
+      const node = architecture.route(query);
+      return checkReader(node, query, architecture.answer(query, node, states.get(node) ?? null), end);
+    }),
   ];
 }
 

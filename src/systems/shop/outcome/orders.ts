@@ -1,8 +1,7 @@
-import type { NodeId, Time, Trace } from '../../../sim/index.ts';
+import type { Time, Trace } from '../../../sim/index.ts';
 import type { ShopArchitecture, ShopOrderRecord } from '../architecture.ts';
 import type { Invoice, Parcel } from '../domain/external-effects.ts';
 import { parseOrderNumber } from '../domain/rows.ts';
-import type { ShopQuery } from '../protocol.ts';
 import type { RequestOutcome } from './requests.ts';
 import { conditionHeldSince, stateHistory, type TimedNodeState } from './state-history.ts';
 
@@ -11,10 +10,11 @@ export interface OrderOutcome extends ShopOrderRecord {
   /** Since when the orders service has known that the order is paid. */
   readonly paidAt: Time | null;
   readonly parcels: readonly ParcelOutcome[];
-  readonly invoices: readonly InvoiceOutcome[];
+  readonly invoices: Invoice[];
   /** The number of messages between services that placing and paying the order caused. */
   readonly messages: number;
-  readonly seen: readonly OrderVisibility[];
+  /** Since when the result of “list shipped” has included the order; null if it doesn't. */
+  readonly listedAt: Time | null;
 }
 
 interface ParcelOutcome extends Parcel {
@@ -22,21 +22,6 @@ interface ParcelOutcome extends Parcel {
   /** The user's address at that moment, according to the users service; null if it knew no such user. */
   readonly home: string | null;
 }
-
-interface InvoiceOutcome extends Invoice {
-  readonly at: Time;
-}
-
-/** When a node that serves a query began to show the order. */
-interface OrderVisibility {
-  readonly query: ShopQuery['kind'];
-  readonly node: NodeId;
-  readonly at: Time | null;
-  /** The time from the payment until the node shows the order; null if the order is not shown or not paid. */
-  readonly lag: Time | null;
-}
-
-const queries: readonly ShopQuery[] = [{ kind: 'list-shipped' }, { kind: 'show-revenue' }];
 
 export function orderOutcomes(
   architecture: ShopArchitecture,
@@ -46,7 +31,7 @@ export function orderOutcomes(
   const owner = stateHistory(trace, 'orders');
   const parcels = parcelsOf(architecture, trace);
   const invoices = written<Invoice>(trace, 'invoices');
-  const visibleOrders = visibleOrdersOf(architecture, trace);
+  const listed = listedOrdersOf(architecture, trace);
   return architecture.orders(owner.at(-1)?.state ?? null).map((known) => {
     const { order, item, user, total, paid } = known;
     const paidAt = conditionHeldSince(owner, (state) =>
@@ -64,10 +49,7 @@ export function orderOutcomes(
       messages: requests
         .filter(({ request }) => 'order' in request && request.order === order)
         .reduce((sum, { messages }) => sum + messages, 0),
-      seen: visibleOrders.map(({ query, node, shows }) => {
-        const at = conditionHeldSince(shows, (shown) => (shown as ReadonlySet<number | null>).has(order));
-        return { query, node, at, lag: at === null || paidAt === null ? null : Math.max(0, at - paidAt) };
-      }),
+      listedAt: conditionHeldSince(listed, (orders) => (orders as ReadonlySet<number | null>).has(order)),
     };
   });
 }
@@ -89,16 +71,12 @@ const written = <Written>({ events }: Trace, key: string): (Written & { readonly
       : [],
   );
 
-/** The orders in every reader's query result, after each state change. */
-function visibleOrdersOf(architecture: ShopArchitecture, trace: Trace) {
-  return queries.flatMap((query) =>
-    architecture.readers(query).map((node) => ({
-      query: query.kind,
-      node,
-      shows: stateHistory(trace, node).map(({ at, state }): TimedNodeState => ({
-        at,
-        state: new Set(architecture.answer(query, node, state).map(parseOrderNumber)),
-      })),
-    })),
-  );
+/** The orders in the result of “list shipped”, after each state change of the node that serves it. */
+function listedOrdersOf(architecture: ShopArchitecture, trace: Trace): TimedNodeState[] {
+  const query = { kind: 'list-shipped' } as const;
+  const node = architecture.route(query);
+  return stateHistory(trace, node).map(({ at, state }) => ({
+    at,
+    state: new Set(architecture.answer(query, node, state).map(parseOrderNumber)),
+  }));
 }

@@ -26,7 +26,6 @@ describe('The outcome of a workload', () => {
     const sent = trace.events.filter((event) => event.kind === 'send' && event.role === 'message').length;
     const counted = outcome.requests.reduce((sum, { messages }) => sum + messages, 0);
     expect(counted).toBe(sent);
-    expect(outcome.messages.all).toBe(sent);
   });
 
   it('contains the total of an order, its parcel and invoice, and when readers began to show it', () => {
@@ -34,11 +33,7 @@ describe('The outcome of a workload', () => {
     expect(order).toMatchObject({ order: 1, item: 'lamp', user: 'ana', total: 18_000, paid: true });
     expect(order!.parcels).toMatchObject([{ address: 'Berlin', home: 'Berlin' }]);
     expect(order!.invoices).toMatchObject([{ total: 18_000, tax: 3_420 }]);
-    const [shipped, revenue] = order!.seen;
-    expect(shipped).toMatchObject({ query: 'list-shipped', node: 'orders' });
-    expect(shipped!.at).toBeGreaterThan(order!.parcels[0]!.at);
-    expect(revenue).toMatchObject({ query: 'show-revenue', node: 'invoicing', at: order!.invoices[0]!.at });
-    expect(revenue!.lag).toBe(order!.invoices[0]!.at - order!.paidAt!);
+    expect(order!.listedAt).toBeGreaterThan(order!.parcels[0]!.at);
   });
 
   it('has no reply for an unanswered request, and no stores for a node that is down', () => {
@@ -49,7 +44,7 @@ describe('The outcome of a workload', () => {
       until: 190,
     }).outcome;
     expect(requests).toMatchObject([{ words: 'create ana in Berlin, DE', reply: null, repliedAt: null }]);
-    expect(stores.find(({ node }) => node === 'users')).toEqual({ node: 'users', up: false, stores: [] });
+    expect(stores.find(({ node }) => node === 'users')).toEqual({ node: 'users', stores: [] });
     expect(orders).toEqual([]);
   });
 

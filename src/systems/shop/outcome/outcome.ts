@@ -13,15 +13,14 @@ export interface Outcome {
   readonly requests: readonly RequestOutcome[];
   readonly deletions: readonly DeletionOutcome[];
   readonly stores: readonly NodeStores[];
-  /** Messages between services: the total number, and the average number that placing and paying one order causes. */
-  readonly messages: { readonly all: number; readonly perPaidOrder: number | null };
+  /** The average number of messages between services that placing and paying one order causes. */
+  readonly messagesPerPaidOrder: number | null;
   /** The time of the last event. */
   readonly end: Time;
 }
 
 interface NodeStores {
   readonly node: NodeId;
-  readonly up: boolean;
   readonly stores: readonly StoreDisplayContents[];
 }
 
@@ -35,21 +34,18 @@ export function outcomeFromTrace(architecture: ShopArchitecture, trace: Trace): 
     requests,
     deletions: deletionsOf(requests, stores),
     stores,
-    messages: {
-      all: trace.events.filter((event) => event.kind === 'send' && event.role === 'message').length,
-      perPaidOrder:
-        paid.length === 0 ? null : paid.reduce((sum, { messages }) => sum + messages, 0) / paid.length,
-    },
+    messagesPerPaidOrder:
+      paid.length === 0 ? null : paid.reduce((sum, { messages }) => sum + messages, 0) / paid.length,
     end: trace.events.at(-1)?.at ?? 0,
   };
 }
 
 /** The stores of every node after the events of a trace. */
-function storesOf(architecture: ShopArchitecture, trace: Trace, upTo = trace.events.length): NodeStores[] {
-  const states = lastStateByNode(trace, upTo);
+function storesOf(architecture: ShopArchitecture, trace: Trace): NodeStores[] {
+  const states = lastStateByNode(trace);
   return trace.nodes.map((node) => {
     const state = states.get(node) ?? null;
-    return { node, up: state !== null, stores: state === null ? [] : architecture.stores(node, state) };
+    return { node, stores: state === null ? [] : architecture.stores(node, state) };
   });
 }
 

@@ -12,9 +12,9 @@ export const stateHistory = ({ events }: Trace, node: NodeId): TimedNodeState[] 
   );
 
 /** The last state of each node; null for a node that is down. */
-export function lastStateByNode({ events }: Trace, upTo = events.length): ReadonlyMap<NodeId, unknown> {
+export function lastStateByNode({ events }: Trace): ReadonlyMap<NodeId, unknown> {
   const states = new Map<NodeId, unknown>();
-  for (const event of events.slice(0, upTo)) {
+  for (const event of events) {
     if ('state' in event) states.set(event.node, event.state);
     if (event.kind === 'crash' || event.kind === 'stop') states.set(event.node, null);
   }

@@ -20,7 +20,7 @@ import { formatOrders, formatUsers } from './recorded-logs.ts';
 
 /** The users and orders that their owners knew, from the trace. Null while one of the owners was down. */
 function liveStateAt({ architecture, trace }: ShopRun, at: Time) {
-  const states = lastStateByNode(trace, eventsUpTo(trace, at));
+  const states = lastStateByNode({ ...trace, events: trace.events.slice(0, eventsUpTo(trace, at)) });
   const [ofUsers, ofOrders] = [states.get('users'), states.get('orders')];
   if (!ofUsers || !ofOrders) return null;
   if (architecture.name === 'event-sourcing')
@@ -105,12 +105,6 @@ describe('a fix of the discount', () => {
     if (deployed.kind !== 'replayed') throw new Error(deployed.reason);
     expect([...deployed.history, ...deployed.orders].filter(({ differs }) => differs)).toEqual([]);
     expect(deployed.contradictions).toEqual([]);
-  });
-
-  it('changes nothing that was recorded under the fixed release', () => {
-    const deployed = deployFix(runShop(commandSourcing, { release: 2 }), { gate: false });
-    if (deployed.kind !== 'replayed') throw new Error(deployed.reason);
-    expect(deployed.history.filter(({ differs }) => differs)).toEqual([]);
   });
 
   it.each(['notification', 'carried-state', 'cqrs'] as const)('finds nothing to replay: %s', (name) => {
