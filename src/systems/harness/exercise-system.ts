@@ -1,4 +1,4 @@
-import type { NodeId, System } from '../../sim/index.ts';
+import type { System } from '../../sim/index.ts';
 
 /** What a learner's file exports, by name. */
 export type LearnerExports = Readonly<Record<string, unknown>>;
@@ -21,10 +21,6 @@ export interface ExerciseSystem {
   readonly also?: readonly string[];
   /** A one-sentence description for the learner: “Three replicas apply what your sequencer orders.” */
   readonly about: string;
-  /** The nodes that run the learner's code. */
-  readonly runsOn: readonly NodeId[];
-  /** What the learner's code does on those nodes, as a verb phrase for display. */
-  readonly does: string;
   /** The scenario text without faults: seed, latency, client commands and end time. */
   readonly scenario: string;
   /** Faults that the reader can switch on and off. */

@@ -15,12 +15,9 @@ const servers = ['n1', 'n2', 'n3'];
 export const stageSystem = (
   stage: string,
   reference: Partial<Handlers>,
-  does: string,
   fault: FaultToggle,
 ): ExerciseSystem => ({
   about: 'Three servers run the stages that you’ve built so far, and the course’s code for the later ones.',
-  runsOn: servers,
-  does,
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

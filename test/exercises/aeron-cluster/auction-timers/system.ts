@@ -6,8 +6,6 @@ import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-clu
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
-  runsOn: ['m0', 'm1', 'm2'],
-  does: 'runs the auctions and schedules their timers',
   scenario: `seed 1
 latency 10ms
 at 600ms client ana sends Ana 90 in 1 to c1

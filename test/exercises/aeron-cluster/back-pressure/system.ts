@@ -7,8 +7,6 @@ import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-clu
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction. Ben’s client, c2, reads nothing until it has reconnected.',
-  runsOn: ['m0', 'm1', 'm2'],
-  does: 'responds to each bid',
   scenario: `seed 1
 latency 1ms to 15ms
 at 600ms client ana sends Ana 90 to c1

@@ -5,8 +5,6 @@ import { clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction, and the leader responds to each bid.',
-  runsOn: ['m0', 'm1', 'm2'],
-  does: 'picks the winning bid',
   scenario: `seed 5
 latency 1ms to 5ms
 at 400ms client ben sends Ben 50 to c1

@@ -5,8 +5,6 @@ import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-clu
 
 export const system: ExerciseSystem = {
   about: 'Three members sell seats. A member that restarts has only your snapshot, and the log after it.',
-  runsOn: ['m0', 'm1', 'm2'],
-  does: 'writes the snapshot, and loads it after a restart',
   scenario: `seed 1
 latency 1ms to 15ms
 at 500ms client ben sends reserve 60 for Ben to c2

@@ -11,8 +11,6 @@ import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'Three of your Raft servers run your bank, and another node builds the customer statements.',
-  runsOn: ['n1', 'n2', 'n3', 'statement'],
-  does: 'runs the components that you wrote in this chapter',
   scenario: `seed 1
 latency 5ms to 20ms
 at 400ms client Ana-phone sends a1 on day 1: open Ana to n1

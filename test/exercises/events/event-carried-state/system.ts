@@ -6,8 +6,6 @@ import type { ExerciseSystem } from '#systems/harness/exercise-system';
 export const system: ExerciseSystem = {
   about:
     'The shop sends events that carry state, and your shipping service ships every order without a query.',
-  runsOn: ['shipping'],
-  does: 'keeps a local copy of each user’s address, and ships or refunds orders',
   scenario: `seed 1
 latency 5ms to 30ms
 at 50ms client ana sends Ana moves to Berlin to shop

@@ -5,8 +5,6 @@ import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
   about: 'The shop records events, and your projection turns them into revenue by city.',
-  runsOn: ['dashboard'],
-  does: 'applies the shop’s events, and rebuilds its rows after a restart',
   scenario: `seed 1
 latency 5ms to 30ms
 at 50ms client ana sends Ana registers in Berlin to shop

@@ -37,8 +37,6 @@ function replay(Class: typeof Account, log: readonly string[]): Bank {
 
 export const system: ExerciseSystem = {
   about: 'A hotel, a fuel pump and a taxi app place holds on Ana’s account, which has €200.',
-  runsOn: ['bank'],
-  does: 'holds, captures and releases',
   scenario: `seed 1
 at 10ms client Hotel sends hold hotel 100 to bank
 at 60ms client Pump sends hold pump 50 to bank

@@ -17,8 +17,6 @@ const reference = { handleAppendEntries };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose followers run your AppendEntries handler.',
-  runsOn: ['n1', 'n2', 'n3'],
-  does: 'handles AppendEntries',
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

@@ -11,8 +11,6 @@ const servers = ['n1', 'n2', 'n3'];
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose leaders advance their commit index with your code.',
-  runsOn: servers,
-  does: 'advances the commit index when it’s the leader',
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

@@ -18,8 +18,6 @@ const reference = { initialProgress, nextAppendEntries, handleAppendEntriesReply
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const system: ExerciseSystem = {
   about: 'Five Raft servers whose leaders repair their followers’ logs with your code.',
-  runsOn: servers,
-  does: 'brings the followers’ logs up to date when it’s the leader',
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

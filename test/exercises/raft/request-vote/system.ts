@@ -16,8 +16,6 @@ const reference = { handleRequestVote };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers elect their leaders with your RequestVote handler.',
-  runsOn: ['n1', 'n2', 'n3'],
-  does: 'handles RequestVote',
   scenario: `seed 1
 at 0ms fire election of n1
 at 100ms client Ana sends set x 1 to n1

@@ -1,7 +1,11 @@
 import { advanceCommitIndex } from '#solution/raft/server-commit';
 import { stageSystem } from '#systems/harness/raft/stage-system';
 
-export const system = stageSystem('stage3', { advanceCommitIndex }, 'commits entries when it’s the leader', {
-  name: 'Crash n3 permanently',
-  lines: 'at 50ms crash n3',
-});
+export const system = stageSystem(
+  'stage3',
+  { advanceCommitIndex },
+  {
+    name: 'Crash n3 permanently',
+    lines: 'at 50ms crash n3',
+  },
+);

@@ -4,7 +4,6 @@ import { stageSystem } from '#systems/harness/raft/stage-system';
 export const system = stageSystem(
   'stage1',
   { observeTerm, onElectionTimeout, onHeartbeat, onRequestVote },
-  'runs elections',
   {
     name: 'Cut the leader off for a while',
     lines: `at 200ms partition n1 | n2 n3

@@ -4,7 +4,6 @@ import { stageSystem } from '#systems/harness/raft/stage-system';
 export const system = stageSystem(
   'stage2',
   { onAppendEntriesReply, onElected, onHeartbeatTimeout },
-  'replicates the log when it’s the leader',
   {
     name: 'Cut the leader off for a while',
     lines: `at 200ms partition n1 | n2 n3

@@ -20,8 +20,6 @@ const machineWith = ({ apply }: typeof reference): StateMachine<Account, string,
 
 export const system: ExerciseSystem = {
   about: 'Replica r1 runs your account and two others run the reference. A voter compares their states.',
-  runsOn: ['r1'],
-  does: 'applies the commands to its account',
   scenario: `seed 1
 at 10ms client Ana sends deposit 100 to sequencer
 at 25ms client Ana sends withdraw 100 to sequencer

@@ -19,8 +19,6 @@ const replicas = ['r1', 'r2', 'r3', 'r4', 'r5'];
 
 export const system: ExerciseSystem = {
   about: 'Five replicas of a bank report their states, and your voter compares them.',
-  runsOn: ['voter'],
-  does: 'decides which state is right',
   scenario: `seed 1
 at 10ms client Ana sends ana 500 to sequencer
 at 110ms client Bob sends bob 300 to sequencer

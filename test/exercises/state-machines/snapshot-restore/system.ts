@@ -97,8 +97,6 @@ export const system: ExerciseSystem = {
   also: ['state-machines/bank-account', 'state-machines/majority-vote'],
   about:
     'Your account, voter and snapshots run together as one bank. Ana sends payments and retries one of them.',
-  runsOn: [...replicas, 'voter'],
-  does: 'runs its part of your bank',
   scenario: `seed 1
 at 10ms client Ana sends 1 deposit 100 to sequencer
 at 110ms client Ana sends 2 withdraw 30 to sequencer

@@ -4,8 +4,6 @@ import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/tota
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery'],
   about: 'Three replicas use your detector to recover the messages that the network loses.',
-  runsOn: ['r1', 'r2', 'r3'],
-  does: 'requests the messages that are missing',
   scenario: `seed 31${sequencerWorkload}`,
   faults: [
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%', on: true },

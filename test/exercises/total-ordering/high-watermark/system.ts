@@ -72,8 +72,6 @@ const reader: Program<Log, Message, string> = {
 
 export const system: ExerciseSystem = {
   about: 'Two followers replicate your leader’s records, and a consumer reads them.',
-  runsOn: ['b1'],
-  does: 'decides which records the consumer sees',
   scenario: `seed 8
 at 10ms client Ana sends deposit 100 to b1
 at 110ms client Ana sends withdraw 80 to b1

@@ -98,8 +98,6 @@ function consumerWith(
 
 export const system: ExerciseSystem = {
   about: 'Two phones write payments to a log, and your consumer applies them.',
-  runsOn: ['consumer'],
-  does: 'applies each payment once',
   scenario: `seed 2
 at 10ms client Ana sends Ben 2000 to log
 at 20ms client Dev sends Cleo 3000 to log

@@ -3,8 +3,6 @@ import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/tota
 
 export const system: ExerciseSystem = {
   about: 'Three replicas run your buffer and apply requests in the sequencer’s order.',
-  runsOn: ['r1', 'r2', 'r3'],
-  does: 'delivers requests to its state machine in sequence order',
   scenario: `seed 48${sequencerWorkload}`,
   faults: [
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%', on: true },

@@ -33,8 +33,6 @@ function countingWith(own: LearnerExports, onFallback: (name: string) => void): 
 
 export const system: ExerciseSystem = {
   about: 'Five members replicate a log, and their leader uses your code to decide what is committed.',
-  runsOn: members,
-  does: 'advances the commit position when it’s the leader',
   scenario: `seed 1
 latency 10ms
 at 10ms client Ana sends deposit 5 to n1

@@ -4,8 +4,6 @@ import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/tota
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery', 'total-ordering/gap-detection'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
-  runsOn: ['sequencer'],
-  does: 'assigns each request a sequence number',
   scenario: `seed 16${sequencerWorkload}`,
   faults: [
     {
