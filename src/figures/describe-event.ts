@@ -1,3 +1,4 @@
+import { formatCount } from '../lib/text/format-count.ts';
 import type { Log } from '../systems/raft/types.ts';
 import { messageLabel, formatEvent } from '../sim/trace/format.ts';
 import type { TraceEvent } from '../sim/trace/trace.ts';
@@ -84,7 +85,7 @@ function stateChanges(
 function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, until: number): string[] {
   const sentCount = indexedTrace.trace.events.slice(from, until).filter(({ kind }) => kind === 'send').length;
   if (event.kind === 'timer' && sentCount > 0 && !isElection(event))
-    return [`sends ${countWithNoun(sentCount, 'message')}`];
+    return [`sends ${formatCount(sentCount, 'message')}`];
   if (event.kind !== 'deliver') return [];
   const received = messageFlightOfEvent(indexedTrace, from - 1);
   const isResponse = (flight: MessageFlight | undefined) =>
@@ -97,9 +98,7 @@ function responses(indexedTrace: IndexedTrace, event: TraceEvent, from: number, 
     if (kind === 'answer' && received?.role === 'request') return [`responds with ${says}`];
     if (kind === 'granted' && isPreVote(received)) return ['grants the pre-vote'];
   }
-  return received?.role === 'request' && sentCount > 0
-    ? [`sends ${countWithNoun(sentCount, 'message')}`]
-    : [];
+  return received?.role === 'request' && sentCount > 0 ? [`sends ${formatCount(sentCount, 'message')}`] : [];
 }
 
 /** A candidate always requests votes from all other servers, so the sentence doesn't mention it. */
@@ -161,6 +160,3 @@ const joinPhrases = (verbs: readonly string[]): string =>
 /** Capitalizes only a leading article, so that node names stay in lowercase. */
 const capitalize = (sentence: string): string =>
   sentence.replace(/^(the|a|an) /, (word) => word[0]!.toUpperCase() + word.slice(1));
-
-export const countWithNoun = (number: number, one: string, many = `${one}s`): string =>
-  `${number} ${number === 1 ? one : many}`;

@@ -1,5 +1,4 @@
 import type { Latency } from './latency.ts';
-import type { NodeId } from './program.ts';
 import type { Time } from './time.ts';
 
 /**
@@ -11,7 +10,6 @@ export interface Faults {
   /** Applies to every link in both directions, including those of clients. */
   readonly network: LinkFaults;
   readonly disk: DiskFaults;
-  readonly clocks: Readonly<Record<NodeId, ClockFaults>>;
 }
 
 export interface LinkFaults {
@@ -52,20 +50,15 @@ export interface ClockFaults {
 export const noFaults: Faults = {
   network: { latency: { kind: 'uniform', from: 5, to: 15 }, loss: 0, duplication: 0, reordering: 0 },
   disk: { unsynced: 'lost', torn: 0, syncTakes: 0 },
-  clocks: {},
 };
 
 /** A partial `Faults`. `withDefaultFaults` takes the missing settings from `noFaults`. */
 export interface SomeFaults {
   readonly network?: Partial<LinkFaults>;
   readonly disk?: Partial<DiskFaults>;
-  readonly clocks?: Readonly<Record<NodeId, Partial<ClockFaults>>>;
 }
 
 export const withDefaultFaults = (faults: SomeFaults = {}): Faults => ({
   network: { ...noFaults.network, ...faults.network },
   disk: { ...noFaults.disk, ...faults.disk },
-  clocks: Object.fromEntries(
-    Object.entries(faults.clocks ?? {}).map(([node, clock]) => [node, { ahead: 0, drift: 0, ...clock }]),
-  ),
 });

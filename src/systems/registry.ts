@@ -17,8 +17,6 @@ import { systemFor as raftSystemFor } from './raft/systems.ts';
 import { parseVariantName } from './raft/variant.ts';
 
 export interface ScenarioTextRun {
-  /** The name of the system that ran. */
-  readonly system: string;
   readonly scenario: Scenario;
   readonly trace: Trace;
   readonly checkResult: CheckResult<RunViolation>;
@@ -63,7 +61,7 @@ export function runRegisteredScenario(text: string): ScenarioTextRun {
     trace: maxTraceEvents,
     budget,
   });
-  return { system: scenario.system, scenario, trace, checkResult };
+  return { scenario, trace, checkResult };
 }
 
 /** Converts an error into messages: one per invalid line for a `ScenarioError`. */

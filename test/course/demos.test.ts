@@ -10,7 +10,6 @@ import {
 } from '../../src/demos/failing-seeds.ts';
 import { placeLabels, boxesOverlap } from '../../src/figures/lanes/label-placement.ts';
 import {
-  isObserverLane,
   splitComparedScenarios,
   truncateLanes,
   type Lane,
@@ -92,7 +91,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
       const fails = positions.map((action) => {
         const { lanes, branches } = firstRun(action).picture as Lanes;
         const [one, other] = lanes
-          .filter((_, index) => isObserverLane(index, lanes))
+          .filter((_, index) => index === lanes.length / 2 - 1 || index === lanes.length - 1)
           .map((lane) => visibleUntil(lane, choice!.at));
         expect(one).toEqual(other);
         return branches!.both.findIndex(({ isBroken }) => isBroken);

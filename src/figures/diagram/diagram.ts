@@ -109,8 +109,6 @@ export interface BoxSection {
   readonly storage: 'memory' | 'disk';
   /** "Memory" or "Disk" by default. In a store, none by default. */
   readonly label?: string;
-  /** How many rows to leave room for, if it isn't the last section. The default is 1. */
-  readonly lines?: number;
   readonly value?: string;
   /** If they don't all fit, the newest are shown. The same goes for `cells`. */
   readonly rows?: readonly SectionRow[];

@@ -219,7 +219,7 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
   let next = top + headerHeight;
   const sections = box.sections.map((section, index) => {
     const hasLabel = box.kind !== 'store' || section.label !== undefined;
-    const content = section.cells ? 46 : section.rows ? (section.lines ?? 1) * rowHeight + 2 : 0;
+    const content = section.cells ? 46 : section.rows ? rowHeight + 2 : 0;
     const needed = Math.max(headHeight, (hasLabel ? headHeight : 0) + content);
     const sectionHeight = index === box.sections.length - 1 ? Math.max(bottom - next, headHeight) : needed;
     const area: Rect = [x + padding, next, width - 2 * padding, sectionHeight];

@@ -91,10 +91,6 @@ export interface LaneMessage {
   readonly isLost?: boolean;
 }
 
-/** Whether this lane belongs to the node that can't tell two scenarios apart. */
-export const isObserverLane = (index: number, { length }: readonly Lane[]): boolean =>
-  index === length / 2 - 1 || index === length - 1;
-
 export const laneStatusAt = ({ statuses = [] }: Lane, at: Time): LaneStatus | undefined =>
   statuses.findLast((status) => status.at <= at);
 

@@ -5,7 +5,6 @@ import type { LossReason, NodeId } from '../../sim/index.ts';
 
 import { lastIndex } from '../../systems/raft/log.ts';
 import type { MessageFlight } from '../cluster-state.ts';
-import { countWithNoun } from '../describe-event.ts';
 import { messageLabel } from '../message-labels.ts';
 import { formatEntryRange, summarizeMessage } from '../message-summary.ts';
 import { explainRaftStep, type RaftStep } from '../raft-reasons.ts';
@@ -153,7 +152,7 @@ function describeStart(step: NodeStep, who: Subject, hasDisk: boolean): string {
   const losses = [
     old && now && now.currentTerm < old.currentTerm && `${its} term`,
     old?.votedFor && now && now.votedFor === null && `${its} vote`,
-    lostEntries > 0 && countWithNoun(lostEntries, 'log entry', 'log entries'),
+    lostEntries > 0 && `${lostEntries} log ${lostEntries === 1 ? 'entry' : 'entries'}`,
   ].filter((loss) => typeof loss === 'string');
   const source = hasDisk ? `from what ${its} disk holds` : 'with nothing on disk';
   const loss = losses.length > 0 ? `, and ${verb('has', 'have')} lost ${formatList(losses)}` : '';

@@ -5,17 +5,13 @@ import type { LossReason, Trace, TraceEvent } from './trace.ts';
 
 /** Formats a trace, one event per line. Used for golden files, and as a diagram's text alternative. */
 export function formatTrace(trace: Trace): string {
-  const format = createEventFormatter(trace);
+  const messages = messagesOf(trace);
+  const format = (event: TraceEvent) =>
+    formatEvent(event, (id) => messageLabel(id, messages.get(id)?.message));
   const width = Math.max(5, `${trace.events.at(-1)?.at ?? 0}ms`.length);
   const lines = trace.events.map((event) => `${`${event.at}ms`.padStart(width)}  ${format(event)}`);
   if (trace.omitted > 0) lines.push(`and ${trace.omitted} more events, which were not recorded`);
   return lines.map((line) => `${line}\n`).join('');
-}
-
-/** Returns a function that describes any event of the trace in a sentence. */
-export function createEventFormatter(trace: Trace): (event: TraceEvent) => string {
-  const messages = messagesOf(trace);
-  return (event) => formatEvent(event, (id) => messageLabel(id, messages.get(id)?.message));
 }
 
 /**

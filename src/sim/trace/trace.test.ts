@@ -8,7 +8,7 @@ import { messagesOf } from './messages.ts';
 import { isTrace, readTrace } from './validate-trace.ts';
 import { spansOf } from './fault-spans.ts';
 import { stateOf, statesAround } from './node-states.ts';
-import { formatTrace, createEventFormatter } from './format.ts';
+import { formatTrace } from './format.ts';
 
 const traceOf = (script: readonly ScriptLine[] = []) => {
   const world = createWorld({
@@ -200,10 +200,5 @@ describe('formatTrace', () => {
     expect(formatTrace({ ...world.trace(), omitted: 7 })).toContain(
       'and 7 more events, which were not recorded\n',
     );
-  });
-
-  it('can also describe a single event', () => {
-    const trace = traceOf();
-    expect(createEventFormatter(trace)(trace.events[1]!)).toBe('a sends #1 “one” to b');
   });
 });

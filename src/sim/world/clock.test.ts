@@ -5,6 +5,12 @@ import type { Program } from '../program.ts';
 import { createClock } from './clock.ts';
 import { createWorld } from './world.ts';
 
+function clockWith(faults: Partial<ClockFaults>) {
+  const clock = createClock();
+  clock.change(faults, 0);
+  return clock;
+}
+
 describe('a clock', () => {
   it('shows the true time if it has no faults', () => {
     const clock = createClock();
@@ -13,15 +19,15 @@ describe('a clock', () => {
   });
 
   it('is ahead or behind by the given time', () => {
-    expect(createClock({ ahead: 30 }).read(100)).toBe(130);
-    expect(createClock({ ahead: -30 }).read(100)).toBe(70);
+    expect(clockWith({ ahead: 30 }).read(100)).toBe(130);
+    expect(clockWith({ ahead: -30 }).read(100)).toBe(70);
   });
 
   it('needs less true time for a span when it runs fast, and more when it runs slow', () => {
-    const fast = createClock({ drift: 100_000 });
+    const fast = clockWith({ drift: 100_000 });
     expect(fast.read(1000)).toBe(1100);
     expect(fast.spanOf(1100)).toBe(1000);
-    const slow = createClock({ drift: -200_000 });
+    const slow = clockWith({ drift: -200_000 });
     expect(slow.read(1000)).toBe(800);
     expect(slow.spanOf(800)).toBe(1000);
   });
@@ -44,7 +50,10 @@ describe('clock skew in a world', () => {
     step: (readings, { clock }) => ({ state: [...readings, clock], effects: [setTimer('tick', 100)] }),
   };
   const run = (clocks: Record<string, Partial<ClockFaults>>) => {
-    const world = createWorld({ seed: 1, nodes: { a: watch, b: watch }, faults: { clocks } });
+    const script = Object.entries(clocks).map(
+      ([node, faults]) => ({ at: 0, intervention: { kind: 'clock', node, faults } }) as const,
+    );
+    const world = createWorld({ seed: 1, nodes: { a: watch, b: watch }, script });
     world.run({ until: 1000 });
     return { a: world.state('a'), b: world.state('b') };
   };

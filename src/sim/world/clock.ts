@@ -5,11 +5,11 @@ const million = 1_000_000;
 
 export type NodeClock = ReturnType<typeof createClock>;
 
-/** The clock of one node. It may be wrong from the start, or become wrong during a run. */
-export function createClock({ ahead = 0, drift = 0 }: Partial<ClockFaults> = {}) {
+/** The clock of one node. It shows the true time until `change` gives it a fault. */
+export function createClock() {
   let since: Time = 0;
-  let read = ahead;
-  let rate = million + drift;
+  let read = 0;
+  let rate = million;
 
   const now = (time: Time): number => read + Math.floor(((time - since) * rate) / million);
 

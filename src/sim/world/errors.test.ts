@@ -238,11 +238,6 @@ describe('a world rejects invalid options', () => {
       { disk: { unsynced: 'maybe' } },
       '“unsynced writes are” must be followed by lost, kept or some, but received maybe.',
     ],
-    [{ clocks: { z: { drift: 1 } } }, 'There is no node z. The nodes are a, b.'],
-    [
-      { clocks: { a: { drift: -1_000_000 } } },
-      'Clock drift must be a whole number of parts per million above -1000000, but received -1000000.',
-    ],
   ])('faults: %j', (faults, sentence) => {
     expect(() => createWorld({ seed: 1, nodes, faults: faults as never })).toThrow(new WorldError(sentence));
   });
@@ -281,6 +276,10 @@ describe('a world rejects invalid options', () => {
     [
       { kind: 'random-faults', of: 'cuts', every: 0, lasting: [1, 2], until: 3 },
       'The interval of a recurring fault must be at least 1 ms, but received 0.',
+    ],
+    [
+      { kind: 'clock', node: 'a', faults: { drift: -1_000_000 } },
+      'Clock drift must be a whole number of parts per million above -1000000, but received -1000000.',
     ],
     [
       { kind: 'clock', node: 'a', faults: { ahead: 0.5 } },

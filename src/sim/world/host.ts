@@ -13,7 +13,7 @@ export const createHost = (id: NodeId, program: AnyProgram, seed: number, faults
   state: null,
   disk: createDisk(randomStream(seed, `disk ${id}`)),
   diskFaults: faults.disk,
-  clock: createClock(faults.clocks[id]),
+  clock: createClock(),
   timers: new Map(),
   random: randomStream(seed, `timers ${id}`),
   links: new Map(),

@@ -24,18 +24,8 @@ export const validateParticipantName = (name: NodeId): ValidationError =>
     ? undefined
     : `“${name}” is not a valid name. A name starts with a letter and contains only letters, digits, _ and -.`;
 
-export const validateFaults = (
-  { network, disk, clocks }: Faults,
-  nodes: readonly NodeId[],
-): ValidationError =>
-  firstError(
-    validateLinkFaults(network),
-    validateDiskFaults(disk),
-    ...Object.entries(clocks).flatMap(([node, clock]) => [
-      validateNode(node, nodes),
-      validateClockFaults(clock),
-    ]),
-  );
+export const validateFaults = ({ network, disk }: Faults): ValidationError =>
+  firstError(validateLinkFaults(network), validateDiskFaults(disk));
 
 export function validateIntervention(what: Intervention, nodes: readonly NodeId[]): ValidationError {
   switch (what.kind) {

@@ -42,7 +42,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   const { seed, script = [], checks = true } = options;
   const nodes = Object.keys(options.nodes);
   const faults = withDefaultFaults(options.faults);
-  throwIfInvalid(validateSeed(seed) ?? validateNodeNames(nodes) ?? validateFaults(faults, nodes));
+  throwIfInvalid(validateSeed(seed) ?? validateNodeNames(nodes) ?? validateFaults(faults));
   const { readCommand = (text: string): unknown => text } = options;
   const parseCommand = (command: unknown): unknown => {
     const parsed = typeof command === 'string' ? readCommand(command) : command;

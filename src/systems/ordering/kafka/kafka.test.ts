@@ -271,13 +271,7 @@ describe('a producer that loses a record', () => {
     expect(seen('r1').indexOf('c2')).toBeGreaterThan(seen('r1').indexOf('c3'));
   });
 
-  it('keeps the order without idempotence if only one record is in flight', () => {
-    const options = { acks: 'all', idempotent: false, maxInFlight: 1 } as const;
-    expect(run({ options, script: lostOne, requests: 6 }).seen('r1')).toEqual(commands(6));
-  });
-
-  it('may not have more than five records in flight, or use acks=1, if it is idempotent', () => {
-    expect(() => producer(createTopicConfig(), { maxInFlight: 6 })).toThrow(RangeError);
+  it('may not use acks=1 if it is idempotent', () => {
     expect(() => producer(createTopicConfig(), { acks: 1, idempotent: true })).toThrow(RangeError);
   });
 });

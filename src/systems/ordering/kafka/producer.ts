@@ -24,8 +24,6 @@ export interface ProducerOptions {
    * (`enable.idempotence`).
    */
   readonly idempotent?: boolean;
-  /** How many records of a partition may be in flight at the same time (`max.in.flight.requests.per.connection`). */
-  readonly maxInFlight?: number;
 }
 
 export interface ProducerState {
@@ -58,17 +56,12 @@ interface PendingRecord extends ClientRequest {
  * A Kafka producer. It sends each request as a record, and responds to the request when the record is
  * acknowledged.
  *
- * @throws RangeError if an idempotent producer can have more records in flight than a broker tracks, or
- * doesn't use `acks=all`. Kafka rejects both configurations.
+ * @throws RangeError if an idempotent producer doesn't use `acks=all`, which Kafka rejects too
  */
 export function producer(
   topic: TopicConfig,
-  { acks = 'all', idempotent = acks === 'all', maxInFlight = dedupWindowSize }: ProducerOptions = {},
+  { acks = 'all', idempotent = acks === 'all' }: ProducerOptions = {},
 ): Program<ProducerState, KafkaMessage, KeyedCommand, RecordMetadata> {
-  if (idempotent && maxInFlight > dedupWindowSize)
-    throw new RangeError(
-      `An idempotent producer can have at most ${dedupWindowSize} records in flight, not ${maxInFlight}, because the broker only remembers the last ${dedupWindowSize}.`,
-    );
   if (idempotent && acks !== 'all')
     throw new RangeError(`An idempotent producer requires acks to be 'all', not ${acks}.`);
 
@@ -84,7 +77,7 @@ export function producer(
     // Send the very first record alone, because a broker accepts any sequence number from an unknown
     // producer.
     const oldest = all[0]?.sequence ?? 0;
-    const end = oldest + (idempotent && oldest === 0 ? 1 : maxInFlight);
+    const end = oldest + (idempotent && oldest === 0 ? 1 : dedupWindowSize);
     const open = all.map((each) => {
       if (each.sequence >= end || (each.sentAt !== null && clock - each.sentAt < resendAfterMs)) return each;
       const { correlation, record } = each;
