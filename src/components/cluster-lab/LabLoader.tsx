@@ -1,7 +1,7 @@
 import presets from '@generated/lockstep-lab/default/presets.json';
 import { useEffect, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { huntExerciseId, findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
+import { huntExerciseId, findEnabledHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import {
   createLabStateAt,
   shownScenarioOf,
@@ -50,7 +50,7 @@ export default function LabLoader({ source, onOpen }: LabLoaderProps) {
     openSource(source).then((found) => {
       if (isCanceled) return;
       setOpened(found);
-      const hunted = findActiveHunt(shownScenarioOf(found.opening()));
+      const hunted = findEnabledHunt(shownScenarioOf(found.opening()));
       onOpen({ own: found.learnerCode !== undefined, ...(hunted && { hunt: huntExerciseId(hunted.hunt) }) });
       setVersion((version) => version + 1);
     });

@@ -1,6 +1,6 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
-import { findActiveHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
+import { findActiveHunt, findEnabledHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
 import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
@@ -79,7 +79,9 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
       </Panel>
       {isSecondPass && (
         <>
-          {hunted && <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />}
+          {hunted && findEnabledHunt(scenario) && (
+            <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />
+          )}
           <div className={styles.more}>
             <p>
               <Button aria-expanded={hasMore} onClick={() => setMore(!hasMore)}>

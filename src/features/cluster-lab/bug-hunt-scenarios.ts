@@ -18,6 +18,7 @@ import {
   type Scenario,
   type Time,
 } from '../../sim/index.ts';
+import { isChapterEnabled } from '../course/enabled-chapters.ts';
 import { withoutEventNumbers } from './insert-interventions.ts';
 
 /** The bug hunt whose cluster is running in the lab. */
@@ -33,6 +34,10 @@ export function findActiveHunt({ system }: Pick<Scenario, 'system'>): ActiveHunt
       if (system === huntSystemName(hunt, isRepaired)) return { hunt, isRepaired };
   return undefined;
 }
+
+/** Like `findActiveHunt`, if the hunt has a page. A link from before its chapter was disabled opens as an ordinary run. */
+export const findEnabledHunt = (scenario: Pick<Scenario, 'system'>): ActiveHunt | undefined =>
+  isChapterEnabled('hunts') ? findActiveHunt(scenario) : undefined;
 
 export const huntExerciseId = ({ name }: Hunt): ExerciseId => `hunts/${name}`;
 
