@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { exerciseIds } from '../grading/cli/catalogue.ts';
+import { ownExercises } from '../../test/course/house-style.ts';
 import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import type { SolutionListing } from '../features/exercise/load-exercise.ts';
@@ -22,7 +22,7 @@ it('marks the lines in which another solution differs from the reference', () =>
   expect(markedLines(other)).toEqual([expect.stringContaining('votedFor === from ||')]);
 });
 
-it.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))(
+it.each(ownExercises.filter((id) => !isScenarioExercise(id)))(
   '%s shows a solution without its task or markers',
   (id) => {
     for (const { code, changed } of [

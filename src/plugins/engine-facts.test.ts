@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { facts } from '../../docs/engines/facts.ts';
+import { isRenamed, ownPages } from '../../test/course/house-style.ts';
 import { lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
@@ -31,7 +32,7 @@ it('every fact names the version that somebody has run or read about', () => {
   for (const version of versions) expect(version).toMatch(/^(\d[\d.-]*\d|all versions|apps\/v1)$/);
 });
 
-it('every fact is used in a lesson', () => {
+it.skipIf(isRenamed)('every fact is used in a lesson', () => {
   const lessons = lessonFiles(repoRoot).map((file) => expandFactTags(readText(`${repoRoot}/${file}`)));
   const unused = Object.values(facts)
     .flatMap((column) => Object.values(column))
@@ -45,7 +46,7 @@ it('every fact is used in a lesson', () => {
 });
 
 it('lessons state default settings only through sourced facts', () => {
-  const plain = lessonFiles(repoRoot).flatMap((file) =>
+  const plain = ownPages.flatMap((file) =>
     readText(`${repoRoot}/${file}`)
       .replace(/<Sources>[\s\S]*|```[\s\S]*?```/g, '')
       .split(/(?<!:)\n\n/)

@@ -15,7 +15,9 @@ describe('the Next link of an exercise', () => {
   });
 
   it('leads from a lesson’s last exercise to the next lesson, also across chapters', () => {
-    const lastInLesson = pages.filter(({ place: [position, count] }) => position === count);
+    const lastInLesson = pages.filter(
+      ({ lesson, place: [position, count] }) => position === count && lessons.includes(lesson.to),
+    );
     for (const { id, lesson, next } of lastInLesson)
       expect(next?.to, id).toBe(lessons[lessons.indexOf(lesson.to) + 1]);
     const chapterOf = (path: string) => path.split('/')[1];

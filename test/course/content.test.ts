@@ -7,6 +7,7 @@ import {
   findBrokenExercises,
 } from '../../src/grading/cli/exercise-problems.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { readChapters } from '../../src/plugins/chapters.ts';
 import { isRenamed, otherContent } from './house-style.ts';
 
 const pages = lessonFiles(repoRoot);
@@ -16,6 +17,8 @@ it.each(pages)('%s has valid front matter, and its own URL', (file) => {
   const sharing = pages.filter((other) => lessonPath(other) === lessonPath(file));
   expect(sharing, `These pages have the URL ${lessonPath(file)}. Rename one`).toEqual([file]);
 });
+
+it('every chapter has a page', () => expect(readChapters).not.toThrow());
 
 it('every exercise has valid files, and is in a lesson', () => {
   const problems = [
@@ -28,6 +31,9 @@ it('every exercise has valid files, and is in a lesson', () => {
 it.runIf(process.env['LOCKSTEP_UPSTREAM'] && !isRenamed)(
   'house style applies to all of the course’s own content',
   () => {
-    expect(otherContent, 'Set houseStyle to true in the front matter or about.json of these').toEqual([]);
+    expect(
+      otherContent,
+      'In a company’s fork, change the title in docs/course.json. Otherwise, set houseStyle to true in the front matter or about.json of these',
+    ).toEqual([]);
   },
 );

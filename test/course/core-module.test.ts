@@ -4,7 +4,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { corePartMinutes, minutesPerHalfDay } from '../../src/plugins/course-time-estimates.ts';
 import { coreExercises, coreLessons, coreSubjects } from '../../src/features/course/core-module.ts';
-import { isUnadapted } from './house-style.ts';
+import { isRenamed, isUnadapted } from './house-style.ts';
 
 it.each([
   'Deterministic state machines',
@@ -29,7 +29,7 @@ it.runIf(isUnadapted)('has parts of about half a day', () => {
   }
 });
 
-it('has a page that links to every section', () => {
+it.skipIf(isRenamed)('has a page that links to every section', () => {
   const page = readText(`${repoRoot}/docs/core-module/index.mdx`);
   const linked = [...page.matchAll(/<CoreLessons section="([^"]+)"/g)].map(([, section]) => section);
   expect(linked).toEqual([...new Set(coreLessons.map((lesson) => lesson.split('/')[0]))]);

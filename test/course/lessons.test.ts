@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { dirname, join, posix } from 'node:path';
+import { dirname, posix } from 'node:path';
 import GithubSlugger from 'github-slugger';
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
@@ -24,7 +24,7 @@ const lessons = chapterPages.filter((file) => !isHunt(file));
 const withoutCode = (text: string) =>
   text
     .replace(/^---[\s\S]*?\n---/, '')
-    .replace(/```[\s\S]*?```/g, '')
+    .replace(/(```|~~~)[\s\S]*?\1|\{\/\*[\s\S]*?\*\/\}/g, '')
     .replace(/`[^`\n]*`/g, '');
 
 type Part = readonly [name: string, what: RegExp];
@@ -174,8 +174,13 @@ describe('internal links', () => {
   /** A link names a file or a URL. The site's build checks the URLs that aren't those of pages, such as `/lab/`. */
   function fileOfLink(path: string, from: string): string | undefined {
     if (path === '') return from;
-    if (/\.\w+$/.test(path)) return path.startsWith('/') ? undefined : join(dirname(from), decodeURI(path));
-    const url = posix.resolve(lessonPath(from), path).replace(/\/?$/, '/');
+    if (/\.\w+$/.test(path)) {
+      if (path.startsWith('/')) return undefined;
+      // Docusaurus also looks for a page in `docs` and in the repository root.
+      const files = [dirname(from), 'docs', '.'].map((folder) => posix.join(folder, decodeURI(path)));
+      return (!path.startsWith('.') && files.find((file) => pages.includes(file))) || files[0];
+    }
+    const url = posix.resolve(lessonPath(from), decodeURI(path)).replace(/\/?$/, '/');
     if (!sections.has(sectionOf(url))) return undefined;
     return pages.find((page) => lessonPath(page) === url) ?? url;
   }
@@ -189,8 +194,14 @@ describe('internal links', () => {
         existsSync(`${repoRoot}/${destination}`),
         `${file} links to ${target}, which doesn’t exist`,
       ).toBe(true);
-      // Components and the glossary add anchors, so the build checks those of a URL.
-      if (anchor !== undefined && /^$|\.mdx?$/.test(path))
+      // Components and the glossary add anchors, so the build checks those of a URL. It also checks those of a
+      // company's page, whose headings can have Markdown that `anchorsOf` doesn't parse.
+      if (
+        anchor !== undefined &&
+        ownPages.includes(file) &&
+        ownPages.includes(destination) &&
+        /^$|\.mdx?$/.test(path)
+      )
         expect([...anchorsOf(destination)], `${target} in ${file}`).toContain(anchor);
     }
   });

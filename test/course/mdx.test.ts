@@ -1,10 +1,11 @@
-import { compile } from '@mdx-js/mdx';
+import { compile, type CompileOptions } from '@mdx-js/mdx';
 import type { Node } from 'unist';
 import { visit } from 'unist-util-visit';
 import { describe, expect, it } from 'vitest';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import remarkAnswers from '../../src/plugins/remark-answers.ts';
+import remarkLessonFiles from '../../src/plugins/remark-lesson-files.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { ownPages } from './house-style.ts';
 
@@ -12,7 +13,7 @@ import { ownPages } from './house-style.ts';
  * Finds MDX errors, and returns one message with a line number for each. The site build would only report
  * them minutes later, without the line.
  */
-async function findMdxErrors(path: string, text: string, allowsExpressions = false): Promise<string[]> {
+async function findMdxErrors(path: string, text: string, isOwn = true): Promise<string[]> {
   const errors: string[] = [];
   const report = (line: number | string | undefined, problem: string) =>
     errors.push(`${path}:${line ?? '?'} ${problem}`);
@@ -26,7 +27,11 @@ async function findMdxErrors(path: string, text: string, allowsExpressions = fal
       );
     });
   try {
-    await compile(preprocess(text), { remarkPlugins: allowsExpressions ? [] : [rejectExpressions] });
+    // Other tests check the tags in the course's own pages.
+    const remarkPlugins = (
+      isOwn ? [rejectExpressions] : [remarkAnswers, remarkLessonFiles]
+    ) as CompileOptions['remarkPlugins'];
+    await compile({ value: preprocess(text), path: `${repoRoot}/${path}` }, { format: 'mdx', remarkPlugins });
   } catch (error) {
     const { line, reason, message } = error as Error & { line?: number; reason?: string };
     report(line ?? /\((\d+):/.exec(message)?.[1], reason ?? message);
@@ -34,14 +39,12 @@ async function findMdxErrors(path: string, text: string, allowsExpressions = fal
   return errors;
 }
 
-/** Strips front matter and heading IDs as the site does, preserving line numbers. */
+/** Strips front matter as the site does, preserving line numbers. */
 const preprocess = (text: string) =>
-  text
-    .replace(/^---\n[\s\S]*?\n---\n/, (matter) => matter.replace(/.*/g, ''))
-    .replace(/^(#{1,6} .*?)\s*\{#[\w-]+\}$/gm, '$1');
+  text.replace(/^--- *\n(?:.*\n)*?---/, (matter) => matter.replace(/.*/g, ''));
 
 it.each(lessonFiles(repoRoot))('%s is MDX that the site can build', async (file) => {
-  expect(await findMdxErrors(file, readText(`${repoRoot}/${file}`), !ownPages.includes(file))).toEqual([]);
+  expect(await findMdxErrors(file, readText(`${repoRoot}/${file}`), ownPages.includes(file))).toEqual([]);
 });
 
 it.each(ownPages)('%s hides the answer to each prediction', async (file) => {
@@ -80,13 +83,25 @@ describe('text that is not valid MDX is reported with its line', () => {
       /^x\.mdx:6 Could not parse expression/,
     ],
     ['a tag that is not closed', '<Recap>\n\nIt ends.', /^x\.mdx:6 Expected a closing tag for `<Recap>`/],
+    ['a heading ID, which the site doesn’t support', '## A {#a}', /^x\.mdx:6 Could not parse expression/],
     ['a sign that opens a tag', 'If a <3 b.', /^x\.mdx:6 Unexpected character `3`/],
   ])('%s', async (_name, line, pattern) => {
-    const text = `---\ntitle: Sets\n---\n\n## A heading {#a-heading}\n${line}\n`;
+    const text = `---\ntitle: Sets\n---\n\n## A heading\n${line}\n`;
     expect(await findMdxErrors('x.mdx', text)).toEqual([expect.stringMatching(pattern)]);
   });
 
   it('a comment is accepted', async () => {
     expect(await findMdxErrors('x.mdx', 'One {/* to do */} two.\n')).toEqual([]);
   });
+});
+
+it.each([
+  ['<Exercise id="raft/nothing" />', 'There is no exercise "raft/nothing"'],
+  ['<Exercise id="raft" />', 'There is no exercise "raft"'],
+  ['<Exercise />', '<Exercise> needs id='],
+  ['<LiveDiagram name="nothing" />', 'nothing'],
+])('%s in a company’s page is reported with its line', async (tag, message) => {
+  const [error] = await findMdxErrors('docs/x.md', `--- \ntitle: Ours\n---\n\n${tag}\n`, false);
+  expect(error).toMatch(/^docs\/x\.md:5 /);
+  expect(error).toContain(message);
 });

@@ -8,10 +8,11 @@ import {
   readRenderedSvg,
   maxDiagramWidthPx,
 } from '../../src/plugins/mermaid-diagrams.ts';
+import { ownPages } from './house-style.ts';
 
 const diagrams = readMermaidDiagrams();
 
-describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) => {
+describe.each(diagrams)('the figure "$title" of $lesson', ({ lesson, file, hash, alt }) => {
   it('is rendered from its current Mermaid source', () => {
     expect(
       readRenderedSvg(file, hash),
@@ -19,7 +20,7 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ file, hash, alt }) 
     ).toBeDefined();
   });
 
-  it('describes its content in words', () => {
+  it.runIf(ownPages.includes(lesson))('describes its content in words', () => {
     expect(
       alt.split(/\s+/).length,
       'The text alternative is for readers who cannot see the figure',
