@@ -7,7 +7,10 @@ import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { isUnadapted } from '../test/course/house-style.ts';
+import '#settings';
+
+// This imports docs/course.json as it is, so it has to load after `#settings` has reported any mistake in that file.
+const { isUnadapted } = await import('../test/course/house-style.ts');
 
 /** A failure and how to fix it, or undefined if the check passed. */
 type CheckFailure = string | undefined;

@@ -5,6 +5,7 @@ import { chapterFolders, readFrontMatter, withoutNumber } from '../grading/cli/c
 import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
+import { escapeMarkup } from '../lib/text/escape-markup.ts';
 
 /**
  * The enabled chapters, in order. A chapter keeps its number if an earlier one is disabled, because lessons refer to it.
@@ -28,6 +29,6 @@ export const expandOtherCoreLessonsTag = (text: string): string =>
     readChapters()
       .filter(({ id }) => coreLessons.some((lesson) => lesson.startsWith(`${id}/`)))
       .filter(({ id }) => !text.includes(`<CoreLessons section="${id}"`))
-      .map(({ id, title }) => `## ${title}\n\n<CoreLessons section="${id}" />`)
+      .map(({ id, title }) => `## ${escapeMarkup(title)}\n\n<CoreLessons section="${id}" />`)
       .join('\n\n'),
   );

@@ -10,10 +10,12 @@ import { chapterFolders, exerciseIds, lessonFiles } from '../grading/cli/catalog
 import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
-/** Relative to `docs`. A final review without cards is disabled too. */
+const hasFinalReview = coreReviewCards.length > 0;
+
+/** Relative to `docs`. */
 const disabledFolders = [
   ...chapterFolders(repoRoot).filter(isInDisabledChapter),
-  ...(coreReviewCards.length === 0 ? [coreReviewPath.slice(1, -1)] : []),
+  ...(hasFinalReview ? [] : [coreReviewPath.slice(1, -1)]),
 ];
 
 /** The `exclude` option of the docs plugin. It replaces the default, which excludes names that begin with `_`. */
@@ -23,12 +25,12 @@ export const excludedDocs = ['**/_*', '**/_*/**', ...disabledFolders.map((folder
 export const isDisabledPage = (file: string): boolean =>
   disabledFolders.some((folder) => file.startsWith(`docs/${folder}/`));
 
-/** Removes each line that has a comment of the form `needs: raft`, if that chapter is disabled. */
+/** Removes each line that has a comment of the form `needs: raft`, if that chapter or `final-review` is disabled. */
 export const omitDisabledLines = (mdx: string): string =>
   mdx.replace(
-    /^(.*) \{\/\* needs: ([\w-]+) \*\/\}(.*\n)/gm,
-    (_, before: string, chapter: string, after: string) =>
-      isInDisabledChapter(chapter) ? '' : before + after,
+    /^(.*) \{\/\* needs: ([\w-]+) \*\/\}(.*\n?)/gm,
+    (_, before: string, needed: string, after: string) =>
+      (needed === 'final-review' ? !hasFinalReview : isInDisabledChapter(needed)) ? '' : before + after,
   );
 
 interface JsxElement extends Parent {

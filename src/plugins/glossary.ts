@@ -2,6 +2,7 @@ import { glossary, type Term } from '../../docs/glossary/terms.ts';
 import { isChapterLesson, readFrontMatter } from '../grading/cli/catalogue.ts';
 import { enabledLessonFiles, isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
+import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 
 /** The terms that the enabled chapters teach. */
@@ -71,6 +72,6 @@ function glossaryText(): string {
 
   function entry({ term, meaning, lesson }: Term) {
     const { title, file } = lessons.get(lesson)!;
-    return `### ${term}\n\n${meaning} [${title}](${file.replace(/^docs/, '..')})`;
+    return `### ${term}\n\n${meaning} [${escapeMarkup(title)}](${encodeURI(file.replace(/^docs/, '..'))})`;
   }
 }

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
+import { exerciseIds } from '../grading/cli/catalogue.ts';
 import { isInDisabledChapter, settingsFile } from '../grading/cli/course-settings.ts';
 import type { FrontMatter } from '../grading/cli/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
@@ -180,8 +181,10 @@ function describePreset(id: string, fail: (message: string) => never) {
 }
 
 function readCheckedCard(id: string, fail: (message: string) => never): ExerciseCardData {
-  if (!existsSync(`${repoRoot}/test/exercises/${id}`))
-    fail(`There is no exercise "${id}". Correct the ID, or create it: npm run new -- exercise ${id}`);
+  if (!exerciseIds(repoRoot).includes(id))
+    fail(
+      `There is no exercise "${id}". Correct the ID, or create it: npm run new -- exercise ${id.includes('/') ? id : '<chapter>/<name>'}`,
+    );
   if (isInDisabledChapter(id))
     fail(
       `The exercise "${id}" is in a disabled chapter. Remove this tag, or enable the chapter in ${settingsFile}.`,

@@ -1,13 +1,14 @@
 import type { PluginOptions } from '@docusaurus/plugin-content-docs';
 import type { FrontMatter } from '../grading/cli/metadata.ts';
+import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];
 type Item = Awaited<ReturnType<Generator>>[number];
 
-const heading = (value: string): Item => ({
+const heading = (text: string): Item => ({
   type: 'html',
-  value,
+  value: escapeMarkup(text),
   className: 'sidebar-part',
   defaultStyle: true,
 });

@@ -1,6 +1,8 @@
 /** Adds pages and exercises to a tiny course, as a company would. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
+import { inspect } from 'node:util';
+import { compile } from '@mdx-js/mdx';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { grade } from '../../scripts/grade.ts';
 import { createExercise, createLesson } from '../../src/features/cli/create-content.ts';
@@ -12,6 +14,7 @@ import {
   isChapterLesson,
   lessonFiles,
   readCatalogue,
+  readExerciseMetadata,
   readFrontMatter,
   readReferenceSolution,
   readStub,
@@ -21,7 +24,9 @@ import {
   findBrokenExercises,
 } from '../../src/grading/cli/exercise-problems.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
+import { parseSettings } from '../../src/grading/cli/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { escapeMarkup } from '../../src/lib/text/escape-markup.ts';
 import { sectionNumberOf } from '../../src/plugins/sidebar.ts';
 
 let root: string;
@@ -60,6 +65,7 @@ describe('a page', () => {
     '# Our ledger\n\nText.\n',
     '---\nterm: ledger\n---\n\n# Our ledger\n',
     '---\ntitle: Our ledger\n---',
+    '\uFEFF--- \r\ntitle: Our ledger\r\n--- \r\n',
   ])('has its title in %j', (text) => {
     write(lesson, text);
     expect(readFrontMatter(`${root}/${lesson}`).title).toBe('Our ledger');
@@ -69,6 +75,7 @@ describe('a page', () => {
     ['Only text.\n', ': "title" is missing'],
     [page('2024'), ': "title" must be text, not 2024.'],
     [page('Raft: the basics'), ':2: the front matter isn’t valid YAML'],
+    [page('A\n...\nterm: b'), ':2: the front matter isn’t valid YAML'],
     [page('A\nkeywords: raft'), ': "keywords" must be a list'],
     [page('A\nslug: /b'), ': there is no field "slug"'],
     [page('A\ntask:\n  file: a.ts'), ': "task.change" is missing'],
@@ -76,6 +83,53 @@ describe('a page', () => {
   ])('is rejected for %j', (text, message) => {
     write(lesson, text);
     expect(() => readFrontMatter(`${root}/${lesson}`)).toThrow(lesson + message);
+  });
+});
+
+it('a title stays literal in generated MDX', async () => {
+  const title = 'R&D: <Ledger> {v2} *a* [b] $&';
+  expect(String(await compile(`## ${escapeMarkup(title)}`))).toContain(JSON.stringify(title));
+});
+
+it('Docusaurus prints a mistake without a stack trace', () => {
+  const { id } = createExercise('raft/bad', root);
+  write(`test/exercises/${id}/solution.ts`, '// END SOLUTION\n');
+  expect.assertions(2);
+  try {
+    readStub(id, root);
+  } catch (error) {
+    expect(inspect(error)).toContain('solution.ts: Line 1');
+    expect(inspect(error)).not.toMatch(/^\s+at /m);
+  }
+});
+
+describe('an exercise', () => {
+  it('has the same starter code if its solution has a byte order mark and CRLF', () => {
+    const { id } = createExercise('raft/ours', root);
+    const solution = `test/exercises/${id}/solution.ts`;
+    write(solution, `\uFEFF${read(solution).replaceAll('\n', '\r\n')}`);
+    expect(readStub(id, root)).toBe(read(`exercises/${id}.ts`));
+  });
+
+  it('is found in a tag of any form', () => {
+    createExercise('raft/ours', root, 'basics');
+    write(lesson, page('Basics', "<Exercise\n  key='a'\n  id = 'raft/ours'\n></Exercise>"));
+    expect(describeExercisesWithoutLesson(root)).toEqual([]);
+  });
+
+  it('can be looked up without its chapter, so that the page can report the tag', () => {
+    expect(readExerciseMetadata('our-rule', root).title).toBe('Our rule');
+  });
+
+  it('can’t be enabled without the chapter of its lesson', () => {
+    write('docs/20-ours/ledger.md', page('Ledger', '<Exercise id="raft/limit" />'));
+    createExercise('raft/limit', root);
+    createExercise('raft/rule', root, 'basics');
+    const lessons = [{ id: 'raft/basics', subject: 'A', exercises: ['raft/rule'] }];
+    const settings = { title: 'A', chapters: ['raft'], corePath: [{ title: 'A', outcome: 'A', lessons }] };
+    expect(() => parseSettings(JSON.stringify(settings), 'course.json', root)).toThrow(
+      'course.json: chapters enables the exercise raft/limit, which depends on ours/ledger. Add “ours”',
+    );
   });
 });
 
@@ -138,6 +192,7 @@ describe('a mistake in an exercise', () => {
     ['about.json', '{ "minutes": "5" }', '"minutes" must be a number, such as 15, not "5".'],
     ['about.json', '{ "imports": ["lodash"] }', '"imports.0" must be one of #course/sim'],
     ['about.json', '{ "dependencies": ["raft/gone"] }', '"dependencies" names raft/gone'],
+    ['about.json', '{ "dependencies": ["raft"] }', '"dependencies" names raft,'],
     ['about.json', '{ "start": "typo" }', 'isn’t in mistakes.diff'],
     ['solution.ts', null, 'is missing'],
     ['solution.ts', 'export const a = 1;\n', 'leaves nothing to do'],
@@ -147,6 +202,16 @@ describe('a mistake in an exercise', () => {
     ['suite.test.ts', '', 'has no tests'],
     ['suite.test.ts', "it('a', { meta: { hint: 1 } }, () => {});", 'Write `hint` as a string'],
     ['suite.test.ts', "import './solution.ts';\nit('a', () => {});", "Import it from '#exercise/raft/bad'"],
+    [
+      'suite.test.ts',
+      "import '#exercise/raft/bad'\nimport {\n  a,\n} from './helper.ts'\nit('a', () => a);",
+      "can’t import './helper.ts'",
+    ],
+    [
+      'solution.ts',
+      'import a from "lodash";\n// BEGIN SOLUTION: a\na();\n// END SOLUTION\n',
+      "can’t import 'lodash'",
+    ],
     ['mistakes.diff', '## a\n+b\n', 'must begin with “caught by: ”'],
   ])('is reported with its file: %s, %j', (file, text, message) => {
     if (text === null) rmSync(`${root}/${folder}/${file}`);

@@ -10,7 +10,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { sampleTests } from './cached.ts';
 import defaults from './default-settings.json' with { type: 'json' };
-import { isRenamed } from './house-style.ts';
+import { isRenamed, isUnadapted } from './house-style.ts';
 
 const folder = mkdtempSync(`${tmpdir()}/lockstep-settings-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -48,7 +48,10 @@ it.runIf(process.env['LOCKSTEP_UPSTREAM'] && !isRenamed)(
   'a release has the settings that its tests use',
   () => {
     const released: unknown = JSON.parse(readText(`${repoRoot}/docs/course.json`));
-    expect(released).toEqual({ ...defaults, chapters: chapterFolders(repoRoot).map(withoutNumber) });
+    expect(released, 'In a company’s fork, change the title in docs/course.json').toEqual({
+      ...defaults,
+      chapters: chapterFolders(repoRoot).map(withoutNumber),
+    });
   },
 );
 
@@ -125,13 +128,15 @@ it.each([
   'node_modules/@docusaurus/core/bin/docusaurus.mjs build',
   'node_modules/vitest/vitest.mjs run',
   '--import tsx scripts/grade.ts',
+  '--import tsx scripts/maintain.ts check',
 ])('%s reports invalid settings without a stack trace', (command) => {
   const { status, output } = run(command, save('invalid', { ...reduced, chapters: [] }));
   expect(status).toBe(2);
   expect(output).toMatch(/invalid\.json: chapters is empty\. List at least one chapter\. $/);
 });
 
-describe('with disabled chapters, the command line', () => {
+// A company's content can depend on a chapter that these tests disable, or be named like one.
+describe.runIf(isUnadapted)('with disabled chapters, the command line', () => {
   sampleTests();
 
   it.each([
@@ -156,7 +161,7 @@ function loadSettings(file: string): void {
   vi.resetModules();
 }
 
-describe('with disabled chapters, the site', () => {
+describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
   async function compilePage(text: string, file: string): Promise<string> {
     const { remarkDisabledLinks } = await import('../../src/plugins/disabled-pages.ts');
     const value = text.replace(/^---\n[\s\S]*?\n---\n/, '');
@@ -218,6 +223,18 @@ describe('with disabled chapters, the site', () => {
     expect(results).not.toContain('/glossary/#saga');
   });
 
+  it('opens a link to a hunt’s cluster as an ordinary run', async () => {
+    const { hunts, huntSystemName } = await import('../../src/systems/raft/hunts/index.ts');
+    const scenario = { system: huntSystemName(hunts[0]!) };
+    const found = [];
+    for (const file of ['test/course/default-settings.json', reducedFile]) {
+      loadSettings(file);
+      const { findEnabledHunt } = await import('../../src/features/cluster-lab/bug-hunt-scenarios.ts');
+      found.push(findEnabledHunt(scenario)?.hunt.name);
+    }
+    expect(found).toEqual([hunts[0]!.name, undefined]);
+  });
+
   it('keeps the numbers of the other chapters, and omits the lines that need a disabled one', async () => {
     loadSettings(reducedFile);
     const { readChapters } = await import('../../src/plugins/chapters.ts');
@@ -230,7 +247,10 @@ describe('with disabled chapters, the site', () => {
 it('a core path without any review card has no final review', async () => {
   loadSettings(save('short', { title: 'Short', corePath: pathOf(account) }));
   const { corePages } = await import('../../src/features/course/course-path.ts');
-  const { excludedDocs } = await import('../../src/plugins/disabled-pages.ts');
+  const { excludedDocs, omitDisabledLines } = await import('../../src/plugins/disabled-pages.ts');
   expect(corePages.slice(-2)).toEqual(['/exercises/state-machines/bank-account/', '/core-module/finish/']);
   expect(excludedDocs).toContain('core-module/review/**');
+  expect(omitDisabledLines(readText(`${repoRoot}/docs/core-module/index.mdx`))).not.toContain(
+    'review/index.mdx',
+  );
 });

@@ -1,5 +1,6 @@
 /** A function for the learner to write. Its stub calls `unfinished(…)`. */
 export interface StubBlank {
+  /** Empty if the code's formatting hides it, for example for a method that's indented by four spaces. */
   readonly name: string;
   /** The description in `unfinished(…)`. */
   readonly todo: string;

@@ -112,3 +112,8 @@ describe('feedback for a simulated run', () => {
     });
   });
 });
+
+it('introduces a part to write even if its function’s name is unknown', () => {
+  const blanks = [{ name: '', todo: 'add the amount' }];
+  expect(nextStepFeedback(blanks, blanks, []).title).toBe('Start with the unfinished part.');
+});

@@ -114,7 +114,7 @@ export function nextStepFeedback(
   if (blank)
     return {
       status: 'open',
-      title: `${remaining.length === all.length ? 'Start with' : isReturning ? 'Continue with' : 'Next:'} \`${blank.name}\`.`,
+      title: `${remaining.length === all.length ? 'Start with' : isReturning ? 'Continue with' : 'Next:'} ${blank.name ? `\`${blank.name}\`` : 'the unfinished part'}.`,
       detail: asSentence(blank.todo),
       blank,
     };

@@ -69,9 +69,11 @@ export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string
 
 /** The IDs in a page's `<Exercise>` tags. A tag in code or in a comment doesn't count. */
 export const exercisesInPage = (page: string): ExerciseId[] =>
-  [...page.matchAll(/```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<Exercise\s+id=["']([^"']+)/g)].flatMap(
-    ([, id]) => id ?? [],
-  );
+  [
+    ...page.matchAll(
+      /```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<Exercise\s[^>]*?\bid\s*=\s*["']([^"']+)/g,
+    ),
+  ].flatMap(([, id]) => id ?? []);
 
 /** Cached per root directory, because `npm test` looks up the lesson of every stub. */
 const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
@@ -145,14 +147,14 @@ export function readExerciseMetadata(exercise: ExerciseId, root: string): Exerci
   const { about, solution } = exerciseFilePaths(exercise, root);
   const file = `test/exercises/${exercise}/about.json`;
   const fields = existsSync(about) ? parseAboutFile(readText(about), file) : {};
-  const unknown = fields.dependencies?.find((id) => !existsSync(`${root}/test/exercises/${id}`));
+  const unknown = fields.dependencies?.find((id) => !existsSync(exerciseFilePaths(id, root).solution));
   if (unknown !== undefined)
     throw new ContentError(
       `${file}: "dependencies" names ${unknown}, which isn’t an exercise. Write its ID, such as raft/request-vote.`,
     );
   return {
     ...fields,
-    title: fields.title ?? titleFromName(exercise.split('/')[1]!),
+    title: fields.title ?? titleFromName(exercise.split('/').at(-1)!),
     summary: fields.summary ?? (existsSync(solution) ? firstParagraphOfTask(readText(solution)) : ''),
   };
 }
@@ -242,7 +244,7 @@ export function readStub(exercise: ExerciseId, root: string): string {
     return lesson === undefined ? stub : addLessonCommentToStub(stub, lesson);
   } catch (error) {
     const file = `test/exercises/${exercise}/${referenceSolutionFile(exercise)}`;
-    throw new ContentError(`${file}: ${(error as Error).message}`, { cause: error });
+    throw new ContentError(`${file}: ${(error as Error).message}`);
   }
 }
 

@@ -24,11 +24,7 @@ export const settingsFile = process.env['LOCKSTEP_SETTINGS'] ?? defaultSettingsF
 
 function readSettings(): CourseSettings {
   try {
-    return parseSettings(
-      readText(resolve(repoRoot, settingsFile)).replace(/^\uFEFF/, ''),
-      settingsFile,
-      repoRoot,
-    );
+    return parseSettings(readText(resolve(repoRoot, settingsFile)), settingsFile, repoRoot);
   } catch (error) {
     // Docusaurus and Vitest would print a thrown error with its stack trace.
     printWarning(describeFsError(error) ?? (error as Error).message);

@@ -2,9 +2,12 @@
 import { existsSync } from 'node:fs';
 import { ContentError } from '../../lib/node/content-error.ts';
 import { readText } from '../../lib/node/read-text.ts';
+import { courseModules } from '../compiler/course-modules.ts';
 import { isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
+import { allowedModules } from '../verdict/static-checks.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import {
+  allowedImportsOf,
   exerciseFilePaths,
   exerciseFolders,
   exerciseIds,
@@ -61,6 +64,11 @@ export function checkExercise(id: ExerciseId, root: string): void {
     throw new ContentError(
       `${file} leaves nothing to do. Put the learner’s part between the lines “// BEGIN SOLUTION: what to do” and “// END SOLUTION”.`,
     );
+  const unlisted = findOtherImport(solution, allowedModules(allowedImportsOf(id, root)[id]!));
+  if (unlisted !== undefined)
+    throw new ContentError(
+      `${file} can’t import '${unlisted}'. Copy that code into the file, or list a course module under "imports" or an exercise under "dependencies" in about.json.`,
+    );
   for (const each of [id, ...transitiveExerciseDependencies(id, root)]) readStub(each, root);
   readBuggySolutions(id, root);
   readVariants(id, root);
@@ -75,4 +83,16 @@ function checkSuite(id: ExerciseId, root: string): void {
   if (readTests(id, root).length === 0) fail('has no tests. Add one with `it`.');
   if (!readText(suite).replaceAll('"', "'").includes(`'#exercise/${id}'`))
     fail(`doesn’t test the learner’s code. Import it from '#exercise/${id}'.`);
+  const available = ['vitest', '#suite', `#exercise/${id}`, ...allowedModules(courseModules)];
+  const other = findOtherImport(readText(suite), available);
+  if (other !== undefined)
+    fail(
+      `can’t import '${other}', because it runs in a sandbox. Copy that code into the file, or use vitest, #suite or a #course module.`,
+    );
 }
+
+/** The first module that a file imports at run time, and that isn't allowed. Parsing every suite would slow each command. */
+const findOtherImport = (source: string, allowed: readonly string[]): string | undefined =>
+  [...source.matchAll(/^import (?!type\b)(?:[^;]*?\bfrom *)??['"]([^'"]+)/gm)]
+    .map(([, specifier]) => specifier!)
+    .find((specifier) => !allowed.includes(specifier));

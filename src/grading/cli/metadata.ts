@@ -94,7 +94,7 @@ export type FrontMatter = v.InferOutput<typeof frontMatterSchema> & { readonly t
 export function parseAboutFile(json: string, file: string): AboutFile {
   let value: unknown;
   try {
-    value = JSON.parse(json.replace(/^\uFEFF/, ''));
+    value = JSON.parse(json);
   } catch (error) {
     throw new ContentError(
       `${file} isn’t valid JSON: ${(error as Error).message}. Check its quotes and commas.`,
@@ -109,14 +109,14 @@ export function parseAboutFile(json: string, file: string): AboutFile {
  * @throws ContentError with the file and the field
  */
 export function parseFrontMatter(page: string, file: string): FrontMatter {
-  const [, yaml = '', heading] = /^\uFEFF?(?:---\n([\s\S]*?)^--- *$)?\s*(?:# (.+))?/m.exec(page)!;
+  const [, yaml = '', heading] = /^(?:--- *\n([\s\S]*?)^--- *$)?\s*(?:# (.+))?/m.exec(page)!;
   let value: unknown;
   try {
     value = load(yaml) ?? {};
   } catch (error) {
-    const { reason, mark } = error as { reason: string; mark: { line: number } };
+    const { reason, mark } = error as { reason: string; mark?: { line: number } };
     throw new ContentError(
-      `${file}:${mark.line + 2}: the front matter isn’t valid YAML: ${reason}. Put text that contains a colon in quotes.`,
+      `${file}:${(mark?.line ?? 0) + 2}: the front matter isn’t valid YAML: ${reason}. Put text that contains a colon in quotes.`,
     );
   }
   const { title = heading?.trim(), ...fields } = validate(frontMatterSchema, value, file);

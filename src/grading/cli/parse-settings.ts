@@ -113,10 +113,10 @@ function chapterProblems({ chapters = [] }: CourseSettings, root: string): strin
 }
 
 const chapterOf = (id: string) => id.split('/')[0]!;
+const idOf = (file: string) => withoutPageFileName(file).split('/').slice(1).map(withoutNumber).join('/');
 
 function corePathProblems(settings: CourseSettings, root: string): string[] {
   const disabled = disabledChaptersOf(settings, root);
-  const idOf = (file: string) => withoutPageFileName(file).split('/').slice(1).map(withoutNumber).join('/');
   const lessons = lessonFiles(root).filter(isChapterLesson).map(idOf);
   const lessonOf = new Map([...lessonsOfExercises(root)].map(([id, file]) => [id, idOf(file)]));
   const exercises = exerciseIds(root);
@@ -176,14 +176,16 @@ function dependenciesOf(exercise: string, root: string): readonly string[] {
   }
 }
 
+/** An exercise needs the exercises that it imports, and its lesson, which can be in another chapter. */
 function dependencyProblems(settings: CourseSettings, root: string): string[] {
   const disabled = disabledChaptersOf(settings, root);
   if (disabled.length === 0) return [];
   const isDisabled = (id: string) => disabled.includes(chapterOf(id));
+  const lessons = lessonsOfExercises(root);
   return exerciseIds(root)
     .filter((id) => !isDisabled(id))
     .flatMap((id) =>
-      dependenciesOf(id, root)
+      [...dependenciesOf(id, root), idOf(lessons.get(id) ?? '')]
         .filter(isDisabled)
         .map(
           (needed) =>

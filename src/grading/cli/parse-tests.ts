@@ -135,7 +135,7 @@ export function parseSource(source: string, path: string) {
     return { code, program: parseModule(code, path, source) };
   } catch (error) {
     if (!(error instanceof CompileError)) throw error;
-    throw new ContentError(`${path}:${error.line}: ${error.message}`, { cause: error });
+    throw new ContentError(`${path}:${error.line}: ${error.message}`);
   }
 }
 
