@@ -8,7 +8,7 @@ import {
   readRenderedSvg,
   maxDiagramWidthPx,
 } from '../../src/plugins/mermaid-diagrams.ts';
-import { ownPages } from './house-style.ts';
+import { isRenamed, ownPages } from './house-style.ts';
 
 const diagrams = readMermaidDiagrams();
 
@@ -38,7 +38,7 @@ describe.each(diagrams)('the figure "$title" of $lesson', ({ lesson, file, hash,
   });
 });
 
-it('every rendered SVG belongs to a figure', () => {
+it.skipIf(isRenamed)('every rendered SVG belongs to a figure', () => {
   expect(findUnusedRenderedSvgs(diagrams), 'Run: npm run maintain -- diagrams').toEqual([]);
 });
 
