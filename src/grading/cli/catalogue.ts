@@ -147,7 +147,9 @@ export function readExerciseMetadata(exercise: ExerciseId, root: string): Exerci
   const { about, solution } = exerciseFilePaths(exercise, root);
   const file = `test/exercises/${exercise}/about.json`;
   const fields = existsSync(about) ? parseAboutFile(readText(about), file) : {};
-  const unknown = fields.dependencies?.find((id) => !existsSync(exerciseFilePaths(id, root).solution));
+  const unknown = fields.dependencies?.find(
+    (id) => !/^[^/]+\/[^/]+$/.test(id) || !existsSync(`${root}/test/exercises/${id}`),
+  );
   if (unknown !== undefined)
     throw new ContentError(
       `${file}: "dependencies" names ${unknown}, which isn’t an exercise. Write its ID, such as raft/request-vote.`,
