@@ -19,8 +19,9 @@ import { numberPrefix } from '../../lib/text/page-file-names.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
 import { replaceFilesAtomically } from './replace-files-atomically.ts';
 
+// Without the quotes, YAML wouldn't read a title such as Null as text.
 const lessonTemplate = (name: string) => `---
-title: ${titleFromName(name)}
+title: "${titleFromName(name)}"
 ---
 
 Write the lesson here, in Markdown.
