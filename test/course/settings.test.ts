@@ -254,3 +254,17 @@ it('a core path without any review card has no final review', async () => {
     'review/index.mdx',
   );
 });
+
+it.each([
+  [
+    'events/wallet-service',
+    [
+      lesson('events/putting-it-together', 'events/wallet-service'),
+      lesson('payments/holds', 'payments/holds'),
+    ],
+  ],
+  ['raft/request-vote', []],
+])('results report %s as the final exercise', async (final, more) => {
+  loadSettings(save('final', { title: 'Ours', corePath: pathOf(account, election, ...more) }));
+  expect((await import('../../src/features/course/core-results.ts')).finalExercise).toBe(final);
+});

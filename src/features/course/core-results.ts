@@ -17,15 +17,19 @@ export const resultColumns = ['Core exercises', 'Final exercise', 'Review score'
 export const selfReportedNote =
   'These results are self-reported, and nothing verifies them. The review score counts only the first answer to each card.';
 
+const walletService = 'events/wallet-service';
+
+/** The lessons call the wallet service the final exercise, so it stays that if an owner adds others after it. */
+export const finalExercise = coreExercises.includes(walletService) ? walletService : coreExercises.at(-1)!;
+
 /** The values of `resultColumns`. */
 function resultsOf(file: ProgressFile): readonly string[] {
   const solved = (id: ExerciseId) => isSolved(file.exercises[id]?.graded);
-  const final = coreExercises.at(-1)!;
-  const isFinalStarted = file.exercises[final]?.versions.some(({ label }) => label !== 'original');
+  const isFinalStarted = file.exercises[finalExercise]?.versions.some(({ label }) => label !== 'original');
   const last = lastActivityOf(file);
   return [
     `${coreExercises.filter(solved).length} of ${coreExercises.length} solved`,
-    solved(final) ? 'solved' : isFinalStarted ? 'not solved' : 'not started',
+    solved(finalExercise) ? 'solved' : isFinalStarted ? 'not solved' : 'not started',
     describeReviewScore(coreReviewResult(file.reviews)),
     last === undefined ? 'none' : new Date(last).toLocaleDateString('en', { dateStyle: 'medium' }),
   ];
