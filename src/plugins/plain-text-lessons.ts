@@ -66,7 +66,7 @@ export function toPlainLesson(
     if (heading !== undefined) startSection(stripMarkup(heading));
     else if (exercise !== undefined) {
       const { title, summary } = metadataOf(exercise);
-      exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary });
+      exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary.replaceAll('`', '') });
     } else if (block === '<Recap>') startSection('Recap', 'recap');
     else if (block === '<Sources>') startSection('Sources', 'sources');
     else {
