@@ -50,7 +50,7 @@ export function applyCommitted(server: Server, io: Io): void {
 
 export const stage5 = { ...stage4, onClientRequest, applyCommitted };
 
-/** The engine lab and the capstone replicate their own state machines. */
+/** A caller such as the engine lab passes the state machine to replicate. */
 export function createRaftNode(machine?: StateMachine) {
   return assembleServer(stage5, machine);
 }

@@ -1,3 +1,4 @@
+import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { formatColumns, wordWrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,
@@ -83,7 +84,10 @@ export const javaStarterLab: EngineInfo = {
 export const formatEngineList = (columns: number): string =>
   [
     wordWrap(
-      'npm run lab -- <engine> runs your bank account on three real servers and kills one of them. With --capstone, it runs the capstone bank and audits its balances.',
+      'npm run lab -- <engine> runs your bank account on three real servers and kills one of them.' +
+        (isInDisabledChapter('capstone')
+          ? ''
+          : ' With --capstone, it runs the capstone bank and audits its balances.'),
       columns,
     ),
     ...[...engines, javaStarterLab].flatMap(({ name, title, about, programs }) => {
