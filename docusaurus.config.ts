@@ -86,7 +86,8 @@ export default async function createConfig(): Promise<Config> {
           { label: 'Guide', to: '/guide/' },
           { label: 'Glossary', to: '/glossary/' },
         ],
-        copyright: 'Code under the Apache License 2.0, prose and figures under CC BY 4.0.',
+        // CC BY requires a renamed course to name the original and to link to the license.
+        copyright: `${lockstep.settings.title === 'Lockstep' ? '' : 'Adapted from Lockstep. '}Code under the Apache License 2.0, prose and figures under <a href="https://creativecommons.org/licenses/by/4.0/">CC BY 4.0</a>.`,
       },
       docs: { sidebar: { hideable: false } },
       tableOfContents: { minHeadingLevel: 2, maxHeadingLevel: 2 },
