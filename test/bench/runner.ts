@@ -142,7 +142,7 @@ for (let run = 0; run < RUNS; run++)
         );
       });
       await page.keyboard.insertText(program.replace('return table[state]', "return 'START'"));
-      const seen = await appears(page, '19 of 20 tests');
+      const seen = await appears(page, '19 failed');
       return seen - (await page.evaluate(() => (window as unknown as { typed: number }).typed));
     }),
   );
