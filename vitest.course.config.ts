@@ -38,8 +38,12 @@ export default defineConfig({
         },
       },
     ],
-    // An owner's settings don't change what these tests check. test/course/settings.test.ts checks the settings.
-    env: { LOCKSTEP_SETTINGS: 'test/course/default-settings.json' },
+    env: {
+      // An owner's settings don't change what these tests check. test/course/settings.test.ts checks the settings.
+      LOCKSTEP_SETTINGS: 'test/course/default-settings.json',
+      // Some tests start `npm test` and make it fail, which must not count in the last line of `.ci/run`.
+      LOCKSTEP_TALLY: '',
+    },
     // One more than the two cores of CI, because many tests spend their time waiting for other processes.
     maxWorkers: 3,
     sequence: { sequencer: LongestFirst },
