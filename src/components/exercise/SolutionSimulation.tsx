@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useMemo, useState } from 'react';
+import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
@@ -124,7 +124,8 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
     const fromRun = shown && simulationFeedback(shown, { exercise: id, code, isShared });
     return fromRun ?? (isSolved && coverage ? { headline: modelCheckFeedback(coverage) } : undefined);
   }, [runError, shown, id, text, sharedSolutions, isSolved, coverage]);
-  useEffect(() => onFeedback(feedback), [onFeedback, feedback]);
+  // The feedback is above the diagram, which would move if it were painted first.
+  useLayoutEffect(() => onFeedback(feedback), [onFeedback, feedback]);
   useEffect(() => () => onFeedback(undefined), [onFeedback]);
 
   const violation = shown?.run.checkResult.kind === 'broken' ? shown.run.checkResult.sentence : undefined;
