@@ -1,5 +1,3 @@
-import { deepFreeze } from './deep-freeze.ts';
-
 /** More levels than any sensible state has, but few enough that a cycle does not overflow the stack. */
 export const maxDataDepth = 200;
 
@@ -11,8 +9,7 @@ export const maxDataDepth = 200;
  * @returns an error message, or undefined if it's valid
  */
 export const freezeAndValidatePlainData = (value: unknown, path: string): string | undefined => {
-  const invalid = findInvalid(value, 0);
-  if (!invalid) deepFreeze(value);
+  const invalid = freeze(value, 0);
   return invalid && `${path}${invalid.path} ${invalid.is}`;
 };
 
@@ -21,23 +18,25 @@ interface InvalidValue {
   readonly is: string;
 }
 
-function findInvalid(value: unknown, depth: number): InvalidValue | undefined {
+/** Doesn't call `deepFreeze`: this runs after every simulated step, and a second pass halves the simulator's speed. */
+function freeze(value: unknown, depth: number): InvalidValue | undefined {
   if (typeof value !== 'object' || value === null) return checkScalar(value);
   if (Object.isFrozen(value)) return undefined;
   if (depth > maxDataDepth) return invalidValue(`is circular or more than ${maxDataDepth} levels deep`);
   if (Array.isArray(value)) {
     for (let index = 0; index < value.length; index++) {
-      const invalid = findInvalid(value[index], depth + 1);
+      const invalid = freeze(value[index], depth + 1);
       if (invalid !== undefined) return { ...invalid, path: `[${index}]${invalid.path}` };
     }
   } else {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype !== null && !isObjectPrototype(prototype)) return invalidValue(`is a ${nameOf(value)}`);
     for (const key in value) {
-      const invalid = findInvalid((value as Record<string, unknown>)[key], depth + 1);
+      const invalid = freeze((value as Record<string, unknown>)[key], depth + 1);
       if (invalid !== undefined) return { ...invalid, path: `.${key}${invalid.path}` };
     }
   }
+  Object.freeze(value);
   return undefined;
 }
 
