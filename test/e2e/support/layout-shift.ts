@@ -16,6 +16,11 @@ export const recordLayoutShifts = (page: Page): Promise<unknown> =>
     }
     const shifts: LayoutShift[] = [];
     Object.assign(window, { shifts });
+    // On a busy machine, Chromium paints a partly parsed page, and what moves then depends on where the parser paused.
+    const untilParsed = new CSSStyleSheet();
+    untilParsed.replaceSync('body { display: none }');
+    document.adoptedStyleSheets = [untilParsed];
+    document.addEventListener('readystatechange', () => untilParsed.replaceSync(''), { once: true });
     const box = ({ x, y, width, height }: DOMRect) => [x, y, width, height].map(Math.round).join(' ');
     const describe = (node?: Node) =>
       node instanceof Element ? (node.cloneNode(false) as Element).outerHTML : (node?.textContent ?? '');
