@@ -50,6 +50,9 @@ function memoizeRuns(demo: Demo): (input: DemoInput) => Run {
   };
 }
 
+/** Replaying a demo's stored runs takes longer than all of its other tests together. */
+const replayed = sampleOf(demoFiles()).map(({ name }) => name);
+
 describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) => {
   const demo = demos[name]!;
   const { prediction, choice, fault, seedVariation, time } = demo;
@@ -105,7 +108,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
       `seeds-of-${name}`,
       [source, json, 'src/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
-        const sample = sampleOf(positions);
+        const sample = replayed.includes(name) ? sampleOf(positions) : [];
         // These runs are played anyway, so their captions cost nothing to check.
         const results: Omit<DemoResult, 'draw'>[] = [];
         const recording: Demo = {

@@ -73,7 +73,8 @@ async function runVitestIn(folder: string, ...filters: readonly string[]) {
   return { code, output: output(), ran: [...suites.keys()].sort(), collected, statuses, firstFailure };
 }
 
-describe('npx vitest run', () => {
+describe('npx vitest run, for the whole course', () => {
+  sampleTests();
   const sources = ['vitest.config.ts', 'src/grading', 'src/lib', 'src/sim', 'src/systems', 'test/exercises'];
 
   it('passes every test of every reference solution', () =>
@@ -100,7 +101,9 @@ describe('npx vitest run', () => {
       }
       expect(code, output).toBe(0);
     }));
+});
 
+describe('npx vitest run', () => {
   it('reports wrong and partial solutions, and replaces unsolved dependencies as the grader does', async () => {
     const [vote, hunt] = ['state-machines/majority-vote', 'hunts/ferry'];
     const [dependency, dependent] = ['state-machines/bank-account', 'capstone/ledger'];

@@ -103,41 +103,37 @@ async function expectNoAttempt(page: Page, problem: string) {
   expect(await storedText(page)).not.toMatch(/verdict:|part:|\\"checked\\"/);
 }
 
-test(
-  'everything works under the guide’s policy, without a violation',
-  smoke,
-  async ({ page, context, host }) => {
-    host.missing.length = 0;
-    const violations: string[] = [];
-    context.on('console', (message) => {
-      if (/Content.Security.Policy/i.test(message.text())) violations.push(message.text());
-    });
-    await storeBeforeLoad(page, savedCode(diagramExercise, readReferenceSolution(diagramExercise, repoRoot)));
+test('everything works under the guide’s policy, without a violation', async ({ page, context, host }) => {
+  host.missing.length = 0;
+  const violations: string[] = [];
+  context.on('console', (message) => {
+    if (/Content.Security.Policy/i.test(message.text())) violations.push(message.text());
+  });
+  await storeBeforeLoad(page, savedCode(diagramExercise, readReferenceSolution(diagramExercise, repoRoot)));
 
-    const example = await runExample(page);
-    await expect(consoleOutput(example)).toContainText('ran 42');
-    await expect(typeErrors(example)).toHaveCount(1);
-    await expect(blockedNotice(page)).toHaveCount(0);
-    await expect(await runInDiagram(page)).toContainText('This run uses your solution.', rendered);
-    await open(page, 'lab/');
-    await expect(timeSlider(page).first()).toBeVisible();
-    await open(page, '');
-    await searchBox(page).fill(titleOf(exercise.lesson!));
-    await expect(searchResults(page).first()).toContainText(titleOf(exercise.lesson!));
+  const example = await runExample(page);
+  await expect(consoleOutput(example)).toContainText('ran 42');
+  await expect(typeErrors(example)).toHaveCount(1);
+  await expect(blockedNotice(page)).toHaveCount(0);
+  await expect(await runInDiagram(page)).toContainText('This run uses your solution.', rendered);
+  await open(page, 'lab/');
+  await expect(timeSlider(page).first()).toBeVisible();
+  await open(page, '');
+  await searchBox(page).fill(titleOf(exercise.lesson!));
+  await expect(searchResults(page).first()).toContainText(titleOf(exercise.lesson!));
 
-    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, {
-      timeout: 0,
-    });
-    host.stop();
-    await page.goto(`${exercisePath(exercise.id)}index.html`);
-    await solve(page, solution);
-    await button(page, 'Lesson').click();
-    const pane = page.frameLocator('iframe[title="Lesson"]');
-    await expect(pane.getByRole('heading', { level: 1 })).toBeVisible();
-    await expect(pane.locator('[data-blocked]')).toBeHidden();
-    expect(violations).toEqual([]);
-  },
-);
+  await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', undefined, {
+    timeout: 0,
+  });
+  host.stop();
+  await page.goto(`${exercisePath(exercise.id)}index.html`);
+  await solve(page, solution);
+  await button(page, 'Lesson').click();
+  const pane = page.frameLocator('iframe[title="Lesson"]');
+  await expect(pane.getByRole('heading', { level: 1 })).toBeVisible();
+  await expect(pane.locator('[data-blocked]')).toBeHidden();
+  expect(violations).toEqual([]);
+});
 
 for (const [blocked, policy] of Object.entries({
   workers: "worker-src 'self'",
