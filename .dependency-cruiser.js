@@ -20,7 +20,7 @@ const layers = [
   ['labs'],
   ['grading'],
   ['grading/typecheck'],
-  ['grading/verdict', 'grading/differential'],
+  ['grading/verdict'],
   ['grading/compiler'],
   ['puzzles', 'scenes'],
   ['systems'],

@@ -153,7 +153,7 @@ async function generated(): Promise<Plugin> {
     ),
   );
   const files: LazyExerciseData = {
-    suite: compileSuite('bench/machine', { suite: vitestSuite, references: [], dependencies: {} }, {}),
+    suite: compileSuite('bench/machine', { suite: vitestSuite }, {}),
     solution: { code: '', changed: [] },
     others: [],
     dependencies: {},

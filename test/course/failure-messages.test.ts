@@ -20,7 +20,7 @@ describe.each(sampleOf(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(
   'a failure in %s',
   (exercise) => {
     it.runIf(ownExercises.includes(exercise))(
-      'leads with the test’s words, shows only real values, and marks no line for a wrong result',
+      'leads with the exception or the test’s words, and marks no line for a wrong result',
       () =>
         cachedTest(
           `consistent feedback for ${exercise}`,
@@ -42,26 +42,13 @@ describe.each(sampleOf(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(
               const bugName = bugs[index]!.name;
               expect(failure, bugName).toBeDefined();
               expect(names, bugName).toContain(feedback!.test);
-              const { title, detail, line, explanation } = feedback!;
+              const { title, detail, line } = feedback!;
               if (failure!.kind === 'wrong') expect(line, bugName).toBeUndefined();
-              if (failure!.testMessage)
+              if (failure!.kind === 'threw') expect(title, bugName).toContain(failure!.name);
+              else if (failure!.testMessage)
                 expect(failure!.testMessage, bugName).toContain(title.replace(/\.$/, ''));
               expect(detail, bugName).not.toBe('');
               expect(`${title} ${detail}`, bugName).not.toContain('…`');
-              const { text = '', unfolded = text } = explanation!.calls.at(-1)?.result ?? {};
-              // A mutated argument isn't part of the result, and a very large result is recorded only in part.
-              if (unfolded !== '' && failure!.message === '')
-                expect(explanation!.differences, bugName).not.toEqual([]);
-              if (unfolded === '' || unfolded.includes('…') || failure!.message.includes('mutated')) return;
-              for (const { at, received } of explanation!.differences)
-                if (
-                  received !== undefined &&
-                  !at.endsWith('.length') &&
-                  !/(Map|Set) \(|undefined|\[Function/.test(received)
-                )
-                  expect(unfolded.replaceAll("'", ''), `${bugName}: ${at}`).toContain(
-                    received.replaceAll("'", ''),
-                  );
             });
           },
         ),

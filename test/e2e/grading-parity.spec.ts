@@ -189,16 +189,6 @@ test('a suite with fakes and crashes gives the same verdicts as in Node', async 
   }
 });
 
-/** What a nondeterministic solution returns differs between any two runs. */
-const withoutRandomValues = (verdict: Verdict) => ({
-  ...verdict,
-  tests: verdict.tests.map((test) =>
-    test.failure?.kind === 'nondeterministic'
-      ? { ...test, failure: { ...test.failure, differences: [] } }
-      : test,
-  ),
-});
-
 test('invalid code gets the same verdict as in Node, and leaves the page working', async ({
   gradingPage,
 }) => {
@@ -213,7 +203,7 @@ test('invalid code gets the same verdict as in Node, and leaves the page working
   const gradeRemaining = async () => {
     for (const [index, { name, answer: solution }] of queue) {
       const verdict = await gradeIn(gradingPage, { exercise, solution, dependencies: {}, files });
-      expect(withoutRandomValues(verdict), name).toEqual(withoutRandomValues(inNode[index]!.verdict));
+      expect(verdict, name).toEqual(inNode[index]!.verdict);
       expect(await gradingPage.title(), name).toBe('parity');
     }
   };

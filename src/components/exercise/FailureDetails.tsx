@@ -13,7 +13,7 @@ const FailedClusterReplay = lazyComponent(
   () => import(/* webpackChunkName: "lockstep-cluster-run" */ './FailedClusterReplay.tsx'),
 );
 
-/** What follows a failed test's headline: its label, its history, the first wrong call and the differences. */
+/** What follows a failed test's headline: its label, its history, the last call and the differences. */
 export function FailureDetails({ explanation }: { readonly explanation: FailureExplanation }) {
   const { notes, history, calls, differences, moreDifferences, link } = explanation;
   if (notes.length + history.length + calls.length + differences.length === 0 && !link) return null;
@@ -25,13 +25,14 @@ export function FailureDetails({ explanation }: { readonly explanation: FailureE
         </p>
       ))}
       {history.length > 0 && <History steps={history} isFoldable={differences.length > 0} />}
-      {calls.map(({ name, args }, index) => (
+      {calls.map(({ name, args, result }, index) => (
         <div key={index} className={styles.call}>
+          <b>Last call: </b>
           {name}(
           {args.map((argument, at) => (
-            <Argument key={at} {...argument} />
+            <Value key={at} {...argument} separator="," />
           ))}
-          )
+          ){result && <Value {...result} name="returned" />}
         </div>
       ))}
       {differences.length > 0 && <DifferenceTable differences={differences} more={moreDifferences} />}
@@ -68,12 +69,13 @@ function History({ steps, isFoldable }: { readonly steps: readonly string[]; rea
   );
 }
 
-function Argument({ name, text, unfolded }: PrintedValue) {
+function Value({ name, text, unfolded, separator }: PrintedValue & { readonly separator?: string }) {
   const [isOpen, setIsOpen] = useState(false);
   return (
     <p>
       {name !== undefined && <b>{name}: </b>}
-      {isOpen ? unfolded : text},{' '}
+      {isOpen ? unfolded : text}
+      {separator}{' '}
       {unfolded !== undefined && (
         <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Show less' : 'Show all'}

@@ -72,6 +72,12 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.picture} role="group" aria-label="Result details" tabIndex={0}>
         <div ref={content} className={styles.parts}>
+          {failure?.frame !== undefined && (
+            // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- long lines scroll
+            <pre className={styles.frame} tabIndex={0} data-fit>
+              {failure.frame}
+            </pre>
+          )}
           {test !== undefined && (
             <OtherFailures
               {...{ failed, test }}
@@ -83,12 +89,6 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
             />
           )}
           {explanation && <FailureDetails key={test} explanation={explanation} />}
-          {failure?.frame !== undefined && (
-            // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- long lines scroll
-            <pre className={styles.frame} tabIndex={0} data-fit>
-              {failure.frame}
-            </pre>
-          )}
           <Run violation={violation} isFoldable={failure !== undefined} startsOpen={props.hasRunLink}>
             {children}
           </Run>

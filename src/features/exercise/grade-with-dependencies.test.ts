@@ -6,7 +6,7 @@ import type { LazyExerciseData } from './load-exercise.ts';
 
 const bank = "import { book } from '#exercise/bank/book';";
 const filesOf = (dependencies: LazyExerciseData['dependencies']): LazyExerciseData => ({
-  suite: { requiredExports: [], mayImport: {}, modules: {}, referenceCount: 0 },
+  suite: { requiredExports: [], mayImport: {}, modules: {}, fieldNames: [] },
   solution: { code: '', changed: [] },
   others: [],
   hints: {},

@@ -189,6 +189,7 @@ const failure = object({
   moreDifferences: maybe(count),
   line: maybe(count),
   column: maybe(count),
+  thrownIn: maybe(object({ exercise: exerciseName, line: count })),
   frame: maybe(text),
 });
 

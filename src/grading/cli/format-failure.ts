@@ -12,7 +12,7 @@ export interface FailureFormat {
   readonly path: string;
   readonly columns: number;
   readonly style?: { readonly bad: Paint; readonly quiet: Paint };
-  /** Whether to unfold long values, and to print each call's result. */
+  /** Whether to unfold long values. */
   readonly isFull?: boolean;
 }
 
@@ -25,17 +25,20 @@ export function formatTestFailure(test: string, failure: Failure, format: Failur
     test,
     failure,
   );
+  const linesOf = (texts: readonly string[]) => texts.flatMap((text) => text.split('\n')).filter(Boolean);
+  const location = formatLocation(failure, format);
   const blocks = [
-    [summary, ...notes].flatMap((text) => text.split('\n')).filter(Boolean),
+    ...(location.length === 0
+      ? [linesOf([summary, ...notes])]
+      : [linesOf([summary]), location, linesOf(notes)]),
     history.length === 0
       ? []
       : [...(notes.at(-1)?.endsWith(':') ? [] : ['What happened:']), ...formatHistory(history)],
-    calls.flatMap((call) => formatCall(call, isFull)),
+    calls.flatMap((call) => ['Last call:', ...formatCall(call, isFull)]),
     [
       ...formatTable(differences, columns - 2, style.quiet),
       ...(moreDifferences > 0 ? [`… and ${moreDifferences} more`] : []),
     ],
-    formatLocation(failure, format),
   ];
   const body = blocks
     .filter((lines) => lines.length > 0)
@@ -58,7 +61,7 @@ export const formatHistory = (steps: readonly string[]): string[] =>
 export function formatCall({ name, args, result }: PrintedCall, isFull = false): string[] {
   const show = ({ name, text, unfolded = text }: PrintedValue) =>
     `${name === undefined ? '' : `${name}: `}${isFull ? unfolded : text}`;
-  const returned = isFull && result ? ` returned ${show(result)}` : '';
+  const returned = result ? ` returned ${show(result)}` : '';
   if (args.length === 0) return [`${name}()${returned}`];
   return [`${name}(`, ...args.map((argument) => `  ${show(argument)},`), `)${returned}`];
 }

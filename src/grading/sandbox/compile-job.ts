@@ -2,7 +2,6 @@ import { compiledSolutionPath, isScenarioExercise } from '../verdict/solution-pa
 import {
   parseDependencySpecifier,
   compiledDependencyPath,
-  referenceModulePath,
   unfinishedModuleSource,
   unfinishedModulePath,
   type AllowedImports,
@@ -14,6 +13,7 @@ import {
   findStaticFailure,
   type ModuleContract,
 } from '../verdict/static-checks.ts';
+import { fieldNamesIn } from '../verdict/instances-to-plain-data.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { CompileError } from '../compiler/compile.ts';
 import {
@@ -46,7 +46,7 @@ export function prepareJob(job: SandboxJob): PreparedJob {
         type: 'grade',
         exercise,
         program: gradingProgram(job),
-        referenceCount: suite.referenceCount,
+        fieldNames: suite.fieldNames,
         seed,
       },
     };
@@ -67,37 +67,27 @@ const suitePath = (exercise: ExerciseId) => `/test/exercises/${exercise}/suite.t
 /** The source files that grade a solution. */
 export interface SuiteFiles {
   readonly suite: string;
-  /** The reference solution, then its variants. Empty for a scenario. */
-  readonly references: readonly string[];
-  /** The reference solutions of the exercise's dependencies. */
-  readonly dependencies: DependencySources;
+  /** The reference solution. Grading never runs it. Absent for a scenario. */
+  readonly reference?: string;
 }
 
 /** @throws CompileError */
 export function compileSuite(
   exercise: ExerciseId,
-  { suite, references, dependencies }: SuiteFiles,
+  { suite, reference }: SuiteFiles,
   mayImport: AllowedImports,
 ): CompiledSuite {
   const resolve = (specifier: string) =>
     specifier === `#exercise/${exercise}` ? compiledSolutionPath(exercise) : specifier;
-  const trusted = { guarded: false };
-  const asSuite = { ...trusted, reportsProgress: true };
-  const modules: Record<string, ProgramModule> = {
-    [suitePath(exercise)]: compileModule(suite, suitePath(exercise), resolve, asSuite),
+  const path = suitePath(exercise);
+  return {
+    ...moduleContractOf(exercise, suite, mayImport),
+    modules: { [path]: compileModule(suite, path, resolve, { guarded: false, reportsProgress: true }) },
+    fieldNames: fieldNamesIn([suite, reference].join('\n')),
   };
-  for (const [index, text] of references.entries()) {
-    const path = referenceModulePath(index);
-    modules[path] = compileModule(text, path, createResolver(exercise, { mayImport }), trusted);
-    addDependencies(modules, modules[path], dependencies, { mayImport });
-  }
-  return { ...moduleContractOf(exercise, suite, mayImport), modules, referenceCount: references.length };
 }
 
-/**
- * Combines the compiled suite with the learner's solution and dependencies. The correct solutions use the
- * same dependencies.
- */
+/** Combines the compiled suite with the learner's solution and dependencies. */
 function gradingProgram(request: GradeRequest): CompiledProgram {
   const { modules } = compileSolutionProgram(request, request.suite);
   return { entry: suitePath(request.exercise), modules: { ...request.suite.modules, ...modules } };

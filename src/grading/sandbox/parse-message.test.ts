@@ -35,10 +35,9 @@ const entries: readonly TestEvent[] = [
       state: 'fail',
       error: { name: 'Error', message: 'no', stack: '' },
       compared: { differences, more: 0 },
-      wrongCall: { call, differences, more: 1 },
+      cause: { name: 'TypeError', message: 'no', stack: '' },
       steps: ['Ana pays'],
       last: call,
-      nondeterministicCall: { callee: 'Math.random()', line: 9 },
     },
   },
 ];

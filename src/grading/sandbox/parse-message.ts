@@ -24,7 +24,6 @@ const call = v.object({
   name: truncatedStringSchema,
   given: boundedArraySchema(v.object({ name: v.optional(truncatedStringSchema), value: plain }), 100),
   result: v.optional(plain),
-  threw: v.optional(truncatedStringSchema),
 });
 
 const differences = boundedArraySchema(
@@ -37,15 +36,7 @@ const differences = boundedArraySchema(
 );
 
 const failure = v.object({
-  kind: v.picklist([
-    'wrong',
-    'threw',
-    'does-not-compile',
-    'timed-out',
-    'out-of-memory',
-    'tampered',
-    'nondeterministic',
-  ]),
+  kind: v.picklist(['wrong', 'threw', 'does-not-compile', 'timed-out', 'out-of-memory', 'tampered']),
   name: truncatedStringSchema,
   message: truncatedStringSchema,
   differences: v.optional(differences),
@@ -68,22 +59,9 @@ const result = v.object({
   error: v.optional(error),
   compared: v.optional(v.object({ differences, more: nonNegativeIntegerSchema })),
   steps: v.optional(boundedArraySchema(truncatedStringSchema)),
-  wrongCall: v.optional(
-    v.object({
-      call,
-      differences,
-      more: nonNegativeIntegerSchema,
-      sentence: v.optional(truncatedStringSchema),
-      stack: v.optional(truncatedStringSchema),
-      earlier: v.optional(call),
-    }),
-  ),
+  cause: v.optional(error),
   last: v.optional(call),
   waited: v.optional(time),
-  nondeterministicCall: v.optional(
-    v.object({ callee: truncatedStringSchema, line: nonNegativeIntegerSchema }),
-  ),
-  isFlaky: v.optional(v.boolean()),
   unfinished: v.optional(truncatedStringSchema),
   endlessLine: v.optional(v.number()),
   reportedLine: v.optional(nonNegativeIntegerSchema),

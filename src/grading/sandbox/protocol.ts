@@ -25,7 +25,7 @@ export type CompiledJob = {
         readonly type: 'grade';
         readonly exercise: ExerciseId;
         readonly program: CompiledProgram;
-        readonly referenceCount: number;
+        readonly fieldNames: readonly string[];
         readonly seed?: number;
       }
   );

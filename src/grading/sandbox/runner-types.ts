@@ -51,12 +51,12 @@ export interface RunHandle {
   stop(): void;
 }
 
-/** A suite and its correct solutions, compiled when the site is built (`compileSuite`). */
+/** A suite, compiled when the site is built (`compileSuite`). */
 export interface CompiledSuite extends ModuleContract {
-  /** By path: the suite, and the correct solutions with their dependencies. */
+  /** The suite's module, by path. */
   readonly modules: Readonly<Record<string, ProgramModule>>;
-  /** The number of correct solutions: the reference solution and its variants. */
-  readonly referenceCount: number;
+  /** The names of the fields that the suite and the reference solution use. */
+  readonly fieldNames: readonly string[];
 }
 
 export interface GradeRequest {

@@ -43,12 +43,4 @@ describe('buildVerdict', () => {
     const error = { name: 'Error', message: 'Test timed out in 500ms', stack: '' };
     expect(failureOf({ error }).kind).toBe('threw');
   });
-
-  it('says that a solution is nondeterministic, and why', () => {
-    expect(failureOf({ nondeterministicCall: { callee: 'Math.random()', line: 3 } })).toMatchObject({
-      kind: 'nondeterministic',
-      message: expect.stringContaining('`Math.random()` on line 3'),
-    });
-    expect(failureOf({ isFlaky: true }).kind).toBe('nondeterministic');
-  });
 });

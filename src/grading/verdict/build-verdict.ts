@@ -5,7 +5,7 @@ import { codeFrame } from '../compiler/code-frame.ts';
 import { unreportedLineNumber, endlessLoopMessage, formatSeconds } from '../compiler/loop-guard.ts';
 import { explainMissingGlobal } from './missing-globals.ts';
 import { splitAssertionMessage } from './assertion-differences.ts';
-import type { FirstWrongCall } from '../differential/call-recorder.ts';
+import { dependencyInStack } from './exercise-dependencies.ts';
 import type { Differences } from './differences.ts';
 import type { RunEnding, TestEvent, RawError, RawTestResult } from './test-events.ts';
 import { timeLimitsMs, maxPrintedLines } from './time-limits.ts';
@@ -97,58 +97,27 @@ function testVerdict(name: string, result: RawTestResult, solution: string): Tes
   return { name, state: 'failed', failure: failureFromTestResult(error, result, solution) };
 }
 
-/** Combines what the test says about its failure with what the grader found out. Neither replaces the other. */
+/** Combines what the test says about its failure with what the grader observed. Neither replaces the other. */
 export function failureFromTestResult(error: RawError, result: RawTestResult, solution: string): Failure {
-  const { wrongCall, compared, steps, nondeterministicCall, isFlaky = false } = result;
-  const fromTest = { ...wordsOfTest(error, result), ...(steps && { steps }) };
-  const found = wrongCall
-    ? failureFromWrongCall(wrongCall, solution)
-    : error.name === 'AssertionError'
-      ? { ...failureFromAssertion(error, compared), ...sourceLocation(result.reportedLine, solution) }
-      : failureFromError(error, solution);
-  if (!nondeterministicCall && !isFlaky) return { ...found, ...fromTest };
-  const cause = nondeterministicCall
-    ? `Your solution calls \`${nondeterministicCall.callee}\` on line ${nondeterministicCall.line}, so it isn’t deterministic.`
-    : 'This test failed once and passed when it was repeated, so your solution depends on state outside its functions.';
-  const message = `${cause} Use only the function’s arguments. ${found.kind === 'threw' && !wrongCall ? `${found.name}: ` : ''}${found.message}`;
+  const { cause, compared, steps, last, reportedLine } = result;
   return {
-    ...found,
-    ...fromTest,
-    kind: 'nondeterministic',
-    name: 'NondeterministicError',
-    message: message.trim(),
+    ...(error.name === 'AssertionError' && !cause
+      ? { ...failureFromAssertion(error, compared), ...sourceLocation(reportedLine, solution) }
+      : failureFromError(cause ?? error, solution)),
+    ...wordsOfTest(error),
+    ...(steps && { steps }),
+    ...(last && { calls: [last] }),
   };
 }
 
 const isSentence = (text: string): boolean => /[.!?]”?$|^[A-Z]\S*( \S+){3}/.test(text);
 
-/** A sentence is the test's message. A fragment labels an assertion, as do keys such as `'after a restart'`. */
-function wordsOfTest(
-  error: RawError,
-  { compared, wrongCall }: RawTestResult,
-): Pick<Failure, 'testMessage' | 'label'> {
+/** A sentence is the test's message. A fragment labels an assertion. */
+function wordsOfTest(error: RawError): Pick<Failure, 'testMessage' | 'label'> {
   if (error.name !== 'AssertionError') return {};
-  const { own = '', matcher } = splitAssertionMessage(stripAnsi(error.message));
-  const isMessage = own !== '' && (matcher === undefined || isSentence(own.split('\n')[0]!));
-  // The differences of a wrong call replace those of the assertion, whose paths have the keys.
-  const keys = wrongCall
-    ? (compared?.differences[0]?.at.split(' › ') ?? []).filter((key) => key.includes(' '))
-    : [];
-  const label = [...keys, ...(isMessage || own === '' ? [] : [own])].join(': ');
-  return { ...(isMessage && { testMessage: own }), ...(label !== '' && { label }) };
-}
-
-function failureFromWrongCall(wrongCall: FirstWrongCall, solution: string): Failure {
-  const { call, earlier, sentence = '', stack = '' } = wrongCall;
-  const hasThrown = call.threw !== undefined && !earlier;
-  return {
-    kind: hasThrown ? 'threw' : 'wrong',
-    name: hasThrown ? (/^\w+(?=: )/.exec(call.threw)?.[0] ?? 'Thrown value') : 'AssertionError',
-    message: sentence,
-    calls: earlier ? [earlier, call] : [call],
-    ...differenceFields(wrongCall),
-    ...sourceLocation(solutionLineInStack(stack), solution),
-  };
+  const { own, matcher } = splitAssertionMessage(stripAnsi(error.message));
+  if (!own) return {};
+  return matcher === undefined || isSentence(own.split('\n')[0]!) ? { testMessage: own } : { label: own };
 }
 
 function failureFromAssertion(error: RawError, compared: Differences | undefined): Failure {
@@ -176,7 +145,8 @@ export function failureFromError(error: RawError, solution: string): Failure {
   const kind = /^(Invalid string length|Array buffer allocation failed)/.test(message)
     ? 'out-of-memory'
     : 'threw';
-  return { kind, name, message, ...sourceLocation(line, solution) };
+  const thrownIn = dependencyInStack(error.stack);
+  return { kind, name, message, ...sourceLocation(line, solution), ...(thrownIn && { thrownIn }) };
 }
 
 const noError: RawError = { name: 'Error', message: 'The test failed without an error message.', stack: '' };
@@ -187,7 +157,7 @@ function explainErrorMessage(original: string): string {
   const why = explainMissingGlobal(absentName);
   if (why !== undefined) return `${absentName} is not defined. ${why}`;
   return /^Maximum call stack size exceeded/.test(message)
-    ? `${message}: a function kept calling itself and never returned.`
+    ? `${message}: this happens when a function keeps calling itself, or gets too many arguments.`
     : message;
 }
 

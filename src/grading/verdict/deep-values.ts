@@ -1,13 +1,12 @@
-import { isOpaque, isPlainObject } from '../../lib/data/deep-equal.ts';
+import { isOpaque } from '../../lib/data/deep-equal.ts';
 import { AsymmetricMatcher } from '@vitest/expect';
 
 /**
- * Copies and classifies the values that a solution returns. The solution runs in the same thread and
+ * Copies the values that a solution returns. The solution runs in the same thread and
  * could replace built-ins, so this module saves the ones that it needs before the solution loads.
  */
-const { defineProperty, isFrozen, keys, values } = Object;
+const { defineProperty, keys } = Object;
 const { isArray } = Array;
-const { isView } = ArrayBuffer;
 const { forEach: eachEntry } = Map.prototype;
 const { forEach: eachItem } = Set.prototype;
 const { apply } = Reflect;
@@ -63,26 +62,4 @@ export function deepCopy(value: unknown, depth = 0): unknown {
     else (copy as Record<string, unknown>)[name] = inside;
   }
   return copy;
-}
-
-/**
- * - `fixed`: only arrays, plain objects and primitives
- * - `changing`: also Maps, Sets or typed arrays, which a function can be expected to mutate
- * - `live`: also functions, promises or class instances, which can't be compared by value
- */
-export type Mutability = 'fixed' | 'changing' | 'live';
-
-export function mutabilityOf(value: unknown, depth = 0): Mutability {
-  if (typeof value === 'function') return 'live';
-  if (typeof value !== 'object' || value === null || isFrozen(value)) return 'fixed';
-  if (depth > maxDepth) throw new TooDeepError();
-  if (value instanceof Map || value instanceof Set || isView(value)) return 'changing';
-  if (!isArray(value) && !isPlainObject(value)) return 'live';
-  let mutability: Mutability = 'fixed';
-  const parts = isArray(value) ? value : values(value);
-  for (let at = 0; at < parts.length && mutability !== 'live'; at++) {
-    const inside = mutabilityOf(parts[at], depth + 1);
-    if (inside !== 'fixed') mutability = inside;
-  }
-  return mutability;
 }

@@ -41,7 +41,9 @@ export const unfinishedModuleSource = (dependency: ExerciseId): string =>
   `import { unfinished as toDo } from '#course/unfinished';
 export const unfinished = (what) => toDo(${JSON.stringify(`${dependency}: `)} + what);`;
 
-/**
- * The module path of a correct solution. Index 0 is the reference solution, and the rest are its variants.
- */
-export const referenceModulePath = (index: number): string => `/reference/${index}.js`;
+/** The dependency that has the topmost frame of all exercise files in a stack trace, unless the solution has it. */
+export function dependencyInStack(stack: string): { exercise: ExerciseId; line: number } | undefined {
+  const [, exercise, kind, line] =
+    /\/exercises\/([\w-]+\/[\w-]+)\.(answer|dependency)\.js:(\d+)/.exec(stack) ?? [];
+  return kind === 'dependency' ? { exercise: exercise!, line: Number(line) } : undefined;
+}

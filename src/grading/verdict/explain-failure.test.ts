@@ -4,7 +4,10 @@ import { explainFailure } from './explain-failure.ts';
 import type { RawTestResult } from './test-events.ts';
 
 const call = { name: 'commit', given: [{ name: 'position', value: 3 }], result: 2 };
-const wrongCall = { call, differences: [{ at: '', expected: '1', received: '2' }], more: 0 };
+const observed = {
+  last: call,
+  compared: { differences: [{ at: '', expected: '1', received: '2' }], more: 0 },
+};
 
 /** Explains a test named “an entry › is committed” that failed with this assertion message. */
 function explain(message: string, result: Partial<RawTestResult> = {}, name = 'AssertionError') {
@@ -24,9 +27,9 @@ describe('a test’s own message', () => {
   });
 
   it.each(['The entry was lost.', 'Entry 2 was committed too early'])(
-    '“%s” isn’t replaced by a wrong call',
+    '“%s” isn’t replaced by the compared values',
     (own) => {
-      expect(explain(`${own}: expected 2 to be 1 // Object.is equality`, { wrongCall })).toMatchObject({
+      expect(explain(`${own}: expected 2 to be 1 // Object.is equality`, observed)).toMatchObject({
         headline: own.replace(/\.?$/, '.'),
         calls: [{ name: 'commit' }],
         differences: [{ at: 'result', expected: '1', received: '2' }],
@@ -34,14 +37,14 @@ describe('a test’s own message', () => {
     },
   );
 
-  it.each([{ nondeterministicCall: { callee: 'Math.random()', line: 4 } }, { isFlaky: true }])(
-    'isn’t replaced by the nondeterminism check: %j',
-    (result) => {
-      const { headline, notes, line } = explain('Bob was charged twice.', result);
-      expect([headline, line]).toEqual(['Bob was charged twice.', undefined]);
-      expect(notes.join()).toContain('Use only the function’s arguments');
-    },
-  );
+  it('follows the exception that the test caught', () => {
+    const cause = { name: 'TypeError', message: 'no total', stack: 'at /exercises/a/b.answer.js:4:1' };
+    expect(explain('Ana’s order can’t be loaded.', { cause })).toMatchObject({
+      headline: 'Line 4 threw TypeError: no total.',
+      notes: ['Ana’s order can’t be loaded.'],
+      line: 4,
+    });
+  });
 
   it('doesn’t count the line that introduces its steps as a step', () => {
     expect(explain('A write was lost.\nMinimal reproduction:\n  n1 crashes')).toMatchObject({
@@ -62,18 +65,15 @@ describe('a test’s own message', () => {
 
 describe('a test without a message', () => {
   it('leads with its name and the first difference, and marks no line', () => {
-    expect(explain('expected 2 to be 1', { wrongCall })).toMatchObject({
+    expect(explain('expected 2 to be 1', observed)).toMatchObject({
       headline: 'Failed: An entry is committed.',
       summary: 'Expected the result of `commit` to be `1`, but received `2`.',
       line: undefined,
     });
   });
 
-  it('keeps the assertion’s label and the key of its case', () => {
-    const compared = { differences: [{ at: '3 of 5 have it', expected: '1', received: '2' }], more: 0 };
-    expect(explain('in term 2: expected {} to deeply equal {}', { wrongCall, compared }).notes).toEqual([
-      'Failed check: “3 of 5 have it: in term 2”.',
-    ]);
+  it('keeps the assertion’s label', () => {
+    expect(explain('in term 2: expected 2 to be 1', observed).notes).toEqual(['Failed check: “in term 2”.']);
   });
 
   it('leaves a long value to the table, where it’s complete', () => {
@@ -93,6 +93,14 @@ describe('a test without a message', () => {
   });
 
   it('says what was thrown', () => {
-    expect(explain('too far', {}, 'RangeError').summary).toBe('RangeError: too far');
+    expect(explain('too far', {}, 'RangeError').headline).toBe('The test stopped with RangeError: too far.');
+  });
+
+  it('names the imported exercise that threw, and marks the line that called it', () => {
+    const stack = 'at /exercises/raft/commit.dependency.js:9:1\nat /exercises/raft/node.answer.js:4:1';
+    expect(explain('', { cause: { name: 'Error', message: 'no', stack } })).toMatchObject({
+      headline: 'Line 9 of `raft/commit` threw Error: no.',
+      line: 4,
+    });
   });
 });

@@ -8,7 +8,7 @@ import type { Failure, ValueDifference } from './verdict.ts';
  * and values are in backticks.
  */
 export interface FailureExplanation {
-  /** The test's hand-written message, or else its name. */
+  /** The exception, or else the test's hand-written message, or else its name. */
   readonly headline: string;
   /** The test's name below a message. Below a name, what went wrong, because a name alone can point at the wrong rule. */
   readonly summary: string;
@@ -16,7 +16,7 @@ export interface FailureExplanation {
   readonly notes: readonly string[];
   /** What happened in the test, step by step. */
   readonly history: readonly string[];
-  /** The last one is the first wrong call. It can follow a call whose result it mutated. */
+  /** The test's last call to the solution. */
   readonly calls: readonly PrintedCall[];
   /** The rows of the table. Each has a field name, even if whole results differ. */
   readonly differences: readonly ValueDifference[];
@@ -36,24 +36,28 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
   const [message, labeled] = [splitText(testMessage), splitText(label)];
   const [first, ...story] = message.lines;
   const test = testSentence(testName);
-  const [headline, ...rest] =
-    first === undefined ? [`Failed: ${asSentence(test)}`] : splitHeadline(asSentence(first));
+  const exception = failure.kind === 'threw' ? splitHeadline(describeException(failure)) : [];
+  const [headline, ...rest] = [
+    ...exception,
+    ...(first === undefined ? [] : splitHeadline(asSentence(first))),
+  ];
+  const remarks = failure.message === '' || failure.kind === 'threw' ? [] : [failure.message];
   const findings = [
-    ...(failure.message === '' ? [] : [describeError(failure)]),
+    ...remarks,
     ...differences.slice(0, 1).map((difference) => describeDifference(difference, calls.at(-1)?.name)),
   ];
   // A line such as “Minimal reproduction:” introduces the steps, and isn't one of them.
   const introduction = story.splice(0, story.findIndex((line) => line.endsWith(':')) + 1);
   const link = message.link ?? labeled.link;
   return {
-    headline: headline!,
-    summary: first === undefined ? findings.join(' ') : `Test: ${asSentence(test)}`,
+    headline: headline ?? `Failed: ${asSentence(test)}`,
+    summary: headline === undefined ? findings.join(' ') : `Test: ${asSentence(test)}`,
     notes: [
       ...rest,
       ...labeled.lines.map((line, index) =>
         index === 0 ? `Failed check: “${line.replace(/\.$/, '')}”.` : line,
       ),
-      ...(first !== undefined && failure.message !== '' ? [describeError(failure)] : []),
+      ...(headline === undefined ? [] : remarks),
       ...message.commands,
       ...labeled.commands,
       ...introduction,
@@ -86,9 +90,16 @@ function splitHeadline(line: string): readonly string[] {
 /** What the grader has to say about a failure, with the name of an error that was thrown. */
 export const describeError = ({ kind, name, message }: Failure): string =>
   // A name with a space comes from `toError`, whose message is already a full sentence.
-  kind === 'threw' && !name.includes(' ') && !message.includes(` threw ${name}`)
-    ? `${name}: ${message}`
-    : message;
+  kind === 'threw' && !name.includes(' ') ? `${name}: ${message}` : message;
+
+/** An error without a line can come from the test's own code, for example when it reads a missing field of a result. */
+function describeException(failure: Failure): string {
+  const { name, line, thrownIn } = failure;
+  const error = asSentence(describeError(failure));
+  const place = thrownIn ? `Line ${thrownIn.line} of \`${thrownIn.exercise}\`` : line && `Line ${line}`;
+  if (name.includes(' ')) return place ? `${place}: ${error}` : error;
+  return place ? `${place} threw ${error}` : `The test stopped with ${error}`;
+}
 
 /** A path in a list that was returned has no name to start with. */
 const fieldName = (at: string): string =>

@@ -1,6 +1,4 @@
 import type { Differences } from './differences.ts';
-import type { NondeterministicCall } from './detect-nondeterminism.ts';
-import type { FirstWrongCall } from '../differential/call-recorder.ts';
 import type { SerializedCall } from './verdict.ts';
 
 /**
@@ -27,16 +25,12 @@ export interface RawTestResult {
   readonly compared?: Differences;
   /** What the test recorded with `recordStep`, or the steps of a randomized run. */
   readonly steps?: readonly string[];
-  /** The first call that differed from the reference solution, if known. */
-  readonly wrongCall?: FirstWrongCall;
-  /** The last call, if the test hung in it or timed out. */
+  /** The solution's exception, if the test failed with another error after it. */
+  readonly cause?: RawError;
+  /** The last call to the solution, unless the failure is about something else. */
   readonly last?: SerializedCall;
   /** How long the test waited, in milliseconds, if it timed out. */
   readonly waited?: number;
-  /** The solution's first use of a clock or a random number. */
-  readonly nondeterministicCall?: NondeterministicCall;
-  /** The test passed when it was repeated. */
-  readonly isFlaky?: boolean;
   /** The argument of `unfinished(…)`, even if the solution caught its error. */
   readonly unfinished?: string;
   /** The line of a loop that had to be stopped. */

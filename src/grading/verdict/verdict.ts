@@ -14,8 +14,7 @@ export type ExerciseId = string;
  * - `timed-out`: an infinite loop, or a promise that never settles
  * - `out-of-memory`: the solution exceeded the memory limit
  * - `tampered`: the solution modified a built-in that the grader uses
- * - `nondeterministic`: the solution used a random number or the clock, or behaved differently when the test
- * was repeated
+ * - `nondeterministic`: only in verdicts that version 1.0.0 stored
  */
 export type FailureKind =
   | 'wrong'
@@ -41,10 +40,8 @@ export interface SerializedCall {
   /** `handleRequestVote`, or `raftNode.step` if the solution exports an object. */
   readonly name: string;
   readonly given: readonly CallArgument[];
-  /** Absent if it threw, or returned nothing. */
+  /** Absent if the call didn't return. */
   readonly result?: SerializedValue;
-  /** The error that it threw: `RangeError: …`. */
-  readonly threw?: string;
 }
 
 export interface CallArgument {
@@ -70,9 +67,7 @@ export interface Failure {
   readonly differences?: readonly ValueDifference[];
   /** How many more places there are. */
   readonly moreDifferences?: number;
-  /**
-   * The calls that explain the failure. The last one is the wrong one, and `differences` refer to its result.
-   */
+  /** The test's last call to the solution, if the failure is about it. Version 1.0.0 could store two. */
   readonly calls?: readonly SerializedCall[];
   /**
    * The line in the learner's own file, 1-based, that doesn't compile, threw or didn't finish. A wrong result has none,
@@ -80,6 +75,8 @@ export interface Failure {
    */
   readonly line?: number;
   readonly column?: number;
+  /** Where the error was thrown, if that's in an exercise that this one imports. `line` is then the caller's. */
+  readonly thrownIn?: { readonly exercise: ExerciseId; readonly line: number };
   /** Lines around it, the line itself marked with `>`. */
   readonly frame?: string;
 }
@@ -177,5 +174,5 @@ export const notStartedVerdict = (exercise: ExerciseId, tests: readonly string[]
 export const isVerdictReproducible = ({ failure, tests, typeWarnings = [] }: Verdict): boolean =>
   typeWarnings.every(({ line }) => line !== undefined) &&
   [failure, ...tests.map((test) => test.failure)].every(
-    (each) => !each || !['timed-out', 'out-of-memory', 'nondeterministic'].includes(each.kind),
+    (each) => !each || !['timed-out', 'out-of-memory'].includes(each.kind),
   );

@@ -2,25 +2,27 @@ import { TestRunner } from 'vitest';
 import type { File, Task, Test } from '@vitest/runner';
 import { getNames, getTests } from '@vitest/runner/utils';
 import { stackWithoutMessage } from '../../lib/text/normalize-js-errors.ts';
+import { deepEqual } from '../../lib/data/deep-equal.ts';
 import type { LoopGuard } from '../compiler/loop-guard.ts';
 import { truncateText, inspectBriefly } from '../compiler/inspect-value.ts';
 import { toError, toUncaughtError } from '../compiler/to-error.ts';
 import { onUncaught } from '../compiler/on-uncaught-error.ts';
 import { detectTampering } from './detect-tampering.ts';
-import { differencesFromAssertionError, splitAssertionMessage } from './assertion-differences.ts';
+import { differencesFromAssertionError } from './assertion-differences.ts';
 import type { TestEvent, RawError, RawTestResult } from './test-events.ts';
+import { dependencyInStack } from './exercise-dependencies.ts';
+import { truncatedCopy } from './serialize-value.ts';
+import { solutionLineInStack } from './solution-paths.ts';
 import { timeLimitsMs } from './time-limits.ts';
-import { installNondeterminismDetector, type NondeterministicCall } from './detect-nondeterminism.ts';
-import type { CallRecorder } from '../differential/call-recorder.ts';
-import { isUnfinished, takeUnfinished } from './unfinished.ts';
+import { trackPendingTimers, type PendingTimer } from './pending-timers.ts';
+import type { CallRecorder } from './call-recorder.ts';
+import { takeUnfinished } from './unfinished.ts';
 
 interface GradingRunnerOptions {
   readonly guard: LoopGuard;
   readonly recorder: CallRecorder;
   /** Loads the suite, which imports the solution. */
   load(): Promise<unknown>;
-  /** Loads the correct solutions into the recorder, if there are any. */
-  loadReferences(): Promise<void>;
   write(entry: TestEvent): void;
 }
 
@@ -28,15 +30,15 @@ interface GradingRunnerOptions {
  * Creates a subclass of Vitest's runner that reports `TestEvent`s. The browser and the command line both
  * grade with it, and differ only in where the events go.
  */
-export function createGradingRunner({ guard, recorder, load, loadReferences, write }: GradingRunnerOptions) {
-  const nondeterminism = installNondeterminismDetector();
+export function createGradingRunner({ guard, recorder, load, write }: GradingRunnerOptions) {
+  const endTimers = trackPendingTimers();
   const undoTampering = detectTampering();
   const flushTasks = createTaskFlusher();
   let tampered: string | undefined;
   let hasTimedOut = false;
   let uncaught: Error | undefined;
   /** Read before any timer can fire, so that the speed of the machine does not matter. */
-  let lateTimer: NondeterministicCall | undefined;
+  let lateTimer: PendingTimer | undefined;
   /** Details about the failure of the current test, or of the file. */
   let found: Partial<RawTestResult> = {};
   onUncaught((reason, isPromise) => (uncaught ??= toUncaughtError(reason, isPromise, guard)));
@@ -50,7 +52,7 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     override async importFile() {
       try {
         await withIdleTimeout(timeLimitsMs.test, guard, load);
-        nondeterminism.endTimers();
+        endTimers();
       } catch (thrown) {
         if (thrown instanceof OverdueError) found = { waited: thrown.ms };
         throw toError(thrown, guard);
@@ -91,22 +93,20 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
       found = {};
       guard.begin();
       recorder.begin();
-      nondeterminism.begin();
       super.onBeforeTryTask(test);
     }
 
     async runTask(test: Test) {
-      const run = () => withIdleTimeout(timeLimitsMs.test, guard, TestRunner.getTestFn(test));
       try {
-        await run();
+        await withIdleTimeout(timeLimitsMs.test, guard, TestRunner.getTestFn(test));
         tampered ??= undoTampering();
-        lateTimer = nondeterminism.endTimers();
+        lateTimer = endTimers();
       } catch (thrown) {
         tampered ??= undoTampering();
-        nondeterminism.endTimers();
+        endTimers();
         // If a timer threw while the test was waiting, report that error instead of the timeout.
         const error = uncaught && thrown instanceof OverdueError ? uncaught : toError(thrown, guard);
-        found = await diagnose(error, run);
+        found = observationsOf(error);
         throw error;
       }
     }
@@ -154,38 +154,46 @@ export function createGradingRunner({ guard, recorder, load, loadReferences, wri
     }
   };
 
-  /**
-   * Collects details about a failed test. Unless the suite called `expect.fail`, it repeats the test with the oracle to
-   * find the first wrong call. Passing tests don't pay for that.
-   */
-  async function diagnose(error: Error, repeat: () => Promise<void>): Promise<Partial<RawTestResult>> {
+  /** What was observed during a test that failed with this error. */
+  function observationsOf(error: Error): Partial<RawTestResult> {
     const { last, reportedLine } = recorder;
-    const { nondeterministicCall } = nondeterminism;
     const steps = lastSteps(recorder.steps);
     if (error instanceof OverdueError) return { waited: error.ms, ...steps, ...(last && { last }) };
     if (guard.endlessLine !== undefined) return { ...steps, ...(last && { last }) };
     const compared = differencesFromAssertionError(error);
-    const known = {
+    const isAssertion = error.name === 'AssertionError';
+    const exception =
+      isThrownInSolution(error) && !isAssertion ? error : (causeInSolution(error) ?? uncaught);
+    // A call that's shown beside a failure looks like its cause, so it must be the one that threw or was compared.
+    const isAboutLastCall = exception
+      ? last?.result === undefined
+      : isAssertion
+        ? compared && deepEqual(last?.result, truncatedCopy(Reflect.get(error, 'actual')))
+        : true;
+    return {
       ...steps,
       ...(compared && { compared }),
       ...(reportedLine !== undefined && { reportedLine }),
-      ...(nondeterministicCall && { nondeterministicCall }),
+      ...(exception && exception !== error && { cause: rawError(exception) }),
+      ...(last && isAboutLastCall && { last }),
     };
-    // Such a test judges an outcome, and a solution can reach it with other calls than the reference solution's.
-    const isOutcomeTest = error.name === 'AssertionError' && !splitAssertionMessage(error.message).matcher;
-    if (tampered !== undefined || uncaught || isUnfinished() || isOutcomeTest || !last) return known;
-    await loadReferences();
-    if (!recorder.canCompare) return known;
-    recorder.beginComparison();
-    const isFlaky = await withoutConsoleOutput(repeat).then(
-      () => true,
-      () => false,
-    );
-    nondeterminism.endTimers();
-    const wrongCall = recorder.endComparison();
-    return { ...known, ...(wrongCall ? { wrongCall } : isFlaky && { isFlaky }) };
+  }
+
+  /** The solution's exception, if a suite or the simulator caught it and threw its own error with a `cause`. */
+  function causeInSolution(error: Error): Error | undefined {
+    let found: Error | undefined;
+    // The limit is for a circular chain.
+    for (let { cause } = error, depth = 0; cause !== undefined && depth < 10; depth++) {
+      const each = toError(cause, guard);
+      if (each.name !== 'AssertionError' && isThrownInSolution(each)) found = each;
+      ({ cause } = each);
+    }
+    return found;
   }
 }
+
+const isThrownInSolution = ({ stack = '' }: Error): boolean =>
+  (solutionLineInStack(stack) ?? dependencyInStack(stack)) !== undefined;
 
 /** A test can record thousands of steps, and the last ones matter most. */
 const maxSteps = 100;
@@ -196,22 +204,11 @@ function lastSteps(steps: readonly string[]): Pick<RawTestResult, 'steps'> {
   return { steps: omitted > 1 ? [`(${omitted} earlier steps)`, ...steps.slice(omitted)] : [...steps] };
 }
 
-/** Runs a function with console output suppressed, for reruns whose output has already been shown. */
-async function withoutConsoleOutput<Result>(run: () => Promise<Result>): Promise<Result> {
-  const { console } = globalThis;
-  globalThis.console = new Proxy(console, { get: () => () => {} });
-  try {
-    return await run();
-  } finally {
-    globalThis.console = console;
-  }
-}
-
 /**
  * The error for a timer that outlives its test. It would disturb a later test, depending on the machine's
  * speed.
  */
-const timerError = (timer: NondeterministicCall | undefined): Error | undefined =>
+const timerError = (timer: PendingTimer | undefined): Error | undefined =>
   timer &&
   Object.assign(
     new Error(

@@ -13,6 +13,7 @@ import {
   readStarterBug,
   readStub,
 } from '../cli/catalogue.ts';
+import { fieldNamesIn } from '../verdict/instances-to-plain-data.ts';
 import { readSuite } from '../cli/read-suite.ts';
 import { exportedNames } from '../compiler/ast.ts';
 import { compile, CompileError } from '../compiler/compile.ts';
@@ -53,18 +54,18 @@ export function exercisesPlugin(folder: string, course = repoRoot): Plugin {
       throw new Error(
         `${path} does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
       );
-    const { suite, references } = readSuite(exercise, course);
+    const { suite, reference } = readSuite(exercise, course);
     const own = [exercise, ...transitiveExerciseDependencies(exercise, course)]
       .map(learnerPath)
       .filter(existsSync)
       .map(readText);
     const code = {
       learnerCode: own.join('\n'),
-      specificationCode: [suite, references[0]].join('\n'),
+      fieldNames: fieldNamesIn([suite, reference].join('\n')),
     };
     const names = isScenarioExercise(exercise)
       ? ['default']
-      : [...exportedNames(compile(references[0]!, path).program)];
+      : [...exportedNames(compile(reference!, path).program)];
     // A debugger is for finding the bug, so it runs even an untouched stub.
     const buggyStub =
       !isDebugging && readStarterBug(exercise, course) ? readStub(exercise, course) : undefined;
@@ -131,7 +132,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
     load(id) {
       if (id.startsWith(entryPrefix)) return suiteEntry(id.slice(entryPrefix.length));
       const [, exercise] = /\/test\/exercises\/(.+)\/solution\.ts\?reference$/.exec(id) ?? [];
-      return exercise === undefined ? undefined : readSuite(exercise, course).references[0];
+      return exercise === undefined ? undefined : readSuite(exercise, course).reference;
     },
 
     transform(_, id) {

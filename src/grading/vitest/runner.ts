@@ -10,8 +10,7 @@ import {
   EndlessLoopError,
   type LoopGuard,
 } from '../compiler/loop-guard.ts';
-import { createCallRecorder } from '../differential/call-recorder.ts';
-import type { ExportedValues } from '../differential/oracle.ts';
+import { createCallRecorder, type ExportedValues } from '../verdict/call-recorder.ts';
 import { createSuiteContext, type ExerciseCode } from '../sandbox/worker/suite-context.ts';
 import { formatCall, formatHistory } from '../cli/format-failure.ts';
 import { printCall } from '../verdict/format-call.ts';

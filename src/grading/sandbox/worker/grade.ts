@@ -4,7 +4,7 @@ import * as vitest from 'vitest';
 import { createGradingRunner } from '../../verdict/vitest-runner.ts';
 import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
-import { parseDependencySpecifier, referenceModulePath } from '../../verdict/exercise-dependencies.ts';
+import { parseDependencySpecifier } from '../../verdict/exercise-dependencies.ts';
 import * as suite from '../../verdict/suite.ts';
 import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 import type { GradeJob } from './serve-job.ts';
@@ -19,31 +19,14 @@ export const testSuiteBuiltinModules: BuiltinModules = {
 };
 
 /** Grades one solution with Vitest's own runner and matchers, and the unmodified suite. */
-export const grade: GradeJob = async (
-  { program, referenceCount, seed, isDebugging },
-  send,
-  guard,
-  builtins,
-) => {
-  const codeOf = (isWanted: (path: string) => boolean) =>
-    Object.entries(program.modules)
-      .flatMap(([path, { body }]) => (isWanted(path) ? [body] : []))
-      .join('\n');
-  const { recorder, provided } = createSuiteContext(guard, {
-    learnerCode: codeOf((path) => /\.(answer|dependency)\.js$/.test(path)),
-    specificationCode: codeOf((path) => path === program.entry || path === referenceModulePath(0)),
-  });
+export const grade: GradeJob = async ({ program, fieldNames, seed, isDebugging }, send, guard, builtins) => {
+  const learnerCode = Object.entries(program.modules)
+    .flatMap(([path, { body }]) => (/\.(answer|dependency)\.js$/.test(path) ? [body] : []))
+    .join('\n');
+  const { recorder, provided } = createSuiteContext(guard, { learnerCode, fieldNames });
   const modules = createModuleLoader(program, builtins, guard, (exports, specifier) =>
     parseDependencySpecifier(specifier) === undefined ? exports : recorder.watch(exports),
   );
-  /** Only a failure needs the correct solutions. A scenario has none. */
-  const loadReferences = async () => {
-    if (referenceCount === 0 || recorder.canCompare) return;
-    const [reference, ...variants] = await Promise.all(
-      Array.from({ length: referenceCount }, (_, index) => modules.load(referenceModulePath(index))),
-    );
-    recorder.compareWith({ reference: reference!, variants });
-  };
   // The runner itself limits the time of tests.
   Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);
@@ -52,7 +35,6 @@ export const grade: GradeJob = async (
     guard,
     recorder,
     load: () => modules.load(program.entry),
-    loadReferences,
     write: (entry) => send({ type: 'test-event', entry }),
   });
   class PageRunner extends Runner {

@@ -52,6 +52,8 @@ export async function serveJob(
   const { clearInterval: stop } = globalThis;
   const heartbeat = nativeSetInterval(() => send({ type: 'heartbeat' }), HEARTBEAT_MS);
   restrictGlobals(globalThis);
+  // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
+  Error.stackTraceLimit = 50;
   const guard = createLoopGuard(timeLimitsMs.loop, {
     slowLimitMs: timeLimitsMs.slowLoop,
     cpuTimeMs,
@@ -92,8 +94,6 @@ async function runProgram(
   guard: LoopGuard,
   builtins: BuiltinModules,
 ): Promise<void> {
-  // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
-  Error.stackTraceLimit = 50;
   const modules = createModuleLoader(program, builtins, guard);
   const timers = trackTimers();
   const crash = rejectOnUncaught(guard);

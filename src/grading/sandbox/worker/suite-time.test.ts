@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createLoopGuard } from '../../compiler/loop-guard.ts';
-import { createCallRecorder } from '../../differential/call-recorder.ts';
+import { createCallRecorder } from '../../verdict/call-recorder.ts';
 import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { compileSolutionProgram, compileSuite } from '../compile-job.ts';
@@ -30,7 +30,7 @@ async function longestSilence(solution: string, test: string): Promise<number> {
   const guard = createLoopGuard(timeLimitsMs.loop, { slowLimitMs: timeLimitsMs.slowLoop, heartbeat });
   const recorder = createCallRecorder(guard);
   const suite = `import * as solution from '#exercise/${exercise}'; import { work, simulate } from '#suite'; ${test}`;
-  const compiled = compileSuite(exercise, { suite, references: [], dependencies: {} }, {});
+  const compiled = compileSuite(exercise, { suite }, {});
   const modules = {
     ...compiled.modules,
     ...compileSolutionProgram({ exercise, solution }, compiled).modules,

@@ -26,10 +26,7 @@ const voter = (more: Partial<Voter> = {}): Voter => ({
 const describeEnd = (index: number, term: number) =>
   index === 0 ? 'an empty log' : `a log that ends with entry ${index} of term ${term}`;
 
-/**
- * Sends one request, checks the outcome against the rules for terms and votes, and returns the voter. It uses
- * `expect.fail`, because the comparison with the reference solution wouldn't let a solution update its argument.
- */
+/** Sends one request, checks the outcome against the rules for terms and votes, and returns the voter. */
 function ask(given: Voter, from: string, asked: RequestVote): Voter {
   const before = structuredClone(given);
   const { term, lastLogIndex, lastLogTerm } = asked;

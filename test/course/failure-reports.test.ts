@@ -48,10 +48,23 @@ describe('a random test', () => {
   });
 });
 
-it('explains a failed expect with the call that differs from the reference solution', async () => {
+it('explains a failed expect with the call whose result it compared', async () => {
   const { failed, report } = await gradeWith('raft/request-vote', '>=', '>');
   expect(failed!.failure!.calls).toHaveLength(1);
   expect(report).toMatch(/log: \[/);
+});
+
+it('leads with the solution’s exception and its line, and expects nothing that the test didn’t', async () => {
+  const { report } = await grade(
+    'state-machines/remove-nondeterminism',
+    `export const toCommand = (request) => ({ ...request, receivedAt: new Date() });
+    export class BookingService {
+      apply(command) { return command.receivedAt.getTime(); }
+    }`,
+  );
+  expect(report).toMatch(/^✗ Line 3 threw TypeError: command.receivedAt.getTime is not a function.\n/);
+  expect(report).toMatch(/receivedAt: '2026-/);
+  expect(report).not.toMatch(/holdId|expected|deterministic/i);
 });
 
 it('accepts a state that is a class instance with private fields and getters', async () => {
