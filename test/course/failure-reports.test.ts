@@ -26,12 +26,12 @@ function gradeWith(exercise: string, part: string, replacement: string, addition
 describe('a random test', () => {
   const [fixture, exercise] = [`${repoRoot}/test/course/fixture`, 'fixture/total'];
 
-  it('finds a bug that the other tests miss, and names the seed and the call', async () => {
+  it('finds a bug that the other tests miss, and names the seed, but no call whose result it didn’t compare', async () => {
     const { text } = readBuggySolutions(exercise, fixture)[0]!;
     const { tests, failed, report } = await grade(exercise, text, fixture);
     expect(tests.map(({ state }) => state)).toEqual(['passed', 'failed']);
     expect(report).toMatch(/npm test -- fixture\/total --seed \d+/);
-    expect(failed!.failure!.calls, report).toMatchObject([{ name: 'totalOf' }]);
+    expect(failed!.failure!.calls, report).toBeUndefined();
   });
 
   it('accepts a correct solution in another style', async () => {

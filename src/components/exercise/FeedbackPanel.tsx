@@ -23,7 +23,7 @@ interface FeedbackPanelProps {
   /** A message that isn't about the code, for example that the tests have changed since the verdict. */
   readonly notice: string | undefined;
   readonly hints: ShownHints;
-  readonly printed: readonly string[] | undefined;
+  readonly printed: readonly string[];
   /** The names of all failed tests. */
   readonly failed: readonly string[];
   /** Undefined if no hint can help. */
@@ -92,7 +92,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           <Run violation={violation} isFoldable={failure !== undefined} startsOpen={props.hasRunLink}>
             {children}
           </Run>
-          {printed && printed.length > 0 && (
+          {printed.length > 0 && (
             <figure className={styles.printed}>
               <figcaption>Console output</figcaption>
               <pre>{printed.join('\n')}</pre>

@@ -38,6 +38,9 @@ export type SandboxProgramRunner = (request: RunRequest, onEvent: (event: RunEve
 /** The generated entry file, which imports the solutions. */
 const mainFile = '/lab.ts';
 
+/** Nothing shows a simulation's console output, and formatting it can take longer than the run. */
+const muteConsole = 'for (const method in console) console[method] = () => {};';
+
 /**
  * Runs solutions in the sandbox, which stops them if they hang.
  *
@@ -55,7 +58,8 @@ export function runInSandbox(
   onResult: (result: UnvalidatedSandboxOutput) => void,
   onEnd: (message?: string, failure?: Failure) => void,
 ): () => void {
-  const handle = run({ files: { ...filesOf(solutions), [mainFile]: main }, entry: mainFile }, (event) => {
+  const files = { ...filesOf(solutions), [mainFile]: `${muteConsole}${main}` };
+  const handle = run({ files, entry: mainFile }, (event) => {
     if (event.kind === 'result') onResult((event.value ?? {}) as UnvalidatedSandboxOutput);
     if (event.kind !== 'ended') return;
     if (event.end.status === 'failed') onEnd(formatFailure(event.end.failure), event.end.failure);

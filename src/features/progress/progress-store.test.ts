@@ -386,6 +386,13 @@ describe('a file imported over existing work', () => {
   });
 });
 
+it('stores only the end of long console output, so that the progress file stays valid', () => {
+  const printed = Array.from({ length: 5_000 }, (_, line) => String(line));
+  const verdict = verdictFromTests('raft/request-vote', [{ name: 'a', state: 'failed', printed }]);
+  const stored = compactVerdict({ ...verdict, printed });
+  for (const each of [stored, ...stored.tests]) expect(each.printed).toEqual(['…', ...printed.slice(-49)]);
+});
+
 it('stores the call of the first failed test, and the explanations of all', () => {
   const failed = (name: string) => ({
     name,
@@ -399,7 +406,7 @@ it('stores the call of the first failed test, and the explanations of all', () =
   });
   const { tests } = compactVerdict(verdictFromTests('raft/request-vote', ['a', 'b'].map(failed)));
   expect(tests.map(({ failure }) => failure?.calls?.length)).toEqual([1, undefined]);
-  expect(tests.map(({ failure }) => explainFailure('a test', failure!).summary)).toEqual(
+  expect(tests.map(({ failure }) => explainFailure('a test', failure!).headline)).toEqual(
     Array(2).fill('`step` threw RangeError: too far.'),
   );
 });

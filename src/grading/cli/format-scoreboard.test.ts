@@ -42,7 +42,7 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
   expect(text).toContain('● bank-account             solved\n');
   expect(text).toContain('◐ snapshot-restore         1 of 2 tests pass\n      to do: run the inputs');
   expect(text).toContain(
-    '✗ Failed: Agrees.\n        Expected `reply.term` to be `2`, but received `1`.\n\n        field       expected  received\n        reply.term  2         1\n',
+    '✗ Failed: Agrees.\n        Expected `reply.term` to be `2`, but received `1`.\n\n        exercises/state-machines/majority-vote.ts:4\n        > 4 | return 1;\n\n        field       expected  received\n        reply.term  2         1\n',
   );
   expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/snapshot-restore.ts');
 });
@@ -253,9 +253,9 @@ it('puts failures first, and combines the other tests into a line for each state
     { name: 'commits', state: 'not-run', reason: 'Steps come first.' },
   ];
   const text = formatScoreboard([{ title: 'Raft', exercises: [row('raft-node', tests)] }], style);
-  expect(text.slice(text.indexOf('✗ Failed'))).toBe(`✗ Failed: A.
-        RangeError: a threw
-        and more
+  expect(text.slice(text.indexOf('✗ The test'))).toBe(`✗ The test stopped with RangeError: a threw
+        Test: A.
+        and more.
 
       3 more tests fail:
       ✗ b
@@ -264,8 +264,6 @@ it('puts failures first, and combines the other tests into a line for each state
 
       – not run: 2 tests. Steps come first.
       ✓ passed: 2 tests
-        console output:
-        │ seen
 
 
 0 of 1 exercise solved. Next: exercises/state-machines/raft-node.ts

@@ -2,7 +2,6 @@ import { learnerSolutionPath } from '../verdict/solution-paths.ts';
 import { didSolutionRun } from '../verdict/hint.ts';
 import type { ExerciseId, ExerciseOutcome, TestVerdict, Verdict } from '../verdict/verdict.ts';
 import { formatReferenceFallback } from '../verdict/reference-fallback.ts';
-import { maxPrintedLines } from '../verdict/time-limits.ts';
 import { formatTestGroup, groupTestsForDisplay } from '../verdict/group-tests.ts';
 import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
 import { describeError, explainFailure, type FailureExplanation } from '../verdict/explain-failure.ts';
@@ -103,6 +102,7 @@ export function formatScoreboard(
       if (verdict.outcome === 'solved') out.push(...newRequirements(verdict, style));
       if (hasFailureToShow(verdict)) out.push(...formatProblems(exercise, style, columns));
       else if (verdict.outcome === 'in-progress') out.push(...formatTodos(verdict.tests, style));
+      out.push(...formatOtherOutput(exercise, style).map((line) => `      ${line}`));
       if (exercise.help) out.push(...formatHints(exercise.help, style));
       out.push(...formatTypeWarnings(verdict, style, exercise.isFull).map((line) => `      ${line}`));
     }
@@ -206,8 +206,6 @@ function formatProblems(row: Row, style: TerminalStyle, columns: number): string
         `      ${testStateGlyphs[group.state]} ${formatTestGroup(group)}${group.reason ? `. ${group.reason}` : ''}`,
       ),
     );
-    const printed = group.tests.flatMap((test) => test.printed ?? []);
-    out.push(...formatConsoleOutput(printed.slice(0, maxPrintedLines), style).map((line) => `      ${line}`));
   }
   return [...out, ''];
 }
@@ -236,6 +234,9 @@ function formatFailures(
       '',
       ...formatTestFailure(name, failure!, format),
       ...formatConsoleOutput(printed, style),
+      ...(!isFull && printed?.some((line) => line.startsWith('… '))
+        ? [style.quiet(`  For more of the output: npm test -- ${exercise} --full`)]
+        : []),
       ...formatLink(explainFailure(name, failure!).link, style),
     ]),
     ...(simulation
@@ -284,9 +285,24 @@ export function formatTypeWarnings(
   ];
 }
 
-function formatConsoleOutput(lines: readonly string[] = [], style: TerminalStyle): string[] {
+/** With `--full`, the output that no failure has shown. */
+function formatOtherOutput({ verdict, isFull }: Row, style: TerminalStyle): string[] {
+  if (!isFull) return [];
+  return [
+    ...(hasFailureToShow(verdict) ? [] : formatConsoleOutput(verdict.printed, style)),
+    ...verdict.tests.flatMap(({ name, failure, printed }) =>
+      failure ? [] : formatConsoleOutput(printed, style, `console output of “${name}”`),
+    ),
+  ];
+}
+
+function formatConsoleOutput(
+  lines: readonly string[] = [],
+  style: TerminalStyle,
+  title = 'console output',
+): string[] {
   if (lines.length === 0) return [];
-  return [style.quiet('  console output:'), ...lines.map((line) => style.quiet(`  │ ${line}`))];
+  return [style.quiet(`  ${title}:`), ...lines.map((line) => style.quiet(`  │ ${line}`))];
 }
 
 /** Prints a failure's link. It comes last, because the URL can take many lines. */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { buildVerdict } from '../verdict/build-verdict.ts';
-import { toPrintedEvent, type TestEvent } from '../verdict/test-events.ts';
+import type { TestEvent } from '../verdict/test-events.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../verdict/solution-paths.ts';
 import { loadTypeChecker } from './load-type-checker.ts';
 import { allowedImportsOf, readExerciseMetadata, readStub, readDependencySources } from './catalogue.ts';
@@ -28,6 +28,8 @@ export type Submission = {
   readonly exercise: ExerciseId;
   /** Runs randomized tests with only this seed. */
   readonly seed?: number;
+  /** Whether to keep all of a failed test's output, as `--full` does. */
+  readonly isFull?: boolean;
   /** Whether to add the type errors to the verdict as warnings. The default is true. */
   readonly checkTypes?: boolean;
 } & (
@@ -139,7 +141,7 @@ async function requestFor(
   course: string,
   grade: (submission: Submission) => Promise<Verdict>,
 ): Promise<{ readonly request: GradingInputs; readonly fallbacks: ResolvedDependencies['fallbacks'] }> {
-  const { exercise, seed, checkTypes = true } = submission;
+  const { exercise, seed, isFull, checkTypes = true } = submission;
   const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
   const own =
     ('dependencies' in submission && submission.dependencies) || readDependencies(submission, course);
@@ -149,6 +151,7 @@ async function requestFor(
   const request: GradingInputs = {
     exercise,
     seed,
+    isFull,
     checkTypes,
     solution: text,
     dependencies,
@@ -198,15 +201,17 @@ async function gradeInSandbox(
   suite: CompiledSuite,
   workers: WorkerPool,
 ): Promise<Verdict> {
-  const { exercise, solution, dependencies, seed, checkTypes } = request;
+  const { exercise, solution, dependencies, seed, isFull, checkTypes } = request;
   const events: TestEvent[] = [];
   let rejected: Verdict | undefined;
-  const run = workers.work({ type: 'grade', exercise, solution, dependencies, suite, seed }, (message) => {
-    if (message.type === 'test-event') events.push(message.entry);
-    if (message.type === 'console') events.push(toPrintedEvent(message));
-    if (message.type === 'rejected' || message.type === 'failed')
-      rejected = verdictFromTests(exercise, [], message.failure);
-  });
+  const run = workers.work(
+    { type: 'grade', exercise, solution, dependencies, suite, seed, isFull },
+    (message) => {
+      if (message.type === 'test-event') events.push(message.entry);
+      if (message.type === 'rejected' || message.type === 'failed')
+        rejected = verdictFromTests(exercise, [], message.failure);
+    },
+  );
   // The sandbox is a separate process, so the type check runs in parallel with it.
   const problems = rejected || !checkTypes ? [] : await typeProblems(request);
   const ending = await run;

@@ -18,6 +18,7 @@ export interface GradingInputs {
   readonly suite: SuiteFiles;
   readonly imports: AllowedImports;
   readonly seed?: number;
+  readonly isFull?: boolean;
   readonly checkTypes: boolean;
 }
 

@@ -40,7 +40,7 @@ export function prepareJob(job: SandboxJob): PreparedJob {
     }
     const failure = findStaticFailure(job.exercise, job.solution, job.suite, job.dependencies);
     if (failure) return { response: { type: 'rejected', failure } };
-    const { exercise, suite, seed } = job;
+    const { exercise, suite, seed, isFull } = job;
     return {
       job: {
         type: 'grade',
@@ -48,6 +48,7 @@ export function prepareJob(job: SandboxJob): PreparedJob {
         program: gradingProgram(job),
         fieldNames: suite.fieldNames,
         seed,
+        isFull,
       },
     };
   } catch (error) {

@@ -1,6 +1,6 @@
 import { courseModules, courseModulesIn, type CourseModule } from '../compiler/course-modules.ts';
 import { buildVerdict, killedRunFailure } from '../verdict/build-verdict.ts';
-import { toPrintedEvent, type RunEnding, type TestEvent } from '../verdict/test-events.ts';
+import type { RunEnding, TestEvent } from '../verdict/test-events.ts';
 import { timeLimitsMs } from '../verdict/time-limits.ts';
 import { verdictFromTests, type Verdict } from '../verdict/verdict.ts';
 import type { ProgramModule } from '../compiler/compile-program.ts';
@@ -230,8 +230,6 @@ export function createRunner(load: SandboxLoader) {
             switch (message.type) {
               case 'test-event':
                 return void events.push(message.entry);
-              case 'console':
-                return void events.push(toPrintedEvent(message));
               case 'rejected':
               case 'failed':
                 return resolve(verdictFromTests(exercise, [], message.failure));

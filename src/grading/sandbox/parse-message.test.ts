@@ -26,7 +26,7 @@ const trace: Trace = {
 const entries: readonly TestEvent[] = [
   { type: 'collected', tests: ['vote › counts'] },
   { type: 'start', test: 'vote › counts' },
-  { type: 'printed', lines: ['hello'], dropped: 2 },
+  { type: 'printed', lines: ['hello'] },
   { type: 'end', test: 'vote › counts', result: { state: 'pass' } },
   {
     type: 'end',

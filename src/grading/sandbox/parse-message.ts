@@ -3,7 +3,7 @@ import { readTrace } from '../../sim/trace/validate-trace.ts';
 import { createSizeEstimator } from '../../lib/data/estimate-size.ts';
 import type { SerializedValue } from '../verdict/serialize-value.ts';
 import type { Failure } from '../verdict/verdict.ts';
-import { truncate } from './limit-output.ts';
+import { outputLimits, truncate } from './limit-output.ts';
 import type { FrameMessage } from './protocol.ts';
 
 export const truncatedStringSchema = v.pipe(v.string(), v.transform(truncate));
@@ -80,8 +80,7 @@ const entry = v.variant('type', [
   v.object({ type: v.literal('start'), test: truncatedStringSchema }),
   v.object({
     type: v.literal('printed'),
-    lines: boundedArraySchema(truncatedStringSchema),
-    dropped: nonNegativeIntegerSchema,
+    lines: boundedArraySchema(truncatedStringSchema, outputLimits.consoleLines),
   }),
   v.object({ type: v.literal('end'), test: truncatedStringSchema, result }),
 ]);

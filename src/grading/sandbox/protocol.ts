@@ -27,6 +27,7 @@ export type CompiledJob = {
         readonly program: CompiledProgram;
         readonly fieldNames: readonly string[];
         readonly seed?: number;
+        readonly isFull?: boolean;
       }
   );
 

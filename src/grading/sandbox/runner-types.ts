@@ -68,6 +68,8 @@ export interface GradeRequest {
   readonly suite: CompiledSuite;
   /** Runs randomized tests with only this seed. */
   readonly seed?: number;
+  /** Whether to keep all of a failed test's output, as `--full` does. */
+  readonly isFull?: boolean;
 }
 
 export interface GradeHandle {

@@ -5,10 +5,11 @@ import type { TestEvent, RawTestResult } from './test-events.ts';
 describe('buildVerdict', () => {
   const tests = ['opens', 'closes', 'a cluster'];
   const events: TestEvent[] = [
-    { type: 'printed', lines: ['loaded'], dropped: 0 },
+    { type: 'printed', lines: ['loaded'] },
     { type: 'collected', tests },
     { type: 'start', test: 'opens' },
-    { type: 'printed', lines: Array.from({ length: 21 }, (_, index) => `line ${index + 1}`), dropped: 4 },
+    { type: 'printed', lines: ['so far'] },
+    { type: 'printed', lines: ['in the end'] },
     { type: 'end', test: 'opens', result: { state: 'pass' } },
     { type: 'end', test: 'a cluster', result: { state: 'skip', skipped: 'Steps come first.' } },
   ];
@@ -17,11 +18,10 @@ describe('buildVerdict', () => {
     const verdict = buildVerdict('c/e', '', events, 'completed');
     expect(verdict.printed).toEqual(['loaded']);
     expect(verdict.tests).toEqual([
-      { name: 'opens', state: 'passed', printed: expect.arrayContaining(['line 20', '… and 5 more lines']) },
+      { name: 'opens', state: 'passed', printed: ['in the end'] },
       { name: 'closes', state: 'not-run' },
       { name: 'a cluster', state: 'not-run', reason: 'Steps come first.' },
     ]);
-    expect(verdict.tests[0]!.printed).toHaveLength(21);
   });
 
   const failureOf = (result: Partial<RawTestResult>) =>

@@ -8,7 +8,7 @@ import { splitAssertionMessage } from './assertion-differences.ts';
 import { dependencyInStack } from './exercise-dependencies.ts';
 import type { Differences } from './differences.ts';
 import type { RunEnding, TestEvent, RawError, RawTestResult } from './test-events.ts';
-import { timeLimitsMs, maxPrintedLines } from './time-limits.ts';
+import { timeLimitsMs } from './time-limits.ts';
 import {
   verdictFromTests,
   type ExerciseId,
@@ -29,53 +29,40 @@ export function buildVerdict(
   ending: RunEnding,
 ): Verdict {
   const collected = events.find((event) => event.type === 'collected');
-  if (!collected) return verdictFromTests(exercise, [], loadingFailure(ending));
+  const printed = printedIn(events);
+  const verdictOf = (tests: readonly TestVerdict[], failure?: Failure) => ({
+    ...verdictFromTests(exercise, tests, failure),
+    ...printed.get(whileLoading),
+  });
+  if (!collected) return verdictOf([], loadingFailure(ending));
   if (collected.waited !== undefined)
-    return verdictFromTests(
-      exercise,
-      [],
-      timedOut(`${formatWait('file', collected.waited)} Look for a top-level \`await\`.`),
-    );
-  if (collected.error) return verdictFromTests(exercise, [], failureFromError(collected.error, solution));
-  if (collected.tampered !== undefined)
-    return verdictFromTests(exercise, [], tamperedFailure(collected.tampered));
+    return verdictOf([], timedOut(`${formatWait('file', collected.waited)} Look for a top-level \`await\`.`));
+  if (collected.error) return verdictOf([], failureFromError(collected.error, solution));
+  if (collected.tampered !== undefined) return verdictOf([], tamperedFailure(collected.tampered));
 
   const verdicts = new Map<string, TestVerdict>();
   for (const event of events) {
     if (event.type === 'start') verdicts.set(event.test, interrupted(event.test, ending));
     if (event.type === 'end') verdicts.set(event.test, testVerdict(event.test, event.result, solution));
   }
-  const printed = printedIn(events);
   const tests = collected.tests.map((name): TestVerdict => {
     const verdict = verdicts.get(name) ?? { name, state: 'not-run' };
     return { ...verdict, ...printed.get(name) };
   });
-  return { ...verdictFromTests(exercise, tests), ...printed.get(whileLoading) };
+  return verdictOf(tests);
 }
 
 const whileLoading = '';
 
 /** Groups console output by the test that was running. */
-function printedIn(events: readonly TestEvent[]): Map<string, { readonly printed: readonly string[] }> {
-  const lines = new Map<string, string[]>();
-  const droppedCounts = new Map<string, number>();
+function printedIn(events: readonly TestEvent[]) {
+  const byTest = new Map<string, { readonly printed?: readonly string[] }>();
   let test = whileLoading;
   for (const event of events) {
     if (event.type === 'start') test = event.test;
-    if (event.type !== 'printed') continue;
-    const all = [...(lines.get(test) ?? []), ...event.lines];
-    lines.set(test, all.slice(0, maxPrintedLines));
-    droppedCounts.set(
-      test,
-      (droppedCounts.get(test) ?? 0) + all.slice(maxPrintedLines).length + event.dropped,
-    );
+    if (event.type === 'printed') byTest.set(test, event.lines.length > 0 ? { printed: event.lines } : {});
   }
-  return new Map(
-    [...lines].map(([test, printed]) => {
-      const more = droppedCounts.get(test)!;
-      return [test, { printed: more > 0 ? [...printed, `… and ${more} more lines`] : printed }];
-    }),
-  );
+  return byTest;
 }
 
 function testVerdict(name: string, result: RawTestResult, solution: string): TestVerdict {

@@ -36,7 +36,8 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
   const [message, labeled] = [splitText(testMessage), splitText(label)];
   const [first, ...story] = message.lines;
   const test = testSentence(testName);
-  const exception = failure.kind === 'threw' ? splitHeadline(describeException(failure)) : [];
+  const exception =
+    failure.kind === 'threw' ? describeException(failure).split(/\n+/).flatMap(splitHeadline) : [];
   const [headline, ...rest] = [
     ...exception,
     ...(first === undefined ? [] : splitHeadline(asSentence(first))),
@@ -94,7 +95,9 @@ export const describeError = ({ kind, name, message }: Failure): string =>
 
 /** An error without a line can come from the test's own code, for example when it reads a missing field of a result. */
 function describeException(failure: Failure): string {
-  const { name, line, thrownIn } = failure;
+  const { name, message, line, thrownIn } = failure;
+  // Version 1.0.0 stored a whole sentence.
+  if (/^`[\w.]+` threw /.test(message)) return message;
   const error = asSentence(describeError(failure));
   const place = thrownIn ? `Line ${thrownIn.line} of \`${thrownIn.exercise}\`` : line && `Line ${line}`;
   if (name.includes(' ')) return place ? `${place}: ${error}` : error;

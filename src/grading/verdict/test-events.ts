@@ -14,8 +14,8 @@ export type TestEvent =
       readonly tampered?: string;
     }
   | { readonly type: 'start'; readonly test: string }
-  /** The solution's console output since the previous event. `dropped` is the number of omitted lines. */
-  | { readonly type: 'printed'; readonly lines: readonly string[]; readonly dropped: number }
+  /** The console output of the current test, or of the loading file. It replaces an earlier event for the same one. */
+  | { readonly type: 'printed'; readonly lines: readonly string[] }
   | { readonly type: 'end'; readonly test: string; readonly result: RawTestResult };
 
 export interface RawTestResult {
@@ -55,15 +55,3 @@ export interface RawError {
  * `crashed` means that the process or worker exited, most likely because it ran out of memory.
  */
 export type RunEnding = 'completed' | 'blocked' | 'overran' | 'crashed' | 'stopped';
-
-/** Converts a batch of a worker's console output to an event. */
-export const toPrintedEvent = (output: {
-  readonly entries: readonly { readonly text: string; readonly depth: number }[];
-  readonly dropped: number;
-}): TestEvent => ({
-  type: 'printed',
-  lines: output.entries.flatMap(({ text, depth }) =>
-    text.split('\n').map((line) => '  '.repeat(depth) + line),
-  ),
-  dropped: output.dropped,
-});

@@ -20,6 +20,3 @@ export const timeLimitsMs = {
   /** How long the sandbox frame can take to respond after it has loaded. A blocked script shows only as silence. */
   frame: 10_000,
 } as const;
-
-/** How many lines of a solution's console output are kept per test. */
-export const maxPrintedLines = 20;

@@ -93,7 +93,7 @@ export interface TestVerdict {
   readonly todo?: string;
   /** Why it is `not-run`, if the suite gives a reason. */
   readonly reason?: string;
-  /** The first lines that the solution printed during the test. */
+  /** The last lines that the solution printed during the test. A passing test has them only with `--full`. */
   readonly printed?: readonly string[];
 }
 
@@ -124,7 +124,7 @@ export interface Verdict {
   readonly tests: readonly TestVerdict[];
   /** Present when the file as a whole failed: it does not compile, throws while loading, or had to be killed. */
   readonly failure?: Failure;
-  /** The first lines that the solution printed while loading. */
+  /** The last lines that the solution printed while loading. */
   readonly printed?: readonly string[];
   /** The dependencies that fell back to their reference solutions, if any. */
   readonly fallbacks?: readonly ReferenceFallback[];

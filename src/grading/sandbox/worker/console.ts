@@ -3,6 +3,7 @@ import type { Trace } from '../../../sim/trace/trace.ts';
 import { tracePlaceholder } from '../../compiler/trace-placeholder.ts';
 import { errorMessageOf, formatConsoleArguments, inspectValue } from '../../compiler/inspect-value.ts';
 import { restoreStackPaths } from '../../compiler/evaluate-script.ts';
+import { PrintedAs } from '../../compiler/snapshot-value.ts';
 import type { ConsoleEntry } from '../runner-types.ts';
 import { alignColumns } from '../../../lib/text/align-columns.ts';
 
@@ -14,6 +15,12 @@ export interface ConsoleSink {
 }
 
 type Level = ConsoleEntry['level'];
+
+/** A call to one of the console's methods, not yet formatted. */
+export interface ConsoleCall extends Pick<ConsoleEntry, 'level' | 'depth' | 'group'> {
+  readonly values: readonly unknown[];
+  readonly format: (values: readonly unknown[]) => string;
+}
 
 const FLUSH_MS = 50;
 const MAX_ENTRIES = 2_000;
@@ -30,13 +37,10 @@ const MAX_ENTRIES = 2_000;
 export function installConsole(sink: ConsoleSink): { flush(): void } {
   const now = performance.now.bind(performance);
   const nativeSetTimeout = setTimeout;
-  const counts = new Map<string, number>();
-  const timers = new Map<string, number>();
   let buffer: ConsoleEntry[] = [];
   let pendingTrace: Trace | undefined;
   let dropped = 0;
   let written = 0;
-  let depth = 0;
   let lastFlush = -Infinity;
   let scheduled = false;
   let isClear = false;
@@ -51,32 +55,27 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     lastFlush = now();
   }
 
-  function add(level: Level, values: readonly unknown[], group = false) {
+  function add({ values, format, ...entry }: ConsoleCall) {
     if (written >= MAX_ENTRIES) dropped++;
-    else
-      buffer.push({
-        id: ++written,
-        level,
-        depth,
-        ...(group && { group }),
-        text: formatConsoleArguments(values),
-        ...callSite(),
-      });
+    else buffer.push({ id: ++written, ...entry, text: format(values), ...callSite() });
   }
+
+  const addError = (text: string, depth = 0) =>
+    add({ level: 'error', depth, values: [], format: () => text });
 
   function draw(trace: Trace) {
     pendingTrace = undefined;
     try {
       sink.draw(trace);
     } catch (error) {
-      add('error', [`This run cannot be drawn: ${errorMessageOf(error)}`]);
+      addError(`This run cannot be drawn: ${errorMessageOf(error)}`);
     }
   }
 
-  function push(level: Level, values: readonly unknown[], group = false) {
-    let effectiveLevel = level;
+  function print(call: ConsoleCall) {
+    let { level } = call;
     const violations: string[] = [];
-    const printable = values.map((value) => {
+    const values = call.values.map((value) => {
       if (!looksLikeTrace(value)) return value;
       try {
         const trace = readTrace(value);
@@ -85,12 +84,12 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
         pendingTrace = trace;
         return tracePlaceholder(trace);
       } catch (error) {
-        effectiveLevel = 'error';
+        level = 'error';
         return errorMessageOf(error);
       }
     });
-    add(effectiveLevel, printable, group);
-    for (const sentence of violations) add('error', [sentence]);
+    add({ ...call, level, values });
+    for (const sentence of violations) addError(sentence, call.depth);
     if (now() - lastFlush >= FLUSH_MS) flush();
     else if (!scheduled) {
       scheduled = true;
@@ -101,13 +100,32 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     }
   }
 
+  replaceConsole(print, () => {
+    buffer = [];
+    pendingTrace = undefined;
+    written = 0;
+    // A loop that only clears would otherwise send one message per iteration.
+    if (!isClear) sink.clear();
+    isClear = true;
+  });
+  return { flush };
+}
+
+/** Makes every method of `console` call one of these two functions. */
+export function replaceConsole(print: (call: ConsoleCall) => void, clear: () => void): void {
+  const now = performance.now.bind(performance);
+  const counts = new Map<string, number>();
+  const timers = new Map<string, number>();
+  let depth = 0;
+  const push = (level: Level, values: readonly unknown[], more?: Partial<ConsoleCall>) =>
+    print({ level, depth, values, format: formatConsoleArguments, ...more });
   const method =
     (level: Level) =>
     (...values: unknown[]) =>
       push(level, values);
   const label = (name: unknown) => (name === undefined ? 'default' : String(name));
   const group = (...values: unknown[]) => {
-    if (values.length > 0) push('log', values, true);
+    if (values.length > 0) push('log', values, { group: true });
     depth++;
   };
   const elapsed = (name: unknown, values: readonly unknown[]) => {
@@ -124,7 +142,8 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     debug: method('debug'),
     dir: (value: unknown) => push('log', [value]),
     trace: (...values: unknown[]) => push('log', ['Trace:', ...values]),
-    table: (value: unknown) => push('log', [table(value)]),
+    table: (value: unknown) =>
+      push('log', [value], { format: ([rows]) => formatConsoleArguments([table(rows)]) }),
     assert: (holds?: unknown, ...values: unknown[]) => {
       if (!holds) push('error', values.length > 0 ? ['Assertion failed:', ...values] : ['Assertion failed']);
     },
@@ -144,16 +163,8 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
     groupEnd: () => {
       depth = Math.max(0, depth - 1);
     },
-    clear: () => {
-      buffer = [];
-      pendingTrace = undefined;
-      written = 0;
-      // A loop that only clears would otherwise send one message per iteration.
-      if (!isClear) sink.clear();
-      isClear = true;
-    },
+    clear,
   });
-  return { flush };
 }
 
 /** A proxy may throw as soon as it is read. */
@@ -166,9 +177,11 @@ function looksLikeTrace(value: unknown): boolean {
 }
 
 function table(value: unknown): unknown {
-  if (value === null || typeof value !== 'object') return value;
+  if (value === null || typeof value !== 'object' || value instanceof PrintedAs) return value;
   const rows: [string, unknown][] =
     value instanceof Map ? [...value].map(([key, row]) => [inspectValue(key), row]) : Object.entries(value);
+  // The rows of an abridged array would get the wrong indexes.
+  if (rows.some(([, row]) => row instanceof PrintedAs)) return value;
   const isRecord = (row: unknown): row is Record<string, unknown> => row !== null && typeof row === 'object';
   const columns = [...new Set(rows.flatMap(([, row]) => (isRecord(row) ? Object.keys(row) : ['value'])))];
   const cell = (row: unknown, column: string) => {

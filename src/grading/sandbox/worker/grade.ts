@@ -9,6 +9,7 @@ import * as suite from '../../verdict/suite.ts';
 import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 import type { GradeJob } from './serve-job.ts';
 import { createSuiteContext } from './suite-context.ts';
+import { captureTestOutput } from './test-output.ts';
 
 installPlainCopyMatchers();
 
@@ -19,7 +20,12 @@ export const testSuiteBuiltinModules: BuiltinModules = {
 };
 
 /** Grades one solution with Vitest's own runner and matchers, and the unmodified suite. */
-export const grade: GradeJob = async ({ program, fieldNames, seed, isDebugging }, send, guard, builtins) => {
+export const grade: GradeJob = async (
+  { program, fieldNames, seed, isFull = false, isDebugging },
+  send,
+  guard,
+  builtins,
+) => {
   const learnerCode = Object.entries(program.modules)
     .flatMap(([path, { body }]) => (/\.(answer|dependency)\.js$/.test(path) ? [body] : []))
     .join('\n');
@@ -31,11 +37,19 @@ export const grade: GradeJob = async ({ program, fieldNames, seed, isDebugging }
   Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);
   provideTestContext({ seed, ...provided });
+  const endOutput = captureTestOutput(
+    isFull,
+    (lines) => send({ type: 'test-event', entry: { type: 'printed', lines } }),
+    guard.progress,
+  );
   const Runner = createGradingRunner({
     guard,
     recorder,
     load: () => modules.load(program.entry),
-    write: (entry) => send({ type: 'test-event', entry }),
+    write(entry) {
+      if (entry.type !== 'start') endOutput(entry.type === 'end' && entry.result.state === 'pass');
+      send({ type: 'test-event', entry });
+    },
   });
   class PageRunner extends Runner {
     override onCollectStart(file: Parameters<InstanceType<typeof Runner>['onCollectStart']>[0]) {

@@ -60,19 +60,23 @@ export async function serveJob(
     ignoresPauses: job.isDebugging,
     heartbeat: () => send({ type: 'heartbeat' }),
   });
-  const output = installConsole({
-    write: (entries, dropped) => send({ type: 'console', entries, dropped }),
-    draw: (trace) => send({ type: 'trace', trace }),
-    clear: () => send({ type: 'cleared' }),
-  });
+  // Grading keeps the output of each test separately.
+  const output =
+    job.type === 'grade'
+      ? undefined
+      : installConsole({
+          write: (entries, dropped) => send({ type: 'console', entries, dropped }),
+          draw: (trace) => send({ type: 'trace', trace }),
+          clear: () => send({ type: 'cleared' }),
+        });
   const startedAt = performance.now();
   try {
     if (job.type === 'run') await runProgram(job.program, guard, builtins);
-    else await grade!(job, (message) => (output.flush(), send(message)), guard, builtins);
-    output.flush();
+    else await grade!(job, send, guard, builtins);
+    output?.flush();
     send({ type: 'finished', ms: performance.now() - startedAt });
   } catch (error) {
-    output.flush();
+    output?.flush();
     send({ type: 'failed', failure: workerFailure(toError(error, guard), job) });
   } finally {
     stop(heartbeat);
