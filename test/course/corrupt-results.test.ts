@@ -5,7 +5,7 @@ import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { describeCounterexample } from '../../src/features/exercise/counterexample.ts';
+import { linkToCounterexample } from '../../src/features/exercise/counterexample.ts';
 import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
@@ -97,18 +97,14 @@ describe('a buggy solution on the command line', () => {
     ({ name }) => name === 'votes-for-every-good-log',
   )!.text;
 
-  it('is reported with a minimal reproduction and a link to it', async () => {
-    const result = await describeCounterexample(
+  it('gets only a link to a run in which it fails', async () => {
+    const result = await linkToCounterexample(
       exercise,
       { [exercise]: buggy },
       await createNodeProgramRunner(),
     );
-    const [text, hash] = result!.split(`\nSee this run in a diagram: /exercises/${exercise}/`);
-    expect(text)
-      .toBe(`What this breaks in a separate, simulated run: n2 voted twice in term 1: for n2, and for n1.
-Minimal reproduction:
-  n1’s election timer fires
-  n2’s election timer fires`);
+    const [text, hash] = result!.split(`: /exercises/${exercise}/`);
+    expect(text).toBe('See a separate simulation of your code');
     const { scenario } = await readRunHash(hash!);
     expect(runSolution(exercise, await evaluateSolution(buggy), scenario!).checkResult.kind).toBe('broken');
   });
@@ -116,6 +112,6 @@ Minimal reproduction:
   it('has no counterexample if the invariants hold, or if it does not compile', async () => {
     const run = await createNodeProgramRunner();
     for (const text of [readReferenceSolution(exercise, repoRoot), 'export function {'])
-      expect(await describeCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();
+      expect(await linkToCounterexample(exercise, { [exercise]: text }, run)).toBeUndefined();
   });
 });

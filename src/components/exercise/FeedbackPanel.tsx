@@ -122,7 +122,10 @@ interface RunProps {
   readonly children: ReactNode;
 }
 
-/** The simulation, and the guarantee that it violates. An open run stays open while the learner edits. */
+/**
+ * The simulation, and the guarantee that it violates. It has other names than a failed test, and can show another bug,
+ * so below a failure it's folded. An open run stays open while the learner edits.
+ */
 function Run({ violation, isFoldable, startsOpen, children }: RunProps) {
   const [isOpen, setIsOpen] = useState(false);
   useEffect(() => setIsOpen(startsOpen), [startsOpen]);
@@ -133,22 +136,21 @@ function Run({ violation, isFoldable, startsOpen, children }: RunProps) {
   const isFolded = isFoldable && !isOpen;
   return (
     <div ref={section} hidden={isFolded && !violation}>
-      {(violation || (isFoldable && isOpen)) && (
+      {isFoldable && (
         <p className={styles.violation} data-fit>
-          {violation && (
-            <>
-              <strong>What this breaks:</strong> <TextWithCode text={violation.sentence} />{' '}
-            </>
-          )}
-          {isFoldable && (
-            <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-              {isOpen ? 'Hide the run' : 'Show the run'}
-            </Button>
-          )}
+          <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+            {isOpen ? 'Hide the simulation' : 'Show a separate simulation of your code'}
+          </Button>
         </p>
       )}
       {/* Hidden rather than unmounted, so that the counterexample search continues. */}
       <div hidden={isFolded}>
+        {violation && (
+          <p className={styles.violation}>
+            <strong>In this simulation, which is separate from the tests:</strong>{' '}
+            <TextWithCode text={violation.sentence} />
+          </p>
+        )}
         {violation?.cause !== undefined && <p className={styles.whole}>{violation.cause}</p>}
         {children}
       </div>

@@ -19,7 +19,7 @@ it('doesn’t blame a solution for a bug in another exercise of its system', asy
     writeFileSync(answer, text);
   }
 
-  expect(await findCounterexampleOnDisk(buffer, course)).toContain('What this breaks');
+  expect(await findCounterexampleOnDisk(buffer, course)).toContain('#simulation=');
   expect(await findCounterexampleOnDisk(sequencer, course)).toBeUndefined();
 });
 
@@ -34,6 +34,6 @@ it('doesn’t run an unfinished import that the tests replaced with the referenc
   for (const id of imports) writeFileSync(exerciseFilePaths(id, course).answer, readBlankStub(id, repoRoot));
   const fallbacks = imports.map((exercise) => ({ exercise, reason: 'is not finished' }));
 
-  expect(await findCounterexampleOnDisk(stage, course)).toContain('What this breaks');
+  expect(await findCounterexampleOnDisk(stage, course)).toContain('#simulation=');
   expect(await findCounterexampleOnDisk(stage, course, fallbacks)).toBeUndefined();
 });

@@ -3,11 +3,11 @@ import { exerciseFilePaths, readReferenceSolution } from '../../grading/cli/cata
 import { readText } from '../../lib/node/read-text.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
 import { collectSolutions, type SolutionSources } from '../exercise/run-in-sandbox.ts';
-import { describeCounterexample } from '../exercise/counterexample.ts';
+import { linkToCounterexample } from '../exercise/counterexample.ts';
 import { createNodeProgramRunner } from './node-program-runner.ts';
 
 /**
- * Runs the solution in `exercises/` in its simulated system, and describes a run that violates an invariant,
+ * Runs the solution in `exercises/` in its simulated system, and links to a run that violates an invariant,
  * if there is one.
  *
  * @param fallbacks the imports that were graded with the reference solution, which the simulation uses too
@@ -17,11 +17,7 @@ export const findCounterexampleOnDisk = async (
   course: string,
   fallbacks: readonly ReferenceFallback[] = [],
 ): Promise<string | undefined> =>
-  describeCounterexample(
-    exercise,
-    solutionsFor(exercise, course, fallbacks),
-    await createNodeProgramRunner(),
-  );
+  linkToCounterexample(exercise, solutionsFor(exercise, course, fallbacks), await createNodeProgramRunner());
 
 /**
  * The solution and its imports. The reference stands in for the other exercises of its system, because a bug in

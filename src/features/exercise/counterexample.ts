@@ -5,12 +5,12 @@ import type { SolutionSources, SandboxProgramRunner } from './run-in-sandbox.ts'
 import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
 
 /**
- * Describes the shortest simulated run in which a solution violates an invariant. The last line is a link to
- * its diagram.
+ * Finds the shortest simulated run in which a solution violates an invariant, and returns a line that links to it.
+ * The run can show another bug than the failed test, so it isn't described beside that test.
  *
  * @returns undefined if the default scenario violates nothing, or can't run
  */
-export async function describeCounterexample(
+export async function linkToCounterexample(
   exercise: ExerciseId,
   solutions: SolutionSources,
   run: SandboxProgramRunner,
@@ -29,14 +29,9 @@ export async function describeCounterexample(
     ),
   );
   if (typeof runs === 'string' || runs.run.checkResult.kind !== 'broken') return undefined;
-  const { sentence } = runs.run.checkResult;
-  if (!runs.shortest)
-    return `What this breaks in a separate, simulated run: ${sentence}\n${runLink(exercise, defaultScenario)}`;
-  const { checkResult, causes, scenario } = runs.shortest;
-  return [
-    `What this breaks in a separate, simulated run: ${checkResult.kind === 'broken' ? checkResult.sentence : sentence}`,
-    causes.length > 0 ? 'Minimal reproduction:' : 'It fails even without any faults.',
-    ...causes.map((cause) => `  ${cause}`),
-    runLink(exercise, scenario),
-  ].join('\n');
+  return runLink(
+    exercise,
+    runs.shortest?.scenario ?? defaultScenario,
+    'See a separate simulation of your code',
+  );
 }

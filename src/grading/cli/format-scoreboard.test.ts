@@ -135,12 +135,11 @@ it('prints the link that a failure carries, whole', () => {
 it('ends the first failure with a simulated run of the solution', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
   const tests = ['one', 'two'].map((name): TestVerdict => ({ name, state: 'failed', failure }));
-  const run = 'What this breaks: n2 voted twice.\nSee this run in a diagram: /exercises/x/#simulation=0.7';
+  const run = 'See this run in a diagram: /exercises/x/#simulation=0.7';
   const exercises = [{ ...row('majority-vote', tests), run }];
   expect(formatScoreboard([{ title: 'State machines', exercises }], style)).toContain(`
         It is wrong.
 
-        What this breaks: n2 voted twice.
         See this run in a diagram (needs npm start):
         http://localhost:3000/exercises/x/#simulation=0.7
 

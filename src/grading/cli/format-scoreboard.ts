@@ -26,7 +26,7 @@ export interface ScoreboardChapter {
     /** The path of its lesson, relative to the repository's root. */
     readonly lesson?: string;
     readonly help?: RevealedHints;
-    /** Describes a simulated run of the solution. Like a failure message, it can end with a link. */
+    /** A link to a simulated run of the solution, from `runLink`. */
     readonly run?: string;
     /** Whether to explain every failed test, with its values unfolded. */
     readonly isFull?: boolean;
@@ -226,7 +226,7 @@ function formatFailures(
   };
   const explained = isFull ? open : open.slice(0, 1);
   const others = open.slice(explained.length);
-  const simulation = run === undefined ? undefined : splitTrailingLink({ message: run });
+  const simulation = splitTrailingLink({ message: `\n${run ?? ''}` }).link;
   return [
     ...(failure ? formatFileFailure(failure, format) : []),
     ...formatConsoleOutput(printed, style),
@@ -239,9 +239,7 @@ function formatFailures(
         : []),
       ...formatLink(explainFailure(name, failure!).link, style),
     ]),
-    ...(simulation
-      ? ['', ...simulation.text.split('\n').map((line) => `  ${line}`), ...formatLink(simulation.link, style)]
-      : []),
+    ...(simulation ? ['', ...formatLink(simulation, style)] : []),
     ...(others.length > 0
       ? ['', `${others.length} more ${others.length === 1 ? 'test fails' : 'tests fail'}:`]
       : []),
