@@ -54,7 +54,7 @@ export function TaskRequirements({
         ))}
         {others.length > 0 && (
           <Requirement
-            html={`<strong>${isHunt ? 'Your scenario makes the cluster violate a guarantee.' : 'Your solution meets all of the requirements together.'}</strong>`}
+            html={`<strong>${isHunt ? 'Make the cluster violate a guarantee.' : others.length === total ? 'All tests' : 'Other tests'}</strong>`}
             tests={others}
             shownTest={shownTest}
           />

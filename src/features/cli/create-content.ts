@@ -47,12 +47,13 @@ const suiteTemplate = (
 import { expect, it } from 'vitest';
 import { deposit } from '#exercise/${id}';
 
-it('adds a positive amount', () => {
+// \`requirement\` is a position in the task's list, from 1. It and \`hint\` are optional.
+it('adds a positive amount', { meta: { requirement: 1, hint: 'Return the sum.' } }, () => {
   expect(deposit(100, 50)).toBe(150);
 });
 
-it('ignores a negative amount', () => {
-  expect(deposit(100, -50)).toBe(100);
+it('ignores a negative amount', { meta: { requirement: 2, hint: 'Check the sign first.' } }, () => {
+  expect(deposit(100, -50), 'A negative deposit must leave the balance as it is.').toBe(100);
 });
 `;
 
