@@ -3,7 +3,6 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 import { evaluateCall } from '../../src/features/exercise/evaluate-call.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features/exercise/run-scenario.ts';
-import type { Differences } from '../../src/grading/verdict/differences.ts';
 import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
 import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -65,7 +64,7 @@ describe('a scenario', () => {
 describe('a call that the reader typed', () => {
   const reference = 'export const size = (list: number[]) => list.length;';
   const evaluate = (solution: string, call: string) =>
-    new Promise<Differences | string>((resolve) =>
+    new Promise<string>((resolve) =>
       evaluateCall(exercise, { [exercise]: solution }, reference, call, run, resolve),
     );
 
@@ -75,10 +74,15 @@ describe('a call that the reader typed', () => {
   });
 
   it('shows a result that differs from the reference solution’s', async () => {
-    expect(await evaluate('export const size = () => 41;', 'size([7, 8])')).toEqual({
-      differences: [{ at: '', expected: '2', received: '41' }],
-      more: 0,
-    });
+    expect(await evaluate('export const size = () => 41;', 'size([7, 8])')).toBe(
+      'Your code returns `41`. The reference solution returns `2`.',
+    );
+  });
+
+  it('can use the solution’s exports in its arguments', async () => {
+    expect(await evaluate(reference, 'size([size([])])')).toBe(
+      'Your code returns `1`, like the reference solution.',
+    );
   });
 
   it('is rejected if the exercise has no such function', async () => {

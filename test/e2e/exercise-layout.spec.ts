@@ -87,7 +87,7 @@ test.describe('at 1280 × 720', () => {
       const handle = page.getByRole('separator', { name });
       const size = async () =>
         (await boxOf(page.locator(`[id="${await handle.getAttribute('aria-controls')}"]`)))[dimension];
-      await expect(testResult(page)).toContainText('This call should return');
+      await expect(testResult(page)).toContainText('The reference solution returns');
       const initial = await size();
 
       const { x, y, width, height } = await boxOf(handle);

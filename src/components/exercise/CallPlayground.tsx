@@ -1,13 +1,11 @@
 import { useEffect, useState } from 'react';
 import { run } from '../../grading/sandbox/client.ts';
-import type { Differences } from '../../grading/verdict/differences.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { evaluateCall } from '../../features/exercise/evaluate-call.ts';
 import { Field } from '../ui/Field.tsx';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
-import { DifferenceTable } from './DifferenceTable.tsx';
 import styles from './FeedbackPanel.module.css';
 
 interface CallPlaygroundProps {
@@ -19,7 +17,7 @@ interface CallPlaygroundProps {
 /** Lets the learner type a function call, and compares their solution's result with the reference's. */
 export default function CallPlayground({ exercise: { id, example = '' }, text }: CallPlaygroundProps) {
   const [call, setCall] = useState(example);
-  const [result, setResult] = useState<Differences | string>();
+  const [result, setResult] = useState<string>();
   useEffect(() => {
     const all = Promise.all([solutionsForSimulation(id, [], text), loadExercise(id)]);
     return startWhenReady(all, ([solutions, { reference = '' }]) =>
@@ -28,11 +26,7 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
   }, [id, text, call]);
   return (
     <>
-      {typeof result === 'object' ? (
-        <DifferenceTable {...result} />
-      ) : (
-        <p className={styles.whole}>{result !== undefined && <TextWithCode text={result} />}</p>
-      )}
+      <p className={styles.whole}>{result !== undefined && <TextWithCode text={result} />}</p>
       <p className={styles.try}>
         <span aria-hidden="true">Try</span>
         <Field

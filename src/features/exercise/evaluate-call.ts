@@ -1,7 +1,7 @@
 import { inspectInFull } from '../../grading/compiler/inspect-value.ts';
-import { differencesBetween, type Differences } from '../../grading/verdict/differences.ts';
+import { differencesBetween } from '../../grading/verdict/differences.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { CallComparison } from '../../systems/harness/evaluate.ts';
+import type { CallComparison, CallResult } from '../../systems/harness/evaluate.ts';
 import {
   generateSolutionImports,
   runInSandbox,
@@ -13,19 +13,24 @@ import {
 /** A made-up exercise ID, under which the reference solution is loaded next to the learner's. */
 const reference: ExerciseId = 'reference/right';
 
-const entrySource = (exercise: ExerciseId, name: string, args: string): string => `
+const entrySource = (
+  exercise: ExerciseId,
+  name: string,
+  args: string,
+  exported: readonly string[],
+): string => `
 import { postResult } from '#course/page';
 import { compareCall } from '#course/evaluate';
 ${generateSolutionImports(exercise)}
 import * as reference from './right.ts';
-postResult(compareCall(solution, reference, '${name}', () => [${args}]));
+postResult(compareCall(solution, reference, '${name}', ({ ${exported.join(', ')} }) => [${args}]));
 `;
 
 /**
  * Evaluates one function call with both the learner's solution and the reference, in the sandbox.
  *
  * @param call source code, such as `apply({ status: 'new', balance: 0 }, { kind: 'open' })`
- * @param onResult receives the differences, or a sentence if there are none to show
+ * @param onResult receives sentences that say what each solution did
  * @returns a function that stops the evaluation
  */
 export function evaluateCall(
@@ -34,18 +39,20 @@ export function evaluateCall(
   right: string,
   call: string,
   run: SandboxProgramRunner,
-  onResult: (result: Differences | string) => void,
+  onResult: (result: string) => void,
 ): () => void {
   const [, name, args] = /^\s*([\w$]+)\((.*)\)[\s;]*$/s.exec(call) ?? [];
   if (name === undefined || args === undefined) {
     onResult('Enter a call to one of your functions, with its arguments in parentheses.');
     return () => {};
   }
+  // The arguments can use the solution's other exports.
+  const exported = right.match(/(?<=^export (?:function|class|const) )[\w$]+/gm) ?? [];
   const onValue = (comparison: UnvalidatedSandboxOutput) =>
     onResult(compareResults(comparison as unknown as CallComparison));
   return runInSandbox(
     { ...solutions, [reference]: right },
-    entrySource(exercise, name, args),
+    entrySource(exercise, name, args, exported),
     run,
     onValue,
     (message) => {
@@ -54,15 +61,13 @@ export function evaluateCall(
   );
 }
 
-function compareResults({ actual, expected }: CallComparison): Differences | string {
-  if ('threw' in expected) return `This call isn’t valid. The reference solution throws: ${expected.threw}`;
-  const correct = inspectInFull(expected.returned);
-  if ('threw' in actual)
-    return actual.threw.startsWith('To do')
-      ? `This call should return \`${correct}\`.`
-      : `This call should return \`${correct}\`, but your code threw: ${actual.threw}`;
-  const found = differencesBetween(expected.returned, actual.returned);
-  return found.differences.length > 0
-    ? found
-    : `Your code returns \`${correct}\`, like the reference solution.`;
+/** The reference solution is one correct design, so a different result isn't reported as a mistake. */
+function compareResults({ actual, expected }: CallComparison): string {
+  const describe = (result: CallResult) =>
+    'threw' in result ? `throws \`${result.threw}\`` : `returns \`${inspectInFull(result.returned)}\``;
+  const ofReference = `The reference solution ${describe(expected)}.`;
+  if ('threw' in actual && actual.threw.startsWith('To do')) return ofReference;
+  return differencesBetween(expected, actual).differences.length > 0
+    ? `Your code ${describe(actual)}. ${ofReference}`
+    : `Your code ${describe(actual)}, like the reference solution.`;
 }

@@ -7,7 +7,6 @@ import type { LearnerExports } from './exercise-system.ts';
 export type CallResult = { readonly returned: unknown } | { readonly threw: string };
 
 export interface CallComparison {
-  readonly args: readonly unknown[];
   readonly actual: CallResult;
   readonly expected: CallResult;
 }
@@ -15,24 +14,24 @@ export interface CallComparison {
 /**
  * Calls the function `name` of a solution and of the reference solution.
  *
- * @param createArgs called for each use, because a function can modify its arguments
+ * @param createArgs called with each solution's exports, because a function can modify its arguments
  */
 export function compareCall(
   solution: LearnerExports,
   reference: LearnerExports,
   name: string,
-  createArgs: () => unknown[],
+  createArgs: (exports: LearnerExports) => unknown[],
 ): CallComparison {
   const call = (exports: LearnerExports): CallResult => {
     const called = exports[name];
     if (typeof called !== 'function') return { threw: `${name} isn’t an exported function.` };
     try {
-      return { returned: called(...createArgs()) };
+      return { returned: called(...createArgs(exports)) };
     } catch (error) {
       return { threw: String((error as Error | undefined)?.message ?? error) };
     }
   };
-  return { args: createArgs(), actual: call(solution), expected: call(reference) };
+  return { actual: call(solution), expected: call(reference) };
 }
 
 /** A condition's result for one input: its type, text and truthiness. */
