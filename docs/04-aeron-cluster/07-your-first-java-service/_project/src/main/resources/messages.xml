@@ -14,6 +14,10 @@
     <enum name="Status" encodingType="uint8">
       <validValue name="ACCEPTED">0</validValue>
       <validValue name="REJECTED">1</validValue>
+      <!-- The command threw an exception, and might have made some of its changes. -->
+      <validValue name="FAILED">2</validValue>
+      <!-- The client has used a higher correlation ID, so this copy of the command was ignored. -->
+      <validValue name="STALE">3</validValue>
     </enum>
   </types>
 
@@ -23,7 +27,12 @@
     <field name="amount" id="3" type="int64"/>
   </sbe:message>
 
-  <!-- The response to a deposit. A snapshot has each client's latest one, followed by SnapshotEnd. -->
+  <!-- Requests a client's latest receipt. Its ID leaves the low ones for your commands. -->
+  <sbe:message name="ReceiptQuery" id="100">
+    <field name="clientId" id="1" type="int64"/>
+  </sbe:message>
+
+  <!-- The response to every request. A snapshot has each client's latest one, followed by SnapshotEnd. -->
   <sbe:message name="Receipt" id="2">
     <field name="clientId" id="1" type="int64"/>
     <field name="correlationId" id="2" type="int64"/>

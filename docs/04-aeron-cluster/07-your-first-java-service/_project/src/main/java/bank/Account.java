@@ -1,6 +1,7 @@
 package bank;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -8,7 +9,7 @@ import java.util.function.Supplier;
  * The business logic and all of the replicated state. It doesn't use Aeron,
  * a clock or randomness. Amounts are in cents.
  */
-final class Account {
+class Account {
   /** The result of a command, with the balance right after it. */
   record Receipt(
       long clientId, long correlationId, Status status, long balance) {}
@@ -29,20 +30,36 @@ final class Account {
   }
 
   /**
-   * Runs a command, unless it's a duplicate.
+   * Runs a command, unless it's a duplicate. Nothing is rolled back if it
+   * throws, so a command has to validate first, and then change the state.
    *
-   * @return the original receipt for a retry, and null for a command that's
-   *     older than the client's latest
+   * @return the original receipt for a retry, even if that's FAILED, and STALE
+   *     for a command that's older than the client's latest
    */
-  private Receipt applyOnce(
+  Receipt applyOnce(
       long clientId, long correlationId, Supplier<Status> command) {
     Receipt last = receipts.get(clientId);
     if (last != null && correlationId == last.correlationId()) return last;
-    if (last != null && correlationId < last.correlationId()) return null;
+    if (last != null && correlationId < last.correlationId()) {
+      return new Receipt(clientId, correlationId, Status.STALE, balance);
+    }
 
-    Status status = command.get();
+    Status status;
+    try {
+      status = Objects.requireNonNull(command.get());
+    } catch (RuntimeException | AssertionError bug) {
+      // Without a receipt, every resend would run the command again.
+      status = Status.FAILED;
+      bug.printStackTrace();
+    }
     var receipt = new Receipt(clientId, correlationId, status, balance);
     receipts.put(clientId, receipt);
     return receipt;
+  }
+
+  /** For a new client, this has the correlation ID 0 and no status. */
+  Receipt latestReceipt(long clientId) {
+    return receipts.getOrDefault(
+        clientId, new Receipt(clientId, 0, Status.NULL_VAL, balance));
   }
 }

@@ -6,7 +6,9 @@ import io.aeron.cluster.client.EgressListener;
 import io.aeron.driver.MediaDriver;
 import io.aeron.exceptions.AeronException;
 import io.aeron.logbuffer.Header;
+import java.util.Arrays;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -30,12 +32,15 @@ final class AccountClient implements EgressListener, AutoCloseable {
   private final MediaDriver driver;
   private AeronCluster cluster;
   private Receipt latest;
+  private Receipt receiptAtStart;
+  private long lastId;
+  private byte[] lastCommand;
   private long sendAt;
   private long keepAliveAt = now();
   private long connectAt = now();
 
   /**
-   * @param clientId must be unique among the clients of the cluster
+   * @param clientId only one process at a time can use it
    * @param host this machine's address, to which members send responses
    */
   AccountClient(long clientId, String host) {
@@ -45,10 +50,39 @@ final class AccountClient implements EgressListener, AutoCloseable {
   }
 
   /**
-   * Retries until there's a receipt. Each new command needs a higher
-   * correlation ID than this client ID has ever used, even before a restart.
+   * The latest receipt of the processes that had this client ID before, or
+   * one with the correlation ID 0. To finish a command after a crash, save it
+   * before you send it. If this receipt has its correlation ID, that's its
+   * result. If it has a lower one, resend the command.
    *
+   * @throws TimeoutException if there's no response for a minute
+   */
+  Receipt receiptAtStart() throws TimeoutException {
+    if (receiptAtStart == null) {
+      var query = new ReceiptQueryEncoder()
+          .wrapAndApplyHeader(
+              new ExpandableArrayBuffer(), 0, new MessageHeaderEncoder())
+          .clientId(clientId);
+      // Nothing else has been sent yet, so any receipt is the response.
+      receiptAtStart = call(query.buffer(), query.limit(), receipt -> true);
+    }
+    return receiptAtStart;
+  }
+
+  /** The ID for a new command. It changes once you've sent that command. */
+  long nextCorrelationId() throws TimeoutException {
+    if (lastCommand != null) return lastId + 1;
+    // Skip one, because the previous process can have a command in flight.
+    return receiptAtStart().correlationId() + 2;
+  }
+
+  /**
+   * Retries until there's a receipt.
+   *
+   * @param correlationId from {@link #nextCorrelationId}
    * @param amount in cents
+   * @throws IllegalArgumentException if the ID has been used, unless this is
+   *     a retry of this object's latest command
    * @throws TimeoutException if the outcome is still unknown after a minute.
    *     Call again with the same arguments.
    */
@@ -63,16 +97,34 @@ final class AccountClient implements EgressListener, AutoCloseable {
 
   private Receipt send(long correlationId, int length)
       throws TimeoutException {
+    var command = new byte[length];
+    request.getBytes(0, command);
+    long usedId = Math.max(lastId, receiptAtStart().correlationId());
+    // The service would take it for a retry, and return another's receipt.
+    if (correlationId <= usedId && !Arrays.equals(command, lastCommand)) {
+      throw new IllegalArgumentException("Client " + clientId + " needs a "
+          + "correlation ID above " + usedId + " for a new command, but got "
+          + correlationId + ". Use nextCorrelationId().");
+    }
+    lastId = correlationId;
+    lastCommand = command;
+    return call(
+        request, length, receipt -> receipt.correlationId() == correlationId);
+  }
+
+  private Receipt call(
+      DirectBuffer message, int length, Predicate<Receipt> isResponse)
+      throws TimeoutException {
     long deadline = now() + GIVE_UP_MS;
     latest = null;
     sendAt = now();
-    while (latest == null || latest.correlationId() != correlationId) {
+    while (latest == null || !isResponse.test(latest)) {
       if (now() > deadline) {
-        throw new TimeoutException("No response to " + correlationId);
+        throw new TimeoutException("No response for a minute.");
       }
       // A positive result means "in the send buffer", not "committed".
       boolean isDue = hasSession() && now() >= sendAt;
-      if (isDue && cluster.offer(request, 0, length) > 0) {
+      if (isDue && cluster.offer(message, 0, length) > 0) {
         sendAt = now() + RESEND_MS;
       }
       idle.idle(poll());

@@ -21,10 +21,10 @@ import org.agrona.MutableDirectBuffer;
  * Connects the account to the cluster. Every member calls these methods on
  * one thread, in log order.
  */
-final class AccountService implements ClusteredService {
+class AccountService implements ClusteredService {
   private static final int MAX_ATTEMPTS = 3;
 
-  private final Account account = new Account();
+  private final Account account;
   private final MutableDirectBuffer out = new ExpandableArrayBuffer();
   private final MessageHeaderDecoder in = new MessageHeaderDecoder();
   private Cluster cluster;
@@ -32,14 +32,26 @@ final class AccountService implements ClusteredService {
   /** How many receipts the snapshot should have. -1 until its end is read. */
   private long expectedReceipts = -1;
 
+  /** Why a record of the snapshot couldn't be restored, or null. */
+  private RuntimeException restoreError;
+
+  AccountService(Account account) {
+    this.account = account;
+  }
+
   @Override
   public void onSessionMessage(
       ClientSession session, long timestamp,
       DirectBuffer buffer, int offset, int length, Header header) {
     boolean isComplete = Messages.isComplete(buffer, offset, length);
     int templateId = isComplete ? in.wrap(buffer, offset).templateId() : -1;
-    // 24 bytes is a deposit's first version, which old log entries have.
-    if (templateId == DepositDecoder.TEMPLATE_ID && in.blockLength() >= 24) {
+    // 8 and 24 bytes are the first versions, which old log entries have.
+    int size = isComplete ? in.blockLength() : 0;
+    if (templateId == ReceiptQueryDecoder.TEMPLATE_ID && size >= 8) {
+      var query =
+          new ReceiptQueryDecoder().wrapAndApplyHeader(buffer, offset, in);
+      respond(session, account.latestReceipt(query.clientId()));
+    } else if (templateId == DepositDecoder.TEMPLATE_ID && size >= 24) {
       var deposit = new DepositDecoder().wrapAndApplyHeader(buffer, offset, in);
       respond(session, account.deposit(
           deposit.clientId(), deposit.correlationId(), deposit.amount()));
@@ -51,7 +63,7 @@ final class AccountService implements ClusteredService {
 
   /** Gives up on a client that has stopped reading, which would block all. */
   private void respond(ClientSession session, Receipt receipt) {
-    if (receipt == null || session == null || session.isClosing()) return;
+    if (session == null || session.isClosing()) return;
     int length = Messages.encode(receipt, out);
     cluster.idleStrategy().reset();
     for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
@@ -97,11 +109,11 @@ final class AccountService implements ClusteredService {
   public void onStart(Cluster cluster, Image snapshot) {
     this.cluster = cluster;
     if (snapshot == null) return;
-    var assembler = new ImageFragmentAssembler(this::restore);
+    var assembler = new ImageFragmentAssembler(this::onSnapshotRecord);
     while (!snapshot.isEndOfStream() && !snapshot.isClosed()) {
       cluster.idleStrategy().idle(snapshot.poll(assembler, 10));
     }
-    // poll logs an exception in restore and continues, so check here.
+    if (restoreError != null) throw restoreError;
     if (account.receipts.size() != expectedReceipts) {
       throw new IllegalStateException("The snapshot is incomplete. To start "
           + "from an older one, run ClusterTool invalidate-latest-snapshot.");
@@ -109,9 +121,23 @@ final class AccountService implements ClusteredService {
     System.out.println("loaded a snapshot: balance " + account.balance);
   }
 
-  private void restore(
+  private void onSnapshotRecord(
       DirectBuffer buffer, int offset, int length, Header header) {
+    try {
+      restore(buffer, offset);
+    } catch (RuntimeException error) {
+      // poll would log it and continue, without this part of the state.
+      if (restoreError == null) restoreError = error;
+    }
+  }
+
+  private void restore(DirectBuffer buffer, int offset) {
     int templateId = in.wrap(buffer, offset).templateId();
+    // A decoder would skip the fields that a later version has added.
+    if (in.version() > MessageHeaderDecoder.SCHEMA_VERSION) {
+      throw new IllegalStateException("The snapshot has the newer schema "
+          + "version " + in.version() + ". Run the release that wrote it.");
+    }
     if (templateId == ReceiptDecoder.TEMPLATE_ID) {
       Receipt receipt = Messages.decodeReceipt(buffer, offset);
       account.receipts.put(receipt.clientId(), receipt);
@@ -119,6 +145,10 @@ final class AccountService implements ClusteredService {
       var end = new SnapshotEndDecoder().wrapAndApplyHeader(buffer, offset, in);
       account.balance = end.balance();
       expectedReceipts = end.receiptCount();
+    } else {
+      throw new IllegalStateException("The snapshot has a record with the "
+          + "unknown template ID " + templateId + ". Run the release that "
+          + "wrote it, or add a branch to AccountService.restore.");
     }
   }
 

@@ -13,7 +13,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * them with system properties.
  */
 final class Config {
-  static final int MEMBER_COUNT = 3;
+  static final int MEMBER_COUNT = Integer.getInteger("bank.members", 3);
 
   /** For ingress, consensus, the log, catching up and the archive. */
   static final int PORTS_PER_MEMBER = 5;

@@ -18,7 +18,6 @@ public final class Demo {
 
   private final LocalCluster cluster;
   private final AccountClient client;
-  private long correlationId;
   private long expectedBalance;
   private Status expectedStatus;
 
@@ -45,7 +44,8 @@ public final class Demo {
   /** The demo calls this before the crash, after it, and at the end. */
   private void sendCommands() throws Exception {
     for (int count = 0; count < 100; count++) {
-      long id = ++correlationId; // outside the lambda, which a retry reruns
+      // Outside the lambda, which a retry reruns.
+      long id = client.nextCorrelationId();
       send(() -> client.deposit(id, 10), 10);
     }
     say("deposited 10 cents 100 times: balance " + expectedBalance);

@@ -47,19 +47,26 @@ final class LocalCluster {
     }
   }
 
-  synchronized void start(int id) throws IOException {
-    if (isShutDown) return;
+  void start(int id) throws IOException {
+    start(id, Member.class);
+  }
+
+  /** Returns the process, or null if the cluster has been shut down. */
+  synchronized Process start(int id, Class<?> main) throws IOException {
+    if (isShutDown) return null;
     members[id] = new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             // These favor a quick start over throughput.
             "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
             "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
             "-Daeron.dir=" + System.getProperty("aeron.dir"),
+            "-Daeron.cluster.members=" + Config.MEMBERS,
             "-cp", System.getProperty("java.class.path"),
-            "bank.Member", String.valueOf(id), dataOf(id).toString())
+            main.getName(), String.valueOf(id), dataOf(id).toString())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()))
         .start();
+    return members[id];
   }
 
   /** Ends a member without warning, as a crash would. */
@@ -92,6 +99,13 @@ final class LocalCluster {
         new PrintStream(OutputStream.nullOutputStream()));
   }
 
+  /** Like requestSnapshot, but all members stop after the snapshot. */
+  boolean requestShutdown(int leader) {
+    return ClusterTool.shutdown(
+        dataOf(leader).resolve("cluster").toFile(),
+        new PrintStream(OutputStream.nullOutputStream()));
+  }
+
   /** The last line of a member's output that begins with this text. */
   Optional<String> lastLine(int id, String prefix) throws IOException {
     return Files.readAllLines(log(id)).stream()
@@ -107,7 +121,8 @@ final class LocalCluster {
     return data.resolve("member-" + id);
   }
 
-  private synchronized void shutDown() {
+  /** Kills the members, and deletes their data. */
+  synchronized void shutDown() {
     isShutDown = true;
     for (int id = 0; id < members.length; id++) kill(id);
     IoUtil.delete(data.toFile(), true);

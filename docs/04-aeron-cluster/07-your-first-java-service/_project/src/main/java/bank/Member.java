@@ -5,15 +5,25 @@ import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ClusteredMediaDriver;
 import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.service.ClusterTerminationException;
+import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import java.io.File;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.ShutdownSignalBarrier;
 
-/** Runs the four components of one member in one process. */
+/**
+ * Runs the four components of one member in one process. Exits with 1 if one
+ * of them fails, so that a supervisor can tell that from a requested stop.
+ */
 public final class Member {
   public static void main(String[] args) {
+    run(args, new AccountService(new Account()));
+  }
+
+  static void run(String[] args, ClusteredService clusteredService) {
     if (args.length != 2 || !args[0].matches("\\d{1,2}")) {
       exit("Pass a member ID and a data folder: bank.Member 0 data/0");
     }
@@ -28,11 +38,18 @@ public final class Member {
     String anyPort = archiveChannel.replaceFirst(":\\d+$", ":0");
 
     var stop = new ShutdownSignalBarrier();
+    var hasFailed = new AtomicBoolean();
     ErrorHandler onError = error -> {
+      if (error instanceof ClusterTerminationException end
+          && end.isExpected()) return;
       error.printStackTrace();
-      // A component has ended, for example because onStart threw. Otherwise
-      // the process would stay up without it, and look healthy.
-      if (error instanceof AgentTerminationException) stop.signal();
+      // A component has ended, for example because onStart threw or memory
+      // ran out. The process would stay up without it, and look healthy.
+      if (error instanceof AgentTerminationException
+          || error instanceof Error) {
+        hasFailed.set(true);
+        stop.signal();
+      }
     };
 
     var driver = Config.mediaDriver("member-" + id)
@@ -43,7 +60,8 @@ public final class Member {
         .replicationChannel(anyPort)
         .threadingMode(ArchiveThreadingMode.SHARED)
         .idleStrategySupplier(Config::idleStrategy)
-        .segmentFileLength(1024 * 1024);
+        .segmentFileLength(1024 * 1024)
+        .errorHandler(onError);
     var consensus = new ConsensusModule.Context()
         .clusterDir(clusterDir)
         .clusterMemberId(id)
@@ -56,7 +74,7 @@ public final class Member {
     var service = new ClusteredServiceContainer.Context()
         .clusterDir(clusterDir)
         .aeronDirectoryName(driver.aeronDirectoryName())
-        .clusteredService(new AccountService())
+        .clusteredService(clusteredService)
         .idleStrategySupplier(Config::idleStrategy)
         .errorHandler(onError);
 
@@ -67,6 +85,7 @@ public final class Member {
             service.terminationHook(stop::signal))) {
       stop.await();
     }
+    if (hasFailed.get()) System.exit(1);
   }
 
   private static void exit(String problem) {
