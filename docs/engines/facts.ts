@@ -436,7 +436,7 @@ export const facts: Readonly<Record<string, Readonly<Record<string, Fact>>>> = {
       says: '`WAIT FOR LSN`, since version 19',
       source: {
         title: 'WAIT FOR',
-        url: 'https://www.postgresql.org/docs/19/sql-wait-for.html',
+        url: 'https://www.postgresql.org/docs/19/sql-wait.html',
         checked: '2026-12-22',
       },
     },
