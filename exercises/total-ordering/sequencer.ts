@@ -30,7 +30,10 @@ export interface Entry extends ClientRequest {
   sequence: number;
 }
 
-/** The simulator reads these two fields for heartbeats and retransmissions. */
+/**
+ * The simulator reads these two fields for heartbeats and retransmissions. It
+ * stores the state as JSON, so don't add a `Map` or a `Set`.
+ */
 export interface Sequencer {
   nextSequence: number;
   entries: Entry[]; // the whole log, oldest first
