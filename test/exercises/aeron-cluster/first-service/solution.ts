@@ -65,6 +65,8 @@ export class AuctionService implements ClusteredService {
     this.response.putLong(CORRELATION_ID_OFFSET, correlationId);
     this.response.putLong(BIDDER_ID_OFFSET, this.winnerId);
     this.response.putLong(PRICE_OFFSET, this.winningPrice);
+    // A real service checks the result, or back-pressure drops the response. It
+    // also saves the winner in snapshots, or a restart from one forgets it.
     session.offer(this.response, 0, MESSAGE_LENGTH);
     // END SOLUTION
   }

@@ -69,6 +69,9 @@ export class Checkout {
       // The key protects a recent charge, whose outcome is unknown.
       'order-' + entry.position,
     );
+    // Assumes that all earlier orders have been charged. If a charge throws or
+    // orders overlap, this can skip one, which is then never charged. A real
+    // shop retries a charge until it has an outcome, before it starts the next.
     await this.store.writeCheckpoint(entry.position);
     // END SOLUTION
   }

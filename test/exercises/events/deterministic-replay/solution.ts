@@ -66,6 +66,8 @@ export class Checkout {
     // BEGIN SOLUTION: add the order's price to the ledger
     const { customer, usdCents } = entry.order;
     const rate = entry.rate;
+    // Changing this rule would reprice old orders at the next replay. Before
+    // you do, record the version of the rules in each entry.
     const discount = entry.month === 11 ? 0.1 : 0;
     const cents = Math.round(usdCents * rate * (1 - discount));
     this.ledger.set(customer, (this.ledger.get(customer) ?? 0) + cents);

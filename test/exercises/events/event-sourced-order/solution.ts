@@ -48,6 +48,9 @@ export function discountedTotal(priceCents: number): number {
 
 export function decide(order: Order, command: OrderCommand): OrderEvent[] {
   // BEGIN SOLUTION: return the event that the command causes, or reject it
+  // The caller has to deduplicate commands, and append only if the order is
+  // unchanged. Otherwise, a retried partial payment counts twice, and two
+  // concurrent commands can both ship the order.
   switch (command.type) {
     case 'PlaceOrder': {
       if (order.isPlaced) throw new CommandRejected('Already placed.');

@@ -40,6 +40,8 @@ export class RevenueByCity {
   /** Gets each event once, in order. An order is paid only once. */
   apply(event: ShopEvent): void {
     // BEGIN SOLUTION: update the rows
+    // A redelivered event would count twice. If you store the rows, save all
+    // three maps and a checkpoint in one transaction.
     if (event.type === 'OrderPaid') {
       // The write model knows only today's city, which may be another one.
       const city = this.cityOfUser.get(event.user)!;

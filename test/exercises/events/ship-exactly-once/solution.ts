@@ -44,6 +44,9 @@ export class OrderShipping {
   async onOrderPaid(event: OrderEvent): Promise<void> {
     // BEGIN SOLUTION: ship the order once, announce it, and acknowledge the event
     const orderId = event.orderId;
+    // Assumes one delivery at a time. Two instances could both pass this check,
+    // and ship twice. They need an atomic insert-if-absent instead, such as an
+    // insert with a unique constraint on the order ID.
     if (!(await this.store.hasShipment(orderId))) {
       await this.store.insertShipment(orderId);
     }

@@ -62,6 +62,9 @@ export class OrderShipping {
     const user = await users.get(order.userId);
     const address = user.address;
 
+    // Assumes one delivery and no crash. A duplicate event ships a second
+    // parcel, and a crash between these two calls leaves one unannounced. The
+    // order can also still be canceled after the query above.
     await store.insertShipment({ orderId, item: order.item, address });
     await bus.publish({ type: 'OrderShipped', orderId });
     // END SOLUTION

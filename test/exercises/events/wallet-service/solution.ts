@@ -127,6 +127,7 @@ export class WalletService {
 
   private async catchUp(): Promise<void> {
     for (const { position, entry } of await this.log.readAfter(this.position)) {
+      // Assumes one call at a time, or a slow read could move `position` back.
       this.apply(entry.command);
       this.position = position;
     }
@@ -135,6 +136,8 @@ export class WalletService {
   private apply({ id, type, account, euros }: Command): void {
     // A retry is in the log again. Every instance skips it, in every replay.
     if (this.results.has(id)) return;
+    // Assumes that commands were validated before the append: a negative
+    // withdrawal adds money, and a reused ID gets the first command's result.
     const before = this.balances.get(account) ?? 0;
     const after = type === 'deposit' ? before + euros : before - euros;
     if (after < 0) {

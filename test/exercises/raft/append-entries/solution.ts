@@ -85,6 +85,8 @@ export function handleAppendEntries(
   const matchIndex = prevLogIndex + entries.length;
   const committed = Math.min(leaderCommit, matchIndex);
   follower.commitIndex = Math.max(follower.commitIndex, committed);
+  // The caller has to persist the term, the vote and the log before it replies,
+  // or a restart can lose an entry that the leader has counted.
   return { term, success: true, matchIndex };
   // END SOLUTION
 }

@@ -60,6 +60,7 @@ export function advanceCommitIndex(leader: Leader): number {
     if (entry.term !== leader.currentTerm) continue;
     const followers = leader.matchIndex.filter((match) => match >= entry.index);
     const replicas = 1 + followers.length;
+    // Two is a majority of three. With more servers, this would lose bookings.
     if (replicas >= 2 && entry.index > commitIndex) commitIndex = entry.index;
   }
   return commitIndex;

@@ -74,6 +74,7 @@ export function handleRequestVote(
     isUpToDate(request, log);
   return {
     // A vote that is forgotten can be given again, to another candidate.
+    // So the caller has to persist the voter before it sends the reply.
     voter: voteGranted ? { ...current, votedFor: from } : current,
     reply: { term: currentTerm, voteGranted },
   };

@@ -42,11 +42,16 @@ export class Bank {
   receive(payment: Payment): Result | null {
     // BEGIN SOLUTION: execute the payment only if it is new
     const { clientId, sequenceNumber } = payment;
+    // Assumes that a client has one payment in flight, and never reuses a
+    // number, even after a restart. Otherwise, a new payment is dropped, or
+    // gets another one's result.
     const stored = this.latest.get(clientId);
     if (stored !== undefined) {
       if (sequenceNumber === stored.sequenceNumber) return stored.result;
       if (sequenceNumber < stored.sequenceNumber) return null;
     }
+    // `execute` trusts the amount: a negative one takes money from the payee.
+    // It also can't throw halfway, or every retry would repeat its first half.
     const result = this.execute(payment);
     // A rejection is stored too, because Ana acts on it.
     this.latest.set(clientId, { sequenceNumber, result });

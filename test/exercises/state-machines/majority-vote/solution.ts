@@ -55,6 +55,7 @@ export function vote(reports: ReplicaReport[]): Decision {
       (other) => other.position === position && sameState(other.state, state),
     );
     // Of the whole group, or the fastest replica could decide alone.
+    // So `reports` has to include the replicas that have stopped responding.
     if (votes.length < majoritySize(reports.length)) continue;
     const suspects = replicasWhere(
       (other) => other.position === position && !sameState(other.state, state),

@@ -55,6 +55,7 @@ export class BookingService {
   /** Returns the new hold, or null if the request is rejected. */
   apply(command: Command): Hold | null {
     // BEGIN SOLUTION: hold the seat if it is free
+    // Retries aren't recognized: a customer's own hold rejects their retry.
     const current = this.holds.get(command.seat);
     if (current && command.timestamp < current.expiresAt) return null;
     const hold = {

@@ -68,6 +68,8 @@ export class PaymentConsumer {
     this.db.transaction((tx) => {
       // The ID comes first, so that a rejected payment is recorded too.
       const isNew = tx.insertIfAbsent(record.paymentId);
+      // If two consumers can debit one account, both can pass this check and
+      // overdraw it. In SQL, lock the row when you read it, with FOR UPDATE.
       if (isNew && tx.getBalance(account) + cents >= 0) {
         tx.credit(account, cents);
       }

@@ -35,6 +35,8 @@ export class HoldBackBuffer {
     // A duplicate of a buffered message replaces it.
     this.buffer.set(message.sequence, message);
 
+    // Something else has to request a lost message. Until it arrives, nothing
+    // is delivered, and the buffer grows without limit.
     const deliverable: Message[] = [];
     while (true) {
       const next = this.buffer.get(this.nextSequence);

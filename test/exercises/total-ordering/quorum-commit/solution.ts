@@ -56,6 +56,8 @@ export class CommitTracker {
     // Highest first. Without a comparator, JavaScript would sort them as text.
     positions.sort((a, b) => b - a);
     const majority = Math.floor(positions.length / 2) + 1;
+    // Assumes that this leader wrote the entry. In Raft, one from an earlier
+    // term can be on a majority and still be overwritten.
     return positions[majority - 1] ?? 0;
     // END SOLUTION
   }

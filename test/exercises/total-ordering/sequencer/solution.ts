@@ -58,6 +58,8 @@ export function onRequest(
   request: ClientRequest,
 ): { state: Sequencer; effects: Effect[] } {
   // BEGIN SOLUTION: number a new request, and publish a retried one again
+  // A retry whose entry has been deleted gets a new number, and is applied
+  // twice. Keep entries for longer than any client retries.
   const original = state.entries.find(
     (entry) => entry.client === request.client && entry.id === request.id,
   );
