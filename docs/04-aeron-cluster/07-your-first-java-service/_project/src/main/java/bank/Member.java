@@ -9,7 +9,7 @@ import io.aeron.cluster.service.ClusterTerminationException;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import java.io.File;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.ShutdownSignalBarrier;
@@ -38,16 +38,20 @@ public final class Member {
     String anyPort = archiveChannel.replaceFirst(":\\d+$", ":0");
 
     var stop = new ShutdownSignalBarrier();
-    var hasFailed = new AtomicBoolean();
+    // The first component to end decides, because that can fail the others.
+    var exitStatus = new CompletableFuture<Integer>();
     ErrorHandler onError = error -> {
       if (error instanceof ClusterTerminationException end
-          && end.isExpected()) return;
+          && end.isExpected()) {
+        exitStatus.complete(0);
+        return;
+      }
       error.printStackTrace();
       // A component has ended, for example because onStart threw or memory
       // ran out. The process would stay up without it, and look healthy.
       if (error instanceof AgentTerminationException
           || error instanceof Error) {
-        hasFailed.set(true);
+        exitStatus.complete(1);
         stop.signal();
       }
     };
@@ -85,7 +89,7 @@ public final class Member {
             service.terminationHook(stop::signal))) {
       stop.await();
     }
-    if (hasFailed.get()) System.exit(1);
+    if (exitStatus.getNow(0) != 0) System.exit(1);
   }
 
   private static void exit(String problem) {
