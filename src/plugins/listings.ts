@@ -5,23 +5,26 @@ import { repoRoot } from '../lib/node/repo-root.ts';
 
 /**
  * Replaces each `<Listing file="…" from="…" to="…" />` with a code fence that quotes the file, so that a lesson
- * can't drift from code that's compiled and run. `file` is relative to the page. See `extractListing` for the rest.
+ * can't drift from code that's compiled and run. `file` is relative to the page. Without `from`, the whole file is
+ * quoted. See `extractListing` for the rest. The fence has the tag's indent, so it can be in a list item.
  *
  * @param page the page's file, absolute or relative to the repository root
  * @throws Error with the page and the tag, if the file or the lines can't be found
  */
 export const expandListingTags = (text: string, page: string): string =>
-  text.replace(/^<Listing\s(?:"[^"]*"|[^">])*\/>$/gm, (tag) => {
+  text.replace(/^( *)(<Listing\s(?:"[^"]*"|[^">])*\/>)$/gm, (_, indent: string, tag: string) => {
     const [file, from, to] = ['file', 'from', 'to'].map(
       (name) => new RegExp(`\\s${name}="([^"]+)"`).exec(tag)?.[1],
     );
     const pagePath = resolve(repoRoot, page);
     try {
-      if (file === undefined || from === undefined) throw new Error('Give it both file="…" and from="…".');
+      if (file === undefined) throw new Error('Give it file="…".');
+      if (from === undefined && to !== undefined) throw new Error('Give it from="…", or remove to="…".');
       const path = resolve(dirname(pagePath), file);
       if (!existsSync(path)) throw new Error(`${file} doesn’t exist. Write its path relative to the page.`);
-      const code = extractListing(readText(path), from, to);
-      return `\`\`\`${extname(file).slice(1)} title="${basename(file)}"\n${code}\n\`\`\``;
+      const code = from === undefined ? readText(path).trimEnd() : extractListing(readText(path), from, to);
+      const fence = `\`\`\`${extname(file).slice(1)} title="${basename(file)}"\n${code}\n\`\`\``;
+      return fence.replace(/^/gm, indent);
     } catch (error) {
       throw new Error(`${relative(repoRoot, pagePath)}: ${tag}: ${(error as Error).message}`, {
         cause: error,
