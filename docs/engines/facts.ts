@@ -452,17 +452,6 @@ export const facts: Readonly<Record<string, Readonly<Record<string, Fact>>>> = {
       },
     },
   },
-  'default of data checksums': {
-    PostgreSQL: {
-      known: { ran: '18.6' },
-      says: 'only in clusters created with version 18 or later',
-      source: {
-        title: 'Data Checksums',
-        url: 'https://www.postgresql.org/docs/18/checksums.html',
-        checked: '2026-12-26',
-      },
-    },
-  },
   'default of `binlog_format`': {
     MySQL: {
       known: { ran: '9.6.0' },

@@ -1,0 +1,1 @@
+UPDATE orders SET status = 'packed' WHERE id = 7;

@@ -1,0 +1,2 @@
+INSERT INTO stock (item, lamps, version) VALUES ('lamp', 1, 1)
+ON CONFLICT (item) DO NOTHING;

@@ -1,0 +1,3 @@
+SELECT slot_name, active, wal_status, pg_size_pretty(
+  pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)) AS keeps
+FROM pg_replication_slots;

@@ -1,0 +1,1 @@
+UPDATE fence SET term = term + 1 RETURNING term;

@@ -1,0 +1,2 @@
+ALTER SYSTEM SET primary_conninfo = '';
+SELECT pg_reload_conf();
