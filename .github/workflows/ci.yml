@@ -59,6 +59,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: .ci/engines
       - run: npm ci
+      - run: npm run maintain -- listings postgres
       - run: .ci/labs
 
   # What depends on the version of Node: the command line, the sandbox, and what programs calculate.

@@ -165,7 +165,10 @@ export const aeronJar: Prerequisite = {
 };
 
 /** The path of a prerequisite, or undefined if it isn't installed. */
-export const findPrerequisite = ({ candidatePaths, works = () => true }: Prerequisite): string | undefined =>
+export const findPrerequisite = ({
+  candidatePaths,
+  works = () => true,
+}: Pick<Prerequisite, 'candidatePaths' | 'works'>): string | undefined =>
   candidatePaths().find((path) => existsSync(path) && works(path));
 
 /**

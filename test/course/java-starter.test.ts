@@ -3,13 +3,10 @@ import { spawnSync } from 'node:child_process';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { facts } from '../../docs/engines/facts.ts';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { starterProject } from '../../src/lib/node/starter-project.ts';
-import { expandListingTags } from '../../src/plugins/listings.ts';
 import { zipStarterProject } from '../../src/plugins/starter-download.ts';
-import { ownPages } from './house-style.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pom = readText(`${starterProject.folder}/pom.xml`);
@@ -25,19 +22,6 @@ it('uses one version of Aeron in the starter, the lab and the facts', () => {
   ];
   expect([...new Set(versions)]).toEqual([expect.stringMatching(/^\d+\.\d+\.\d+$/)]);
 });
-
-it.each(lessonFiles(repoRoot))('%s quotes only lines that exist', (file) => {
-  expect(expandListingTags(read(file), file)).not.toContain('<Listing');
-});
-
-it.each(ownPages.filter((file) => file.includes('-aeron-cluster/')))(
-  '%s takes its Java from files that are compiled',
-  (file) => {
-    expect(read(file), 'Put the code in a file beside the page, and quote it with <Listing>').not.toContain(
-      '```java',
-    );
-  },
-);
 
 it('offers the whole project as a download, in one folder', () => {
   const files = unzipSync(zipStarterProject());

@@ -1,0 +1,361 @@
+import type { Client } from 'pg';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { listing } from './lessons.ts';
+import { PostgresServer, run } from './postgres-server.ts';
+
+const server = new PostgresServer();
+const uniqueViolation = { code: '23505' };
+let first: Client;
+let second: Client;
+
+beforeAll(async () => {
+  await server.create('initdb');
+  console.log(`PostgreSQL ${await server.run('SHOW server_version')}`);
+});
+afterAll(() => server.remove());
+beforeEach(async () => {
+  [first, second] = await Promise.all([server.connect(), server.connect()]);
+  await first.query('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
+});
+afterEach(() => Promise.all([first.end(), second.end()]));
+
+const changedRows = async (sql: string) => (await first.query(sql)).rowCount;
+
+/** Runs `later` while the transaction of `earlier` is still open, and returns the result of `later`. */
+async function race(earlier: string, later = earlier) {
+  await first.query(`BEGIN; ${earlier}`);
+  const result = second.query(later);
+  await server.isBlocked(result);
+  await first.query('COMMIT');
+  return result;
+}
+
+describe('1.1: packing an order', () => {
+  const pack = listing('what-is-a-state-machine', 'pack-order.sql');
+
+  it.each(['unpaid', 'paid', 'shipped'])(
+    'checks the status %s only with the added condition',
+    async (status) => {
+      await first.query(`CREATE TABLE orders AS SELECT 7 AS id, '${status}' AS status`);
+      expect(await changedRows(pack.replace(';', ` AND status = 'paid'`))).toBe(status === 'paid' ? 1 : 0);
+      await first.query('UPDATE orders SET status = $1', [status]);
+      await run(first, pack);
+      expect(await run(first, 'TABLE orders')).toEqual([[7, 'packed']]);
+    },
+  );
+});
+
+describe('1.2: an idempotent payment', () => {
+  const pay = listing('idempotent-commands', 'pay-once.sql');
+  const withoutCommit = pay.replace('COMMIT;', '');
+  const deposit = (euros: number) =>
+    first.query('UPDATE account SET euros = euros + $1 WHERE id = 1', [euros]);
+  const balanceAndResult = async () =>
+    (
+      await server.run(
+        `SELECT euros, result FROM account LEFT JOIN payment ON idempotency_key = '7' WHERE id = 1`,
+      )
+    )[0];
+
+  beforeEach(() =>
+    first.query(`
+      CREATE TABLE payment (idempotency_key text PRIMARY KEY, result text NOT NULL);
+      CREATE TABLE account (id int PRIMARY KEY, euros int NOT NULL);
+      INSERT INTO account VALUES (1, 30)`),
+  );
+
+  it('stores a rejection, so that the delayed copy pays nothing after Ana’s salary', async () => {
+    await run(first, pay);
+    expect(await balanceAndResult()).toEqual([30, 'No']);
+    await deposit(1000);
+    await expect(run(second, pay)).rejects.toMatchObject(uniqueViolation);
+    expect(await balanceAndResult()).toEqual([1030, 'No']);
+  });
+
+  it('makes a concurrent duplicate wait, and then fail', async () => {
+    await deposit(100);
+    await run(first, withoutCommit);
+    const duplicate = run(second, pay);
+    expect(await server.isBlocked(duplicate)).toBe(true);
+    await first.query('COMMIT');
+    await expect(duplicate).rejects.toMatchObject(uniqueViolation);
+    expect(await balanceAndResult()).toEqual([80, 'Done']);
+  });
+
+  it('lets the duplicate pay if the first handler crashes before it commits', async () => {
+    await deposit(100);
+    await run(first, withoutCommit);
+    expect(await balanceAndResult()).toEqual([130, null]);
+    await Promise.all([run(second, pay), first.end()]);
+    expect(await balanceAndResult()).toEqual([80, 'Done']);
+  });
+
+  it('rejects the later of two payments that need the same €50, and changes no other row', async () => {
+    await first.query(`INSERT INTO account VALUES (2, 500); INSERT INTO payment VALUES ('6', 'No')`);
+    await deposit(20);
+    await race(withoutCommit, pay.replaceAll(`'7'`, `'8'`));
+    expect(await run(first, 'SELECT result FROM payment ORDER BY idempotency_key')).toEqual([
+      ['No'],
+      ['Done'],
+      ['No'],
+    ]);
+    expect(await run(first, 'SELECT euros FROM account ORDER BY id')).toEqual([[0], [500]]);
+  });
+
+  it('pays twice with ON CONFLICT DO NOTHING', async () => {
+    await deposit(100);
+    const silenced = pay.replace(/(INSERT .*);/, '$1 ON CONFLICT DO NOTHING;');
+    await run(first, silenced);
+    await run(second, silenced);
+    expect(await balanceAndResult()).toEqual([30, 'Done']);
+  });
+});
+
+describe('5.3: a versioned upsert', () => {
+  const newer = listing('event-carried-state-transfer', 'upsert-customer.sql');
+  const older = newer.replace(`'Kiel', 2`, `'Berlin', 1`);
+
+  beforeEach(() => first.query('CREATE TABLE customers (id text PRIMARY KEY, address text, version int)'));
+
+  it.each([
+    ['first', newer, older],
+    ['last', older, newer],
+  ])('keeps the newer address if it arrives %s, and ignores a duplicate', async (_, earlier, later) => {
+    await race(earlier, later);
+    expect(await run(first, 'TABLE customers')).toEqual([['ana', 'Kiel', 2]]);
+    expect(await changedRows(newer)).toBe(0);
+  });
+
+  it('updates an existing row with version 0, but not one with NULL', async () => {
+    await first.query(`INSERT INTO customers VALUES ('ana', 'Berlin', NULL)`);
+    expect(await changedRows(newer)).toBe(0);
+    await first.query('UPDATE customers SET version = 0');
+    expect(await changedRows(newer)).toBe(1);
+  });
+});
+
+describe('5.5: optimistic concurrency control', () => {
+  const add = listing('optimistic-concurrency-control', 'add-lamp.sql');
+  const sell = listing('optimistic-concurrency-control', 'sell-lamp.sql');
+
+  it('lets one of two writers add the lamp, and one of two sell it', async () => {
+    await first.query('CREATE TABLE stock (item text UNIQUE, lamps int, version int)');
+    expect((await race(add)).rowCount).toBe(0);
+    expect(await run(first, 'TABLE stock')).toEqual([['lamp', 1, 1]]);
+    expect((await race(sell)).rowCount).toBe(0);
+    expect(await run(first, 'TABLE stock')).toEqual([['lamp', 0, 2]]);
+  });
+
+  it('adds the lamp twice with WHERE NOT EXISTS and no key', async () => {
+    await first.query('CREATE TABLE stock (item text)');
+    await race(`INSERT INTO stock SELECT 'lamp' WHERE NOT EXISTS (SELECT FROM stock WHERE item = 'lamp')`);
+    expect(await run(first, 'TABLE stock')).toHaveLength(2);
+  });
+});
+
+describe('6.2: polling an outbox', () => {
+  const insert = (event: string) => `INSERT INTO outbox (event) VALUES ('${event}')`;
+  const query = listing('change-data-capture', 'poll-outbox.sql');
+  let published: { tx: string; id: number; event: string }[];
+
+  /** Polls once, and returns all events so far. Autovacuum can hold rows back too, so tests repeat it. */
+  async function relay() {
+    const { tx = 0, id = 0 } = published.at(-1) ?? {};
+    published.push(...(await second.query(query, [tx, id])).rows);
+    return published.map(({ event }) => event);
+  }
+
+  beforeEach(async () => {
+    published = [];
+    await first.query('CREATE TABLE outbox (id serial, tx xid8 DEFAULT pg_current_xact_id(), event text)');
+  });
+
+  it('waits for Ana’s slow transaction, which polling by ID skips', async () => {
+    await first.query(`BEGIN; ${insert('Ana')}`);
+    await second.query(insert('Ben'));
+    expect(await run(second, 'SELECT id, event FROM outbox WHERE id > 0')).toEqual([[2, 'Ben']]);
+    expect(await relay()).toEqual([]);
+    await first.query('COMMIT');
+    expect(await run(second, 'SELECT FROM outbox WHERE id > 2')).toEqual([]);
+    await expect.poll(relay).toEqual(['Ana', 'Ben']);
+    expect(await relay()).toEqual(['Ana', 'Ben']);
+  });
+
+  it('skips nothing if the older transaction has the higher row ID', async () => {
+    await first.query('BEGIN; SELECT pg_current_xact_id()');
+    await second.query(`BEGIN; ${insert('Ben')}`);
+    await first.query(`${insert('Ana')}; COMMIT`);
+    await expect.poll(relay).toEqual(['Ana']);
+    await second.query('COMMIT');
+    await expect.poll(relay).toEqual(['Ana', 'Ben']);
+  });
+
+  it('doesn’t publish in commit order', async () => {
+    await first.query('BEGIN; SELECT pg_current_xact_id()');
+    await second.query(insert('110'));
+    await first.query(`${insert('80')}; COMMIT`);
+    await expect.poll(relay).toEqual(['80', '110']);
+  });
+});
+
+describe('6.2: replication slots', () => {
+  it('shows what an inactive slot retains, and no size once it’s lost', async () => {
+    const slots = async () => (await first.query(listing('change-data-capture', 'slot-sizes.sql'))).rows;
+    const fillSegment = () =>
+      run(first, `SELECT pg_logical_emit_message(true, '', '');\nSELECT pg_switch_wal();\nCHECKPOINT`);
+    // A physical slot retains WAL like a logical one, and works with the default wal_level.
+    await fillSegment();
+    await first.query(`SELECT pg_create_physical_replication_slot('relay', true)`);
+    await fillSegment();
+    expect(await slots()).toEqual([
+      { slot_name: 'relay', active: false, wal_status: 'reserved', keeps: '16 MB' },
+    ]);
+    await run(first, 'ALTER SYSTEM SET max_slot_wal_keep_size = 0;\nSELECT pg_reload_conf()');
+    await expect
+      .poll(() => first.query('CHECKPOINT').then(slots))
+      .toMatchObject([{ wal_status: 'lost', keeps: null }]);
+  });
+});
+
+describe('6.3: a token in the row', () => {
+  const n2Writes = listing('fencing-tokens', 'check-row-token.sql');
+  const n1Writes = n2Writes.replace('110', '10').replaceAll('2', '1');
+
+  beforeEach(() => first.query('CREATE TABLE lamp AS SELECT 100 AS price, 0 AS term'));
+
+  it('rejects n1 after n2 has written, but lets n2 write again', async () => {
+    await race(n2Writes, n1Writes);
+    expect(await run(first, 'TABLE lamp')).toEqual([[110, 2]]);
+    expect(await changedRows(n2Writes)).toBe(1);
+  });
+
+  it('accepts n1 if n2 only read the price', async () => {
+    await race('TABLE lamp', n1Writes);
+    expect(await run(first, 'TABLE lamp')).toEqual([[10, 1]]);
+  });
+});
+
+describe('6.3: a fence table', () => {
+  const raise = listing('fencing-tokens', 'raise-token.sql');
+  const n2Writes = listing('fencing-tokens', 'fenced-write.sql');
+  const n1Writes = n2Writes.replace('110', '10').replace('2', '1');
+  const price = 'SELECT price FROM product';
+
+  beforeEach(async () => {
+    await first.query(`CREATE TABLE product AS SELECT 'lamp' AS name, 100 AS price`);
+    await run(first, listing('fencing-tokens', 'create-fence.sql'));
+    expect(await run(first, raise)).toEqual([['1']]);
+  });
+
+  it('rejects n1 as soon as n2 has raised the token', async () => {
+    expect((await race(raise, n1Writes)).rowCount).toBe(0);
+    expect(await run(first, price)).toEqual([[100]]);
+    await run(first, n2Writes);
+    expect(await run(first, price)).toEqual([[110]]);
+  });
+
+  it.each([
+    ['sees a write in progress', n1Writes, 10],
+    ['misses a write in progress without FOR SHARE', n1Writes.replace('FOR SHARE', ''), 100],
+  ])('n2 %s', async (_, write, seen) => {
+    await first.query(`BEGIN; ${write}`);
+    const read = run(second, `${raise}\n${price}`);
+    await server.isBlocked(read);
+    await first.query('COMMIT');
+    expect(await read).toEqual([[seen]]);
+    expect(await run(first, price)).toEqual([[10]]);
+  });
+});
+
+describe('7.8: selling seats', () => {
+  it.each([
+    ['a seat', `('r2', 3)`],
+    ['a request', `('r1', 4)`],
+  ])('doesn’t record %s twice', async (_, sale) => {
+    await run(first, listing('choosing-an-engine', 'create-sale.sql'));
+    await expect(
+      race(`INSERT INTO sale VALUES ('r1', 3)`, `INSERT INTO sale VALUES ${sale}`),
+    ).rejects.toMatchObject(uniqueViolation);
+  });
+});
+
+describe('8.1: write skew', () => {
+  const locking = listing('isolation-levels', 'check-total.sql');
+
+  it.each([
+    ['€50 with FOR UPDATE', locking, 50],
+    ['−€100 without it', locking.replace('FOR UPDATE', ''), -100],
+  ])('the ATM and the rent leave %s', async (_, check, total) => {
+    await first.query(`
+      CREATE TABLE account (id int PRIMARY KEY, owner text, euros int);
+      INSERT INTO account VALUES (1, 'ana', 100), (2, 'ana', 100), (3, 'ben', 500)`);
+    const withdraw = (id: number) => `UPDATE account SET euros = euros - 150 WHERE id = ${id}; COMMIT`;
+    expect(await run(first, `BEGIN;\n${check}`)).toEqual([[true]]);
+    await second.query('BEGIN');
+    const rent = second.query(check);
+    await server.isBlocked(rent);
+    await first.query(withdraw(1));
+    if ((await rent).rows[0].enough) await second.query(withdraw(2));
+    expect(await run(first, `SELECT sum(euros)::int FROM account WHERE owner = 'ana'`)).toEqual([[total]]);
+  });
+});
+
+describe('8.3: reconciliation', () => {
+  it('finds old differences in both directions, but not recent ones or double charges', async () => {
+    await first.query(`
+      CREATE TABLE payment (id text, cents int, created_at timestamptz DEFAULT now() - interval '4 days');
+      CREATE TABLE bank_line (payment_id text, cents int, created_at timestamptz DEFAULT now() - interval '4 days');
+      INSERT INTO payment VALUES ('equal', 100), ('ben', 2000), ('different', 300), ('double', 400);
+      INSERT INTO bank_line VALUES ('equal', 100), ('ana', 2000), ('different', 330), ('double', 400), ('double', 400);
+      INSERT INTO payment VALUES ('recent payment', 500, now() - interval '2 days');
+      INSERT INTO bank_line VALUES ('recent line', 600, now() - interval '2 days')`);
+    expect((await run(first, listing('reconciliation', 'open-items.sql'))).sort()).toEqual([
+      ['ana', null, 2000],
+      ['ben', 2000, null],
+      ['different', 300, 330],
+    ]);
+  });
+});
+
+describe('8.4: a hot account', () => {
+  const credit = listing('hot-accounts', 'credit-fees.sql');
+  const balances = () => run(first, 'SELECT cents FROM account ORDER BY name');
+
+  beforeEach(() =>
+    first.query(`
+      CREATE TABLE account (name, cents) AS VALUES ('ana', 500), ('fees', 10);
+      CREATE TABLE fee_due (cents) AS VALUES (1), (2)`),
+  );
+
+  it('credits each fee once if two jobs run concurrently', async () => {
+    await race(credit);
+    expect(await balances()).toEqual([[500], [13]]);
+  });
+
+  it('leaves a fee that arrives during the job for the next run', async () => {
+    await race(credit, 'INSERT INTO fee_due VALUES (4)');
+    expect(await run(first, 'TABLE fee_due')).toEqual([[4]]);
+    await run(first, credit);
+    expect(await balances()).toEqual([[500], [17]]);
+  });
+
+  it('discards the fees if the account is missing, unless the job rolls back', async () => {
+    await run(first, `DELETE FROM account WHERE name = 'fees';\nBEGIN`);
+    expect(await changedRows(credit)).toBe(0);
+    expect(await run(first, 'TABLE fee_due')).toEqual([]);
+    expect(await run(first, 'ROLLBACK;\nTABLE fee_due')).toHaveLength(2);
+  });
+
+  it('shows who blocks whom to a member of pg_monitor, and nothing to an unprivileged role', async () => {
+    const seenBy = (role: string) =>
+      server.run(`SET ROLE ${role};\n${listing('hot-accounts', 'blocked-sessions.sql')}`);
+    const pidOf = async (session: Client) => (await run(session, 'SELECT pg_backend_pid()'))[0]![0];
+    const [holder, waiter] = [await pidOf(first), await pidOf(second)];
+    const update = 'UPDATE account SET cents = cents + 1';
+    await first.query('CREATE ROLE operator IN ROLE pg_monitor; CREATE ROLE guest');
+    await first.query(`BEGIN; ${update}`);
+    expect(await server.isBlocked(second.query(update))).toBe(true);
+    expect(await seenBy('operator')).toEqual([[waiter, [holder], update]]);
+    expect(await seenBy('guest')).toEqual([]);
+  });
+});
