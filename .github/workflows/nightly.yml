@@ -15,6 +15,8 @@ jobs:
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
+      # The workspace belongs to the runner's user, and Git rejects a repository that another user owns.
+      - run: chown -R "$(id -u):$(id -g)" "$GITHUB_WORKSPACE"
       - uses: actions/setup-go@v5
         with:
           go-version-file: test/conformance/go.mod
