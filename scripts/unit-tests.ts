@@ -30,11 +30,12 @@ export async function checkInstallation(print: (line: string) => void, retry?: b
   );
   writeCached(record, 'started');
   const [{ progress, error }] = await Promise.all([runVitest(progressPrinter(print)), warmUpGrader()]);
-  const { passed, failed, firstFailure = error } = progress;
+  const { passed, failed, skipped, firstFailure = error } = progress;
   showStatusLine('');
   tally(passed, failed || Number(firstFailure !== undefined));
   writeCached(record, firstFailure === undefined ? 'passed' : 'failed');
-  if (firstFailure === undefined) print(`The course’s own ${passed} tests pass.`);
+  if (firstFailure === undefined)
+    print(`The course’s own ${passed} tests pass${skipped > 0 ? ` (${skipped} skipped)` : ''}.`);
   else {
     print('The course’s own tests failed. The cause is the installation or the course, not your code.');
     print(`  ${firstFailure.split('\n').slice(0, 4).join('\n  ')}`);
@@ -69,7 +70,7 @@ async function runVitest(onProgress: (progress: TestProgress) => void) {
       env: { VITEST_MAX_WORKERS: '2', ...process.env },
     },
   );
-  let progress: TestProgress = { done: 0, total: 0, passed: 0, failed: 0 };
+  let progress: TestProgress = { done: 0, total: 0, passed: 0, failed: 0, skipped: 0 };
   vitest.on('message', (message: TestProgress) => onProgress((progress = message)));
   let printed = '';
   vitest.stderr!.on('data', (text) => (printed += text));

@@ -26,9 +26,12 @@ export const expandListingTags = (text: string, page: string): string =>
       const fence = `\`\`\`${extname(file).slice(1)} title="${basename(file)}"\n${code}\n\`\`\``;
       return fence.replace(/^/gm, indent);
     } catch (error) {
-      throw new Error(`${relative(repoRoot, pagePath)}: ${tag}: ${(error as Error).message}`, {
-        cause: error,
-      });
+      throw new Error(
+        `${relative(repoRoot, pagePath).replaceAll('\\', '/')}: ${tag}: ${(error as Error).message}`,
+        {
+          cause: error,
+        },
+      );
     }
   });
 

@@ -13,6 +13,7 @@ import { sandboxedStateMachine } from '../../src/labs/sandboxed-state-machine.ts
 import { openSandbox } from '../../src/grading/sandbox/process/sandbox.ts';
 import { openWorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { escapeProbeSource } from './sandbox-escape.ts';
+import { canCreateLinks } from '../machine-probes.ts';
 
 /** The resources that the attacks try to reach. */
 interface Target {
@@ -87,12 +88,15 @@ async function createTarget() {
 }
 
 describe.each(Object.entries(attacks))('code that %s', (_, code) => {
-  it('succeeds in plain Node', async () => {
-    const { at } = await createTarget();
-    const script = `(${runAttack})(require, process, ${JSON.stringify({ code, at })}).then((said) => { console.log(JSON.stringify(said)); process.exit(); })`;
-    const { stdout } = await promisify(execFile)(process.execPath, ['--eval', script]);
-    expect(JSON.parse(stdout.trim().split('\n').at(-1)!)).toEqual({ got: expect.anything() });
-  });
+  it.skipIf(code.includes('symlinkSync') && !canCreateLinks('junction'))(
+    'succeeds in plain Node',
+    async () => {
+      const { at } = await createTarget();
+      const script = `(${runAttack})(require, process, ${JSON.stringify({ code, at })}).then((said) => { console.log(JSON.stringify(said)); process.exit(); })`;
+      const { stdout } = await promisify(execFile)(process.execPath, ['--eval', script]);
+      expect(JSON.parse(stdout.trim().split('\n').at(-1)!)).toEqual({ got: expect.anything() });
+    },
+  );
 
   it('is blocked in the sandbox, even if it gets Node’s modules', async () => {
     const { at, folder, received } = await createTarget();

@@ -20,6 +20,7 @@ import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { sampleOf, sampleTests } from './cached.ts';
 import { ownExercises } from './house-style.ts';
+import { canCreateLinks } from '../machine-probes.ts';
 
 sampleTests();
 
@@ -290,9 +291,7 @@ it('keeps the commits of a detached HEAD, if the learner follows its advice', ()
   learner.expectFiles({ ...newRelease, ...solutions });
 });
 
-it
-  .skipIf(process.platform === 'win32')
-  .each(['exercises', 'exercises/raft', 'exercises/raft/untouched.ts', 'docs'])(
+it.runIf(canCreateLinks()).each(['exercises', 'exercises/raft', 'exercises/raft/untouched.ts', 'docs'])(
   'changes nothing if %s is a symbolic link',
   (path) => {
     const { learner } = setUp();

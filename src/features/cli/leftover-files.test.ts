@@ -6,6 +6,7 @@ import { grade } from '../../../scripts/grade.ts';
 import { readStub } from '../../grading/cli/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { describeLeftoverFiles, rejectLeftoverNames } from './leftover-files.ts';
+import { hasGit } from '../../../test/machine-probes.ts';
 
 const renamed = '  exercises/fixture/first.ts is now exercises/fixture/ship.ts\n';
 
@@ -35,7 +36,7 @@ function setUp() {
   return { root, write };
 }
 
-it('lists the files that npm test doesn’t grade, with their new paths', async () => {
+it.runIf(hasGit())('lists the files that npm test doesn’t grade, with their new paths', async () => {
   const { root, write } = setUp();
   for (const name of ['notes.md', 'ship.saved-1.txt']) write(name);
   expect(describeLeftoverFiles(root)).toBeUndefined();
@@ -43,7 +44,7 @@ it('lists the files that npm test doesn’t grade, with their new paths', async 
   expect((await grade({}, root)).scoreboard).toContain(`${renamed}  exercises/fixture/removed.ts\n`);
 });
 
-it('explains an old name on the command line', () => {
+it.runIf(hasGit())('explains an old name on the command line', () => {
   const { root, write } = setUp();
   write('first.ts');
   for (const word of ['first', 'fixture/first', 'exercises/fixture/first.ts'])

@@ -107,7 +107,7 @@ export default class ExerciseRunner extends TestRunner {
   /** The stack of a failed assertion has no frame in the learner's file, so add what the grader knows. */
   #explain(error: Error): void {
     const { last, steps } = this.#recorder;
-    const path = relative(repoRoot, this.#path);
+    const path = relative(repoRoot, this.#path).replaceAll('\\', '/');
     if (steps.length > 0) error.message += ['\nWhat happened:', ...formatHistory(steps)].join('\n');
     if (last) error.message += `\nLast call: ${formatCall(printCall(last)).join('\n')}`;
     const line = this.#recorder.reportedLine;

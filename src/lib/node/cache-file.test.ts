@@ -50,7 +50,11 @@ it('continues after a file system error, and warns once', async () => {
   writeCached(file, 'the text');
   expect(readCached(file)).toBeUndefined();
   expect(vi.mocked(console.error).mock.calls).toEqual([
-    [expect.stringMatching(/cannot be read or written: [\s\S]+\swon’t\sbe\scached\sfor\sthe\snext\srun\.$/)],
+    [
+      expect.stringMatching(
+        /cannot\sbe\sread\sor\swritten:\s[\s\S]+\swon’t\sbe\scached\sfor\sthe\snext\srun\.$/,
+      ),
+    ],
   ]);
 });
 
