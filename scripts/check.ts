@@ -5,7 +5,7 @@
  */
 import { spawn } from 'node:child_process';
 import { rmSync } from 'node:fs';
-import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { repoRoot, vitestRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import '#settings';
 
@@ -80,8 +80,8 @@ async function tool(
 }
 
 function run(script: string, options: readonly string[], stdio: 'inherit' | 'pipe') {
-  const child = spawn(process.execPath, [`${repoRoot}/node_modules/${script}`, ...options], {
-    cwd: repoRoot,
+  const child = spawn(process.execPath, [`${vitestRoot}/node_modules/${script}`, ...options], {
+    cwd: vitestRoot,
     stdio,
   });
   let output = '';

@@ -4,7 +4,7 @@ import { url as inspectorUrl } from 'node:inspector';
 import { exerciseFilePaths } from '../src/grading/cli/catalogue.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
-import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { vitestRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 
 /**
@@ -24,16 +24,16 @@ export async function debugExercise(exercise: ExerciseId, seed?: number): Promis
   const vitest = spawn(
     process.execPath,
     [
-      `${repoRoot}/node_modules/vitest/vitest.mjs`,
+      `${vitestRoot}/node_modules/vitest/vitest.mjs`,
       'run',
-      exerciseFilePaths(exercise, repoRoot).suite,
+      exerciseFilePaths(exercise, vitestRoot).suite,
       '--testTimeout=0',
       '--hookTimeout=0',
       '--disableConsoleIntercept',
       '--reporter=tree',
     ],
     {
-      cwd: repoRoot,
+      cwd: vitestRoot,
       stdio: 'inherit',
       env: {
         ...process.env,

@@ -1,7 +1,7 @@
 /** `npm run maintain` lists the maintainers' tasks, and `npm run maintain -- <task> [arguments]` runs one. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { repoRoot, vitestRoot } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { exitWithUsageError } from './command-line.ts';
@@ -14,7 +14,9 @@ const selected = Object.entries(maintainerTasks).find(([name]) =>
 
 if (selected) {
   const [name, { script, args: fixedArgs = [] }] = selected;
-  const path = join(repoRoot, script);
+  const root = name === 'test' ? vitestRoot : repoRoot;
+  process.chdir(root);
+  const path = join(root, script);
   // The task runs in this process, so its exit code and signals need no forwarding.
   process.argv = [process.argv[0]!, path, ...fixedArgs, ...args.slice(name.split(' ').length)];
   await import(pathToFileURL(path).href);

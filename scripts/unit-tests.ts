@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { warmUpGrader } from '../src/grading/cli/grade.ts';
 import { readCached, writeCached } from '../src/lib/node/cache-file.ts';
-import { repoRoot } from '../src/lib/node/repo-root.ts';
+import { repoRoot, vitestRoot } from '../src/lib/node/repo-root.ts';
 import { showStatusLine } from '../src/lib/node/terminal.ts';
 import type { TestProgress } from './progress-reporter.ts';
 import { tally } from './tally.ts';
@@ -59,12 +59,12 @@ async function runVitest(onProgress: (progress: TestProgress) => void) {
   const vitest = spawn(
     process.execPath,
     [
-      `${repoRoot}/node_modules/vitest/vitest.mjs`,
+      `${vitestRoot}/node_modules/vitest/vitest.mjs`,
       ...['run', '--config', 'vitest.course.config.ts', '--project', 'code'],
       ...['--reporter', './scripts/progress-reporter.ts'],
     ],
     {
-      cwd: repoRoot,
+      cwd: vitestRoot,
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
       // These tests never wait, and a third worker would only load the same modules again.
       env: { VITEST_MAX_WORKERS: '2', ...process.env },

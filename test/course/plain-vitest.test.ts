@@ -22,7 +22,7 @@ const lineOf = (text: string, part: string) => text.split('\n').findIndex((line)
 /** Writes a learner's files to a temporary folder. It's inside the repository, so that `#course/*` resolves. */
 function createExercises(textOf: (id: string) => string): string {
   mkdirSync(`${repoRoot}/.lockstep`, { recursive: true });
-  const folder = mkdtempSync(`${repoRoot}/.lockstep/exercises-`);
+  const folder = mkdtempSync(`${repoRoot}/.lockstep/my exercises-`);
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   for (const id of ids) {
     const path = `${folder}/${learnerSolutionPath(id)}`;

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { url as inspectorUrl } from 'node:inspector';
+import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vitest/config';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
@@ -95,7 +96,9 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
     name: 'lockstep:exercises',
     enforce: 'pre',
 
-    config: () => ({ oxc: { exclude: [/\.js$/, `${folder.replace(/[^\w/:.-]/g, '\\$&')}/**`] } }),
+    config: () => ({
+      oxc: { exclude: [/\.js$/, new RegExp(`^${folder.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')}/`)] },
+    }),
 
     configureVitest({ project, vitest }) {
       isDebugging =
@@ -115,6 +118,11 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
     },
 
     async resolveId(specifier, importer = '') {
+      // If `npx vitest` runs from `c:`, Vite would resolve a second copy of Vitest in `C:` (vitest#10692).
+      if (specifier === 'vitest' && /^[a-z]:/.test(process.argv[1] ?? '')) {
+        const { id } = (await this.resolve(specifier, importer))!;
+        return { id: `${pathToFileURL(id[0]!.toLowerCase() + id.slice(1))}`, external: true };
+      }
       if (specifier.startsWith(entryPrefix)) return specifier;
       const exercise = parseDependencySpecifier(specifier);
       if (exercise === undefined || !ids.includes(exercise)) return undefined;
