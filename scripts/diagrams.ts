@@ -33,7 +33,7 @@ async function render() {
   await page.setContent(
     `<style>@font-face{font-family:Inter;src:url(data:font/woff2;base64,${font.toString('base64')});font-weight:100 900}</style><p style="font-family:Inter">x</p>`,
   );
-  await page.addScriptTag({ path: require.resolve('mermaid').replace(/[^/]+$/, 'mermaid.min.js') });
+  await page.addScriptTag({ path: require.resolve('mermaid/dist/mermaid.min.js') });
   await page.evaluate(() => document.fonts.ready);
   for (const { file, source, hash, title } of outdated) {
     const id = `figure-${file.split('/').at(-1)!.replace('.svg', '')}`;

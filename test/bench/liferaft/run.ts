@@ -21,7 +21,11 @@ interface LifeRaft {
 export async function liferaft(commits: number, outstanding: number): Promise<number> {
   if (!existsSync(`${import.meta.dirname}/node_modules`)) {
     const install = ['install', '--no-package-lock', '--ignore-scripts', '--no-audit', '--no-fund'];
-    execFileSync('npm', install, { cwd: import.meta.dirname, stdio: 'inherit' });
+    execFileSync('npm', install, {
+      shell: process.platform === 'win32',
+      cwd: import.meta.dirname,
+      stdio: 'inherit',
+    });
   }
   const require = createRequire(`${import.meta.dirname}/package.json`);
   const Raft = require('@markwylde/liferaft') as new (name: string, options: object) => LifeRaft;

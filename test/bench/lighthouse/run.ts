@@ -43,7 +43,11 @@ export const slowdownTo = ({ environment }: Report) => Math.max(1, environment.b
 export async function lighthouse(url: string, chromium: string, slowdown = 4): Promise<Report> {
   if (!existsSync(cli)) {
     const install = ['install', '--no-package-lock', '--ignore-scripts', '--no-audit', '--no-fund'];
-    execFileSync('npm', install, { cwd: import.meta.dirname, stdio: 'inherit' });
+    execFileSync('npm', install, {
+      shell: process.platform === 'win32',
+      cwd: import.meta.dirname,
+      stdio: 'inherit',
+    });
   }
   const { stdout } = await promisify(execFile)(
     process.execPath,

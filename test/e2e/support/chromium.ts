@@ -1,23 +1,44 @@
 import { existsSync } from 'node:fs';
+import { homedir } from 'node:os';
 import { delimiter, resolve } from 'node:path';
 import { chromium, type Browser, type LaunchOptions } from '@playwright/test';
 
 /**
- * Returns the path of the browser that CHROMIUM names, or else of the first Chromium or Chrome on the PATH.
+ * Returns the path of the browser that CHROMIUM names, or else of the first Chromium, Chrome or Edge on the PATH
+ * or in its usual folder.
  *
  * @throws Error if there is none
  */
 export function findChromium(): string {
   const configured = process.env['CHROMIUM'];
-  const names = configured ? [configured] : ['chromium', 'chromium-browser', 'google-chrome'];
+  const names = configured
+    ? [configured]
+    : ['chromium', 'chromium-browser', 'google-chrome', 'microsoft-edge', ...usualPaths()];
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   const path = names.flatMap((name) => folders.map((folder) => resolve(folder, name))).find(existsSync);
   if (path) return path;
   throw new Error(
     configured
-      ? `CHROMIUM is set to ${configured}, which doesn’t exist. Set it to the absolute path of Chromium or Chrome.`
-      : 'Chromium isn’t on the PATH. Install it (on Debian: apt-get install chromium), or set CHROMIUM to its path.',
+      ? `CHROMIUM is set to ${configured}, which doesn’t exist. Set it to the absolute path of Chromium, Chrome or Edge.`
+      : 'No Chromium, Chrome or Edge was found. Install one (on Debian: apt-get install chromium), or set CHROMIUM to its path.',
   );
+}
+
+/** On Windows and macOS, the installers don't add a browser to the PATH. */
+function usualPaths(): string[] {
+  const windowsFolders = ['ProgramFiles', 'ProgramFiles(x86)', 'LOCALAPPDATA'].flatMap(
+    (name) => process.env[name] ?? [],
+  );
+  return [
+    ...[
+      'Chromium/Application/chrome.exe',
+      'Google/Chrome/Application/chrome.exe',
+      'Microsoft/Edge/Application/msedge.exe',
+    ].flatMap((file) => windowsFolders.map((folder) => `${folder}/${file}`)),
+    ...['Chromium', 'Google Chrome', 'Microsoft Edge'].flatMap((name) =>
+      ['', homedir()].map((folder) => `${folder}/Applications/${name}.app/Contents/MacOS/${name}`),
+    ),
+  ];
 }
 
 /** Debian's `chromium-headless-shell`, if it's installed next to Chromium. It has no window, so it opens pages faster. */
