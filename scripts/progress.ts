@@ -2,7 +2,7 @@
  * `npm run progress`: shows the learner's progress, exports or imports it in the progress page's file format, or
  * shows a table of other people's exported files.
  */
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { readEnabledCatalogue } from '../src/grading/cli/course-settings.ts';
 import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
@@ -122,8 +122,7 @@ function openProgressFile(fileName: string): OpenedProgressFile {
       ? fileSizeProblem(stats.size)
       : 'This is not a file. For a folder, name the files in it, such as team/*.json.';
     if (problem !== undefined) return { fileName, problem };
-    // Like the browser, TextDecoder drops the byte order mark that some editors add.
-    return { fileName, text: new TextDecoder().decode(readFileSync(path)) };
+    return { fileName, text: readText(path) };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     return {

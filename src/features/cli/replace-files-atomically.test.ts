@@ -18,10 +18,11 @@ it('gives each file its new text, and leaves no other files', () => {
 });
 
 it('restores the files that it has replaced when it cannot replace the next one', () => {
-  writeFileSync(`${folder}/a`, 'old');
+  writeFileSync(`${folder}/a`, 'grün', 'latin1');
   // The same file twice: the second time, its temporary file no longer exists.
   expect(() =>
     replaceFilesAtomically([change('a', 'new'), change('b', 'new'), change('b', 'again')]),
   ).toThrow(/ENOENT/);
-  expect(files()).toEqual({ a: 'old' });
+  expect(readdirSync(folder)).toEqual(['a']);
+  expect(readFileSync(`${folder}/a`, 'latin1')).toBe('grün');
 });

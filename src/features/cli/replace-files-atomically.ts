@@ -13,7 +13,7 @@ export interface FileReplacement {
  * @throws Error from the file system, after everything is restored
  */
 export function replaceFilesAtomically(changes: readonly FileReplacement[]): void {
-  const before = changes.map(({ path }) => (existsSync(path) ? readFileSync(path, 'utf8') : undefined));
+  const before = changes.map(({ path }) => (existsSync(path) ? readFileSync(path) : undefined));
   const tempPaths = changes.map(({ path }) => `${path}.${process.pid}.tmp`);
   let replaced = 0;
   try {
@@ -24,10 +24,10 @@ export function replaceFilesAtomically(changes: readonly FileReplacement[]): voi
     for (; replaced < changes.length; replaced++) renameSync(tempPaths[replaced]!, changes[replaced]!.path);
   } catch (error) {
     for (let index = 0; index < replaced; index++) {
-      const text = before[index];
-      if (text === undefined) rmSync(changes[index]!.path);
+      const bytes = before[index];
+      if (bytes === undefined) rmSync(changes[index]!.path);
       else {
-        writeFileSync(tempPaths[index]!, text, { flush: true });
+        writeFileSync(tempPaths[index]!, bytes, { flush: true });
         renameSync(tempPaths[index]!, changes[index]!.path);
       }
     }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { readText } from '../../lib/node/read-text.ts';
+import { isUtf16File, readText } from '../../lib/node/read-text.ts';
 import { writeExerciseBackup } from './backup.ts';
 import { replaceFilesAtomically } from './replace-files-atomically.ts';
 
@@ -25,9 +25,8 @@ export function resetExercise(id: ExerciseId, root: string): ExerciseResetResult
   const path = exerciseFilePaths(id, root).answer;
   const stub = readStub(id, root);
   const previous = existsSync(path) ? readText(path) : undefined;
-  if (previous === stub) return { kind: 'unchanged' };
-  const backup =
-    previous === undefined ? undefined : writeExerciseBackup(path, previous).slice(root.length + 1);
+  if (previous === stub && !isUtf16File(path)) return { kind: 'unchanged' };
+  const backup = previous === undefined ? undefined : writeExerciseBackup(path).slice(root.length + 1);
   replaceFilesAtomically([{ path, text: stub }]);
   return backup === undefined ? { kind: 'created' } : { kind: 'replaced', backup };
 }

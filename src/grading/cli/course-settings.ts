@@ -4,7 +4,7 @@
  */
 import { resolve } from 'node:path';
 import { describeFsError } from '../../lib/node/fs-error.ts';
-import { readText } from '../../lib/node/read-text.ts';
+import { isUtf16File, notUtf8Message, readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { printWarning } from '../../lib/node/terminal.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
@@ -24,7 +24,9 @@ export const settingsFile = process.env['LOCKSTEP_SETTINGS'] ?? defaultSettingsF
 
 function readSettings(): CourseSettings {
   try {
-    return parseSettings(readText(resolve(repoRoot, settingsFile)), settingsFile, repoRoot);
+    const path = resolve(repoRoot, settingsFile);
+    if (isUtf16File(path)) throw new Error(notUtf8Message(settingsFile));
+    return parseSettings(readText(path), settingsFile, repoRoot);
   } catch (error) {
     // Docusaurus and Vitest would print a thrown error with its stack trace.
     printWarning(describeFsError(error) ?? (error as Error).message);

@@ -6,7 +6,7 @@ import { solutionPathInEditor, isScenarioExercise } from '../verdict/solution-pa
 import { loadTypeChecker } from './load-type-checker.ts';
 import { allowedImportsOf, readExerciseMetadata, readStub, readDependencySources } from './catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-import { readText } from '../../lib/node/read-text.ts';
+import { isUtf16File, notUtf8Message, readText } from '../../lib/node/read-text.ts';
 import {
   chooseDependencySources,
   unsolvedReason,
@@ -80,6 +80,8 @@ export async function gradeSubmissions(
   ): Promise<Verdict> => {
     if ('path' in submission && !existsSync(submission.path))
       return verdictFromTests(submission.exercise, [], missingFile(submission.exercise));
+    if ('path' in submission && isUtf16File(submission.path))
+      return verdictFromTests(submission.exercise, [], wrongEncoding);
     const { request, fallbacks } = await requestFor(submission, course, grade);
     const key = store.keyOf(request);
     const cached = fresh || running.has(key) ? undefined : store.read(key);
@@ -192,6 +194,12 @@ const missingFile = (exercise: ExerciseId): Failure => ({
   name: 'Error',
   message: `This file does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
 });
+
+const wrongEncoding: Failure = {
+  kind: 'does-not-compile',
+  name: 'Error',
+  message: notUtf8Message('This file'),
+};
 
 /** A missing dependency counts as an empty file. */
 const readOrEmpty = (path: string): string => (existsSync(path) ? readText(path) : '');

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { url as inspectorUrl } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
 import type { Plugin } from 'vitest/config';
-import { readText } from '../../lib/node/read-text.ts';
+import { isUtf16File, notUtf8Message, readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import {
   exerciseIds,
@@ -147,6 +147,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       const exercise = exerciseOf(id);
       if (exercise === undefined) return undefined;
       const path = learnerPath(exercise);
+      if (isUtf16File(path)) return this.error(notUtf8Message(path));
       const source = readText(path);
       if (isScenarioExercise(exercise))
         return { code: `export default ${JSON.stringify(source)};`, map: null };

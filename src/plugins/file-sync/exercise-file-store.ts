@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import { constants } from 'node:fs';
 import { access, lstat, mkdir, open, rename, rm, writeFile, type FileHandle } from 'node:fs/promises';
@@ -5,6 +6,7 @@ import { dirname } from 'node:path';
 import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { HttpError } from './http-error.ts';
+import { encodingOf, notUtf8Message } from '../../lib/node/read-text.ts';
 
 /** Far larger than any exercise. */
 export const maxFileBytes = 512 * 1024;
@@ -149,11 +151,10 @@ function matchFileFormat(code: string, old: Buffer | undefined): string {
 }
 
 function textOf(bytes: Buffer | undefined, id: ExerciseId): string | undefined {
-  try {
-    return bytes && new TextDecoder('utf-8', { fatal: true }).decode(bytes).replaceAll('\r\n', '\n');
-  } catch {
-    throw new HttpError(422, `${displayPath(id)} is not UTF-8 text. Save it as UTF-8 in your editor.`);
-  }
+  if (bytes === undefined) return undefined;
+  if (!isUtf8(bytes) || encodingOf(bytes) !== 'utf-8')
+    throw new HttpError(422, notUtf8Message(displayPath(id)));
+  return new TextDecoder().decode(bytes).replaceAll('\r\n', '\n');
 }
 
 /**
