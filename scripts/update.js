@@ -213,7 +213,7 @@ function merge(source) {
 
   console.log(`Updating from ${describe(source)}.\n`);
   fs.writeFileSync(scratch('journal'), JSON.stringify({ startedAt: head, ...source }));
-  fs.renameSync(scratch('journal'), journal());
+  rename(scratch('journal'), journal());
   if (changed.includes('package-lock.json') || changed.includes('package.json'))
     fs.writeFileSync(installMarker(), '');
   // Deletions come first, because a new folder can take the name of an old file.
@@ -528,7 +528,22 @@ const lstat = (path) =>
 function copyFile(from, to) {
   fs.mkdirSync(dirname(to), { recursive: true });
   fs.copyFileSync(from, `${to}.update.tmp`);
-  fs.renameSync(`${to}.update.tmp`, to);
+  rename(`${to}.update.tmp`, to);
+}
+
+/** Windows can't rename or replace a file that another program, such as a virus scanner, has open. */
+function rename(from, to, retries = 20) {
+  try {
+    fs.renameSync(from, to);
+  } catch (error) {
+    if (!['EPERM', 'EACCES', 'EBUSY'].includes(error.code)) throw error;
+    if (retries === 0)
+      throw new UpdateError(
+        `${to} can't be replaced (${error.code}). Close any program that has it open, check its permissions, and update again.`,
+      );
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 100);
+    rename(from, to, retries - 1);
+  }
 }
 
 /** Also deletes the folders that become empty. */

@@ -1,5 +1,6 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { renameWithRetries } from '../../lib/node/busy-file.ts';
 
 export interface FileReplacement {
   readonly path: string;
@@ -21,14 +22,15 @@ export function replaceFilesAtomically(changes: readonly FileReplacement[]): voi
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(tempPaths[index]!, text, { flush: true });
     });
-    for (; replaced < changes.length; replaced++) renameSync(tempPaths[replaced]!, changes[replaced]!.path);
+    for (; replaced < changes.length; replaced++)
+      renameWithRetries(tempPaths[replaced]!, changes[replaced]!.path);
   } catch (error) {
     for (let index = 0; index < replaced; index++) {
       const bytes = before[index];
       if (bytes === undefined) rmSync(changes[index]!.path);
       else {
         writeFileSync(tempPaths[index]!, bytes, { flush: true });
-        renameSync(tempPaths[index]!, changes[index]!.path);
+        renameWithRetries(tempPaths[index]!, changes[index]!.path);
       }
     }
     tempPaths.forEach((path) => rmSync(path, { force: true }));

@@ -6,6 +6,7 @@ import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { memoryStorage } from './storage.ts';
 import { storageWithQuota } from './testing.ts';
+import { FileBusyError } from './file-sync-client.ts';
 
 const stub = { '/b.ts': 'stub' };
 
@@ -213,6 +214,21 @@ describe('the file', () => {
     await world.wait(1_000);
     expect([world.page(), world.history()]).toEqual(['theirs', ['stub', 'mine', 'theirs']]);
   });
+});
+
+it('saves without another edit once another program closes the file, and warns until then', async () => {
+  const world = setUp();
+  world.onReplace = () => {
+    throw new FileBusyError('It is open.');
+  };
+  world.type('mine');
+  await world.wait(5_000);
+  world.states.length = 0;
+  await world.wait(60_000);
+  expect(new Set(world.states.map(({ kind }) => kind))).toEqual(new Set(['lost']));
+  world.onReplace = () => {};
+  await world.wait(2_000);
+  expect([world.file, world.state()]).toEqual(['mine', 'saved']);
 });
 
 describe('while the dev server is down', () => {

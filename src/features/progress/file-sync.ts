@@ -1,6 +1,6 @@
 import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { ExerciseFileClient } from './file-sync-client.ts';
+import { FileBusyError, type ExerciseFileClient } from './file-sync-client.ts';
 import type { VersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
 import { fileSyncSessionId } from './code-versions.ts';
@@ -15,6 +15,8 @@ export type FileSyncState =
 
 /** How long typing must pause before another program's change replaces the editor's text. */
 export const typingPauseMs = 1_500;
+
+const busyRetryMs = 1_000;
 
 interface Options {
   readonly id: ExerciseId;
@@ -95,6 +97,8 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
   /** False if the file may have changed since it was read. */
   let isRead = false;
   let isLeaving = false;
+  /** Set while another program has the file open. No event says when it closes the file. */
+  let retry: ReturnType<typeof setTimeout> | undefined;
 
   let typed = inEditor();
   let typedAt = -Infinity;
@@ -123,9 +127,10 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
   }
 
   async function write(): Promise<void> {
-    onState({ kind: 'saving' });
+    // The warning stays during a retry, or a screen reader would announce it each time.
+    if (retry === undefined) onState({ kind: 'saving' });
     const text = inEditor();
-    remember([...known, text]);
+    if (known.at(-1) !== text) remember([...known, text]);
     if (!(await disk.write(id, text, inFile))) {
       isRead = false;
       return;
@@ -148,11 +153,14 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
   }
 
   async function settle(): Promise<void> {
+    clearTimeout(retry);
     try {
       while (!isRead || inEditor() !== (inFile ?? known[0])) await (isRead ? write() : read());
+      retry = undefined;
     } catch (error) {
       isRead = false;
       onState({ kind: 'lost', why: (error as Error).message });
+      retry = error instanceof FileBusyError && !isLeaving ? setTimeout(sync, busyRetryMs) : undefined;
     }
   }
 

@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { open, rename, type FileHandle } from 'node:fs/promises';
+import { open, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { DurableFile } from './storage.ts';
+import { renameWithRetries } from '../../lib/node/busy-file.ts';
 
 /** Opens a file for durable writes, and returns its current contents. */
 export async function openDurableFile(
@@ -24,7 +25,7 @@ export async function openDurableFile(
         await next.close();
         // Windows can't replace an open file.
         await handle.close();
-        await rename(fresh, path);
+        renameWithRetries(fresh, path);
         await syncFolder(dirname(path));
         handle = await open(path, 'a');
       },

@@ -1,8 +1,9 @@
-import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { crc32 } from 'node:zlib';
 import { describeFsError } from './fs-error.ts';
 import { printWarning } from './terminal.ts';
+import { renameWithRetries } from './busy-file.ts';
 
 /**
  * Reads a cache file in `.lockstep`. Returns undefined if it's missing or unreadable, or if its checksum is
@@ -61,7 +62,7 @@ export function writeAtomically(path: string, content: string | Buffer): void {
   const temporary = `${path}.${process.pid}.draft`;
   try {
     writeFileSync(temporary, content);
-    renameSync(temporary, path);
+    renameWithRetries(temporary, path);
   } catch (error) {
     rmSync(temporary, { force: true });
     throw error;

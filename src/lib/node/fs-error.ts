@@ -1,4 +1,5 @@
 import { repoRoot } from './repo-root.ts';
+import { isBusyError } from './busy-file.ts';
 
 /**
  * Describes a file system error: “exercises/raft/request-vote.ts cannot be read or written: permission denied.”
@@ -14,5 +15,6 @@ export function describeFsError(error: unknown): string | undefined {
     .replaceAll('\\', '/')
     .replace(`${repoRoot}/`, '')
     .replace(/\.\d+\.(tmp|draft)$/, '');
-  return `${name} cannot be read or written: ${reason}.`;
+  const advice = isBusyError(error) ? ' If another program has it open, close it there and try again.' : '';
+  return `${name} cannot be read or written: ${reason}.${advice}`;
 }

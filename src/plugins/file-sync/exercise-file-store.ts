@@ -3,10 +3,12 @@ import { randomBytes } from 'node:crypto';
 import { constants } from 'node:fs';
 import { access, lstat, mkdir, open, rename, rm, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { HttpError } from './http-error.ts';
 import { encodingOf, notUtf8Message } from '../../lib/node/read-text.ts';
+import { busyRetryDelaysMs, isBusyError } from '../../lib/node/busy-file.ts';
 
 /** Far larger than any exercise. */
 export const maxFileBytes = 512 * 1024;
@@ -76,40 +78,56 @@ export function createExerciseFileStore(folder: string) {
      * @param mayReplace receives the current text (undefined if the file is missing), and returns whether to
      * overwrite it
      * @returns false on a conflict, in which case the file is unchanged
-     * @throws HttpError as `read` does, and if the file isn't writable
+     * @throws HttpError as `read` does, if the file isn't writable, and with status 423 if it stays busy
      */
     write: (
       id: ExerciseId,
       code: string,
       mayReplace: (text: string | undefined) => boolean,
     ): Promise<boolean> =>
-      serialize(id, async () => {
-        if (Buffer.byteLength(code) > maxFileBytes) throw fileTooLargeError();
-        const path = pathOf(id);
-        const old = await readRaw(id);
-        const text = textOf(old, id);
-        if (text === code) return true;
-        if (!mayReplace(text)) return false;
-        try {
-          if (old) await access(path, constants.W_OK); // rename ignores the file's own permissions
-          else await mkdir(dirname(path), { recursive: true });
-          const mode = old ? (await lstat(path)).mode & 0o777 : 0o644;
-          const tempPath = `${dirname(path)}/.${randomBytes(6).toString('hex')}.tmp`;
+      serialize(
+        id,
+        retryingWhileBusy(async () => {
+          if (Buffer.byteLength(code) > maxFileBytes) throw fileTooLargeError();
+          const path = pathOf(id);
+          const old = await readRaw(id);
+          const text = textOf(old, id);
+          if (text === code) return true;
+          if (!mayReplace(text)) return false;
           try {
-            await writeFile(tempPath, matchFileFormat(code, old), { flag: 'wx', mode, flush: true });
-            if (textOf(await readRaw(id), id) !== text) return false;
-            await rename(tempPath, path);
-          } finally {
-            await rm(tempPath, { force: true });
+            if (old) await access(path, constants.W_OK); // rename ignores the file's own permissions
+            else await mkdir(dirname(path), { recursive: true });
+            const mode = old ? (await lstat(path)).mode & 0o777 : 0o644;
+            const tempPath = `${dirname(path)}/.${randomBytes(6).toString('hex')}.tmp`;
+            try {
+              await writeFile(tempPath, matchFileFormat(code, old), { flag: 'wx', mode, flush: true });
+              if (textOf(await readRaw(id), id) !== text) return false;
+              await rename(tempPath, path);
+            } finally {
+              await rm(tempPath, { force: true });
+            }
+            await sync(dirname(path));
+            return true;
+          } catch (error) {
+            throw toHttpError(error, id);
           }
-          await sync(dirname(path));
-          return true;
-        } catch (error) {
-          throw toHttpError(error, id);
-        }
-      }),
+        }),
+      ),
   };
 }
+
+/** Repeats the whole write, including its check, because the program that has the file open might change it. */
+const retryingWhileBusy = (write: () => Promise<boolean>) => async () => {
+  for (const delayMs of busyRetryDelaysMs) {
+    try {
+      return await write();
+    } catch (error) {
+      if (!(error instanceof HttpError && error.status === 423)) throw error;
+      await sleep(delayMs);
+    }
+  }
+  return write();
+};
 
 const displayPath = (id: ExerciseId, path = learnerSolutionPath(id)) => `exercises/${path}`;
 
@@ -168,6 +186,8 @@ async function sync(path: string): Promise<void> {
 }
 
 function toHttpError(error: unknown, id: ExerciseId): unknown {
+  if (isBusyError(error))
+    return new HttpError(423, 'Another program might have the file open. The page keeps trying to save it.');
   switch (codeOf(error)) {
     case 'EACCES':
     case 'EPERM':
