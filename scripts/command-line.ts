@@ -7,6 +7,7 @@ import { ContentError } from '../src/lib/node/content-error.ts';
 import { describeFsError } from '../src/lib/node/fs-error.ts';
 import { terminalWidth, printWarning } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
+import { restoreNpmOptions, type RestorableOption } from './npm-options.js';
 
 /**
  * Prints the help and exits for `--help`. Otherwise returns the result of `parse`. If that throws, prints the
@@ -17,10 +18,20 @@ export function parseCommandLine<Parsed>(command: CliCommand, parse: () => Parse
     console.log(formatHelp(command, terminalWidth()));
     process.exit(0);
   }
+  restoreProcessOptions(command.options);
   try {
     return parse();
   } catch (error) {
     exitWithUsageError(describeFsError(error) ?? (error as Error).message);
+  }
+}
+
+/** Puts the options that npm took for itself back into `process.argv`, or exits with advice if it can't. */
+export function restoreProcessOptions(options: Readonly<Record<string, RestorableOption>>): void {
+  try {
+    process.argv.push(...restoreNpmOptions(options, process.argv.splice(2)));
+  } catch (error) {
+    exitWithUsageError((error as Error).message);
   }
 }
 

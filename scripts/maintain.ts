@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { repoRoot, vitestRoot } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
-import { exitWithUsageError } from './command-line.ts';
+import { exitWithUsageError, restoreProcessOptions } from './command-line.ts';
 import { maintainerTasks } from './maintainer-tasks.ts';
 
 const args = process.argv.slice(2);
@@ -13,12 +13,14 @@ const selected = Object.entries(maintainerTasks).find(([name]) =>
 );
 
 if (selected) {
-  const [name, { script, args: fixedArgs = [] }] = selected;
+  const [name, { script, args: fixedArgs = [], options = {} }] = selected;
   const root = name === 'test' ? vitestRoot : repoRoot;
   process.chdir(root);
   const path = join(root, script);
   // The task runs in this process, so its exit code and signals need no forwarding.
-  process.argv = [process.argv[0]!, path, ...fixedArgs, ...args.slice(name.split(' ').length)];
+  process.argv = [process.argv[0]!, path, ...args.slice(name.split(' ').length)];
+  restoreProcessOptions(options);
+  process.argv.splice(2, 0, ...fixedArgs);
   await import(pathToFileURL(path).href);
 } else {
   printLine('Tasks for maintainers. To run one: npm run maintain -- <task> [arguments]\n');

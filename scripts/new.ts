@@ -17,6 +17,7 @@ const command = {
     lesson: {
       type: 'string',
       takes: 'our-cluster',
+      pattern: /^(?!exercise$|lesson$)[^/]+$/,
       about: 'puts the exercise in this lesson of its chapter',
     },
   },

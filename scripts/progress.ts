@@ -2,7 +2,8 @@
  * `npm run progress`: shows the learner's progress, exports or imports it in the progress page's file format, or
  * shows a table of other people's exported files.
  */
-import { existsSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import { readEnabledCatalogue } from '../src/grading/cli/course-settings.ts';
 import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
@@ -50,7 +51,12 @@ const usage = {
     ],
   ],
   options: {
-    name: { type: 'string', takes: '"Your Name"', about: 'puts your name in this and later exports' },
+    name: {
+      type: 'string',
+      takes: '"Your Name"',
+      pattern: /^(?!export$|-$|.*\.json$)/,
+      about: 'puts your name in this and later exports',
+    },
     yes: { type: 'boolean', about: 'imports code without asking' },
   },
 } as const;
@@ -105,12 +111,26 @@ async function exportTo(chosenFile: string | undefined): Promise<void> {
 
 /** Prints a row for every file that can be read, and exits with code 2 if any can't. */
 function showTeam(files: readonly string[]): void {
-  const { rows, problems } = teamResults([...new Set(files)].map(openProgressFile));
+  const { rows, problems } = teamResults([...new Set(files.flatMap(expandWildcard))].map(openProgressFile));
   if (rows.length > 0) {
     console.log(alignColumns([['Person', ...resultColumns], ...rows]).join('\n'));
     printLine(`\n${selfReportedNote}`);
   }
   if (problems.length > 0) exitWithUsageError(problems.join('\n'));
+}
+
+/** PowerShell and cmd leave a `*` in a file's name for the program to expand. Without a match, it stays. */
+function expandWildcard(file: string): string[] {
+  const folder = resolveUserPath(dirname(file));
+  if (!file.includes('*') || !existsSync(folder)) return [file];
+  const pattern = new RegExp(
+    `^${basename(file)
+      .replace(/[^\w*]/g, '\\$&')
+      .replaceAll('*', '.*')}$`,
+    'i',
+  );
+  const names = readdirSync(folder).filter((name) => pattern.test(name));
+  return names.length === 0 ? [file] : names.sort().map((name) => join(dirname(file), name));
 }
 
 function openProgressFile(fileName: string): OpenedProgressFile {

@@ -6,6 +6,7 @@
  */
 import { spawn } from 'node:child_process';
 import { watchFile } from 'node:fs';
+import { restoreNpmOptions } from './npm-options.js';
 
 /** Relative to the repository's root, where npm runs its scripts. */
 const docusaurus = 'node_modules/@docusaurus/core/bin/docusaurus.mjs';
@@ -16,6 +17,17 @@ const isNativeCrash = (code, signal) =>
   ['SIGABRT', 'SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGTRAP'].includes(signal) ||
   code === 134 ||
   (code >= 0xc0000000 && code !== 0xc000013a);
+
+let args;
+try {
+  args = restoreNpmOptions(
+    { port: { type: 'string' }, host: { type: 'string', pattern: /\D/ }, 'no-open': { type: 'boolean' } },
+    process.argv.slice(2),
+  );
+} catch (error) {
+  console.error(error.message);
+  process.exit(2);
+}
 
 let server;
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => server.kill(signal));
@@ -30,7 +42,7 @@ watchFile(process.env.LOCKSTEP_SETTINGS ?? 'docs/course.json', { interval: 500 }
 
 function start(restarts, isFirst = false) {
   // After a restart, the open page reconnects by itself.
-  const options = [...process.argv.slice(2), ...(isFirst ? [] : ['--no-open'])];
+  const options = [...args, ...(isFirst ? [] : ['--no-open'])];
   server = spawn(process.execPath, [docusaurus, 'start', ...options], { stdio: 'inherit' });
   server.on('exit', (code, signal) => {
     if (haveSettingsChanged) {

@@ -25,7 +25,13 @@ const command = {
     ],
   ],
   options: {
-    answer: { type: 'string', takes: 'my.ts', multiple: true, about: 'a solution file to grade' },
+    answer: {
+      type: 'string',
+      takes: 'my.ts',
+      pattern: /\.\w+$/,
+      multiple: true,
+      about: 'a solution file to grade',
+    },
   },
 } as const;
 const { ids, files } = parseCommandLine(command, () => {

@@ -9,6 +9,8 @@ export type CliOptions = Readonly<
     Option & {
       readonly about: string;
       /** A placeholder for its value, such as `number`. */ readonly takes?: string;
+      /** Matches its value, unless that's a whole number. See scripts/npm-options.js. */
+      readonly pattern?: RegExp;
     }
   >
 >;
