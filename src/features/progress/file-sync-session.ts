@@ -62,10 +62,12 @@ export async function runFileSyncSession(
       await when(() => !isVisible(), signal);
       await stop();
     };
-    // A browser that blocks storage also blocks locks.
-    await navigator.locks
-      .request(memory, { signal }, syncWhileVisible)
-      .catch(() => (signal.aborted ? undefined : syncWhileVisible()));
+    try {
+      await navigator.locks.request(memory, { signal }, syncWhileVisible);
+    } catch {
+      // There are no locks if storage is blocked, or on an insecure origin, for which the server responds with advice.
+      if (!signal.aborted) await syncWhileVisible();
+    }
   }
   channel.close();
 }
