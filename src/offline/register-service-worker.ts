@@ -1,6 +1,8 @@
 import siteConfig from '@generated/docusaurus.config';
 import { offerReload } from '../features/bootstrap/reload-notice.ts';
 import { cacheNamePrefix, skipWaitingMessage } from './cache-manifest.ts';
+import { workerLoadErrorEvent } from '../grading/typecheck/worker-load-error.ts';
+import { asksToSignIn, signInParameter } from './sign-in.ts';
 
 const scriptUrl = `${siteConfig.baseUrl}sw.js`;
 const hourMs = 3_600_000;
@@ -37,26 +39,48 @@ export async function registerServiceWorker(workers: ServiceWorkerContainer) {
     registration.installing?.addEventListener('statechange', notifyIfWaiting);
   });
 
+  // Offline, both requests fail, and the cached site stays as it is.
+  const update = () =>
+    void registration.update().catch(() => handleFailedUpdate(registration).catch(() => {}));
   let lastCheckAt = 0;
   const checkForUpdate = () => {
     if (!workers.controller || document.hidden || Date.now() - lastCheckAt < hourMs) return;
     lastCheckAt = Date.now();
-    // Offline, we can't tell whether the site still has a worker, so we keep this one.
-    registration.update().catch(() => unregisterIfRemoved(registration).catch(() => {}));
+    update();
   };
   checkForUpdate();
   document.addEventListener('visibilitychange', checkForUpdate);
+  // The largest scripts aren't precached, so they fail to load after a new release or once a login has expired.
+  addEventListener(workerLoadErrorEvent, update);
 }
 
 const notifyOfUpdate = (reload?: () => void) =>
   offerReload('A new version of the course is available.', reload);
 
+/** A reload would come from the cache. The editors save their code when the page unloads. */
+function signIn() {
+  const url = new URL(location.href);
+  // A new value bypasses the HTTP cache too.
+  url.searchParams.set(signInParameter, String(Date.now()));
+  location.assign(url);
+}
+
 /**
- * Removes the worker and its caches if the host no longer serves the worker's script, such as when another
- * site now uses this URL.
+ * Offers to sign in if the host's login has expired. Removes the worker and its caches if the host no longer serves
+ * the worker's script, such as when another site now uses this URL.
+ *
+ * @throws TypeError if the host can't be reached
  */
-async function unregisterIfRemoved(registration: ServiceWorkerRegistration) {
-  const response = await fetch(scriptUrl, { cache: 'no-store' });
+async function handleFailedUpdate(registration: ServiceWorkerRegistration) {
+  const options = { cache: 'no-store', redirect: 'manual' } as const;
+  const response = await fetch(scriptUrl, options);
+  // Some hosts respond like this to a missing file, but they still serve the home page. HEAD bypasses the worker's cache.
+  if (asksToSignIn(response) && !(await fetch(siteConfig.baseUrl, { ...options, method: 'HEAD' })).ok)
+    return offerReload(
+      'Sign in again to keep the course up to date. Your code stays in this browser.',
+      signIn,
+      'Sign in',
+    );
   const isScript = response.ok && /javascript/.test(response.headers.get('content-type') ?? '');
   if (isScript || response.status >= 500) return;
   await registration.unregister();

@@ -2,7 +2,7 @@
 import { appendFileSync, cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
-import { serveFolder } from '../../scripts/serve-folder.ts';
+import { serveFolder, type ServeOptions } from '../../scripts/serve-folder.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import settings, { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
@@ -40,14 +40,22 @@ interface Deployment {
   readonly folder: string;
   readonly url: string;
   readonly stop: () => void;
+  /** Gets each request first. */
+  proxy: NonNullable<ServeOptions['first']>;
 }
 
 const test = base.extend<{ site: Deployment }>({
   // oxlint-disable-next-line no-empty-pattern -- Playwright requires a destructuring pattern here.
   site: async ({}, use) => {
     const folder = mkdtempSync(`${tmpdir()}/lockstep-site-`);
-    const server = await serveFolder(folder, { base: basePath });
-    await use({ folder, url: server.origin + basePath, stop: () => server.close() });
+    const server = await serveFolder(folder, { base: basePath, first: (...args) => site.proxy(...args) });
+    const site: Deployment = {
+      folder,
+      url: server.origin + basePath,
+      stop: () => server.close(),
+      proxy: (_request, _response, next) => next(),
+    };
+    await use(site);
     server.close();
     rmSync(folder, { recursive: true });
   },
@@ -98,6 +106,30 @@ async function reload(page: Page) {
 
 async function acceptUpdate(page: Page) {
   await Promise.all([page.waitForEvent('load'), button(updateNotice(page), 'Reload').click()]);
+}
+
+const signInNotice = (page: Page) => page.getByRole('complementary', { name: 'Sign in again' });
+
+/**
+ * Puts the site behind a login. Its callback is the home page with a query, which the worker has in its cache.
+ *
+ * @param status 302 redirects to the login page on `host`. Any other status comes with that page.
+ */
+function requireLogin(site: Deployment, status = 302, host = 'localhost') {
+  site.proxy = (request, response, next) => {
+    const { pathname, searchParams } = new URL(request.url!, site.url);
+    const to = searchParams.get('to') ?? request.url!;
+    const query = new URLSearchParams({ to });
+    if (request.headers.cookie === 'session=new') return next();
+    if (searchParams.has('code'))
+      return response.writeHead(302, { 'set-cookie': 'session=new; Path=/', location: to }).end();
+    response
+      .writeHead(pathname === '/login' ? 200 : status, {
+        'content-type': 'text/html',
+        location: `http://${host}:${request.socket.localPort}/login?${query}`,
+      })
+      .end(`<a href="${site.url}?code=1&${query}">Log in</a>`);
+  };
 }
 
 test(
@@ -164,6 +196,66 @@ test.describe('with a cached lesson', () => {
     expect(await servedHtml(page)).toContain(newVersion);
     await expect(await loadEditor(liveExample(page))).toHaveText('// mine');
     await expect(updateNotice(page)).toHaveCount(0);
+  });
+
+  for (const [status, host] of [[302, 'localhost'], [302, '127.0.0.1'], [401], [403]] as const)
+    test(`an expired login (${status}${host ? ` to ${host}` : ''}) leads to the login and the new version, without losing edits`, async ({
+      page,
+      site,
+    }) => {
+      await writeServiceWorker(site.folder);
+      requireLogin(site, status, host);
+      await reload(page);
+      await replaceCode(await loadEditor(liveExample(page)), '// mine\n');
+      await button(signInNotice(page), 'Sign in').click();
+      await page.getByRole('link', { name: 'Log in' }).click();
+      await page.waitForURL(site.url + lesson);
+      await acceptUpdate(page);
+      expect(await servedHtml(page)).toContain(newVersion);
+      await expect(await loadEditor(liveExample(page))).toHaveText('// mine');
+    });
+
+  test('an abandoned login leaves the course usable offline, where it doesn’t ask to sign in', async ({
+    page,
+    site,
+  }) => {
+    requireLogin(site);
+    // The type checker fails to load, which reveals the expired login without a reload.
+    await replaceCode(await loadEditor(liveExample(page)), '// mine\n');
+    await button(signInNotice(page), 'Sign in').click();
+    await expect(page.getByRole('link', { name: 'Log in' })).toBeVisible();
+    site.stop();
+    await Promise.all([
+      page.waitForEvent('requestfailed', (request) => request.url().endsWith('/sw.js')),
+      open(page, `${lesson}?from=mail`),
+    ]);
+    await expect(await loadEditor(liveExample(page))).toHaveText('// mine');
+    await expect(signInNotice(page)).toHaveCount(0);
+  });
+
+  test('a login that expires during an update isn’t cached as a lesson', async ({ page, site }) => {
+    requireLogin(site, 302, '127.0.0.1');
+    const login = site.proxy;
+    site.proxy = (request, response, next) =>
+      request.url!.endsWith('/sw.js') ? next() : login(request, response, next);
+    await writeServiceWorker(site.folder);
+    const state = await page.evaluate(async () => {
+      const registration = await navigator.serviceWorker.ready;
+      await registration.update();
+      const worker = registration.installing!;
+      return new Promise((resolve) => worker.addEventListener('statechange', () => resolve(worker.state)));
+    });
+    expect(state).toBe('redundant');
+  });
+
+  test('a 403 for only the service worker counts as its removal, not as an expired login', async ({
+    page,
+    site,
+  }) => {
+    site.proxy = (request, response, next) =>
+      request.url!.endsWith('/sw.js') ? response.writeHead(403).end() : next();
+    await reload(page);
+    await expect.poll(() => workersAndCaches(page)).toEqual([]);
   });
 
   test('the caches are deleted if the host no longer has a service worker', async ({ page, site }) => {

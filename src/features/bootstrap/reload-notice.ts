@@ -1,12 +1,13 @@
 /**
- * Shows a notice with a Reload button. Its markup is already in the page's HTML (src/plugins/offline.ts),
+ * Shows a notice with a button to reload. Its markup is already in the page's HTML (src/plugins/offline.ts),
  * because a chunk that renders it could be missing too. The notice doesn't take the focus, and can be
  * dismissed.
  */
-export function offerReload(message: string, reload = () => location.reload()): void {
+export function offerReload(message: string, reload = () => location.reload(), label = 'Reload'): void {
   const notice = document.querySelector<HTMLElement>('[data-reload]')!;
   const [text, reloadButton, dismissButton] = notice.children as unknown as HTMLElement[];
   notice.hidden = false;
+  reloadButton!.textContent = label;
   reloadButton!.onclick = reload;
   dismissButton!.onclick = () => void (notice.hidden = true);
   // A live region announces changes, not its first content.
