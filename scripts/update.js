@@ -126,9 +126,52 @@ function toSource(remote, name) {
   return commit ? { remote, name, commit } : undefined;
 }
 
-const namedCourse = () =>
-  [tryGit(['config', 'lockstep.remote']), 'upstream', 'course', 'lockstep'].find((name) =>
-    remotes().includes(name),
+/** The remote that the learner chose, or one with a conventional name, unless origin is a company's adaptation of it. */
+const namedCourse = memoize(() => {
+  const [all, chosen] = [remotes(), tryGit(['config', 'lockstep.remote'])];
+  if (all.includes(chosen)) return chosen;
+  const named = ['upstream', 'course', 'lockstep'].find((name) => all.includes(name));
+  if (named === undefined || !all.includes('origin')) return named;
+  // A company's network can block the original.
+  const [fork, original] = ['origin', named].map(
+    (remote) => fetchDefaultBranch(remote) ?? toSource(remote, `${remote}/main`),
+  );
+  if (!fork || !original || !isAdaptation(fork, original)) return named;
+  console.log(
+    `origin is an adapted course, so releases come from there. To follow ${named} instead: npm run update -- ${named}`,
+  );
+  return 'origin';
+});
+
+/**
+ * A company's fork has its own settings, pages or exercises. A personal one has solutions, or leaves the course as it is.
+ *
+ * @throws UpdateError that asks the learner, if the fork could be either
+ */
+function isAdaptation(fork, original) {
+  const base = tryGit(['merge-base', fork.commit, original.commit]) ?? original.commit;
+  const own = differences(base, fork.commit)
+    .filter((path) => /^(docs|src|static|test\/exercises)\//.test(path))
+    .filter((path) => filesIn(fork.commit).get(path)?.id !== filesIn(original.commit).get(path)?.id);
+  if (own.length === 0) return false;
+  const hasOwnContent = own.some(
+    (path) =>
+      path === 'docs/course.json' ||
+      (/^(docs|test\/exercises)\/.+\//.test(path) &&
+        [base, original.commit].every((commit) => !filesIn(commit).has(path))),
+  );
+  const hasSolutions = committedSolutions(base, fork.commit, original.commit).size > 0;
+  if (hasOwnContent !== hasSolutions) return hasOwnContent;
+  throw choiceError(
+    `${fork.name} changes ${own[0]}, so it could be your company's course or your personal fork.`,
+    remotes().flatMap((remote) => fetchDefaultBranch(remote) ?? []),
+  );
+}
+
+const choiceError = (reason, sources) =>
+  new UpdateError(
+    `${reason} Which remote is the course? Your choice is remembered.\n` +
+      list(sources.map((each) => `npm run update -- ${each.remote}   for ${describe(each)}`)),
   );
 
 /** The course has no fixed URL, so its remote is recognized by its name or by its commits. */
@@ -157,12 +200,9 @@ function findCourse(tracked) {
   const courses = ahead.filter((other) => hasSolutions(source, other) && !hasSolutions(other, source));
   if (courses.length === 1) {
     git(['config', 'lockstep.remote', courses[0].remote]);
-    return findCourse(tracked);
+    return { ...courses[0], isCourse: true };
   }
-  throw new UpdateError(
-    `Other remotes have changes that ${source.name} doesn't have. Which one is the course? Your choice is remembered.\n` +
-      list([...ahead, source].map((each) => `npm run update -- ${each.remote}   for ${describe(each)}`)),
-  );
+  throw choiceError(`Other remotes have changes that ${source.name} doesn't have.`, [...ahead, source]);
 }
 
 const remotes = () => git(['remote']).split('\n').filter(Boolean);

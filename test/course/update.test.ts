@@ -475,7 +475,67 @@ describe('in a fork', () => {
     learner.expectFiles(newRelease);
   });
 
-  it('merges both a team’s changes and the course’s', () => {
+  const settings = { 'docs/course.json': '{ "title": "Acme Academy" }\n' };
+  const correction = { 'docs/unchanged.md': 'corrected\n' };
+
+  /** The learner's origin is a fork with these changes, and upstream has a newer release. */
+  function forkWith(changes: Files) {
+    const { course, learner, clone, fork } = setUp();
+    fork('upstream');
+    const owner = clone('fork', 'owner');
+    owner.commit(changes);
+    owner.git('push');
+    return { course, learner, owner, clone };
+  }
+
+  it.each([
+    ['settings', settings],
+    ['page', { 'docs/raft/ours.md': 'ours\n' }],
+    ['exercise', exercise('team/own', 'Our task')],
+  ])('gets a release only once a company with its own %s has merged it', (_, changes) => {
+    const { course, learner, owner } = forkWith(changes);
+    learner.commit(solutions);
+    expect(learner.update()).toEqual({ status: 0, output: expect.not.stringContaining('personal fork') });
+    learner.expectFiles({ ...oldRelease, ...changes, ...solutions });
+    owner.git('pull', '--no-rebase', '--no-edit', course.cwd, 'main');
+    owner.git('push');
+    learner.git('remote', 'set-url', 'upstream', '../unreachable');
+    expect(learner.update()).toMatchObject({ status: 0 });
+    learner.expectFiles({ ...newRelease, ...changes, ...solutions });
+  });
+
+  it('follows the company from a personal fork of its course', () => {
+    const { owner, clone } = forkWith(settings);
+    clone('fork', 'personal', '--bare');
+    const learner = clone('personal', 'laptop');
+    learner.git('remote', 'add', 'upstream', owner.cwd);
+    owner.commit(correction);
+    expect(learner.update()).toMatchObject({ status: 0 });
+    learner.expectFiles(correction);
+  });
+
+  it.each<Files>([{ 'notes.md': 'mine\n' }, { ...solutions, ...correction }])(
+    'follows the original from a personal fork (%#)',
+    (changes) => {
+      const { learner } = forkWith(changes);
+      expect(learner.update()).toMatchObject({ status: 0 });
+      learner.expectFiles({ ...newRelease, ...changes });
+    },
+  );
+
+  it.each<Files>([correction, { ...solutions, ...settings }])(
+    'asks if the fork could be either (%#)',
+    (changes) => {
+      const { learner } = forkWith(changes);
+      expect(learner.update()).toEqual({
+        status: 2,
+        output: expect.stringContaining('npm run update -- origin'),
+      });
+      learner.expectFiles(oldRelease);
+    },
+  );
+
+  it('merges both a team’s changes and the course’s if the learner chooses the original', () => {
     const { learner, clone, fork } = setUp();
     fork('upstream');
     const [lead, additions] = [
@@ -485,7 +545,7 @@ describe('in a fork', () => {
     lead.commit(additions);
     lead.git('push');
     learner.write(solutions);
-    expect(learner.update()).toMatchObject({ status: 0 });
+    expect(learner.update('upstream')).toMatchObject({ status: 0 });
     learner.expectFiles({ ...newRelease, ...additions, ...solutions });
   });
 
