@@ -1,4 +1,5 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -28,7 +29,7 @@ it('doesn’t run an unfinished import that the tests replaced with the referenc
   onTestFinished(() => rmSync(course, { recursive: true }));
   const stage = 'raft/server-elections';
   const imports = ['raft/request-vote', 'raft/run-election'];
-  cpSync(join(repoRoot, 'test/exercises/raft'), join(course, 'test/exercises/raft'), { recursive: true });
+  await cp(join(repoRoot, 'test/exercises/raft'), join(course, 'test/exercises/raft'), { recursive: true });
   mkdirSync(join(course, 'exercises/raft'), { recursive: true });
   writeFileSync(exerciseFilePaths(stage, course).answer, readReferenceSolution(stage, repoRoot));
   for (const id of imports) writeFileSync(exerciseFilePaths(id, course).answer, readBlankStub(id, repoRoot));
