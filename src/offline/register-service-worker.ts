@@ -76,11 +76,7 @@ async function handleFailedUpdate(registration: ServiceWorkerRegistration) {
   const response = await fetch(scriptUrl, options);
   // Some hosts respond like this to a missing file, but they still serve the home page. HEAD bypasses the worker's cache.
   if (asksToSignIn(response) && !(await fetch(siteConfig.baseUrl, { ...options, method: 'HEAD' })).ok)
-    return offerReload(
-      'Sign in again to keep the course up to date. Your code stays in this browser.',
-      signIn,
-      'Sign in',
-    );
+    return offerReload('Sign in again to get updates.', signIn, 'Sign in');
   const isScript = response.ok && /javascript/.test(response.headers.get('content-type') ?? '');
   if (isScript || response.status >= 500) return;
   await registration.unregister();
