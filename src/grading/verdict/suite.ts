@@ -88,13 +88,16 @@ export function defineScenarioTests({ todo, tests }: ScenarioChecks, options: Te
 }
 
 /**
- * The size of a history that exposes a bounded cache or window of up to 10,000 items. Build the state directly and make
- * only a few calls: a correct solution can copy its whole state in each one.
+ * The size of a state or an argument that exposes a limit of up to 1,000 items. Build it directly, and make only a few
+ * calls with it.
  */
-export const longHistory = 12_000;
+export const longHistory = 1_200;
 
-/** The same for one call that loops over the history, such as a replay. A correct solution can take quadratic time there. */
-export const longReplay = 1_200;
+/**
+ * How many calls build up a solution's state, which exposes a limit of up to 100 items. It's small because a correct
+ * solution can print or copy its whole state, or replay its whole log, in every call.
+ */
+export const manyCalls = 120;
 
 /**
  * Defines a test with extreme inputs: a long history, an empty string, zero or a negative number. It runs once all

@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, longHistory, longReplay, recordStep } from '#suite';
+import { clearHistory, dependentTest, longHistory, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import {
   bufferOf,
@@ -339,14 +339,12 @@ dependentTest(
     },
   },
   () => {
-    recordStep(
-      `Ana bids €90 in each of ${longHistory} auctions, and Ben bids in the first one 60 days later`,
-    );
+    recordStep(`Ana bids €90 in each of ${manyCalls} auctions, and Ben bids in the first one 60 days later`);
     const house = createMember({ isQuiet: true });
-    for (let id = 0; id < longHistory; id++) house.logBid(id < longReplay ? 1_000 : 1_100, 'Ana', 90, id);
+    for (let id = 0; id < manyCalls; id++) house.logBid(1_000, 'Ana', 90, id);
     house.fire(house.timersDueAt(1_350), 1_350);
     const later = 60 * 24 * 3_600_000;
-    house.logBid(later, 'Cleo', 10, longHistory);
+    house.logBid(later, 'Cleo', 10, manyCalls);
     house.logBid(later, 'Ben', 100, 0);
   },
 );

@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
+import { clearHistory, dependentTest, manyCalls, recordStep, rerunSeedHint, seeds } from '#suite';
 import { assert } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -416,7 +416,7 @@ dependentTest(
 );
 
 dependentTest(
-  'keeps thousands of waiting bids',
+  'keeps many waiting bids',
   {
     meta: {
       requirement: 2,
@@ -424,10 +424,10 @@ dependentTest(
     },
   },
   () => {
-    recordStep(`Ana places ${longHistory} bids at once`);
+    recordStep(`Ana places ${manyCalls} bids at once`);
     const ana = createAna({ isQuiet: true });
-    for (let price = 1; price <= longHistory; price++) ana.placeBid(price);
-    ana.checkResultsWithin(3 * tick * longHistory);
+    for (let price = 1; price <= manyCalls; price++) ana.placeBid(price);
+    ana.checkResultsWithin(3 * tick * manyCalls);
   },
 );
 

@@ -235,7 +235,7 @@ dependentTest(
 );
 
 dependentTest(
-  'restores thousands of reservations',
+  'restores many reservations',
   {
     meta: {
       requirement: 1,

@@ -3,8 +3,7 @@ import {
   createProcess,
   dependentTest,
   forEachFault,
-  longHistory,
-  longReplay,
+  manyCalls,
   recordStep,
   type InjectedFault,
 } from '#suite';
@@ -343,7 +342,7 @@ dependentTest(
 );
 
 dependentTest(
-  'loses no event of a transaction that stays open for thousands of entries',
+  'loses no event of a transaction that stays open for many entries',
   {
     meta: {
       requirement: 2,
@@ -354,12 +353,8 @@ dependentTest(
     },
   },
   async () => {
-    // Mostly writes, for which few solutions make a call, so that the test is quick.
-    const others = repeat(longHistory / 100, (txId) => [
-      ...Array.from({ length: 99 }, () => update(txId)),
-      commit(txId),
-    ]);
-    const bulkImport = Array.from({ length: longReplay }, (_, index) => write(999, `Import ${index + 1}`));
+    const others = repeat(manyCalls, (txId) => [update(txId), commit(txId)]);
+    const bulkImport = Array.from({ length: manyCalls }, (_, index) => write(999, `Import ${index + 1}`));
     const entries = [write(1, 'Ana paid'), ...bulkImport, rollback(999), ...others, commit(1)];
     const bank = createBank(entries);
     await bank.readUpTo(entries.length - 1);

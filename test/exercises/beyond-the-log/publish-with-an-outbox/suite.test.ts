@@ -3,6 +3,7 @@ import {
   createProcess,
   dependentTest,
   forEachFault,
+  manyCalls,
   recordStep,
   type InjectedFault,
 } from '#suite';
@@ -257,13 +258,11 @@ dependentTest(
     },
   },
   async () => {
-    // Not `longReplay`: a relay that reads the outbox for each event takes quadratic time.
-    const backlog = 300;
     const shop = createShop();
     shop.setBrokerDown(true);
-    for (let orderId = 1; orderId <= backlog; orderId++) await shop.order(orderId, 'lamp');
+    for (let orderId = 1; orderId <= manyCalls; orderId++) await shop.order(orderId, 'lamp');
     clearHistory();
-    recordStep(`The shop takes ${backlog} orders while the broker is down`);
+    recordStep(`The shop takes ${manyCalls} orders while the broker is down`);
     shop.setBrokerDown(false);
     await shop.settle();
     shop.checkPublished();

@@ -225,7 +225,7 @@ dependentTest(
 );
 
 dependentTest(
-  'recognizes a retry after thousands of other requests',
+  'recognizes a retry after many other requests',
   {
     meta: {
       requirement: 1,

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { StatementReadModel, type StatementLine } from '#exercise/capstone/statement';
 
@@ -184,13 +184,13 @@ dependentTest(
   () => {
     const { model, pay, expectStatement } = createReadModel();
     pay(1, 'cash', 'Ida', 50_00);
-    pay(2, 'Ben', 'Ida', 1, longHistory);
+    pay(2, 'Ben', 'Ida', 1, manyCalls);
     pay(3_650, 'Ida', 'Ben', 1);
     expectStatement('Ida', 1, 0, { k1: 50_00 }, 50_00);
     const { length } = model.getStatement('Ida', 2).lines;
     assert(
-      length === longHistory,
-      `Ida received ${longHistory} payments on day 2, but her statement lists ${length}.`,
+      length === manyCalls,
+      `Ida received ${manyCalls} payments on day 2, but her statement lists ${length}.`,
     );
   },
 );

@@ -3,7 +3,7 @@ import {
   createProcess,
   dependentTest,
   forEachFault,
-  longReplay,
+  manyCalls,
   recordStep,
   type InjectedFault,
 } from '#suite';
@@ -256,9 +256,9 @@ dependentTest(
   async () => {
     const shop = createShop();
     await shop.start();
-    for (let count = 0; count < longReplay; count++) await shop.order(lamp);
+    for (let count = 0; count < manyCalls; count++) await shop.order(lamp);
     clearHistory();
-    recordStep(`Ana places ${longReplay} orders`);
+    recordStep(`Ana places ${manyCalls} orders`);
     shop.waitFourMonths();
     await shop.start();
     shop.checkLedger();

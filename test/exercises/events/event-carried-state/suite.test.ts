@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, longReplay, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordStep } from '#suite';
 import { assert, expect } from 'vitest';
 import { Shipping, type OrderPaid, type ShopEvent } from '#exercise/events/event-carried-state';
 
@@ -71,8 +71,7 @@ function deliver(events: readonly ShopEvent[], isShown: (event: ShopEvent) => bo
 
   for (const event of events) {
     if (isShown(event)) steps.push(describeEvent(event));
-    else if (steps.at(-1) !== 'Thousands of other events arrive')
-      steps.push('Thousands of other events arrive');
+    else if (steps.at(-1) !== 'Many other events arrive') steps.push('Many other events arrive');
     if (event.type === 'OrderPaid') open.set(event.orderId, event);
     else if (event.version > (newest.get(event.userId)?.version ?? 0)) newest.set(event.userId, event);
     try {
@@ -219,23 +218,21 @@ dependentTest(
 );
 
 dependentTest(
-  'remembers addresses, deletions and orders after thousands of other events',
+  'remembers addresses, deletions and orders after many other events',
   {
     meta: {
       hint: 'An event can be delayed for any length of time. Can shipping ever forget a record or an order?',
     },
   },
   () => {
-    const others = Array.from({ length: longHistory }, (_, index) => `user ${index}`);
+    const others = Array.from({ length: 2 * manyCalls }, (_, index) => `user ${index}`);
     deliver(
       [
         kiel,
         deleted(2, 'Bob'),
         paid(1, 1, 'Cem'),
-        ...others.map((userId, index) =>
-          index < longReplay ? moved(1, 'Bonn', userId) : deleted(2, userId),
-        ),
-        ...others.slice(0, longReplay).map((userId, index) => paid(index + 10, 2, userId)),
+        ...others.map((userId, index) => (index < manyCalls ? moved(1, 'Bonn', userId) : deleted(2, userId))),
+        ...others.slice(0, manyCalls).map((userId, index) => paid(index + 10, 2, userId)),
         moved(1, 'Paris', 'Bob'),
         paid(2, 2),
         paid(3, 1, 'Bob'),

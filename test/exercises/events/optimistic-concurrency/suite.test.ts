@@ -256,7 +256,7 @@ dependentTest(
 );
 
 dependentTest(
-  'recognizes a command after thousands of other sales',
+  'recognizes a command after many other sales',
   {
     meta: {
       requirement: 2,
@@ -266,7 +266,7 @@ dependentTest(
   async () => {
     const shop = createShop(2 * longHistory, 0);
     await shop.buy('order-1');
-    recordStep('Other servers sell thousands of lamps');
+    recordStep('Other servers sell many lamps');
     shop.sellToOthers(longHistory);
     shop.restart();
     await shop.buy('order-1');

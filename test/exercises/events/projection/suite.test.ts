@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordCalls, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { RevenueByCity, type ShopEvent, type UserService } from '#exercise/events/projection';
 
@@ -202,21 +202,21 @@ dependentTest(
 );
 
 dependentTest(
-  'remembers a user and an order after thousands of others',
+  'remembers a user and an order after many others',
   { meta: { requirement: 2, hint: 'A refund can come at any time. Can the projection ever forget a city?' } },
   () => {
     const shop = createShop();
     shop.settle('Ana', 'Berlin');
     shop.pay('Ana', 1, 4000);
     shop.settle('Ana', 'Bonn');
-    shop.inBulk('Thousands of other users register in Kiel and pay €1', () => {
-      for (let id = 2; id < longHistory; id++) {
+    shop.inBulk('Many other users register in Kiel and pay €1', () => {
+      for (let id = 2; id < manyCalls; id++) {
         shop.settle(`user ${id}`, 'Kiel');
         shop.pay(`user ${id}`, id, 100);
       }
     });
     shop.refund(1, 1000);
-    shop.pay('Ana', longHistory, 1500);
-    shop.check('After thousands of orders');
+    shop.pay('Ana', manyCalls, 1500);
+    shop.check('After many orders');
   },
 );

@@ -1,4 +1,4 @@
-import { clearHistory, createProcess, dependentTest, longReplay, recordStep } from '#suite';
+import { clearHistory, createProcess, dependentTest, longHistory, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { OrderClient, type Order } from '#exercise/events/retry-with-backoff';
 
@@ -195,7 +195,7 @@ dependentTest(
   },
   async () => {
     // The shorter outage overflows 32 bits too, and its whole history can be shown.
-    for (const failures of [30, longReplay]) {
+    for (const failures of [30, longHistory]) {
       clearHistory();
       const shop = createShop(failures);
       await shop.getOrders(7);

@@ -4,7 +4,7 @@ import {
   deepCopy,
   dependentTest,
   forEachFault,
-  longReplay,
+  manyCalls,
   recordStep,
   type InjectedFault,
 } from '#suite';
@@ -806,11 +806,11 @@ dependentTest(
     const { a, b, query, audit } = await startWallet();
     await a.send(cash, rent, salary);
     // With other IDs, a correct solution that copies an object of results for each entry takes several seconds.
-    for (let count = 0; count < longReplay; count++)
+    for (let count = 0; count < manyCalls; count++)
       await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(String(count), 3));
     clearHistory();
     recordStep('Ana deposits €100, withdraws €80, fails to withdraw €150, and deposits €900');
-    recordStep(`A handles ${longReplay} more commands, which leave her balance at €920`);
+    recordStep(`A handles ${manyCalls} more commands, which leave her balance at €920`);
     await a.send(cash, rent, groceries);
     await b.start();
     await b.update();

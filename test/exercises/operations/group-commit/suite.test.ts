@@ -1,4 +1,4 @@
-import { dependentTest, longHistory } from '#suite';
+import { dependentTest, manyCalls } from '#suite';
 import { assert } from 'vitest';
 import { OrderLog } from '#exercise/operations/group-commit';
 
@@ -43,7 +43,7 @@ async function run(events: readonly Event[]): Promise<void> {
     {
       acknowledge(order) {
         calls++;
-        if (arrived.length < longHistory) history.push(`${order}’s order is acknowledged`);
+        if (arrived.length < manyCalls) history.push(`${order}’s order is acknowledged`);
         const next = arrived[acknowledged.size];
         if (acknowledged.has(order)) report(`${order} gets two confirmations for one order.`);
         else if ((written.get(order) ?? Infinity) >= onDisk)
@@ -76,8 +76,8 @@ async function run(events: readonly Event[]): Promise<void> {
       history.push(`${customers[arrived.length]} orders`);
       order();
     } else if (event === 'rush') {
-      history.push(`${longHistory} more customers order`);
-      for (let count = 0; count < longHistory; count++) order();
+      history.push(`${manyCalls} more customers order`);
+      for (let count = 0; count < manyCalls; count++) order();
     } else if (running) {
       const { covers, finish, fail } = running;
       running = undefined;

@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Bank, type Entry } from '#exercise/payments/crypto-shredding';
 
@@ -307,8 +307,8 @@ dependentTest(
     const cluster = createStory();
     cluster.open(cleo, 'Cleo', 1975, 50_00);
     cluster.pay(ana, cleo, 1, 'for coffee', 2);
-    cluster.open('p4', 'Dora', 1980, longHistory);
-    cluster.pay('p4', cleo, 1, 'a tip', longHistory);
+    cluster.open('p4', 'Dora', 1980, manyCalls);
+    cluster.pay('p4', cleo, 1, 'a tip', manyCalls);
     cluster.erase(ana);
     for (const replica of cluster.replicas()) {
       expectPayment(replica, ben, 30_00, null);

@@ -1,4 +1,4 @@
-import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { dependentTest, edgeCase, longHistory, recordStep } from '#suite';
 import { expect } from 'vitest';
 import {
   handleAppendEntries,
@@ -337,7 +337,7 @@ edgeCase(
                   );
       }
 
-    const long = Array.from({ length: longReplay }, (_, at) => payment(`Customer ${at + 1}`, 1));
+    const long = Array.from({ length: longHistory }, (_, at) => payment(`Customer ${at + 1}`, 1));
     const first = request(1, long, { count: 1 });
     deliver(followerWith([]), first, request(1, long, { prevLogIndex: 1 }), first);
   },

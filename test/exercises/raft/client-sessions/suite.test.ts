@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, edgeCase, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, edgeCase, manyCalls, recordStep } from '#suite';
 import { afterEach, assert, beforeEach, vi } from 'vitest';
 import { ClientSessions, type Result } from '#exercise/raft/client-sessions';
 
@@ -261,17 +261,17 @@ edgeCase(
   'keeps every session while the table has room',
   { meta: { requirement: 2, hint: 'What else removes a session in your code? Only a full table should.' } },
   () => {
-    const { register, pay, retry, skipEntries } = createReplica(2 * longHistory, { isRecorded: false });
+    const { register, pay, retry, skipEntries } = createReplica(2 * manyCalls, { isRecorded: false });
     register('Ana');
     const result = pay('Ana', 1, 10);
-    for (let client = 0; client < longHistory; client++) register(`client ${client}`);
+    for (let client = 0; client < manyCalls; client++) register(`client ${client}`);
     skipEntries(5_000_000);
     retry(
       'Ana',
       1,
       10,
       result,
-      `${longHistory} clients have registered since, but the table is only half full.`,
+      `${manyCalls} clients have registered since, but the table is only half full.`,
     );
   },
 );

@@ -1,4 +1,4 @@
-import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { dependentTest, edgeCase, longHistory, recordStep } from '#suite';
 import { expect } from 'vitest';
 import { finishStep, type Entry, type PersistentState } from '#exercise/raft/persist-before-reply';
 
@@ -213,7 +213,7 @@ edgeCase(
         for (const term of [3, 4])
           for (const votedFor of [null, 'n1']) runStep(server(3, null, old), server(term, votedFor, terms));
 
-    const long = Array.from({ length: longReplay }, () => 1);
+    const long = Array.from({ length: longHistory }, () => 1);
     runStep(server(1, null, [1]), server(1, null, long));
     runStep(server(2, null, long), server(2, null, [1, ...long.slice(1).map(() => 2)]));
   },

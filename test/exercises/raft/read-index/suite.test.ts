@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { clearHistory, dependentTest, edgeCase, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { ReadQueue, type HeartbeatAck, type Leader } from '#exercise/raft/read-index';
 
@@ -277,7 +277,7 @@ edgeCase(
   { meta: { requirement: 4, hint: 'Does your queue have a limit? No read should be dropped.' } },
   () => {
     const { queue, startRound, ack, expectReady } = createLeader(3);
-    const ids = Array.from({ length: longReplay }, (_, at) => `shop ${at + 1}`);
+    const ids = Array.from({ length: manyCalls }, (_, at) => `shop ${at + 1}`);
     for (const id of ids) queue.onRead(id);
     recordStep(`${ids.length} reads arrive`);
     startRound();

@@ -1,4 +1,4 @@
-import { dependentTest, edgeCase, longReplay, recordStep } from '#suite';
+import { dependentTest, edgeCase, longHistory, recordStep } from '#suite';
 import { expect } from 'vitest';
 import {
   handleAppendEntriesReply,
@@ -312,9 +312,9 @@ edgeCase(
     },
   },
   () => {
-    const leader = leaderWith(Array.from({ length: longReplay }, () => 1));
+    const leader = leaderWith(Array.from({ length: longHistory }, () => 1));
     leader.reject(null, 1);
     leader.send();
-    leader.acknowledge(longReplay);
+    leader.acknowledge(longHistory);
   },
 );

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Bank, type Result } from '#exercise/state-machines/deduplicate-payments';
 
@@ -216,7 +216,7 @@ dependentTest(
 );
 
 dependentTest(
-  'recognizes a retry after thousands of other clients have paid',
+  'recognizes a retry after many other clients have paid',
   {
     meta: {
       requirement: 2,
@@ -226,10 +226,10 @@ dependentTest(
   () => {
     const { bank, sendNew, retry } = createBank(500);
     sendNew(1);
-    bank.deposit('Cleo', longHistory);
-    for (let client = 1; client <= longHistory; client++)
+    bank.deposit('Cleo', manyCalls);
+    for (let client = 1; client <= manyCalls; client++)
       bank.receive({ clientId: `till ${client}`, sequenceNumber: 1, from: 'Cleo', to: 'Dev', euros: 1 });
-    recordStep(`${longHistory} other clients each send a payment`);
+    recordStep(`${manyCalls} other clients each send a payment`);
     retry(1);
   },
 );

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordStep } from '#suite';
 import { afterEach, assert, beforeEach, vi } from 'vitest';
 import { BookingService, toCommand, type Hold } from '#exercise/state-machines/remove-nondeterminism';
 
@@ -252,7 +252,7 @@ dependentTest(
 );
 
 dependentTest(
-  'keeps a hold while thousands of other seats are held',
+  'keeps a hold while many other seats are held',
   {
     meta: {
       requirement: 1,
@@ -262,8 +262,8 @@ dependentTest(
   () => {
     const { request } = createTheater();
     request(minutes(0), 'Ana', 'A1');
-    for (let seat = 1; seat <= longHistory; seat++) request(minutes(1), 'Cleo', `B${seat}`, false);
-    recordStep(`20:01 ${longHistory} other seats are held`);
+    for (let seat = 1; seat <= manyCalls; seat++) request(minutes(1), 'Cleo', `B${seat}`, false);
+    recordStep(`20:01 ${manyCalls} other seats are held`);
     assert(!request(minutes(2), 'Ben', 'A1'), 'Ben got A1 at 20:02, although Ana holds it until 20:10.');
   },
 );

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory } from '#suite';
+import { dependentTest, manyCalls } from '#suite';
 import { assert } from 'vitest';
 import {
   applyPayment,
@@ -166,7 +166,7 @@ dependentTest(
 );
 
 dependentTest(
-  'recognizes a retry after thousands of other payments',
+  'recognizes a retry after many other payments',
   {
     meta: {
       requirement: 1,
@@ -177,8 +177,8 @@ dependentTest(
     },
   },
   () => {
-    const log = Array.from({ length: longHistory }, (_, index) => pay(index + 1, 'Ana', 1));
-    checkRestart(log, [log[0]!, log[longHistory / 2]!, pay(longHistory + 1, 'Ana', 1)]);
+    const log = Array.from({ length: manyCalls }, (_, index) => pay(index + 1, 'Ana', 1));
+    checkRestart(log, [log[0]!, log[manyCalls / 2]!, pay(manyCalls + 1, 'Ana', 1)]);
   },
 );
 

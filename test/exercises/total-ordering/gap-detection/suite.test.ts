@@ -168,7 +168,7 @@ dependentTest(
 );
 
 dependentTest(
-  'requests thousands of messages after an outage',
+  'requests many messages after an outage',
   {
     meta: {
       requirement: 1,

@@ -1,4 +1,4 @@
-import { dependentTest, longHistory, longReplay, recordStep } from '#suite';
+import { dependentTest, manyCalls, recordStep } from '#suite';
 import { expect } from 'vitest';
 import { HoldBackBuffer } from '#exercise/total-ordering/in-order-delivery';
 
@@ -167,7 +167,7 @@ dependentTest(
 );
 
 dependentTest(
-  'keeps a thousand early messages',
+  'keeps many early messages',
   {
     meta: {
       requirement: 2,
@@ -175,18 +175,18 @@ dependentTest(
     },
   },
   () => {
-    checkArrivals([...range(2, longReplay), 1]);
-    checkArrivals([longHistory, ...range(1, longHistory - 1)]);
+    checkArrivals([...range(2, manyCalls), 1]);
+    checkArrivals([manyCalls, ...range(1, manyCalls - 1)]);
   },
 );
 
 dependentTest(
-  'drops a duplicate after thousands of other messages',
+  'drops a duplicate after many other messages',
   {
     meta: {
       requirement: 3,
       hint: 'Do you need a list of recent messages? Every number below the next one has been delivered.',
     },
   },
-  () => checkArrivals([...range(1, longHistory), 1, longHistory + 1]),
+  () => checkArrivals([...range(1, manyCalls), 1, manyCalls + 1]),
 );

@@ -223,7 +223,7 @@ dependentTest(
 );
 
 dependentTest(
-  'recognizes a retry after thousands of other requests',
+  'recognizes a retry after many other requests',
   {
     meta: {
       requirement: 3,
