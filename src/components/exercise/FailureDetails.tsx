@@ -1,6 +1,7 @@
 import { Suspense, useState } from 'react';
 import Link from '@docusaurus/Link';
 import type { FailureExplanation } from '../../grading/verdict/explain-failure.ts';
+import { foldHistory } from '../../grading/verdict/fold-history.ts';
 import type { PrintedValue } from '../../grading/verdict/format-call.ts';
 import { Button } from '../ui/Button.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
@@ -24,7 +25,7 @@ export function FailureDetails({ explanation }: { readonly explanation: FailureE
           <TextWithCode text={note} />
         </p>
       ))}
-      {history.length > 0 && <History steps={history} isFoldable={differences.length > 0} />}
+      {history.length > 0 && <History steps={history} isAboveTable={differences.length > 0} />}
       {calls.map(({ name, args, result }, index) => (
         <div key={index} className={styles.call}>
           <b>Last call: </b>
@@ -41,14 +42,18 @@ export function FailureDetails({ explanation }: { readonly explanation: FailureE
   );
 }
 
-/** How many of a long history's last steps stay in view. */
-const recentSteps = 6;
+/** More steps would push a table of differences out of view. */
+const maxStepsAboveTable = 7;
 
-/** @param isFoldable whether a table follows, which a long history would push out of view */
-function History({ steps, isFoldable }: { readonly steps: readonly string[]; readonly isFoldable: boolean }) {
-  const earlier = isFoldable && steps.length > recentSteps + 2 ? steps.length - recentSteps : 0;
-  const list = (from: number, to: number, label: string) => (
-    <ol start={from + 1} aria-label={label}>
+function History({
+  steps,
+  isAboveTable,
+}: {
+  readonly steps: readonly string[];
+  readonly isAboveTable: boolean;
+}) {
+  const list = (from: number, to: number) => (
+    <ol key={from} start={from + 1} aria-label={from === 0 ? 'What happened' : `Steps ${from + 1} to ${to}`}>
       {steps.slice(from, to).map((step, index) => (
         <li key={index}>
           <TextWithCode text={step} />
@@ -58,13 +63,16 @@ function History({ steps, isFoldable }: { readonly steps: readonly string[]; rea
   );
   return (
     <div>
-      {earlier > 0 && (
-        <details>
-          <summary>{earlier} earlier steps</summary>
-          {list(0, earlier, 'What happened earlier')}
-        </details>
+      {foldHistory(steps, isAboveTable ? maxStepsAboveTable : undefined).map(({ from, to, isFolded }) =>
+        isFolded ? (
+          <details key={from}>
+            <summary>{to - from} more steps</summary>
+            {list(from, to)}
+          </details>
+        ) : (
+          list(from, to)
+        ),
       )}
-      {list(earlier, steps.length, 'What happened')}
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { describeError, explainFailure } from '../verdict/explain-failure.ts';
+import { foldHistory } from '../verdict/fold-history.ts';
 import type { PrintedCall, PrintedValue } from '../verdict/format-call.ts';
 import { failureKindLabels } from '../verdict/format-verdict.ts';
 import type { Failure, ValueDifference } from '../verdict/verdict.ts';
@@ -12,7 +13,7 @@ export interface FailureFormat {
   readonly path: string;
   readonly columns: number;
   readonly style?: { readonly bad: Paint; readonly quiet: Paint };
-  /** Whether to unfold long values. */
+  /** Whether to unfold long histories and values. */
   readonly isFull?: boolean;
 }
 
@@ -33,7 +34,7 @@ export function formatTestFailure(test: string, failure: Failure, format: Failur
       : [linesOf([summary]), location, linesOf(notes)]),
     history.length === 0
       ? []
-      : [...(notes.at(-1)?.endsWith(':') ? [] : ['What happened:']), ...formatHistory(history)],
+      : [...(notes.at(-1)?.endsWith(':') ? [] : ['What happened:']), ...formatHistory(history, isFull)],
     calls.flatMap((call) => ['Last call:', ...formatCall(call, isFull)]),
     [
       ...formatTable(differences, columns - 2, style.quiet),
@@ -55,8 +56,13 @@ export const formatFileFailure = (failure: Failure, format: FailureFormat): stri
     ...formatLocation(failure, format),
   ].map((line) => `  ${line}`);
 
-export const formatHistory = (steps: readonly string[]): string[] =>
-  steps.map((step, at) => `  ${String(at + 1).padStart(String(steps.length).length)}. ${step}`);
+export function formatHistory(steps: readonly string[], isFull = false): string[] {
+  const lines = steps.map((step, at) => `  ${String(at + 1).padStart(String(steps.length).length)}. ${step}`);
+  if (isFull) return lines;
+  return foldHistory(steps).flatMap(({ from, to, isFolded }) =>
+    isFolded ? [`  … ${to - from} more steps (npm test shows them with --full)`] : lines.slice(from, to),
+  );
+}
 
 export function formatCall({ name, args, result }: PrintedCall, isFull = false): string[] {
   const show = ({ name, text, unfolded = text }: PrintedValue) =>

@@ -195,13 +195,21 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
 const isThrownInSolution = ({ stack = '' }: Error): boolean =>
   (solutionLineInStack(stack) ?? dependencyInStack(stack)) !== undefined;
 
-/** A test can record thousands of steps, and the last ones matter most. */
-const maxSteps = 100;
+/** A test can record thousands of steps, and the last ones matter most. The page stores them with the verdict. */
+const maxSteps = 500;
 
 function lastSteps(steps: readonly string[]): Pick<RawTestResult, 'steps'> {
   if (steps.length === 0) return {};
   const omitted = steps.length - maxSteps;
-  return { steps: omitted > 1 ? [`(${omitted} earlier steps)`, ...steps.slice(omitted)] : [...steps] };
+  return {
+    steps:
+      omitted > 1
+        ? [
+            `(${omitted} earlier steps are left out, because a history keeps only its last ${maxSteps})`,
+            ...steps.slice(omitted),
+          ]
+        : [...steps],
+  };
 }
 
 /**
