@@ -5,7 +5,7 @@ import { AsymmetricMatcher } from '@vitest/expect';
  * Copies the values that a solution returns. The solution runs in the same thread and
  * could replace built-ins, so this module saves the ones that it needs before the solution loads.
  */
-const { defineProperty, keys } = Object;
+const { defineProperty, getPrototypeOf, keys, setPrototypeOf } = Object;
 const { isArray } = Array;
 const { forEach: eachEntry } = Map.prototype;
 const { forEach: eachItem } = Set.prototype;
@@ -31,35 +31,49 @@ type Fields = Readonly<Record<string, unknown>>;
  *
  * @throws TooDeepError
  */
-export function deepCopy(value: unknown, depth = 0): unknown {
+export const deepCopy = (value: unknown): unknown => copyValue(value, false, 0);
+
+/**
+ * Makes a deep copy in which instances keep their methods, for a value that a fake gives back to the solution.
+ * `#private` members can't be copied.
+ *
+ * @throws TooDeepError
+ */
+export const copyWithClasses = (value: unknown): unknown => copyValue(value, true, 0);
+
+const withClassOf = (original: object, copy: object): unknown =>
+  setPrototypeOf(copy, getPrototypeOf(original));
+
+function copyValue(value: unknown, keepsClasses: boolean, depth: number): unknown {
   if (typeof value !== 'object' || value === null || value instanceof AsymmetricMatcher) return value;
   if (depth > maxDepth) throw new TooDeepError();
   if (isArray(value)) {
     const copy: unknown[] = [];
-    for (let at = 0; at < value.length; at++) copy[at] = deepCopy(value[at], depth + 1);
-    return copy;
+    for (let at = 0; at < value.length; at++) copy[at] = copyValue(value[at], keepsClasses, depth + 1);
+    return keepsClasses ? withClassOf(value, copy) : copy;
   }
   if (value instanceof Map) {
     const copy = new Map<unknown, unknown>();
     apply(eachEntry, value, [
-      (each: unknown, key: unknown) => copy.set(deepCopy(key, depth + 1), deepCopy(each, depth + 1)),
+      (each: unknown, key: unknown) =>
+        copy.set(copyValue(key, keepsClasses, depth + 1), copyValue(each, keepsClasses, depth + 1)),
     ]);
-    return copy;
+    return keepsClasses ? withClassOf(value, copy) : copy;
   }
   if (value instanceof Set) {
     const copy = new Set<unknown>();
-    apply(eachItem, value, [(each: unknown) => copy.add(deepCopy(each, depth + 1))]);
-    return copy;
+    apply(eachItem, value, [(each: unknown) => copy.add(copyValue(each, keepsClasses, depth + 1))]);
+    return keepsClasses ? withClassOf(value, copy) : copy;
   }
   if (isOpaque(value) && !('asymmetricMatch' in value)) return value;
   const copy = {};
   const names = keys(value);
   for (let at = 0; at < names.length; at++) {
     const name = names[at]!;
-    const inside = deepCopy((value as Fields)[name], depth + 1);
+    const inside = copyValue((value as Fields)[name], keepsClasses, depth + 1);
     if (name === 'asymmetricMatch' && typeof inside === 'function') continue;
     if (name === '__proto__') defineProperty(copy, name, { value: inside, enumerable: true });
     else (copy as Record<string, unknown>)[name] = inside;
   }
-  return copy;
+  return keepsClasses ? withClassOf(value, copy) : copy;
 }

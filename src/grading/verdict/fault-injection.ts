@@ -1,6 +1,7 @@
 /** Runs an asynchronous solution against fakes, as a process that can crash after any call. Part of `#suite`. */
 import { expect, inject } from 'vitest';
-import { deepCopy } from './deep-values.ts';
+import { copyWithClasses } from './deep-values.ts';
+import { failWithCause } from './fail-with-cause.ts';
 import { clearHistory, interceptCalls, recordStep, type Fake } from './test-history.ts';
 
 /**
@@ -83,7 +84,7 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
     const caller = generation;
     const connect = (name: string, fake: object) =>
       interceptCalls(name, fake, (text, method, args) => {
-        const copies = args.map((each) => deepCopy(each));
+        const copies = args.map((each) => copyWithClasses(each));
         const { notAwaited } = current;
         const number = ++current.callCount;
         notAwaited.set(number, text);
@@ -116,7 +117,7 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
     if (hit) hit.wasReached = run.hasFault = true;
     recordStep(hit?.kind === 'error' ? `${text} throws` : text);
     if (hit?.kind === 'error') throw new Error('The connection timed out.');
-    const [outcome] = await Promise.allSettled([(async () => deepCopy(await work()))()]);
+    const [outcome] = await Promise.allSettled([(async () => copyWithClasses(await work()))()]);
     if (run.hasEnded) run.lateCall ??= text;
     if (outcome.status === 'rejected') run.errors.push(outcome.reason);
     if (hit && caller === generation) {
@@ -162,7 +163,13 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
       // A fake can fail the test, even if the solution catches its error.
       const assertion = run.errors.find(isAssertion);
       if (assertion) throw assertion;
-      if (outcome.status === 'rejected' && !run.hasFault) throw outcome.reason;
+      if (outcome.status === 'fulfilled' || run.hasFault) return;
+      if (isMissingPrivateMember(outcome.reason))
+        failWithCause(
+          'Your code used a `#private` member that the object doesn’t have. An object that you store or send is copied without those members.',
+          outcome.reason,
+        );
+      throw outcome.reason;
     },
   };
 }
@@ -200,7 +207,7 @@ function findMissingAwait({ notAwaited, lateCall }: Run): string | undefined {
   if (call !== undefined) return `Your code didn’t wait for ${call}. Put \`await\` in front of the call.`;
   return (
     lateCall &&
-    `Your code returned before ${lateCall} had finished. Put \`await\` in front of each call to an \`async\` function, and use \`for … of\` instead of \`forEach\`.`
+    `Your code returned before ${lateCall} had finished. These tests allow no work in the background. Put \`await\` in front of each call to an \`async\` function, and use \`for … of\` instead of \`forEach\`.`
   );
 }
 
@@ -234,5 +241,10 @@ async function microtasks(count: number): Promise<void> {
 }
 
 const never = () => new Promise<never>(() => {});
+
+/** Each JavaScript engine words this error differently. */
+const isMissingPrivateMember = (error: unknown): boolean =>
+  error instanceof TypeError &&
+  /private (member|field|method)|must be an instance of class/.test(error.message);
 
 const isAssertion = (error: unknown): boolean => error instanceof Error && error.name === 'AssertionError';

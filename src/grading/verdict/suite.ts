@@ -1,11 +1,14 @@
 /** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { getTests } from '@vitest/runner/utils';
 import { afterEach, expect, inject, it, type TestContext, type TestOptions } from 'vitest';
+import { clearHistory } from './test-history.ts';
 import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
 import { unfinished } from './unfinished.ts';
 
-export { deepCopy } from './deep-values.ts';
+export { copyWithClasses, deepCopy } from './deep-values.ts';
+export { failWithCause } from './fail-with-cause.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
+export { withServerSettings, type ServerSettings } from './server-settings.ts';
 export { clearHistory, recordCalls, recordStep } from './test-history.ts';
 
 /** Makes the current test “to do” if an earlier one is, and skips it if an earlier one failed. */
@@ -49,6 +52,36 @@ export function dependentTest(name: string, ...definition: TestDefinition): void
     skipAfter(errors, skip, 'Each test runs once the earlier ones pass.');
     await test();
   });
+}
+
+/**
+ * Runs the learner's file again, as a new process would, so that its top-level variables and `static` fields start over.
+ * The files that it imports don't run again, and neither does a file with a top-level `await`.
+ *
+ * @param imported the exports that the suite needs, under their own names, such as `{ Checkout }`
+ * @returns their new versions
+ */
+export function reloadSolution<Exports extends object>(imported: Exports): Exports {
+  const fresh = (inject('reloadSolution' as never) as () => Record<string, unknown>)();
+  return Object.fromEntries(Object.keys(imported).map((name) => [name, fresh[name]])) as Exports;
+}
+
+/**
+ * Runs a scenario twice. Use it in the first test that changes an instance's state: if instances share that state, a
+ * later test would fail for a reason that its history doesn't show.
+ *
+ * @param noun what the scenario creates an instance of, such as `bank`
+ */
+export function checkTwoInstances(noun: string, scenario: () => void): void {
+  scenario();
+  clearHistory();
+  try {
+    scenario();
+  } catch (error) {
+    if (error instanceof Error && error.name === 'AssertionError')
+      error.message = `The same steps worked for one ${noun}, but not for a second. Do they share a \`static\` field or a top-level variable? ${error.message}`;
+    throw error;
+  }
 }
 
 /**

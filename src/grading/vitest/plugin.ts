@@ -89,7 +89,7 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       .map((specifier) => `${specifier}:await import(${specifier})`);
     const guard = `globalThis.__lockstep_runner.guardFor(${JSON.stringify(path)})`;
     const evaluate = body.slice(0, body.lastIndexOf('\n//# sourceURL='));
-    return `const __lockstep_imports={${modules.join()}};await ${evaluate}((name)=>__lockstep_imports[name],__vite_ssr_exports__,${guard});`;
+    return `const __lockstep_imports={${modules.join()}};await globalThis.__lockstep_runner.evaluate(${JSON.stringify(path)},(__lockstep_target)=>${evaluate}((name)=>__lockstep_imports[name],__lockstep_target,${guard}),__vite_ssr_exports__);`;
   }
 
   return {

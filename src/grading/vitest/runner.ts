@@ -4,6 +4,7 @@ import type { Test } from '@vitest/runner';
 import { TestRunner } from 'vitest';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
+import { evaluateModule } from '../compiler/evaluate-module.ts';
 import {
   createLoopGuard,
   unreportedLineNumber,
@@ -21,6 +22,9 @@ installPlainCopyMatchers();
 
 /** More than the grader allows, because code runs more slowly under Vitest. In milliseconds of CPU time. */
 const loopLimit = 5_000;
+
+/** By the path of a learner's file, which can have been loaded for an earlier suite. */
+const reloaders = new Map<string, () => Record<string, unknown>>();
 
 function cpuTime(): number {
   const { user, system } = process.cpuUsage();
@@ -67,8 +71,14 @@ export default class ExerciseRunner extends TestRunner {
     // `provide` in the configuration can't pass functions.
     const { providedContext } = Reflect.get(globalThis, '__vitest_worker__') as { providedContext: object };
     const seed = process.env['LOCKSTEP_SEED'];
-    Object.assign(providedContext, provided, { seed: seed ? Number(seed) : undefined });
+    const reloadSolution = () => recorder.watch(reloaders.get(path)!());
+    Object.assign(providedContext, provided, { reloadSolution, seed: seed ? Number(seed) : undefined });
     return recorder.watch(await load());
+  }
+
+  /** Called by a learner's file, to run its code. */
+  async evaluate(path: string, ...module: Parameters<typeof evaluateModule>): Promise<void> {
+    reloaders.set(path, await evaluateModule(...module));
   }
 
   /** Called by a learner's file. It may also run as a dependency of another exercise, whose lines are the ones to report. */

@@ -38,6 +38,8 @@ export interface ScenarioRun<State = unknown, Command = unknown> {
   readonly checkResult: CheckResult<RunViolation>;
   /** The violation, if any. Also null if a check was inconclusive: see `checkResult`. */
   readonly failure: RunViolation | null;
+  /** The error behind a violation of a rule. If a program threw, that exception is its `cause`. */
+  readonly error?: WorldError;
 }
 
 /** Why a run failed: a program caused a `WorldError` (`rule`), or one of the system's checks failed. */
@@ -67,10 +69,16 @@ export function runScenario<State, Message, Command, Reply>(
   { budget, ...options }: RunScenarioOptions = {},
 ): ScenarioRun<State, Command> {
   const world = startScenario(system, scenario, options);
-  const end = runUntilViolation(system, world, scenario.until ?? undefined, budget);
+  const { end, error } = runUntilViolation(system, world, scenario.until ?? undefined, budget);
   const trace = end ? withEnd(world.trace(), world.now, end) : world.trace();
   const checkResult = end ?? inTheEnd(system.inTheEnd?.(trace, world) ?? kept);
-  return { world, trace, checkResult, failure: checkResult.kind === 'broken' ? checkResult : null };
+  return {
+    world,
+    trace,
+    checkResult,
+    failure: checkResult.kind === 'broken' ? checkResult : null,
+    ...(error && { error }),
+  };
 }
 
 const inTheEnd = (result: CheckResult): CheckResult<RunViolation> =>
@@ -81,14 +89,14 @@ function runUntilViolation<State, Message, Command, Reply>(
   world: World<State, Command>,
   until: Time | undefined,
   budget: number | undefined,
-): ViolatedResult | undefined {
+): { end?: ViolatedResult; error?: WorldError } {
   try {
     const sentence = world.run({ until, budget, stopIf: always && (() => always(world)) });
-    return sentence === undefined ? undefined : { kind: 'broken', of: 'always', sentence };
+    return sentence === undefined ? {} : { end: { kind: 'broken', of: 'always', sentence } };
   } catch (error) {
     if (!(error instanceof WorldError)) throw error;
     const { message: sentence, node } = error;
-    return { kind: 'broken', of: 'rule', sentence, ...(node !== undefined && { node }) };
+    return { end: { kind: 'broken', of: 'rule', sentence, ...(node !== undefined && { node }) }, error };
   }
 }
 

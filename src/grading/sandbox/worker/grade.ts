@@ -5,6 +5,7 @@ import { createGradingRunner } from '../../verdict/vitest-runner.ts';
 import { timeLimitsMs } from '../../verdict/time-limits.ts';
 import { installPlainCopyMatchers } from '../../verdict/plain-copy-matchers.ts';
 import { parseDependencySpecifier } from '../../verdict/exercise-dependencies.ts';
+import { compiledSolutionPath } from '../../verdict/solution-paths.ts';
 import * as suite from '../../verdict/suite.ts';
 import { toModuleExports, createModuleLoader, type BuiltinModules } from './module-loader.ts';
 import type { GradeJob } from './serve-job.ts';
@@ -21,7 +22,7 @@ export const testSuiteBuiltinModules: BuiltinModules = {
 
 /** Grades one solution with Vitest's own runner and matchers, and the unmodified suite. */
 export const grade: GradeJob = async (
-  { program, fieldNames, seed, isFull = false, isDebugging },
+  { exercise, program, fieldNames, seed, isFull = false, isDebugging },
   send,
   guard,
   builtins,
@@ -36,7 +37,8 @@ export const grade: GradeJob = async (
   // The runner itself limits the time of tests.
   Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);
-  provideTestContext({ seed, ...provided });
+  const reloadSolution = () => recorder.watch(modules.reload(compiledSolutionPath(exercise)));
+  provideTestContext({ seed, reloadSolution, ...provided });
   const endOutput = captureTestOutput(
     isFull,
     (lines) => send({ type: 'test-event', entry: { type: 'printed', lines } }),

@@ -1,5 +1,6 @@
 import type { LoopGuard } from '../../compiler/loop-guard.ts';
 import type { CompiledProgram } from '../../compiler/compile-program.ts';
+import { evaluateModule } from '../../compiler/evaluate-module.ts';
 import { evaluateScript } from '../../compiler/evaluate-script.ts';
 
 export type ModuleExports = Record<string, unknown>;
@@ -32,6 +33,7 @@ export function createModuleLoader(
   toEntry: (exports: ModuleExports, specifier: string) => ModuleExports = (exports) => exports,
 ) {
   const loaded = new Map<string, Loaded>();
+  const reloaders = new Map<string, () => ModuleExports>();
   const provided = new Map<string, ModuleExports>();
 
   async function load(path: string, importers: readonly string[] = []): Promise<ModuleExports> {
@@ -60,8 +62,13 @@ export function createModuleLoader(
       if (found) return path === program.entry ? toEntry(found, specifier) : found;
       throw new Error(`'${specifier}' is imported at run time. Move the import to the top of ${path}.`);
     };
-    await (evaluateScript(body, path) as Body)(require, exports, guard);
+    const run = evaluateScript(body, path) as Body;
+    reloaders.set(path, await evaluateModule((target) => run(require, target, guard), exports));
   }
 
-  return { load };
+  return {
+    load,
+    /** Evaluates a loaded module again, but not its dependencies. */
+    reload: (path: string) => reloaders.get(path)!(),
+  };
 }
