@@ -50,9 +50,9 @@ export interface Log {
   readAfter(position: number): Promise<{ position: number; entry: Entry }[]>;
 }
 
-/** Keeps a copy of `any` value, even a map. A missing key gives `undefined`. */
+/** Keeps a copy of `any` value, even a map, but without `#private` members. */
 export interface Store {
-  get(key: string): Promise<any>;
+  get(key: string): Promise<any>; // `undefined` for a missing key
   put(key: string, value: any): Promise<void>;
   /** Runs `work` with nothing in between, and saves all of its puts or none. */
   transaction<T>(work: (tx: Transaction) => T): Promise<T>;
@@ -63,7 +63,10 @@ export interface Transaction {
   put(key: string, value: any): void;
 }
 
-/** Instances run concurrently, and share only the log and the store. */
+/**
+ * Instances run concurrently, and share only the log and the store. Do no work
+ * in the background: a method must `await` every call before it returns.
+ */
 export class WalletService {
   private log: Log;
   private store: Store;

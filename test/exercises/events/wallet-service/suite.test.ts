@@ -1,8 +1,9 @@
 import {
   clearHistory,
+  copyWithClasses,
   createProcess,
-  deepCopy,
   dependentTest,
+  failWithCause,
   forEachFault,
   manyCalls,
   recordStep,
@@ -121,10 +122,11 @@ function createChecker() {
       );
     },
 
-    checkQuery(account: string, shown: unknown) {
+    /** @param published the commands that were published when the query began */
+    checkQuery(account: string, shown: unknown, published: Command[]) {
       const visible = (order: Command[]) =>
         Array.from({ length: order.length + 1 }, (_, length) => order.slice(0, length)).filter((start) =>
-          [...this.published].every((command) => start.includes(command)),
+          published.every((command) => start.includes(command)),
         );
       const possible = possibleOrders();
       orders = possible.filter((order) =>
@@ -143,14 +145,23 @@ function createChecker() {
 /** When the entry of an append that throws is committed. */
 type Commit = 'now' | 'later' | 'never';
 
+interface LogRecord {
+  entry: Entry;
+  /** Who appended it, and for what. An entry's own fields are up to the solution. */
+  origin: string;
+}
+
+/** How many of the log's entries a failure lists. */
+const maxListedEntries = 10;
+
 function createLog() {
-  const entries: Entry[] = [];
+  const entries: LogRecord[] = [];
   /** Entries that the next leader has, and commits along with its own first one. */
-  const uncommitted: Entry[] = [];
+  const uncommitted: LogRecord[] = [];
   let failure: { appendsLeft: number; commit: Commit; times: number } | undefined;
   let conflicts = 0;
 
-  function append(entry: Entry, position?: number): boolean {
+  function append(entry: LogRecord, position?: number): boolean {
     entries.push(...uncommitted);
     if (uncommitted.splice(0).length > 0)
       recordStep('First, the new leader commits the entry whose append threw');
@@ -170,15 +181,28 @@ function createLog() {
   }
 
   return {
-    append(entry: Entry) {
+    append(entry: LogRecord) {
       append(entry);
       return entries.length;
     },
-    appendAt: (position: number, entry: Entry) => append(entry, position),
+    appendAt: (position: number, entry: LogRecord) => append(entry, position),
     readAfter: (after: number) =>
       entries
         .slice(Math.max(after, 0))
-        .map((entry, index, { length }) => ({ position: entries.length - length + index + 1, entry })),
+        .map(({ entry }, index, { length }) => ({ position: entries.length - length + index + 1, entry })),
+    /** If the check fails, ends the history with the order of the log. */
+    showOnFailure(check: () => void) {
+      try {
+        check();
+      } catch (error) {
+        const listed = entries
+          .slice(0, maxListedEntries)
+          .map(({ origin }, index) => `#${index + 1} ${origin}`);
+        if (entries.length > listed.length) listed.push(`and ${entries.length - listed.length} more`);
+        recordStep(entries.length === 0 ? 'The log is empty' : `The log’s order is: ${listed.join('; ')}`);
+        throw error;
+      }
+    },
     /** Makes appends throw, from the nth on. The result cancels that, and says whether it has happened. */
     failAppend(nth: number, commit: Commit, times = 1) {
       const planned = (failure = { appendsLeft: nth, commit, times });
@@ -212,8 +236,8 @@ function connectToStore(rows: Map<string, unknown>, onWrite: () => void) {
     connection.isInTransaction = true;
     try {
       const result = await work({
-        get: (key) => deepCopy((puts.has(key) ? puts : rows).get(key)),
-        put: (key, value) => void puts.set(key, deepCopy(value)),
+        get: (key) => copyWithClasses((puts.has(key) ? puts : rows).get(key)),
+        put: (key, value) => void puts.set(key, copyWithClasses(value)),
       });
       for (const [key, value] of puts) connection.put(key, value);
       const saved = [...puts]
@@ -251,6 +275,8 @@ function createWallet() {
     let pause: { callsLeft: number; begin(): void; end: Promise<void> } | undefined;
     let isResuming = false;
     let callCount = 0;
+    let origin = '';
+    let lastError: unknown;
     let afterRead: (() => Promise<void>) | undefined;
 
     const process = createProcess((connect) => {
@@ -270,8 +296,8 @@ function createWallet() {
         };
       return new WalletService(
         connect(`${name}.log`, {
-          append: pausable(log.append),
-          appendAt: pausable(log.appendAt),
+          append: pausable((entry: Entry) => log.append({ entry, origin })),
+          appendAt: pausable((position: number, entry: Entry) => log.appendAt(position, { entry, origin })),
           readAfter: pausable(async (after: number) => {
             const entries = log.readAfter(after);
             if (!store.isInTransaction) await afterRead?.();
@@ -297,6 +323,7 @@ function createWallet() {
         await process.run(step, async (service) => (returned = { value: await call(service) }), crash);
       } catch (error) {
         if (!isRetryable(error)) throw error;
+        lastError = error;
         recordStep(`${name} throws “${error instanceof Error ? error.message : String(error)}”`);
       }
       return returned;
@@ -305,18 +332,24 @@ function createWallet() {
     /** A solution can throw when another instance got there first, so it gets several attempts. */
     async function repeat(what: string, tryOnce: () => Promise<boolean>) {
       for (let count = 0; count < 3; count++) if (await tryOnce()) return;
-      expect.fail(`${what} never completes: instance ${name} threw an error three times in a row.`);
+      failWithCause(
+        `${what} never completes: instance ${name} threw an error three times in a row.`,
+        lastError,
+      );
     }
 
     const instance = {
       async tryToStart(crash?: InjectedFault) {
         process.restart();
+        origin = `from ${name}, at its start`;
         return (
           (await attempt(`Instance ${name} starts`, (service) => service.recover(), crash)) !== undefined
         );
       },
       async tryToSend(command: Command, crash?: InjectedFault) {
-        const step = `${name} receives ${checker.sent.has(command) ? 'a retry of ' : ''}${nameOf(command)}`;
+        const request = `${checker.sent.has(command) ? 'a retry of ' : ''}${nameOf(command)}`;
+        const step = `${name} receives ${request}`;
+        origin = `from ${name}, for ${request}`;
         checker.sent.add(command);
         const response = await attempt(step, (service) => service.handle({ ...command }), crash);
         if (response === undefined) return false;
@@ -326,10 +359,11 @@ function createWallet() {
           `${command.account} can’t tell what happened. For ${nameOf(command)}, \`handle\` returned \`${JSON.stringify(response.value)}\`.`,
         );
         recordStep(`${name} responds: ${textOf({ outcome, balance })}`);
-        checker.checkResponse(command, { outcome, balance });
+        log.showOnFailure(() => checker.checkResponse(command, { outcome, balance }));
         return true;
       },
       async tryToUpdate(crash?: InjectedFault) {
+        origin = `from ${name}, in an update`;
         const answered = [...checker.responses.keys()];
         if (!(await attempt(`${name} updates the read model`, (service) => service.updateReadModel(), crash)))
           return false;
@@ -346,6 +380,7 @@ function createWallet() {
       sendUnchecked: (command: Command) =>
         repeat(nameOf(command), async () => {
           clearHistory();
+          origin = `from ${name}, for ${nameOf(command)}`;
           return !!(await attempt(`${name} receives ${nameOf(command)}`, (service) =>
             service.handle(command),
           ));
@@ -387,11 +422,32 @@ function createWallet() {
   }
 
   const [a, b] = [createInstance('A'), createInstance('B')];
-  const createQueryServer = () =>
-    createProcess((connect) => {
-      const { get, put, transaction } = connectToStore(rows, queryAgain);
-      return connect('store', { get, put, transaction }) as Store;
+
+  /** @param afterCall runs before the query gets the response to each of its calls */
+  async function runQuery(account: string, afterCall?: () => Promise<void>) {
+    const server = createProcess((connect) => {
+      const store = connectToStore(rows, queryAgain);
+      const pausable =
+        <Args extends unknown[]>(method: (...args: Args) => unknown) =>
+        async (...args: Args) => {
+          const value = await method(...args);
+          if (!store.isInTransaction) await afterCall?.();
+          return value;
+        };
+      return connect('store', {
+        get: pausable(store.get),
+        put: pausable(store.put),
+        transaction: pausable(store.transaction),
+      }) as Store;
     });
+    const published = [...checker.published];
+    let shown: unknown;
+    await server.run(
+      `${account} queries the balance`,
+      async (store) => (shown = await WalletService.balanceOf(store, account)),
+    );
+    log.showOnFailure(() => checker.checkQuery(account, shown, published));
+  }
 
   const wallet = {
     a,
@@ -402,35 +458,27 @@ function createWallet() {
       for (const account of accounts) {
         if (queried.has(account)) continue;
         queried.add(account);
-        let shown: unknown;
-        await createQueryServer().run(
-          `${account} queries the balance`,
-          async (store) => (shown = await WalletService.balanceOf(store, account)),
-        );
-        checker.checkQuery(account, shown);
+        await runQuery(account);
       }
     },
+    /** Queries Ana's balance, and runs `meanwhile` after that many calls. Says whether the query made as many. */
+    async queryWithPause(calls: number, meanwhile: () => Promise<void>) {
+      await runQuery('Ana', async () => {
+        if (--calls !== 0) return;
+        recordStep('The query PAUSES');
+        await meanwhile();
+        recordStep('The query RESUMES');
+      });
+      return calls <= 0;
+    },
     loseStore() {
-      recordStep('All instances stop, and the store loses its data');
+      recordStep('All instances STOP, and the store loses its data');
       rows.clear();
       queryAgain();
       checker.published.clear();
     },
-    /** Exposes damage that no client has seen so far: in an instance's memory, in the store or in the log. */
-    async audit() {
-      const commands = [...checker.sent].slice(1);
-      await b.update();
-      await wallet.query();
-      await a.send(...commands, deposit('x1', 1));
-      await b.send(...commands, deposit('x2', 2));
-      await a.update();
-      await wallet.query();
-      wallet.loseStore();
-      await a.start();
-      await a.send(...commands);
-      await a.update();
-      await wallet.query();
-    },
+    /** All commands so far, except for the first deposit. */
+    commands: () => [...checker.sent].slice(1),
   };
   return wallet;
 }
@@ -448,30 +496,87 @@ async function startWallet(): Promise<Wallet> {
   return wallet;
 }
 
+type Action = (wallet: Wallet) => Promise<void>;
+
+const updateAndQuery =
+  (on: 'a' | 'b'): Action =>
+  async (wallet) => {
+    await wallet[on].update();
+    await wallet.query();
+  };
+
+const restartWithEmptyStore: Action = ({ a, loseStore }) => {
+  loseStore();
+  return a.start();
+};
+
+/**
+ * Runs a scenario, and then exposes damage that no client has seen so far: in an instance's memory, in the store or in
+ * the log. That takes many steps, so after a failure, it looks for one or two actions that fail too.
+ *
+ * @param scenario can run several times, each on a new wallet. It returns false if there's nothing to audit.
+ * @returns whether there was something to audit
+ */
+async function runAndAudit(scenario: (wallet: Wallet) => Promise<boolean | void>): Promise<boolean> {
+  const wallet = await startWallet();
+  if ((await scenario(wallet)) === false) return false;
+  const send = (on: 'a' | 'b', ...more: Command[]) =>
+    [...wallet.commands(), ...more].map(
+      (command): Action =>
+        (each) =>
+          each[on].send(command),
+    );
+  const whileRunning = [
+    updateAndQuery('b'),
+    ...send('a', deposit('x1', 1)),
+    ...send('b', deposit('x2', 2)),
+    updateAndQuery('a'),
+  ];
+  const afterRestart = [...send('a'), updateAndQuery('a')];
+  const all = [...whileRunning, restartWithEmptyStore, ...afterRestart];
+  try {
+    for (const action of all) await action(wallet);
+    return true;
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== 'AssertionError') throw error;
+    for (const actions of [
+      ...whileRunning.map((action) => [action]),
+      ...afterRestart.map((action) => [restartWithEmptyStore, action]),
+      all,
+    ]) {
+      const another = await startWallet();
+      await scenario(another);
+      for (const action of actions) await action(another);
+    }
+    // Only a nondeterministic solution gets here, and the history is that of a run that passed.
+    clearHistory();
+    throw error;
+  }
+}
+
 /** A pauses after each of its calls in turn, and so does B. Then A finishes, and then B. */
-async function forEachInterleaving(
-  onA: (wallet: Wallet) => Promise<void>,
-  onB: (wallet: Wallet) => Promise<void>,
-) {
-  for (let callsOfA = 1; ; callsOfA++)
-    // The first run has no pause in B, which makes the simplest history, and counts B's calls.
-    for (let callsOfB = 0, allCallsOfB = 0; callsOfB <= allCallsOfB; callsOfB++) {
-      const wallet = await startWallet();
+async function forEachInterleaving(onA: Action, onB: Action) {
+  for (let callsOfA = 1; ; callsOfA++) {
+    let allCallsOfB = 0;
+    async function interleave(wallet: Wallet, callsOfB = Infinity) {
       const first = await wallet.a.pauseAfter(callsOfA, () => onA(wallet));
-      if (!first.isPaused) return;
-      const second = await wallet.b.pauseAfter(callsOfB || Infinity, () => onB(wallet));
+      if (!first.isPaused) return false;
+      const second = await wallet.b.pauseAfter(callsOfB, () => onB(wallet));
+      if (callsOfB === Infinity) allCallsOfB = second.callCount;
       await first.finish();
       await wallet.query();
       await second.finish();
       await wallet.query();
-      if (callsOfB === 0) allCallsOfB = second.callCount;
-      // A full audit after every pair of pauses would be too slow for a design that makes many calls.
-      if (callsOfB === 0) await wallet.audit();
-      else {
-        await wallet.b.update();
-        await wallet.query();
-      }
+      return true;
     }
+    // The first run has no pause in B, which makes the simplest history, and counts B's calls.
+    if (!(await runAndAudit(interleave))) return;
+    // An audit after every pair of pauses would be too slow for a design that makes many calls.
+    for (let callsOfB = 1; callsOfB <= allCallsOfB; callsOfB++) {
+      const wallet = await startWallet();
+      if (await interleave(wallet, callsOfB)) await updateAndQuery('b')(wallet);
+    }
+  }
 }
 
 const cash = withdraw('k7', 80);
@@ -479,6 +584,7 @@ const groceries = withdraw('k5', 70);
 const rent = withdraw('k9', 150);
 const salary = deposit('k2', 900);
 const gift = deposit('k4', 25, 'Ben');
+const taxi = withdraw('k8', 15, 'Ben');
 
 /** What can reach B before an interrupted command is retried. It changes the result of a second execution. */
 const interruptions: [command: Command, meanwhile: Command[]][] = [
@@ -528,6 +634,7 @@ dependentTest(
   async () => {
     const { a } = await startWallet();
     await a.send(cash, cash, rent, salary, rent, cash, salary, withdraw('k1', 80));
+    await (await startWallet()).a.send(taxi, gift, taxi);
   },
 );
 
@@ -567,6 +674,15 @@ dependentTest(
     },
   },
   async () => {
+    // The short scenarios come first, because their histories are easier to read.
+    for (const isStoreLost of [false, true])
+      for (const commands of [[cash], [rent, salary], [taxi, gift]]) {
+        const { a, loseStore } = await startWallet();
+        await a.send(...commands);
+        if (isStoreLost) loseStore();
+        await a.start();
+        await a.send(...commands, groceries);
+      }
     for (const isStoreLost of [false, true]) {
       const { a, query, loseStore } = await startWallet();
       await a.send(cash, cash, rent);
@@ -615,6 +731,27 @@ dependentTest(
 );
 
 dependentTest(
+  'executes commands in the order of the log, even after a crash',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Compare the log’s order with the order in which the commands first took effect. Which one does a replay follow? See the lesson “State machine replication”.',
+        'An entry counts once it’s in the log, even if the instance that appended it crashes. Apply all earlier entries before you respond, and let nothing take effect that isn’t in the log.',
+      ],
+    },
+  },
+  () =>
+    forEachFault('crash', async (crash) => {
+      const wallet = await startWallet();
+      await wallet.a.tryToSend(cash, crash);
+      await wallet.b.send(groceries);
+      await restartWithEmptyStore(wallet);
+      await wallet.a.send(groceries);
+    }),
+);
+
+dependentTest(
   'survives a crash at any point of a command',
   {
     meta: {
@@ -629,16 +766,16 @@ dependentTest(
     for (const [command, meanwhile] of interruptions)
       for (const retryOn of ['a', 'b'] as const)
         await forEachFault('crash', async (crash) => {
-          const wallet = await startWallet();
-          await wallet.a.tryToSend(command, crash);
-          await wallet.query();
-          await wallet.b.send(...meanwhile);
-          if (retryOn === 'a') await wallet.a.start();
-          await wallet[retryOn].send(command);
-          await wallet[retryOn].update();
-          await wallet.query();
-          if (retryOn === 'b') await wallet.a.start();
-          await wallet.audit();
+          await runAndAudit(async (wallet) => {
+            await wallet.a.tryToSend(command, crash);
+            await wallet.query();
+            await wallet.b.send(...meanwhile);
+            if (retryOn === 'a') await wallet.a.start();
+            await wallet[retryOn].send(command);
+            await wallet[retryOn].update();
+            await wallet.query();
+            if (retryOn === 'b') await wallet.a.start();
+          });
         });
   },
 );
@@ -689,14 +826,16 @@ dependentTest(
       for (const commit of ['now', 'never', 'later'] as const)
         for (const retryOn of ['a', 'b'] as const)
           for (let nth = 1; ; nth++) {
-            const wallet = await startWallet();
-            const hasFailed = wallet.failAppend(nth, commit);
-            await wallet.a.tryToSend(command);
-            if (!hasFailed()) break;
-            await wallet.query();
-            await wallet.b.send(...meanwhile);
-            await wallet[retryOn].send(command);
-            await wallet.audit();
+            const wasReached = await runAndAudit(async (wallet) => {
+              const hasFailed = wallet.failAppend(nth, commit);
+              await wallet.a.tryToSend(command);
+              if (!hasFailed()) return false;
+              await wallet.query();
+              await wallet.b.send(...meanwhile);
+              await wallet[retryOn].send(command);
+              return true;
+            });
+            if (!wasReached) break;
           }
   },
 );
@@ -716,20 +855,22 @@ dependentTest(
     },
   },
   async () => {
-    const busy = await startWallet();
-    const deposits = Array.from({ length: manyAttempts }, (_, index) => deposit(`d${index + 1}`, index + 1));
-    // A starts out behind, in case it appends before it reads.
-    await busy.b.send(gift);
-    await busy.a.tryToSendOvertaken(cash, () => busy.b.send(...deposits.splice(0, 1)));
-    await busy.b.send(cash);
-    await busy.audit();
+    await runAndAudit(async (busy) => {
+      const deposits = Array.from({ length: manyAttempts }, (_, index) =>
+        deposit(`d${index + 1}`, index + 1),
+      );
+      // A starts out behind, in case it appends before it reads.
+      await busy.b.send(gift);
+      await busy.a.tryToSendOvertaken(cash, () => busy.b.send(...deposits.splice(0, 1)));
+      await busy.b.send(cash);
+    });
 
-    const unavailable = await startWallet();
-    const endOutage = unavailable.failAppend(1, 'never', manyAttempts);
-    await unavailable.a.tryToSend(cash);
-    endOutage();
-    await unavailable.b.send(groceries, cash);
-    await unavailable.audit();
+    await runAndAudit(async (unavailable) => {
+      const endOutage = unavailable.failAppend(1, 'never', manyAttempts);
+      await unavailable.a.tryToSend(cash);
+      endOutage();
+      await unavailable.b.send(groceries, cash);
+    });
   },
 );
 
@@ -747,18 +888,18 @@ dependentTest(
   async () => {
     for (const isStoreLost of [false, true])
       await forEachFault('crash', async (crash) => {
-        const { a, b, query, loseStore, audit } = await startWallet();
-        await a.send(cash);
-        await a.update();
-        await a.send(salary, gift);
-        if (isStoreLost) loseStore();
-        if (await a.tryToStart(crash)) await a.tryToUpdate(crash);
-        if (isStoreLost) await b.start();
-        await query();
-        await a.start();
-        await a.update();
-        await query();
-        await audit();
+        await runAndAudit(async ({ a, b, query, loseStore }) => {
+          await a.send(cash);
+          await a.update();
+          await a.send(salary, gift);
+          if (isStoreLost) loseStore();
+          if (await a.tryToStart(crash)) await a.tryToUpdate(crash);
+          if (isStoreLost) await b.start();
+          await query();
+          await a.start();
+          await a.update();
+          await query();
+        });
       });
   },
 );
@@ -788,6 +929,41 @@ dependentTest(
       ({ a }) => a.start(),
       ({ b }) => sendAndUpdate(b, cash),
     );
+    await forEachInterleaving(
+      async (wallet) => {
+        await restartWithEmptyStore(wallet);
+        await wallet.a.update();
+      },
+      async ({ b }) => {
+        await b.start();
+        await sendAndUpdate(b, cash);
+      },
+    );
+  },
+);
+
+dependentTest(
+  'answers a query while the read model is updated',
+  {
+    meta: {
+      requirement: 3,
+      hint: [
+        'Find PAUSES in the list. Is what the query had read still true when it resumes?',
+        'A query shouldn’t write to the store. If it needs several rows, read them in one transaction.',
+      ],
+    },
+  },
+  async () => {
+    for (const wasUpdated of [false, true])
+      for (let calls = 1, wasPaused = true; wasPaused; calls++) {
+        const { b, query, queryWithPause } = await startWallet();
+        if (wasUpdated) await b.update();
+        wasPaused = await queryWithPause(calls, async () => {
+          await b.send(salary, rent);
+          await b.update();
+        });
+        await query();
+      }
   },
 );
 
@@ -803,18 +979,17 @@ dependentTest(
     },
   },
   async () => {
-    const { a, b, query, audit } = await startWallet();
-    await a.send(cash, rent, salary);
-    // With other IDs, a correct solution that copies an object of results for each entry takes several seconds.
-    for (let count = 0; count < manyCalls; count++)
-      await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(String(count), 3));
-    clearHistory();
-    recordStep('Ana deposits €100, withdraws €80, fails to withdraw €150, and deposits €900');
-    recordStep(`A handles ${manyCalls} more commands, which leave her balance at €920`);
-    await a.send(cash, rent, groceries);
-    await b.start();
-    await b.update();
-    await query();
-    await audit();
+    await runAndAudit(async ({ a, b, query }) => {
+      await a.send(cash, rent, salary);
+      for (let count = 0; count < manyCalls; count++)
+        await a.sendUnchecked((count % 2 === 0 ? deposit : withdraw)(String(count), 3));
+      clearHistory();
+      recordStep('Ana deposits €100, withdraws €80, fails to withdraw €150, and deposits €900');
+      recordStep(`A handles ${manyCalls} more commands, which leave her balance at €920`);
+      await a.send(cash, rent, groceries);
+      await b.start();
+      await b.update();
+      await query();
+    });
   },
 );
