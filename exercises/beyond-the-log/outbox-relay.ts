@@ -9,7 +9,8 @@
  *   → publishes 'Ben paid', and then 'Ana paid'
  * ```
  *
- * - Publish the committed rows of the `outbox` table, in commit order.
+ * - Publish the committed rows of the `outbox` table, in commit order. The rows
+ *   of one transaction must arrive in the order in which it wrote them.
  * - Lose no event in a crash. The relay can crash after any call, and an error
  *   restarts it too. Consumers ignore events that they've already received.
  * - Don't let the log fill the disk. Transactions can overlap all day, but as

@@ -125,6 +125,15 @@ describe('npx vitest run', () => {
     expect(statuses(dependent)).toEqual(['passed']);
     expect(output).toContain(`Using the reference solution for ${dependency}`);
   });
+
+  it('resets top-level variables when a suite reloads the solution', async () => {
+    const exercise = 'state-machines/remove-nondeterminism';
+    const { text } = readBuggySolutions(exercise, repoRoot).find(
+      ({ name }) => name === 'counts-at-the-edge',
+    )!;
+    const { firstFailure } = await runVitest((id) => (id === exercise ? text : stub(id)), exercise);
+    expect(firstFailure(exercise)).toMatch(/After a restart, .* has the same ID/);
+  });
 });
 
 const fixture = `${repoRoot}/test/course/fixture`;

@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, recordStep } from '#suite';
+import { clearHistory, dependentTest, failWithCause, recordStep } from '#suite';
 import { assert } from 'vitest';
 import {
   bufferOf,
@@ -65,7 +65,7 @@ function createLeader() {
 /** Runs a scenario on three members, of which m1 is elected first. Its last bid is the one that's checked. */
 function checkLastResponse(lines: string, expected: string, consequence: (received: string) => string): void {
   const system = clusterSystem({ service, protocol }, { members: 3, retries: true });
-  const { trace, failure } = runScenario(
+  const { trace, failure, error } = runScenario(
     system,
     parseScenario(`seed 5\nlatency 1ms to 5ms\n${lines}`, system),
   );
@@ -85,7 +85,7 @@ function checkLastResponse(lines: string, expected: string, consequence: (receiv
       recordStep(`Response: ${received}`);
     }
   }
-  assert(!failure, failure?.sentence ?? '');
+  if (failure) failWithCause(failure.sentence, error);
   assert(received !== undefined, 'The last bid never got a response.');
   assert(received === expected, consequence(received));
 }
@@ -124,6 +124,9 @@ dependentTest(
   },
   () => {
     const { bid } = createLeader();
+    recordStep(
+      'A new service starts. It must share no `static` field or top-level variable with earlier ones',
+    );
     const first = bid('Cleo', 10, 400);
     assert(
       first === 'Cleo at €10',

@@ -1,4 +1,12 @@
-import { clearHistory, dependentTest, manyCalls, recordStep, rerunSeedHint, seeds } from '#suite';
+import {
+  clearHistory,
+  dependentTest,
+  failWithCause,
+  manyCalls,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+} from '#suite';
 import { assert } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -315,6 +323,28 @@ dependentTest(
 );
 
 dependentTest(
+  'keeps the timeout of the bid in flight when Ana places another',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'What does `placeBid` change while an earlier bid is waiting for its response?',
+        'A new bid only joins the queue. It must neither end nor restart the timeout of the bid in flight.',
+      ],
+    },
+  },
+  () => {
+    const ana = createAna();
+    ana.network.loses = 'bid';
+    ana.placeBid(110);
+    ana.run(15 * tick);
+    ana.network.loses = '';
+    ana.placeBid(120);
+    ana.checkResultsWithin(18 * tick);
+  },
+);
+
+dependentTest(
   'ignores a second response to an earlier bid',
   {
     meta: {
@@ -533,9 +563,9 @@ dependentTest(
         `at 5s loss 0% on client <-> ${member}`,
       ]);
       const script = [`seed ${seed}`, 'latency 1ms to 20ms', ...faults, 'until 12s'].join('\n');
-      const { failure } = runScenario(system, parseScenario(script, system));
+      const { failure, error } = runScenario(system, parseScenario(script, system));
       const again = rerunSeedHint('aeron-cluster/retry-after-failover', seed);
-      assert(!failure, `${failure?.sentence}\n${again}`);
+      if (failure) failWithCause(`${failure.sentence}\n${again}`, error);
       for (const [price, own] of results) {
         assert(own.length === 1, `Ana got ${own.length} results for her €${price}.\n${again}`);
         assert(own[0], `Ana was the only bidder, but was told that her €${price} was rejected.\n${again}`);

@@ -1,4 +1,4 @@
-import { clearHistory, dependentTest, longHistory, recordStep } from '#suite';
+import { clearHistory, dependentTest, failWithCause, longHistory, recordStep } from '#suite';
 import { assert, expect } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -41,14 +41,14 @@ const premiere: State = {
 };
 
 /** The error that the solution throws, if any. A failed assertion and an unfinished method don't count. */
-function errorOf(run: () => void): string | undefined {
+function errorOf(run: () => void): Error | undefined {
   try {
     run();
     return undefined;
   } catch (error) {
-    if (!(error instanceof Error)) return String(error);
+    if (!(error instanceof Error)) return new Error(String(error));
     if (['AssertionError', 'UnfinishedError'].includes(error.name)) throw error;
-    return error.message;
+    return error;
   }
 }
 
@@ -132,7 +132,11 @@ function write(state: State, refusal: Parameters<typeof tryToWrite>[1] = () => u
     `A member takes a snapshot: ${state.seatsLeft} seats left, ${state.reservations.size} unpaid reservations, next ID ${state.nextReservationId}`,
   );
   const { messages, error } = tryToWrite(state, refusal);
-  assert(error === undefined, `No snapshot was saved, because \`onTakeSnapshot\` threw an error: ${error}`);
+  if (error)
+    failWithCause(
+      `No snapshot was saved, because \`onTakeSnapshot\` threw an error: ${error.message}`,
+      error,
+    );
   const fragments = messages.flatMap(fragmentsOf);
   recordStep(`Messages written: ${messages.length}`);
   const tooLong = messages.find((message) => message.length > 2 * maxFragmentLength);
@@ -175,7 +179,7 @@ function tryToRestart(fragments: Bytes[], isSlow = false) {
 function checkRestart(state: State, fragments: Bytes[], isSlow = false): void {
   recordStep(`The member restarts${isSlow ? ', and two of every three polls return 0' : ''}`);
   const { service, error } = tryToRestart(fragments, isSlow);
-  assert(error === undefined, `The member can’t start from the snapshot that it wrote: ${error}`);
+  if (error) failWithCause(`The member can’t start from the snapshot that it wrote: ${error.message}`, error);
   const lost = difference(state, service);
   assert(!lost, `After the restart, ${lost}.`);
 }

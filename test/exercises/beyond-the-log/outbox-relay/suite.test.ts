@@ -5,6 +5,7 @@ import {
   forEachFault,
   manyCalls,
   recordStep,
+  reloadSolution,
   type InjectedFault,
 } from '#suite';
 import { assert } from 'vitest';
@@ -76,7 +77,7 @@ function createBank(entries: Entry[]) {
 
   const relay = createProcess(
     (connect) =>
-      new CdcRelay(
+      new (reloadSolution({ CdcRelay }).CdcRelay)(
         connect('slot', {
           saveCheckpoint(saved: number) {
             assert(
@@ -107,6 +108,7 @@ function createBank(entries: Entry[]) {
 
   return {
     restart,
+    firstEvent: () => [...received.keys()][0],
     unsafeCall: () => unsafeCall,
     retained: () => position - checkpoint,
     async readUpTo(end = log.length, fault?: InjectedFault) {
@@ -292,6 +294,34 @@ dependentTest(
       await bank.readUpTo(busyLog.length, error);
       bank.checkEvents();
     }),
+);
+
+dependentTest(
+  'keeps the order of a transaction’s rows, even if a call fails',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Can the second row reach the broker although the first one hasn’t?',
+        'Publish the rows one at a time, oldest first, and wait for each. Concurrent calls can fail or arrive in any order.',
+      ],
+    },
+  },
+  async () => {
+    const [opened, credited] = ['Account opened', 'Account credited'];
+    const entries = [write(1, opened), write(1, credited), commit(1)];
+    async function check(fault?: InjectedFault) {
+      const bank = createBank(entries);
+      await bank.readUpTo(entries.length, fault);
+      bank.checkEvents();
+      assert(
+        bank.firstEvent() === opened,
+        `The shop received “${credited}” before “${opened}”, which was written first.`,
+      );
+    }
+    await check();
+    await forEachFault('error', check);
+  },
 );
 
 dependentTest(

@@ -5,6 +5,7 @@ import {
   forEachFault,
   manyCalls,
   recordStep,
+  reloadSolution,
   type InjectedFault,
 } from '#suite';
 import { assert } from 'vitest';
@@ -29,7 +30,7 @@ function createShop(fault?: InjectedFault) {
     let uncommitted: Tables | undefined;
     const tables = () => uncommitted ?? committed;
     const { commit } = connect('db', { commit: () => void (committed = tables()) });
-    return new OrderService(
+    return new (reloadSolution({ OrderService }).OrderService)(
       connect('db', {
         insertOrder: (order: Order) => void tables().orders.push(order),
         insertIntoOutbox: (event: OrderEvent) => void tables().outbox.push(event),

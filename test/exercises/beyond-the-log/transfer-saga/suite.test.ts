@@ -4,6 +4,7 @@ import {
   dependentTest,
   forEachFault,
   recordStep,
+  reloadSolution,
   type InjectedFault,
 } from '#suite';
 import { assert } from 'vitest';
@@ -70,7 +71,7 @@ function createBank(outage?: Outage) {
 
   const coordinator = createProcess(
     (connect) =>
-      new Coordinator(
+      new (reloadSolution({ Coordinator }).Coordinator)(
         connect('shards', {
           debit: (stepId: string, account: string, euros: number) => send(stepId, account, -euros),
           credit: (stepId: string, account: string, euros: number) => send(stepId, account, euros),

@@ -5,6 +5,7 @@ import {
   forEachFault,
   manyCalls,
   recordStep,
+  reloadSolution,
   type InjectedFault,
 } from '#suite';
 import { assert } from 'vitest';
@@ -23,10 +24,10 @@ function createShop() {
   const keys = new Set<string>();
   const checkout = createProcess(
     (connect) =>
-      new Checkout(
+      new (reloadSolution({ Checkout }).Checkout)(
         connect('store', {
-          append({ customer, cents }: Order) {
-            log.push({ customer, cents, position: log.length + 1 });
+          append(order: Order) {
+            log.push({ ...order, position: log.length + 1 });
             return log.at(-1)!;
           },
           readLog: () => log,
@@ -87,17 +88,18 @@ function createShop() {
   };
 }
 
-/** Bob's order crashes after its first call, then in another run after its second, and so on. */
-const afterEveryCrash = (test: (shop: ReturnType<typeof createShop>) => Promise<void>) =>
-  forEachFault('crash', async (crash) => {
-    const shop = createShop();
-    await shop.start();
-    await shop.order(lamp);
-    await shop.order(chair);
-    shop.waitFourMonths();
-    await shop.order(table, crash);
-    await test(shop);
-  });
+/** Bob's order crashes after each of its calls in turn, both as the shop's third order and as its first. */
+async function afterEveryCrash(test: (shop: ReturnType<typeof createShop>) => Promise<void>) {
+  for (const earlierOrders of [[lamp, chair], []])
+    await forEachFault('crash', async (crash) => {
+      const shop = createShop();
+      await shop.start();
+      for (const order of earlierOrders) await shop.order(order);
+      shop.waitFourMonths();
+      await shop.order(table, crash);
+      await test(shop);
+    });
+}
 
 dependentTest(
   'rebuilds the ledger after a restart',

@@ -4,6 +4,7 @@ import {
   forEachFault,
   recordCalls,
   recordStep,
+  reloadSolution,
   type InjectedFault,
 } from '#suite';
 import { assert } from 'vitest';
@@ -22,7 +23,7 @@ async function startShop(firstMonth: keyof typeof months, firstRate: number) {
 
   const checkout = createProcess(
     (connect) =>
-      new Checkout({
+      new (reloadSolution({ Checkout }).Checkout)({
         log: connect('log', { append: (entry: Entry) => void log.push(entry), read: () => log }),
         rates: connect('rates', {
           eurosPerDollar() {

@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { dependentTest, failWithCause, recordStep } from '#suite';
 import { expect } from 'vitest';
 import {
   decide,
@@ -38,8 +38,9 @@ function replay(history: readonly OrderEvent[]) {
     try {
       order = evolve(order, { ...event });
     } catch (error) {
-      expect.fail(
+      failWithCause(
         `Ana’s order can’t be loaded any more: \`evolve\` throws “${(error as Error).message}” for ${describeEvents([event])}, which has already happened.\nThe log has ${describeEvents(history)}`,
+        error,
       );
     }
   return order;

@@ -1,4 +1,4 @@
-import { clearHistory, createProcess, dependentTest, longHistory, recordStep } from '#suite';
+import { clearHistory, createProcess, dependentTest, longHistory, recordStep, reloadSolution } from '#suite';
 import { assert } from 'vitest';
 import { LampShop, type BuyResult, type LampSold } from '#exercise/events/optimistic-concurrency';
 
@@ -49,7 +49,7 @@ function createShop(left: number, soldEarlier: number) {
 
   const server = createProcess(
     (connect) =>
-      new LampShop(
+      new (reloadSolution({ LampShop }).LampShop)(
         connect('stream', {
           read() {
             const events = [...sales];

@@ -1,4 +1,4 @@
-import { dependentTest, manyCalls, recordCalls, recordStep } from '#suite';
+import { checkTwoInstances, dependentTest, manyCalls, recordCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { RevenueByCity, type ShopEvent, type UserService } from '#exercise/events/projection';
 
@@ -97,20 +97,21 @@ dependentTest(
       ],
     },
   },
-  () => {
-    const shop = createShop();
-    shop.settle('Ana', 'Berlin');
-    shop.settle('Bob', 'Berlin');
-    shop.settle('Cem', 'Kiel');
-    shop.pay('Ana', 1, 4000);
-    shop.pay('Bob', 2, 2500);
-    shop.pay('Cem', 3, 900);
-    shop.check('After three payments');
-    shop.settle('Ana', 'Bonn');
-    shop.pay('Ana', 4, 1500);
-    shop.pay('Bob', 5, 2500);
-    shop.check('After Ana’s move');
-  },
+  () =>
+    checkTwoInstances('projection', () => {
+      const shop = createShop();
+      shop.settle('Ana', 'Berlin');
+      shop.settle('Bob', 'Berlin');
+      shop.settle('Cem', 'Kiel');
+      shop.pay('Ana', 1, 4000);
+      shop.pay('Bob', 2, 2500);
+      shop.pay('Cem', 3, 900);
+      shop.check('After three payments');
+      shop.settle('Ana', 'Bonn');
+      shop.pay('Ana', 4, 1500);
+      shop.pay('Bob', 5, 2500);
+      shop.check('After Ana’s move');
+    }),
 );
 
 dependentTest(

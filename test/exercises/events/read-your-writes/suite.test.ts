@@ -22,16 +22,19 @@ interface Scenario {
   readonly progress?: readonly (readonly [at: number, checkpoint: number])[];
   /** The read model reaches every position right after the solution's call with this 1-based number. */
   readonly catchUpAfterCall?: number;
+  /** Leaves a slow response to a later test. */
+  readonly allowsDelay?: boolean;
 }
 
 const ana = (position: number, at = 0, city = 'Bonn'): Query => ({ user: 'Ana', position, at, city });
 
 /** Runs the queries in virtual time, which passes only while all of them wait. */
-async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Promise<void> {
+async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: Scenario): Promise<void> {
   let [now, checkpoint, calls, callsAtThisTime] = [0, firstCheckpoint, 0, 0];
   let waits: { seen: number; until: number; resume: () => void }[] = [];
   const responses = new Map<Query, { result: QueryResult; at: number }>();
   const errors: unknown[] = [];
+  let caughtUpAt = Infinity;
 
   function resumeWaits() {
     const isOver = ({ seen, until }: (typeof waits)[number]) => seen !== checkpoint || until <= now;
@@ -47,7 +50,10 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
       ++callsAtThisTime <= 40,
       'One page load floods the read model with calls, without a pause. Wait with `waitForChange`, and pass it the checkpoint that you read last.',
     );
-    if (++calls === catchUpAfterCall) advanceTo(Math.max(...queries.map(({ position }) => position)));
+    if (++calls === catchUpAfterCall) {
+      caughtUpAt = now;
+      advanceTo(Math.max(...queries.map(({ position }) => position)));
+    }
     resumeWaits();
     return result;
   }
@@ -83,7 +89,7 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
   function checkResponse(query: Query) {
     const { user, position, at, city } = query;
     const reachedAt = position <= firstCheckpoint ? 0 : progress.find(([, each]) => each >= position)?.[0];
-    const readyAt = Math.max(at, reachedAt ?? Infinity);
+    const readyAt = Math.max(at, reachedAt ?? caughtUpAt);
     const response = responses.get(query);
     const [status, waited] = [response?.result?.status, (response?.at ?? now) - at];
     if (response?.result?.status === 'ok') {
@@ -95,7 +101,7 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
           : `${user}’s page shows no address, because \`address\` isn’t a string. Is an \`await\` missing?`,
       );
     }
-    if (catchUpAfterCall === undefined && readyAt < at + maxWaitMs)
+    if (!allowsDelay && readyAt < at + maxWaitMs)
       assert(
         at + waited <= readyAt + toleranceMs,
         `${user}’s address was ready after ${readyAt - at} ms, but the page was still loading after ${waited} ms.`,
@@ -142,6 +148,13 @@ async function check({ queries, progress = [], catchUpAfterCall }: Scenario): Pr
     }
   });
   queries.forEach(checkResponse);
+}
+
+async function checkAdvanceBetweenCalls({ allowsDelay }: { allowsDelay: boolean }): Promise<void> {
+  for (const catchUpAfterCall of [1, 2, 3])
+    await check({ queries: [ana(11)], catchUpAfterCall, allowsDelay });
+  for (const catchUpAfterCall of [3, 4, 5, 6])
+    await check({ queries: [ana(12)], progress: [[100, 11]], catchUpAfterCall, allowsDelay });
 }
 
 dependentTest(
@@ -247,11 +260,21 @@ dependentTest(
       ],
     },
   },
-  async () => {
-    for (const catchUpAfterCall of [1, 2, 3]) await check({ queries: [ana(11)], catchUpAfterCall });
-    for (const catchUpAfterCall of [3, 4, 5, 6])
-      await check({ queries: [ana(12)], progress: [[100, 11]], catchUpAfterCall });
+  () => checkAdvanceBetweenCalls({ allowsDelay: true }),
+);
+
+dependentTest(
+  'responds immediately when the read model advances between two calls',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find the step at which the checkpoint moves. Which change does your code wait for after that?',
+        'Pass `waitForChange` the same checkpoint that you compared with `minPosition`. A newer one can already include the write.',
+      ],
+    },
   },
+  () => checkAdvanceBetweenCalls({ allowsDelay: false }),
 );
 
 dependentTest(

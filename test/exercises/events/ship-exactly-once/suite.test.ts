@@ -1,4 +1,11 @@
-import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import {
+  createProcess,
+  dependentTest,
+  forEachFault,
+  recordStep,
+  reloadSolution,
+  type InjectedFault,
+} from '#suite';
 import { assert } from 'vitest';
 import { OrderShipping, type OrderEvent } from '#exercise/events/ship-exactly-once';
 
@@ -11,7 +18,7 @@ function createShop(fault?: InjectedFault) {
 
   const shipping = createProcess(
     (connect) =>
-      new OrderShipping(
+      new (reloadSolution({ OrderShipping }).OrderShipping)(
         connect('store', {
           hasShipment: (orderId: number) => shipments.includes(orderId),
           insertShipment: (orderId: number) => void shipments.push(orderId),

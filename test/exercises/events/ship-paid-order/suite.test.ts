@@ -1,4 +1,11 @@
-import { createProcess, dependentTest, forEachFault, recordStep, type InjectedFault } from '#suite';
+import {
+  createProcess,
+  dependentTest,
+  forEachFault,
+  recordStep,
+  reloadSolution,
+  type InjectedFault,
+} from '#suite';
 import { assert } from 'vitest';
 import { OrderShipping, type Order, type OrderEvent, type Shipment } from '#exercise/events/ship-paid-order';
 
@@ -23,7 +30,7 @@ function createShop() {
 
   const shipping = createProcess(
     (connect) =>
-      new OrderShipping({
+      new (reloadSolution({ OrderShipping }).OrderShipping)({
         orders: connect('orders', { get: (id: number) => find(orders, id, 'order') }),
         users: connect('users', { get: (id: string) => ({ address: find(addresses, id, 'user') }) }),
         store: connect('store', { insertShipment: (shipment: Shipment) => void shipments.push(shipment) }),

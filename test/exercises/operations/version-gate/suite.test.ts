@@ -1,5 +1,4 @@
-import { dependentTest } from '#suite';
-import { assert } from 'vitest';
+import { dependentTest, failWithCause } from '#suite';
 import { Ledger, type Entry } from '#exercise/operations/version-gate';
 
 const pay: Entry = { kind: 'pay', cents: 130 };
@@ -25,13 +24,14 @@ function replay(log: readonly Entry[], release: number, members = cluster): void
   let why = 'nothing has been activated';
 
   for (const [index, entry] of log.entries()) {
-    const fail = (sentence: string) =>
-      assert.fail(
+    const fail = (sentence: string, cause?: unknown) =>
+      failWithCause(
         [
           sentence,
           `A replica with release ${release} starts, in a cluster of ${members.join(', ')}`,
           ...log.slice(0, index + 1).map(formatEntry),
         ].join('\n'),
+        cause,
       );
     if (entry.kind === 'announce') announced.set(entry.member, entry.release);
     if (entry.kind === 'activate' && entry.version !== version) {
@@ -54,7 +54,10 @@ function replay(log: readonly Entry[], release: number, members = cluster): void
         return;
       }
       if (error instanceof TypeError || error instanceof ReferenceError) throw error;
-      fail(`A replica with release ${release} stops, although it supports the active version, ${version}.`);
+      fail(
+        `A replica with release ${release} stops, although it supports the active version, ${version}.`,
+        error,
+      );
     }
     const fee = ledger.totalFees - before;
     if (entry.kind !== 'pay') {

@@ -1,4 +1,4 @@
-import { dependentTest, manyCalls, recordStep } from '#suite';
+import { checkTwoInstances, dependentTest, manyCalls, recordStep } from '#suite';
 import { assert } from 'vitest';
 import { Bank, type Result } from '#exercise/state-machines/deduplicate-payments';
 
@@ -79,10 +79,11 @@ dependentTest(
       ],
     },
   },
-  () => {
-    const { sendNew } = createBank(130);
-    for (const sequenceNumber of [1, 2, 3]) sendNew(sequenceNumber);
-  },
+  () =>
+    checkTwoInstances('bank', () => {
+      const { sendNew } = createBank(130);
+      for (const sequenceNumber of [1, 2, 3]) sendNew(sequenceNumber);
+    }),
 );
 
 dependentTest(

@@ -16,8 +16,14 @@ const formatState = (state: Balances) => listAccounts(state).sort().join(', ') |
 const formatReport = ({ position, state }: { position: number; state: Balances }) =>
   `“${formatState(state)}” at position ${position}`;
 
-/** Checks the vote on these reports against the rules of the task. Replicas are numbered from 1 by default. */
-function checkVote(group: readonly Report[], numbers = group.map((_, index) => index + 1)): void {
+/** The part of a decision that each of the task's three requirements is about. */
+type Part = 'state' | 'suspects' | 'lagging';
+
+/**
+ * Checks the vote on these reports, up to this part of the decision. Earlier tests check the earlier parts for the same
+ * reports, so that a bug fails a test of the requirement that it violates. Replicas are numbered from 1 by default.
+ */
+function checkVote(part: Part, group: readonly Report[], numbers = group.map((_, index) => index + 1)): void {
   const createReports = () =>
     group.map(([position, state], index) => ({
       replica: numbers[index]!,
@@ -42,12 +48,13 @@ function checkVote(group: readonly Report[], numbers = group.map((_, index) => i
     'The bank gets no decision: `vote` must return an `outcome` of `majority` or `no-majority`.',
   );
   const listed = (list: number[], name: string) => {
-    check(
-      Array.isArray(list) &&
-        list.every((each) => numbers.includes(each)) &&
-        new Set(list).size === list.length,
-      `The bank can’t tell which replicas you mean: \`${name}\` must list each \`replica\` number at most once, but it’s ${JSON.stringify(list)}.`,
-    );
+    const problem = `The bank can’t tell which replicas you mean: \`${name}\` is ${JSON.stringify(list)}`;
+    check(Array.isArray(list), `${problem}, which isn’t an array.`);
+    for (const [index, each] of list.entries()) {
+      check(typeof each === 'number', `${problem}, but it must contain only \`replica\` numbers.`);
+      check(numbers.includes(each), `${problem}, but there’s no replica ${each}.`);
+      check(list.indexOf(each) === index, `${problem}, which lists replica ${each} more than once.`);
+    }
     return list;
   };
 
@@ -58,6 +65,7 @@ function checkVote(group: readonly Report[], numbers = group.map((_, index) => i
       2 * votesFor(accepted) > reports.length,
       `The voter accepts ${accepted}, which has only ${votesFor(accepted)} of ${reports.length} votes.`,
     );
+    if (part === 'state') return;
     const suspects = listed(decision.suspects, 'suspects');
     for (const report of reports) {
       const { replica, position } = report;
@@ -81,6 +89,7 @@ function checkVote(group: readonly Report[], numbers = group.map((_, index) => i
     );
   }
 
+  if (part !== 'lagging') return;
   const mark = majority?.position ?? Math.max(...reports.map(({ position }) => position));
   const reference = majority ? `the majority is at ${mark}` : `the furthest replica is at ${mark}`;
   const lagging = listed(decision.lagging, 'lagging');
@@ -89,6 +98,43 @@ function checkVote(group: readonly Report[], numbers = group.map((_, index) => i
       lagging.includes(replica) === position < mark,
       `Replica ${replica} ${position < mark ? 'isn’t' : 'is'} listed as lagging, although it’s at position ${position} and ${reference}.`,
     );
+}
+
+type Example = readonly [group: readonly Report[], numbers?: number[]];
+
+// oxfmt-ignore
+const examples = {
+  unanimous: [[[[5, 95], [5, 95], [5, 95]]]],
+  contradicted: [
+    [[[5, 102], [5, 95], [5, 95]]],
+    [[[5, 95], [5, 95], [5, 102]]],
+    [[[5, 95], [5, 102], [5, 95], [5, 88], [5, 95]], [7, 3, 12, 0, 5]],
+  ],
+  behind: [
+    [[[5, 95], [5, 95], [3, 115]]],
+    [[[5, 95], [5, 95], [0, {}]], [2, 1, 0]],
+  ],
+  ahead: [
+    [[[5, 95], [4, 175], [4, 175]]],
+    [[[4, 175], [5, 95], [4, 175], [3, 115], [4, 175]]],
+  ],
+  noMajority: [
+    [[[5, 102], [4, 175], [5, 95]]],
+    [[[5, 102], [5, 95]]],
+    [[[5, 102], [5, 102], [5, 95], [5, 95]]],
+    [[[5, 102], [5, 102], [5, 95], [4, 175], [3, 115]]],
+    [[[9, 95], [10, 95], [8, 40]]],
+  ],
+  twoAccounts: [
+    [[[5, { Ana: 95, Ben: 27 }], [5, { Ana: 95, Ben: 20 }], [5, { Ben: 20, Ana: 95 }]]],
+    [[[5, { Ana: 20, Ben: 95 }], [5, { Ana: 95, Ben: 20 }], [5, { Ana: 95, Ben: 20 }]]],
+    [[[5, 95], [5, 95], [5, { Ana: 95, Ben: 0 }]]],
+    [[[5, 95], [5, { Ana: 95, Ben: 0 }], [5, { Ana: 95, Ben: 0 }]]],
+  ],
+} satisfies Record<string, Example[]>;
+
+function checkExamples(part: Part, ...kinds: (keyof typeof examples)[]): void {
+  for (const example of kinds.flatMap((kind): Example[] => examples[kind])) checkVote(part, ...example);
 }
 
 it(
@@ -123,7 +169,49 @@ it(
       ],
     },
   },
-  () => checkVote([[5, 95], [5, 95], [5, 95]]), // oxfmt-ignore
+  () => checkExamples('state', 'unanimous'),
+);
+
+dependentTest(
+  'accepts nothing without a majority of the whole group',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'How many of all the replicas report this state at this very position?',
+        'A vote needs the same position and `sameState`, and the threshold comes from `reports.length`. If nothing reaches it, return `no-majority`.',
+      ],
+    },
+  },
+  () => checkExamples('state', 'noMajority'),
+);
+
+dependentTest(
+  'accepts the majority’s state, whatever the others report',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does the majority have to include the first report, or be at the highest position?',
+        'Count the votes for every report, at every position.',
+      ],
+    },
+  },
+  () => checkExamples('state', 'contradicted', 'behind', 'ahead'),
+);
+
+dependentTest(
+  'compares all accounts, in any order',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'Does your comparison notice an extra account with €0, and ignore the order of the accounts?',
+        'Use `sameState`. `JSON.stringify` turns every `Map` into `{}`.',
+      ],
+    },
+  },
+  () => checkExamples('state', 'twoAccounts'),
 );
 
 dependentTest(
@@ -137,89 +225,49 @@ dependentTest(
       ],
     },
   },
-  // oxfmt-ignore
-  () => {
-    checkVote([[5, 102], [5, 95], [5, 95]]);
-    checkVote([[5, 95], [5, 95], [5, 102]]);
-    checkVote([[5, 95], [5, 102], [5, 95], [5, 88], [5, 95]], [7, 3, 12, 0, 5]);
-  },
+  () => checkExamples('suspects', 'unanimous', 'contradicted', 'twoAccounts'),
 );
 
 dependentTest(
-  'lists a replica that’s behind as lagging, and doesn’t suspect it',
+  'doesn’t suspect a replica at another position',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Do two different balances contradict each other if they follow different numbers of commands?',
+        'Compare states only at the same position. A replica that’s behind or ahead of the majority can’t be judged.',
+      ],
+    },
+  },
+  () => checkExamples('suspects', 'behind', 'ahead'),
+);
+
+dependentTest(
+  'lists the replicas behind the majority as lagging',
   {
     meta: {
       requirement: 3,
       hint: [
-        'Do “€115 after three commands” and “€95 after five” contradict each other?',
-        'Compare states only at the same position. A report with a lower position than the majority’s is lagging.',
+        'Which position do you compare with? Does the majority have to be at the highest one?',
+        'A replica is lagging only if its position is lower than the majority’s.',
       ],
     },
   },
-  // oxfmt-ignore
-  () => {
-    checkVote([[5, 95], [5, 95], [3, 115]]);
-    checkVote([[5, 95], [5, 95], [0, {}]], [2, 1, 0]);
-  },
+  () => checkExamples('lagging', 'behind', 'ahead', 'unanimous', 'contradicted'),
 );
 
 dependentTest(
-  'accepts nothing without a majority of the whole group',
+  'without a majority, lists the replicas behind any other as lagging',
   {
     meta: {
-      requirement: 1,
+      requirement: 3,
       hint: [
-        'How many of all the replicas report this state at this very position?',
-        'A vote needs the same position and the same state, and the threshold comes from `reports.length`. If nothing reaches it, return `no-majority`, with every replica that’s behind the highest position. Use `Math.max` for that: `sort()` orders numbers as text.',
+        'There’s no majority here. Which position do you compare with?',
+        'List every replica that’s behind the highest position. Use `Math.max` for that: `sort()` orders numbers as text.',
       ],
     },
   },
-  // oxfmt-ignore
-  () => {
-    checkVote([[5, 102], [4, 175], [5, 95]]);
-    checkVote([[5, 102], [5, 95]]);
-    checkVote([[5, 102], [5, 102], [5, 95], [5, 95]]);
-    checkVote([[5, 102], [5, 102], [5, 95], [4, 175], [3, 115]]);
-    checkVote([[9, 95], [10, 95], [8, 40]]);
-  },
-);
-
-dependentTest(
-  'doesn’t judge a replica that’s ahead of the majority',
-  {
-    meta: {
-      requirement: 2,
-      hint: [
-        'Does the majority have to be at the highest position? What do you know about a replica that’s further on?',
-        'Look for a majority at every position. A replica at a later one is neither a suspect nor lagging.',
-      ],
-    },
-  },
-  // oxfmt-ignore
-  () => {
-    checkVote([[5, 95], [4, 175], [4, 175]]);
-    checkVote([[4, 175], [5, 95], [4, 175], [3, 115], [4, 175]]);
-  },
-);
-
-dependentTest(
-  'compares all accounts, in any order',
-  {
-    meta: {
-      requirement: 2,
-      hint: [
-        'Does your comparison notice an extra account with €0, and ignore the order of the accounts?',
-        'Use `sameState`. `JSON.stringify` turns every `Map` into `{}`.',
-      ],
-    },
-  },
-  // oxfmt-ignore
-  () => {
-    checkVote([[5, { Ana: 95, Ben: 20 }], [5, { Ben: 20, Ana: 95 }], [5, { Ana: 95, Ben: 27 }]]);
-    checkVote([[5, { Ana: 95, Ben: 20 }], [5, { Ana: 20, Ben: 95 }], [5, { Ana: 95, Ben: 20 }]]);
-    checkVote([[5, 95], [5, 95], [5, { Ana: 95, Ben: 0 }]]);
-    checkVote([[5, 95], [5, { Ana: 95, Ben: 0 }], [5, { Ana: 95, Ben: 0 }]]);
-  },
+  () => checkExamples('lagging', 'noMajority'),
 );
 
 dependentTest(
@@ -239,10 +287,14 @@ dependentTest(
     ]);
     let groups: Report[][] = [[]];
     for (let size = 1; size <= 5; size++) {
-      // The fifth replica has fewer choices, which keeps the test fast.
-      const choices = size < 5 ? possible : possible.slice(3, 5);
-      groups = groups.flatMap((group) => choices.map((report) => [...group, report]));
-      for (const group of groups) checkVote(group);
+      // Each combination once, and in two orders. All orders would be slow for a solution that prints.
+      groups = groups.flatMap((group) =>
+        possible.slice(Math.max(0, possible.indexOf(group.at(-1)!))).map((report) => [...group, report]),
+      );
+      for (const group of groups) {
+        const interleaved = [1, 0].flatMap((parity) => group.filter((_, at) => at % 2 === parity));
+        for (const order of [group.toReversed(), interleaved]) checkVote('lagging', order);
+      }
     }
   },
 );

@@ -1,4 +1,11 @@
-import { dependentTest, manyCalls, recordStep } from '#suite';
+import {
+  dependentTest,
+  manyCalls,
+  recordStep,
+  reloadSolution,
+  withServerSettings,
+  type ServerSettings,
+} from '#suite';
 import { afterEach, assert, beforeEach, vi } from 'vitest';
 import { BookingService, toCommand, type Hold } from '#exercise/state-machines/remove-nondeterminism';
 
@@ -9,8 +16,13 @@ const formatTime = (time: number) =>
     ? new Date(time).toISOString().slice(11, 23).replace(':00.000', '')
     : `\`${JSON.stringify(time)}\`, which isn’t a number of milliseconds`;
 
-/** The default locale of the server that is running the solution. */
-let locale = 'de';
+const settingsIn = {
+  Berlin: { locale: 'de', utcOffsetHours: 1 },
+  Stockholm: { locale: 'sv', utcOffsetHours: 1 },
+  Istanbul: { locale: 'tr', utcOffsetHours: 3 },
+} satisfies Record<string, ServerSettings>;
+
+type City = keyof typeof settingsIn;
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -22,7 +34,6 @@ beforeEach(() => {
     const draw = 1000 + ++draws;
     return `${draw}-4f1c-4b2a-9d3e-${draw}`;
   });
-  locale = 'de';
 });
 
 afterEach(() => {
@@ -30,54 +41,76 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Makes `locale` the default for comparing strings, while `work` runs. */
-function withLocale<Result>(work: () => Result): Result {
-  const { Collator } = Intl;
-  const { localeCompare } = String.prototype;
-  /* oxlint-disable no-extend-native */
-  String.prototype.localeCompare = function (other: string, named?: string, options?: Intl.CollatorOptions) {
-    return new Collator(named ?? locale, options).compare(String(this), other);
-  };
-  Intl.Collator = function (named?: string, options?: Intl.CollatorOptions) {
-    return new Collator(named ?? locale, options);
-  } as typeof Collator;
-  try {
-    return work();
-  } finally {
-    String.prototype.localeCompare = localeCompare;
-    Intl.Collator = Collator;
-  }
-  /* oxlint-enable no-extend-native */
-}
-
-const guestListOf = (service: BookingService) => service.guestList().join(', ');
 const formatResult = (hold: Hold | null) => (hold ? `held until ${formatTime(hold.expiresAt)}` : 'rejected');
 
-/** An edge, its log, and a replica that applies each command as soon as it's logged. */
-function createTheater() {
-  const live = new BookingService();
-  const log: { json: string; name: string; result: Hold | null }[] = [];
+/** A new process, which loads the solution with the settings of this city. */
+function startServer(city: City) {
+  const run = <Result>(work: () => Result) => withServerSettings(settingsIn[city], work);
+  const solution = run(() => reloadSolution({ BookingService, toCommand }));
   return {
-    live,
+    toJson: (seat: string, customer: string) =>
+      run(() => JSON.stringify(solution.toCommand({ seat, customer }))),
+    createService() {
+      const service = run(() => new solution.BookingService());
+      return {
+        apply(json: string): Hold | null {
+          const hold = run(() => service.apply(JSON.parse(json)));
+          return hold ? { ...hold } : null;
+        },
+        guestList: () => run(() => service.guestList()).join(', '),
+      };
+    },
+  };
+}
+
+/** A log, and a server in Berlin with the edge and a replica that applies each command as soon as it's logged. */
+function createTheater() {
+  vi.setSystemTime(minutes(0));
+  let server = startServer('Berlin');
+  let live = server.createService();
+  const log: { json: string; name: string; result: Hold | null }[] = [];
+
+  /** Applies the log to a new service, and returns both results of each entry. */
+  function replayOn(getServer: () => typeof server, time: number, step: string) {
+    vi.setSystemTime(time);
+    recordStep(`${formatTime(time)} ${step}`);
+    const service = getServer().createService();
+    const entries = log.map(({ json, name, result }) => ({
+      name,
+      first: result,
+      second: service.apply(json),
+    }));
+    return { service, entries };
+  }
+
+  return {
+    guestList: () => live.guestList(),
     request(time: number, customer: string, seat: string, isRecorded = true): Hold | null {
       vi.setSystemTime(time);
-      const json = JSON.stringify(toCommand({ seat, customer }));
-      const hold = live.apply(JSON.parse(json));
-      const result = hold ? { ...hold } : null;
+      const json = server.toJson(seat, customer);
+      const result = live.apply(json);
       log.push({ json, name: `${customer}’s request for ${seat}`, result });
       if (isRecorded) recordStep(`${formatTime(time)} ${customer} asks for ${seat}: ${formatResult(result)}`);
       return result;
     },
-    /** Applies the log to a new service, and returns both results of each entry. */
-    replay(time: number) {
-      vi.setSystemTime(time);
-      recordStep(`${formatTime(time)} Another replica applies the same log`);
-      const service = new BookingService();
-      const entries = log.map(({ json, name, result }) => {
-        const hold = service.apply(JSON.parse(json));
-        return { name, first: result, second: hold ? { ...hold } : null };
-      });
-      return { service, entries };
+    replay: (time: number, city?: City) =>
+      replayOn(
+        () => startServer(city ?? 'Berlin'),
+        time,
+        `Another replica${city ? `, in ${city},` : ''} applies the same log`,
+      ),
+    replayInSameProcess: (time: number) =>
+      replayOn(
+        () => server,
+        time,
+        'A replica in the first one’s process applies the same log. The two share `static` fields and top-level variables',
+      ),
+    restart(time: number) {
+      live = replayOn(
+        () => (server = startServer('Berlin')),
+        time,
+        'The server restarts, with its edge, and replays the log',
+      ).service;
     },
   };
 }
@@ -156,14 +189,15 @@ dependentTest(
     },
   },
   () => {
-    const { request, replay } = createTheater();
+    const { request, replay, replayInSameProcess } = createTheater();
     request(minutes(0), 'Ana', 'A1');
     request(minutes(1), 'Ben', 'A2');
-    for (const { first, second } of replay(minutes(3)).entries)
-      assert(
-        first?.id === second?.id,
-        `${first?.customer} can’t pay after a failover: the hold’s ID was ${first?.id}, but the other replica knows it as ${second?.id}.`,
-      );
+    for (const replayAt of [replay, replayInSameProcess])
+      for (const { first, second } of replayAt(minutes(3)).entries)
+        assert(
+          first?.id === second?.id,
+          `${first?.customer} can’t pay after a failover: the hold’s ID was ${first?.id}, but the other replica knows it as ${second?.id}.`,
+        );
   },
 );
 
@@ -197,6 +231,38 @@ dependentTest(
 );
 
 dependentTest(
+  'doesn’t reuse an ID after a restart',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'A restart resets every variable, and the replay calls only `apply`. What does your next ID depend on?',
+        'A counter at the edge starts over. Use a random ID there, or count in a field of the service, which the replay restores.',
+      ],
+    },
+  },
+  () => {
+    const { request, restart } = createTheater();
+    const first = request(minutes(0), 'Ana', 'A1');
+    for (const [minute, customer, seat] of [
+      [2, 'Ben', 'A2'],
+      [12, 'Ana', 'A1'],
+    ] as const) {
+      restart(minutes(minute - 1));
+      const hold = request(minutes(minute), customer, seat);
+      assert(
+        hold,
+        `After a restart, ${customer}’s request for ${seat} is rejected, although the seat is free.`,
+      );
+      assert(
+        hold.id !== first?.id,
+        `After a restart, ${customer}’s new hold on ${seat} has the same ID as Ana’s hold from 20:00: ${hold.id}.`,
+      );
+    }
+  },
+);
+
+dependentTest(
   'lists the guests in alphabetical order',
   {
     meta: {
@@ -208,13 +274,13 @@ dependentTest(
     },
   },
   () => {
-    const { request, live } = createTheater();
+    const { request, guestList } = createTheater();
     request(minutes(0), 'Zoe', 'A1');
     request(minutes(1), 'Ana', 'A2');
     request(minutes(2), 'Cleo', 'A3');
     request(minutes(20), 'Ben', 'A3');
     request(minutes(21), 'Ben', 'A4');
-    const list = guestListOf(live);
+    const list = guestList();
     const expected = 'Ana, Ben, Ben, Zoe';
     assert(
       list === expected,
@@ -230,25 +296,51 @@ dependentTest(
       requirement: 4,
       hint: [
         'The two servers have the same holds. Which call in `guestList` depends on a setting of the server?',
-        '`localeCompare` and `Intl.Collator` use the server’s locale. `names.sort()`, without a comparator, doesn’t.',
+        '`localeCompare`, `toLocaleLowerCase` and `Intl.Collator` use the server’s locale. `names.sort()`, without a comparator, doesn’t.',
       ],
     },
   },
-  // Around the whole run, because a service can create a collator or sort its names at any point.
-  () =>
-    withLocale(() => {
-      const { request, replay, live } = createTheater();
-      request(minutes(0), 'Zoe', 'A1');
-      request(minutes(1), 'Ärla', 'A2');
-      request(minutes(2), 'Ben', 'A3');
-      const berlin = guestListOf(live);
-      locale = 'sv';
-      const stockholm = guestListOf(replay(minutes(3)).service);
+  () => {
+    const { request, replay, guestList } = createTheater();
+    request(minutes(0), 'Zoe', 'A1');
+    request(minutes(1), 'Ärla', 'A2');
+    request(minutes(2), 'Ida', 'A3');
+    const inBerlin = guestList();
+    for (const city of ['Stockholm', 'Istanbul'] as const) {
+      const elsewhere = replay(minutes(3), city).service.guestList();
       assert(
-        berlin === stockholm,
-        `The replica in Berlin prints the guest list “${berlin}”, but the one in Stockholm prints “${stockholm}”.`,
+        inBerlin === elsewhere,
+        `The replica in Berlin prints the guest list “${inBerlin}”, but the one in ${city} prints “${elsewhere}”.`,
       );
-    }),
+    }
+  },
+);
+
+dependentTest(
+  'returns the same holds in every locale and time zone',
+  {
+    meta: {
+      requirement: 4,
+      hint: [
+        'Both servers read the same command. Which call in `apply` depends on a setting of the server?',
+        '`toLocaleString`, `getHours` and a date’s `toString` use the server’s locale or time zone. Use the number of milliseconds, or `toISOString`.',
+      ],
+    },
+  },
+  () => {
+    const { request, replay } = createTheater();
+    request(minutes(0), 'Ana', 'A1');
+    // It's already the next day in Istanbul.
+    request(minutes(120), 'Ida', 'A2');
+    const format = (hold: Hold | null) =>
+      `${formatResult(hold)}${hold ? ` for ${hold.customer}, with the ID ${hold.id}` : ''}`;
+    for (const city of ['Stockholm', 'Istanbul'] as const)
+      for (const { name, first, second } of replay(minutes(121), city).entries)
+        assert(
+          format(first) === format(second),
+          `The replicas disagree about ${name}. It’s “${format(first)}” in Berlin, but “${format(second)}” in ${city}.`,
+        );
+  },
 );
 
 dependentTest(

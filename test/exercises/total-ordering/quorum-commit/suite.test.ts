@@ -1,4 +1,4 @@
-import { dependentTest, recordStep } from '#suite';
+import { checkTwoInstances, dependentTest, recordStep } from '#suite';
 import { expect } from 'vitest';
 import { CommitTracker } from '#exercise/total-ordering/quorum-commit';
 
@@ -74,7 +74,7 @@ dependentTest(
       ],
     },
   },
-  () => checkCluster(3, [...reportsOf([1, 1]), ['n1', 2], ['n3', 2]]),
+  () => checkTwoInstances('tracker', () => checkCluster(3, [...reportsOf([1, 1]), ['n1', 2], ['n3', 2]])),
 );
 
 dependentTest(
