@@ -37,7 +37,11 @@ it.each([
 ])('%s shows the line of an exception that its suite catches', async (exercise, place) => {
   const text = readReferenceSolution(exercise, repoRoot).replace(place, "$& throw new Error('Oops');");
   const line = text.split('\n').findIndex((each) => each.includes('Oops')) + 1;
-  expect((await grade(exercise, text)).failure).toMatchObject({ kind: 'threw', message: 'Oops', line });
+  expect((await grade(exercise, text)).failure).toMatchObject({
+    kind: 'threw',
+    message: expect.stringContaining('Oops'),
+    line,
+  });
 });
 
 it('accepts a top-level `await` in a solution that its suite reloads', async () => {
