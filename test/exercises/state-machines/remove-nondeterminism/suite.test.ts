@@ -323,7 +323,7 @@ dependentTest(
       requirement: 4,
       hint: [
         'Both servers read the same command. Which call in `apply` depends on a setting of the server?',
-        '`toLocaleString`, `getHours` and a date’s `toString` use the server’s locale or time zone. Use the number of milliseconds, or `toISOString`.',
+        '`toLocaleString`, `getHours` and `String(date)` use the server’s locale or time zone. Use the number of milliseconds, or `toISOString`.',
       ],
     },
   },
