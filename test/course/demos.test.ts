@@ -75,6 +75,10 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
     if (hasCode) expect(positions.filter((at) => firstRun(at, true).isBroken)).toEqual([]);
   });
 
+  it.runIf(hasCode)('draws the first run differently with the fix', () => {
+    expect(JSON.stringify(firstRun(start, true).picture)).not.toBe(JSON.stringify(firstRun(start).picture));
+  });
+
   it.runIf(fault)('has a handle position at which this run passes, although other runs still fail', () => {
     const passing = positions.filter((at) => !firstRun(at).isBroken);
     expect(passing).not.toEqual([]);

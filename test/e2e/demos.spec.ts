@@ -59,6 +59,28 @@ test('on a phone, the handle and the outcome stay on screen above a long sequenc
   await expect(view.getByText('Ana’s booking survives.', { exact: true })).toBeInViewport();
 });
 
+test('the fix is shown on a run that failed without it', async ({ page }) => {
+  const { name, path } = embedded.find(({ name }) => name === 'clock-read-during-replay')!;
+  const { title, fault } = demos[name]!;
+  await page.goto(`./${path}`);
+  await hydrate(page);
+  const region = page.getByRole('region', { name: title, exact: true });
+  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
+  const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+  const handle = view.getByRole('slider', { name: fault!.label });
+  for (const [key, outcome, at] of [
+    ['Home', 'Ben keeps his seat', fault!.start],
+    ['End', 'Ben loses his seat', fault!.to],
+  ] as const) {
+    await handle.press(key);
+    await expect(view).toContainText(outcome);
+    await button(view, 'Apply the fix').click();
+    await expect(view).toContainText('Ben keeps his seat');
+    await expect(handle).toHaveAttribute('aria-valuenow', String(at));
+    await button(view, 'Remove the fix').click();
+  }
+});
+
 /** Answers the prediction, moves the handle and applies the fix. The figure must stay in place throughout. */
 async function playDemo(page: Page, name: string, path: string, width: number): Promise<void> {
   const demo = demos[name]!;
@@ -141,9 +163,9 @@ async function playDemo(page: Page, name: string, path: string, width: number): 
   }
   if (demo.precomputed.code !== '') {
     await button(view, 'Apply the fix').click();
-    await expectText(
-      demo.play({ at: fault ? faultHandlePositions(demo).at(-1)! : 0, isFixed: true, seed: 0 }).headline,
-    );
+    const last = fault ? faultHandlePositions(demo).at(-1)! : 0;
+    const at = demo.play({ at: last, isFixed: false, seed: 0 }).isBroken ? last : fault!.start;
+    await expectText(demo.play({ at, isFixed: true, seed: 0 }).headline);
     if (demo.seedVariation !== undefined) await expectText('All 100 other runs pass');
     if (!choice) expect(await figureOffset()).toBe(initialOffset);
   }

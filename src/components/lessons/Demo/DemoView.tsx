@@ -36,6 +36,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const correct = prediction?.answers.find(({ isRight }) => isRight);
   const [input, setInput] = useState(() => initialInput(demo));
   const [isMoved, setMoved] = useState(false);
+  const [isReplay, setReplay] = useState(false);
   const [highlight, setHighlight] = useState<string>();
   /** The open question. The run is paused at its time. */
   const openQuestion = prediction
@@ -54,11 +55,19 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const failingSeeds = useMemo(() => seedFailureFlagsAt(demo, at, isFixed), [demo, at, isFixed]);
   const failureCount = failingSeeds.reduce((sum, each) => sum + each, 0);
   const outcome = describeRun(demo, run, isFixed, failureCount);
+  const sentence = `${isReplay ? 'This is the first run again, with the fix. ' : ''}${outcome.sentence}`;
 
   const change = (to: Partial<DemoInput>) => {
     stop();
     setMoved(true);
+    setReplay(false);
     setInput({ ...input, ...to });
+  };
+  const toggleFix = () => {
+    if (isFixed) return change({ isFixed: false });
+    // A run that already passes can't show what the fix does. The first run always fails.
+    change({ ...(run.isBroken ? input : initialInput(demo)), isFixed: true });
+    setReplay(!run.isBroken);
   };
   return (
     <section className={styles.demo} aria-label={demo.title}>
@@ -91,7 +100,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
           />
           {!openQuestion && (
             <p className={styles.why} data-waits={isPlaying || undefined}>
-              {outcome.sentence} <b>{outcome.next}</b>
+              {sentence} <b>{outcome.next}</b>
             </p>
           )}
         </div>
@@ -144,9 +153,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
         {/* First the reader tries to avoid the failure by hand. */}
         {isOver && (isMoved || !fault) && (
           <div className={styles.below}>
-            {precomputed.code !== '' && (
-              <DemoCode {...{ precomputed, isFixed }} onToggleFix={() => change({ isFixed: !isFixed })} />
-            )}
+            {precomputed.code !== '' && <DemoCode {...{ precomputed, isFixed }} onToggleFix={toggleFix} />}
             {demo.seedVariation !== undefined && (
               <div ref={otherRuns} className={styles.otherRuns}>
                 <p className={styles.count} data-fails={failureCount > 0}>
@@ -186,7 +193,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             )}
           </div>
         )}
-        <Announcer sentence={isOver ? `${outcome.headline} ${outcome.sentence}` : ''} />
+        <Announcer sentence={isOver ? `${outcome.headline} ${sentence}` : ''} />
         {storageWarning}
       </div>
       {isPrinting && <PrintedDemo demo={demo} width={assumedWidth} />}
