@@ -12,6 +12,7 @@ export const emptyConsoleState: ConsoleState = { rows: [], dropped: 0 };
 /** The console's reducer. Repeated lines aren't merged, because lessons refer to output lines by position. */
 export function reduceConsole(state: ConsoleState, event: RunEvent): ConsoleState {
   switch (event.kind) {
+    case 'started':
     case 'trace':
     case 'result':
       return state;

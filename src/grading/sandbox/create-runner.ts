@@ -103,6 +103,7 @@ export function createRunner(load: SandboxLoader) {
     job: SandboxJob | CompiledJob,
     listener: (message: FrameMessage) => void,
     onUnavailable: (message: string) => void,
+    onStart?: () => void,
   ): JobHandle {
     const id = ++lastId;
     let isEnded = false;
@@ -120,9 +121,10 @@ export function createRunner(load: SandboxLoader) {
       if (isEnded) listeners.delete(id);
       listener(message);
     };
-    listeners.set(id, ({ message: data, isBlocked }) => {
+    listeners.set(id, ({ message: data, isBlocked, hasStarted }) => {
       if (isBlocked) return giveUp(runnerProblems.blocked);
       setProblem(undefined);
+      if (hasStarted) return onStart?.();
       let message: FrameMessage;
       try {
         message = parseSandboxMessage(data);
@@ -212,6 +214,7 @@ export function createRunner(load: SandboxLoader) {
           }
         },
         (message) => onEvent({ kind: 'ended', end: { status: 'unavailable', message } }),
+        () => onEvent({ kind: 'started' }),
       );
       return { stop };
     },

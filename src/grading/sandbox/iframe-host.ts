@@ -80,6 +80,7 @@ export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
     const watchdog = startWatchdog(limits, fail, () => (isDebugging ? 0 : undefined));
     runs.set(id, { kind, worker, port: port1, watchdog, limit: createOutputLimiter() });
     port1.onmessage = ({ data }: MessageEvent<WorkerMessage | DebuggerNotice>) => {
+      if (!hasStarted) parent.postMessage({ id, hasStarted: true } satisfies FrameEnvelope);
       hasStarted = true;
       if (data.type !== 'debugger') return onWorkerMessage(id, data);
       isDebugging = data.isAttached;

@@ -67,6 +67,8 @@ export interface FrameEnvelope {
   /** A `FrameMessage`, not yet validated. */
   readonly message?: unknown;
   readonly isDebugging?: boolean;
+  /** The job's worker has loaded, and is about to run the program. */
+  readonly hasStarted?: true;
   /** A worker for the job didn't start. This isn't a message, so that a program can't forge it. */
   readonly isBlocked?: true;
 }

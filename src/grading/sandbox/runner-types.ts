@@ -28,6 +28,8 @@ export interface ConsoleEntry {
 }
 
 export type RunEvent =
+  /** The page's runner has loaded, and the program itself begins. */
+  | { readonly kind: 'started' }
   | {
       readonly kind: 'console';
       readonly entries: readonly ConsoleEntry[];
