@@ -27,7 +27,7 @@ export function ClusterLab({ preset, about }: ClusterLabProps) {
   return (
     <figure ref={figure} className={styles.figure} data-lab={preset}>
       <div className={styles.about}>
-        <p className={styles.title}>{title}</p>
+        <p className="ls-figure-title">{title}</p>
         <p>{watch}</p>
       </div>
       <div className={styles.room}>

@@ -30,6 +30,7 @@ export function Architectures() {
   }, [hash]);
   return (
     <figure ref={figure} className={lesson.figure} data-architectures>
+      <p className="ls-figure-title">Five architectures with the same workload and the same faults</p>
       <div className={styles.room}>
         {near ? (
           <Suspense fallback={<StaticComparison />}>
@@ -40,8 +41,8 @@ export function Architectures() {
         )}
       </div>
       <figcaption>
-        Five architectures with the same workload and the same faults. Above each bar is how that one gets a
-        parcel’s address. Click a name to choose the run to step through.
+        Above each bar is how that architecture gets a parcel’s address. Click a name to choose the run to
+        step through.
       </figcaption>
     </figure>
   );

@@ -133,7 +133,7 @@ function DiagramView({
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- shortcuts for the buttons inside
     <figure ref={figure} className={styles.diagram} aria-label={diagram.title} onKeyDown={onKeyDown}>
       <div className={styles.header}>
-        <strong className={styles.title}>{diagram.title}</strong>
+        <strong className="ls-figure-title">{diagram.title}</strong>
         <div className={styles.cases} role="group" aria-label="Scenario">
           {diagram.cases.map(({ name }, optionIndex) => (
             <button
@@ -147,7 +147,7 @@ function DiagramView({
           ))}
         </div>
       </div>
-      <div className={styles.body} style={{ '--aspect': aspect } as CSSProperties}>
+      <div className={`ls-figure-frame ${styles.body}`} style={{ '--aspect': aspect } as CSSProperties}>
         <div className={styles.drawing}>
           <FrameView
             frame={step.frame}

@@ -72,7 +72,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   return (
     <section className={styles.demo} aria-label={demo.title}>
       <header>
-        <p className={styles.title}>{demo.title}</p>
+        <p className="ls-figure-title">{demo.title}</p>
         <p>{demo.description}</p>
         {demo.simplification && (
           <p>
@@ -81,7 +81,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
         )}
       </header>
       <div className={styles.live} onPointerEnter={preloadProgressStore}>
-        <div ref={frame} className={styles.frame} data-over={isOver || undefined}>
+        <div ref={frame} className={`ls-figure-frame ${styles.frame}`} data-over={isOver || undefined}>
           <RunFigure
             heading={
               isOver ? (
@@ -221,7 +221,7 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
           <b>{prediction!.question}</b> {withFinalPeriod(correct.answer)} {correct.reason}
         </p>
       )}
-      <div className={styles.frame} style={{ width: frameWidth }}>
+      <div className={`ls-figure-frame ${styles.frame}`} style={{ width: frameWidth }}>
         <RunFigure
           heading={<Outcome {...run} />}
           demo={demo}

@@ -24,7 +24,7 @@ export function ReplicaPlacement() {
     <div role="group" className={styles.places} aria-label="Place servers in sites, and make one fail">
       <OutcomeCaption outcome={{ headline, sentence: why, next }} />
       <Announcer sentence={isRevealed ? `${headline} ${why}` : ''} />
-      <div className={styles.map}>
+      <div className={`ls-figure-frame ${styles.map}`}>
         <div className={styles.sites}>
           {siteNames.map((name) => (
             <Site

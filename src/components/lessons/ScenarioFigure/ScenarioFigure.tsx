@@ -17,7 +17,7 @@ import styles from './ScenarioFigure.module.css';
 export interface ScenarioFigureProps extends ScenarioExcerpt {
   /** Summarizes the figure for readers who can't see it. */
   readonly alt: string;
-  /** Follows the title, and says why the run goes as it does. */
+  /** Shown under the diagram. It says why the run goes as it does. */
   readonly caption?: string;
   /** The scenario. From src/plugins/remark-lesson-files.ts. */
   readonly source: string;
@@ -54,7 +54,8 @@ export function ScenarioFigure({
   const { run, errors } = useRun(modules, text);
 
   return (
-    <figure ref={figure} className={lesson.figure} data-run-figure={title}>
+    <figure ref={figure} className={lesson.figure} aria-label={title} data-run-figure={title}>
+      <p className="ls-figure-title">{title}</p>
       <VisuallyHidden>{alt}</VisuallyHidden>
       {(linked.sentence !== undefined || linked.text !== undefined) && (
         <Notice role="status">
@@ -107,7 +108,7 @@ export function ScenarioFigure({
           )}
         </details>
       </Panel>
-      <figcaption>{caption && text === source ? `${title}. ${caption}` : title}</figcaption>
+      {caption && text === source && <figcaption>{caption}</figcaption>}
     </figure>
   );
 }

@@ -30,7 +30,7 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
       <p className={styles.story}>{scene.description}</p>
       <p className={styles.goal}>{scene.goal}</p>
       <Choices handles={scene.handles} at={at} onMove={move} />
-      <div ref={place} className={styles.picture}>
+      <div ref={place} className={`ls-figure-frame ${styles.picture}`}>
         <p className={styles.time}>time ↓</p>
         <Names {...{ picture, width }} />
         <div className={styles.drawing}>
