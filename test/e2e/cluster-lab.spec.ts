@@ -62,6 +62,33 @@ test('a preset opens its own run at its opening time, and the seed can be retype
   await expect(lab.getByRole('alert')).toHaveCount(0);
 });
 
+test('the logs are aligned by index, and follow the playhead', async ({ page }) => {
+  const lab = await openLab(page);
+  await choosePreset(page, 'Logs that have diverged');
+  await expectTime(lab, 700);
+  await lab.getByRole('tab', { name: 'Logs' }).click();
+  const entries = lab.getByRole('row', { name: /^n1/ }).getByRole('cell');
+  await expect(entries.nth(1)).toContainText('x=1, known to be committed');
+  await expect(entries.nth(2)).toContainText('y=2, differs from n4');
+  await expectAccessibleLayout(page, 'main', 'the logs');
+  await seek(lab, 1000);
+  await expect(entries.nth(2)).toContainText('no-op, known to be committed');
+});
+
+test('the cluster, its controls and the current step fit a laptop’s screen', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await openLab(page);
+  for (const preset of await page.getByRole('navigation', { name: 'Scenarios' }).getByRole('button').all()) {
+    await preset.click();
+    const actions = lab.getByRole('group', { name: 'Actions for the selection' });
+    for (const part of [playButton(lab), actions, clusterHistory(lab).locator('[data-time="current"]')])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  }
+  const before = await lab.locator('[data-play]').boundingBox();
+  await playButton(lab).click();
+  expect(await lab.locator('[data-play]', { hasText: 'Pause' }).boundingBox()).toEqual(before);
+});
+
 test('Figure 8 violates Leader Completeness only without the commit rule', smoke, async ({ page }) => {
   const lab = await openLab(page);
   await choosePreset(page, 'Figure 8');

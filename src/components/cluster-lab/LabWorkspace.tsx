@@ -1,9 +1,11 @@
 import { useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { createInvariantMonitor, violationsIn } from '../../features/cluster-lab/invariant-monitor.ts';
 import { findActiveHunt, findEnabledHunt } from '../../features/cluster-lab/bug-hunt-scenarios.ts';
+import { alignLogs } from '../../figures/cluster/aligned-logs.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
 import { ClusterPlayer } from '../figures/ClusterPlayer/ClusterPlayer.tsx';
+import { LogTable } from '../lessons/LogGrid/LogGrid.tsx';
 import { OtherActions, SelectionActions } from './ActionsPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
@@ -15,6 +17,7 @@ import { useLabShortcuts } from './useLabShortcuts.ts';
 import type { LabController } from './useLabController.ts';
 import { Button } from '../ui/Button.tsx';
 import { Panel } from '../ui/Panel.tsx';
+import { Tabs } from '../ui/Tabs.tsx';
 import styles from './Lab.module.css';
 
 interface LabWorkspaceProps {
@@ -68,7 +71,23 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           )}
         </div>
         <div className={styles.history}>
-          {isSecondPass && <ClusterHistory {...{ playback, selected }} onSelect={select} seen={lab.seen} />}
+          {isSecondPass && (
+            <Tabs
+              label="Views of the run"
+              panels={[
+                {
+                  name: 'History',
+                  show: () => (
+                    <ClusterHistory {...{ playback, selected }} onSelect={select} seen={lab.seen} />
+                  ),
+                },
+                {
+                  name: 'Logs',
+                  show: () => <LogTable title="The servers’ logs" {...alignLogs(view.frame.nodes)} />,
+                },
+              ]}
+            />
+          )}
         </div>
         {isSecondPass && (
           <>

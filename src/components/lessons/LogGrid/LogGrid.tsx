@@ -1,5 +1,6 @@
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { useFocusableWhenOverflowing } from '../Figure.tsx';
+import lesson from '../lesson.module.css';
 import styles from './LogGrid.module.css';
 
 /** One server's log. Indexes start at 1. */
@@ -7,8 +8,8 @@ interface LogRow {
   readonly name: string;
   /** Shown under the name: "leader". */
   readonly note?: string;
-  /** The term of each entry, including those in the snapshot. */
-  readonly terms: readonly number[];
+  /** The term of each entry, including those in the snapshot, where it can be null. */
+  readonly terms: readonly (number | null)[];
   /** The commit index. If no row has one, the grid says nothing about commitment. */
   readonly committed?: number;
   /** Entries up to this index have been compacted. */
@@ -26,33 +27,57 @@ interface LogGridProps {
   readonly rows: readonly LogRow[];
 }
 
-const stateLabels = {
-  committed: 'known to be committed',
-  differs: 'differs from the top row',
-  snapshot: 'in the snapshot',
-} as const;
-type EntryState = keyof typeof stateLabels;
+interface LogTableProps extends Omit<LogGridProps, 'caption'> {
+  /** The index of the first column, at which each row's `terms` and `labels` start. */
+  readonly from?: number;
+  /** The name of the row that the others are compared with. By default, it's the top row. */
+  readonly compareWith?: string | undefined;
+}
+
+type EntryState = 'committed' | 'differs' | 'snapshot';
 
 /** With more columns than this, a phone has no room for the word “term” in each cell. */
 const maxColumnsWithWord = 5;
 
+/** A `LogTable` as a lesson's figure. */
+export const LogGrid = ({ title, caption, rows }: LogGridProps) => (
+  <figure className={lesson.figure}>
+    <p className="ls-figure-title">{title}</p>
+    <div className="ls-figure-frame">
+      <LogTable {...{ title, rows }} />
+    </div>
+    {caption && <figcaption>{caption}</figcaption>}
+  </figure>
+);
+
 /** The logs of several servers: one row per server, one column per index, and the entry's term in each cell. */
-export function LogGrid({ title, caption, rows }: LogGridProps) {
+export function LogTable({ title, rows, from = 1, compareWith }: LogTableProps) {
+  const compared = rows.find(({ name }) => name === compareWith) ?? rows[0];
+  const stateLabels = {
+    committed: 'known to be committed',
+    differs: `differs from ${compareWith ?? 'the top row'}`,
+    snapshot: 'in the snapshot',
+  };
   const scrollable = useFocusableWhenOverflowing<HTMLDivElement>();
-  const length = Math.max(1, ...rows.flatMap(({ terms, highlight = [] }) => [terms.length, ...highlight]));
-  const indexes = Array.from({ length }, (_, position) => position + 1);
+  const length = Math.max(
+    1,
+    ...rows.flatMap(({ terms, highlight = [] }) => [
+      terms.length,
+      ...highlight.map((index) => index - from + 1),
+    ]),
+  );
+  const indexes = Array.from({ length }, (_, position) => from + position);
   const stateOf = ({ terms, committed = 0, snapshot = 0 }: LogRow, index: number): EntryState | undefined => {
-    const [term, topTerm] = [terms[index - 1], rows[0]?.terms[index - 1]];
+    const [term, otherTerm] = [terms[index - from], compared?.terms[index - from]];
     if (term === undefined) return undefined;
     if (index <= snapshot) return 'snapshot';
     if (index <= committed) return 'committed';
-    return topTerm !== undefined && term !== topTerm ? 'differs' : undefined;
+    return term !== (otherTerm ?? term) ? 'differs' : undefined;
   };
   const states = new Set(rows.flatMap((row) => indexes.flatMap((index) => stateOf(row, index) ?? [])));
   const hasWord = length <= maxColumnsWithWord;
   return (
-    <figure className={styles.grid}>
-      <p className={styles.title}>{title}</p>
+    <div className={styles.grid}>
       <div ref={scrollable} className={styles.scroll}>
         <table aria-label={title}>
           <thead>
@@ -78,7 +103,7 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
                   </div>
                 </th>
                 {indexes.map((index) => {
-                  const term = row.terms[index - 1];
+                  const term = row.terms[index - from];
                   const state = stateOf(row, index);
                   const isHighlighted = row.highlight?.includes(index);
                   return (
@@ -91,13 +116,15 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
                         {term === undefined ? (
                           <VisuallyHidden>no entry</VisuallyHidden>
                         ) : (
-                          <span>
-                            {hasWord ? <small>term </small> : <VisuallyHidden>term </VisuallyHidden>}
-                            {term}
-                            {state === 'committed' && <small aria-hidden> ✓</small>}
-                          </span>
+                          term !== null && (
+                            <span>
+                              {hasWord ? <small>term </small> : <VisuallyHidden>term </VisuallyHidden>}
+                              {term}
+                              {state === 'committed' && <small aria-hidden> ✓</small>}
+                            </span>
+                          )
                         )}{' '}
-                        <small>{row.labels?.[index - 1]}</small>
+                        <small>{row.labels?.[index - from]}</small>
                         <VisuallyHidden>
                           {state && `, ${stateLabels[state]}`}
                           {isHighlighted && ', outlined'}
@@ -122,7 +149,6 @@ export function LogGrid({ title, caption, rows }: LogGridProps) {
           </span>
         ))}
       </p>
-      {caption && <figcaption>{caption}</figcaption>}
-    </figure>
+    </div>
   );
 }
