@@ -1,6 +1,7 @@
 import { Suspense, useRef, useState } from 'react';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { cardUrlHash, guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
+import { highlightLine } from '../editor/code/prism.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
@@ -44,7 +45,7 @@ export function CodeReviewCard({
       {/* Wide code scrolls, so the keyboard must be able to reach it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.code} tabIndex={0} role="group" aria-label="Proposed change">
-        <DiffLines lines={card.lines} />
+        <DiffLines lines={card.lines} highlight={highlightLine} />
       </div>
       <details className={styles.points}>
         <summary>What this code must guarantee</summary>

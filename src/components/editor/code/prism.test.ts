@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { highlight } from './prism.ts';
+import { highlight, highlightLine } from './prism.ts';
 
 describe('highlighted code', () => {
   it('has a span for each line, and for each token', () => {
@@ -12,4 +12,9 @@ describe('highlighted code', () => {
     'is left plain if highlighting would take minutes: case %#',
     (code) => expect(highlight(code)).not.toContain('token'),
   );
+});
+
+it('highlights a line from the middle of a block comment as a comment', () => {
+  expect(highlightLine(' * if a < b')).toBe('<span class="token comment"> * if a &lt; b</span>');
+  expect(highlightLine('if (a < b) {')).toContain('<span class="token keyword">if</span>');
 });

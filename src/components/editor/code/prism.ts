@@ -11,6 +11,10 @@ export function highlight(code: string, file = ''): string {
     : asLines(code.replace(/\n$/, '').split('\n').map(escape));
 }
 
+/** One line of a TypeScript excerpt as HTML. The start of its block comment can be on another line. */
+export const highlightLine = (line: string): string =>
+  /^\s*\*(\s|\/|$)/.test(line) ? span(line, ['comment']) : highlight(line);
+
 /**
  * Prism's patterns take quadratic time on a long word, and a shared link can contain one of 200,000
  * characters, which would freeze the tab for minutes. Such code isn't handwritten, so it isn't highlighted.

@@ -1,19 +1,24 @@
 import type { DiffLine } from '../../../features/progress/unified-diff.ts';
 import styles from './FilesDiff.module.css';
 
+/** Converts a line of code to HTML, in which the code is escaped. */
+type Highlighter = (line: string) => string;
+
 /** A unified diff, as a table with one row per line. */
 export const DiffLines = ({
   lines,
   caption,
+  highlight,
 }: {
   lines: readonly DiffLine[];
   caption?: string | undefined;
+  highlight?: Highlighter;
 }) => (
   <table className={styles.diff}>
     {caption !== undefined && <caption>{caption}</caption>}
     <tbody>
       {lines.slice(0, maxLines).map((line, index) => (
-        <Line key={index} line={line} />
+        <Line key={index} line={line} highlight={highlight} />
       ))}
       {lines.length > maxLines && (
         <tr data-kind="skipped">
@@ -30,7 +35,7 @@ const maxLines = 2_000;
 
 const signs = { same: '', removed: '−', added: '+' } as const;
 
-function Line({ line }: { line: DiffLine }) {
+function Line({ line, highlight }: { line: DiffLine; highlight: Highlighter | undefined }) {
   if (line.kind === 'skipped')
     return (
       <tr data-kind="skipped">
@@ -41,7 +46,7 @@ function Line({ line }: { line: DiffLine }) {
   return (
     <tr data-kind={line.kind}>
       <td>{signs[line.kind]}</td>
-      <td>{line.text}</td>
+      {highlight ? <td dangerouslySetInnerHTML={{ __html: highlight(line.text) }} /> : <td>{line.text}</td>}
     </tr>
   );
 }
