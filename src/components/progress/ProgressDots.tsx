@@ -47,6 +47,7 @@ function Row({ chapter }: { chapter: ChapterOverview }) {
       </ul>
       <span className={styles.count} {...progressBarAttributes(counted)}>
         {countSolved(counted.exercises)} of {counted.exercises.length}
+        {!isOptionalPage(path) && <span data-core-only> required</span>}
       </span>
     </li>
   );
