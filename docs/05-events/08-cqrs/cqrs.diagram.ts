@@ -73,7 +73,8 @@ const diagram: Diagram = {
       narrow: [1, 214, 96, 52],
       show({ done }: ClientSnapshot<ShopRequest, ShopReply>) {
         const city = done.map(({ reply }) => cityIn(reply)).findLast(Boolean);
-        return city ? { status: `sees ${city}` } : {};
+        const hasMoved = done[0]?.reply.kind === 'done';
+        return city ? { status: `sees ${city}`, isWrong: hasMoved && city === 'Berlin' } : {};
       },
     },
     {

@@ -97,12 +97,13 @@ export default {
             }),
       draw() {
         const failover = n1Fails - 0.5;
-        const seatsOf = (answers: readonly number[], respondsFrom: number) => [
+        const seatsOf = (answers: readonly number[]) => [
           ...log.map(({ who, cancels }, index): LaneChange => {
-            const isShared =
-              index + 1 >= respondsFrom && !cancels && [shared?.first, shared?.second].includes(who);
+            // After n1's crash, the figure has no seat to compare with, so it marks only the one that's sold twice.
+            const isWrong =
+              index + 1 < n1Fails ? answers[index] !== n1.answers[index] : !cancels && who === shared?.second;
             const words = `${cancels ? 'frees' : 'seat'} ${answers[index]}`;
-            return [index + 0.5, { words, tone: isShared ? 'wrong' : undefined }];
+            return [index + 0.5, { words, tone: isWrong ? 'wrong' : undefined }];
           }),
           [close - 0.5, 'all free'] as const,
         ];
@@ -130,7 +131,7 @@ export default {
                   [failover, undefined],
                   [back, follower],
                 ]),
-                bandsFrom(time, seatsOf(n1.answers, 1)).filter(({ from }) => from < failover || from >= back),
+                bandsFrom(time, seatsOf(n1.answers)).filter(({ from }) => from < failover || from >= back),
               ),
             },
             {
@@ -140,7 +141,7 @@ export default {
                   [0, follower],
                   [failover, leader],
                 ]),
-                bandsFrom(time, seatsOf(n3.answers, n1Fails)),
+                bandsFrom(time, seatsOf(n3.answers)),
               ),
             },
           ],

@@ -1,4 +1,4 @@
-import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { Lane, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { sampleExponential } from '../../../src/sim/latency.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -124,12 +124,23 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
 }
 
 function lanesOf(resume: Time, intervals: readonly Interval[]): Lanes {
-  const perSecond = (count: number) => String((count * 1_000) / interval);
-  const laneOf = (name: string, cellOf: (interval: Interval) => LaneChange[1]): Lane => ({
+  const perSecond = (count: number) => (count * 1_000) / interval;
+  const laneOf = (
+    name: string,
+    scale: NonNullable<Lane['scale']>,
+    amountOf: (interval: Interval) => number,
+    isWrong?: (amount: number) => boolean,
+  ): Lane => ({
     name,
+    scale,
     bands: bandsFrom(
       time,
-      intervals.map((each, index) => [index * interval, cellOf(each)]),
+      intervals
+        .map(amountOf)
+        .map((amount, index) => [
+          index * interval,
+          { words: String(amount), amount, tone: isWrong?.(amount) ? 'wrong' : undefined },
+        ]),
     ),
   });
   const running = 'handles 100 per second';
@@ -145,12 +156,18 @@ function lanesOf(resume: Time, intervals: readonly Interval[]): Lanes {
           [resume, running],
         ]),
       },
-      laneOf('Requests per second, including retries', ({ asked }) => perSecond(asked)),
-      laneOf('Requests in the queue', ({ queued }) => String(queued)),
-      laneOf('Tickets sold per second', ({ inTime }) => ({
-        words: perSecond(inTime),
-        tone: inTime < 10 ? 'wrong' : undefined,
-      })),
+      laneOf(
+        'Requests per second, including retries',
+        { max: 450, limit: { amount: 100, words: 'capacity: 100' } },
+        ({ asked }) => perSecond(asked),
+      ),
+      laneOf('Requests in the queue', { max: 700 }, ({ queued }) => queued),
+      laneOf(
+        'Tickets sold per second',
+        { max: 120 },
+        ({ inTime }) => perSecond(inTime),
+        (sold) => sold < 20,
+      ),
     ],
   };
 }

@@ -75,9 +75,9 @@ export interface DiagramBox extends Readonly<Record<DiagramLayout, Rect>> {
   /**
    * What the box shows. Declare `state` with the node's own type; a client gets a `ClientSnapshot`. While a
    * node is down, this is its last state, and its memory sections are emptied for you. A store should read
-   * only `disk`.
+   * only `disk`. Use `now` to tell whether a value is wrong.
    */
-  show?(state: never, disk: Disk): BoxContent;
+  show?(state: never, disk: Disk, now: SystemSnapshot): BoxContent;
   /**
    * For a store: the label of a pending write, or null to hide it. The scenario's `syncs take` line sets how
    * long a write is pending.
@@ -98,6 +98,8 @@ export interface BoxGroup extends Readonly<Record<DiagramLayout, Rect>> {
 export interface BoxContent {
   /** One line below the name: "Leader, term 2". */
   readonly status?: string;
+  /** Whether the status is a wrong value. It's drawn in red, with a ✗. */
+  readonly isWrong?: boolean;
   readonly role?: NodeRole;
   /** The name of a timer of the node. While it runs, a ring shows the time left. */
   readonly timer?: string;

@@ -97,7 +97,7 @@ function boxFrameOf(box: DiagramBox, now: SystemSnapshot, isLoading: boolean): B
   const { id, name, heading, kind, wide, narrow, of = id } = box;
   const node = now.cluster.nodes.get(of);
   const state = kind === 'client' ? now.client(id) : node?.state;
-  const content = state == null ? {} : (box.show?.(state as never, now.disk(of)) ?? {});
+  const content = state == null ? {} : (box.show?.(state as never, now.disk(of), now) ?? {});
   const { timer: timerName, role, sections = [], ...rest } = content;
   const runs = kind === 'service' || kind === 'part';
   const isDown = runs && node?.status === 'down';

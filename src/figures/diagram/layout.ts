@@ -206,6 +206,8 @@ const offPath = [0, -45, 45, -100, 100].flatMap((dx) =>
 export const cylinderCapHeight = 14;
 const [padding, headHeight, rowHeight, defaultCellWidth] = [6, 22, 20, 42];
 
+const withMark = (text: string, { isWrong }: Pick<BoxFrame, 'isWrong'>) => (isWrong ? `✗ ${text}` : text);
+
 function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
   const [x, y, width, height] = rect;
   const isService = box.kind === 'service' || box.kind === 'part';
@@ -231,7 +233,9 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
     rect,
     sections,
     name: textAt(box.heading ?? box.name, 'name', textX, top + 16, align),
-    ...(box.status !== undefined && { status: textAt(box.status, 'label', textX, top + 33, align) }),
+    ...(box.status !== undefined && {
+      status: textAt(withMark(box.status, box), 'label', textX, top + 33, align),
+    }),
     ...(box.kind === 'service' && { power: rectAround([x + width - 15, top + 15], 16, 16) }),
     ...(box.timeLeft !== undefined && { timer: rectAround([x + width - 15, top + 34], 16, 16) }),
   };
@@ -264,7 +268,7 @@ function layOutSection(section: BoxSection, rect: Rect, hasLabel: boolean): Draw
   rows.slice(hiddenRows).forEach((row, index) => {
     const line = index + (hiddenRows > 0 && !hasLabel ? 1 : 0);
     const area: Rect = [x + 4, top + line * rowHeight, width - 8, rowHeight - 2];
-    const texts = [textAt(`${row.text}${row.isWrong ? ' ✗' : ''}`, 'code', x + 9, centerOf(area)[1])];
+    const texts = [textAt(withMark(row.text, row), 'code', x + 9, centerOf(area)[1])];
     items.push({ key: `${hiddenRows + index} ${rowText(row)}`, row, rect: area, texts });
   });
 

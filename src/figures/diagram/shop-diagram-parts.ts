@@ -69,11 +69,11 @@ function eventText({ type, data: { about, copy } }: BusShopEvent): string {
   return `${type}${id}: ${'address' in copy.row ? `Ana, ${copy.row.address}` : rowText(copy.row).replace(' for', ',')}`;
 }
 
-const parcels = (disk: Disk): BoxSection => ({
+const parcels = (disk: Disk, isWrong: boolean): BoxSection => ({
   storage: 'disk',
   label: 'Parcels',
   rows: [
-    ...parcelsOn(disk).map(({ order, address }) => ({ text: `#${order} to ${address}` })),
+    ...parcelsOn(disk).map(({ order, address }) => ({ text: `#${order} to ${address}`, isWrong })),
     ...tasksOn(disk).map(({ order }) => ({ text: `#${order} needs details`, isPending: true })),
   ],
 });
@@ -128,11 +128,11 @@ export function shopBoxes(events: EventPayloadStyle): readonly DiagramBox[] {
       kind: 'service',
       wide: [280, 2, 166, isThin ? 96 : 144],
       narrow: [87, 357, 166, isThin ? 96 : 144],
-      show: (_: unknown, disk) => ({
+      show: (_: unknown, disk, now) => ({
         status: isThin ? 'keeps no copy' : 'makes no queries',
         sections: [
           ...(isThin ? [] : [diskSection([`Ana: ${copiedAddressOn(disk)}`], 'Local copy')]),
-          parcels(disk),
+          parcels(disk, shippedToStaleAddress(now)),
         ],
       }),
     },

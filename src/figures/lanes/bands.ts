@@ -12,10 +12,17 @@ export function bandsFrom(time: TimeRange, changes: readonly LaneChange[]): read
     .filter(({ cell }, position, all) => cell?.isEvent || !isSame(cell, all[position - 1]?.cell));
   return distinct.flatMap(({ at, cell }, position) => {
     if (!cell) return [];
-    const { words, tone, isEvent, isUnsure = false } = cell;
+    const { words, tone, amount, isEvent, isUnsure = false } = cell;
     const before = distinct[position - 1]?.cell;
     const isNewlyDurable = at > time[0] && before?.words === words && before.isUnsure === true && !isUnsure;
-    const shown = { words, tone, isUnsure, isNewlyDurable, ...(isEvent && { isEvent }) };
+    const shown = {
+      words,
+      tone,
+      isUnsure,
+      isNewlyDurable,
+      ...(isEvent && { isEvent }),
+      ...(amount !== undefined && { amount }),
+    };
     const periods = within(time)([at, distinct[position + 1]?.at ?? Infinity]);
     return periods.map(([from, to]) => ({ from, to, ...shown }));
   });

@@ -3,6 +3,7 @@ import { estimateTextWidthPx, wrapText } from '../text-metrics.ts';
 import { bandLabel, laneStatusAt, type LaneStateBand, type Lanes, type Role } from './lanes.ts';
 import type { Box, Point } from '../geometry.ts';
 import {
+  amountY,
   messageArrowsAt,
   interpolatePoint,
   bandBox,
@@ -124,6 +125,13 @@ export function placeLabels(
       );
     if (!place({ words, kind: 'note' }, centers, 2)) footnote({ of: 'All', at, words });
   }
+
+  lanes.forEach(({ name, scale }, index) => {
+    if (!scale?.limit) return;
+    const [{ amount, words }, box] = [scale.limit, layout.lanes[index]!];
+    const centers = (width: number) => [{ x: box.x + 5 + width / 2, y: amountY(box, scale.max, amount) - 9 }];
+    if (!place({ words, kind: 'note' }, centers)) footnote({ of: name, at: layout.time[0], words });
+  });
 
   const crowded = bands.filter(({ band, box }) => {
     const words = bandLabel(band);

@@ -32,6 +32,12 @@ export interface Lane {
   /** The visible label, if it differs from the name because both scenarios have this node. */
   readonly title?: string;
   readonly bands: readonly LaneStateBand[];
+  /** Draws each band's `amount` as a bar above it. Use the same `max` in every run, so that they can be compared. */
+  readonly scale?: {
+    readonly max: number;
+    /** A labeled horizontal line, such as a capacity. */
+    readonly limit?: { readonly amount: number; readonly words: string };
+  };
   /** The actor's status text from each time on: `leader, term 2`. */
   readonly statuses?: readonly LaneStatus[];
   /** The periods in which it was down or paused. */
@@ -54,6 +60,8 @@ interface LaneStatus {
 /** A piece of an actor's state: a value, a row or a log entry. */
 export interface LaneCell {
   readonly words: string;
+  /** The quantity that the words state, in a lane with a `scale`. */
+  readonly amount?: number;
   /** Without a tone, it's outlined. */
   readonly tone?: Tone | undefined;
   /** Whether it's still pending: not yet committed, durable or received. */
@@ -108,7 +116,7 @@ export function bandLabel({ words, tone, isNewlyDurable }: LaneStateBand): strin
 
 /** The text alternative of a lane: “Ana’s page: Berlin from 145 ms.” */
 export function describeLane(lane: Lane, formatTime: (at: Time) => string, now = Infinity): string {
-  const { name, bands, statuses = [], downtime = [], cuts = [], moments = [] } = lane;
+  const { name, bands, scale, statuses = [], downtime = [], cuts = [], moments = [] } = lane;
   const times = [...new Set(bands.map(({ from }) => from))].toSorted((one, other) => one - other);
   const bandPhrases = times.map((at) => {
     const words = bands.flatMap((band) =>
@@ -127,7 +135,7 @@ export function describeLane(lane: Lane, formatTime: (at: Time) => string, now =
     ([from, to]) => `down or paused from ${formatTime(from)} to ${formatTime(to)}`,
   );
   const momentSentences = moments.map(({ at, words }) => `${formatTime(at)}: ${words}. `).join('');
-  return `${momentSentences}${name}: ${[...bandPhrases, ...status, ...downtimePhrases, ...cut].join('; ') || 'nothing'}.`;
+  return `${momentSentences}${name}${scale?.limit ? ` (${scale.limit.words})` : ''}: ${[...bandPhrases, ...status, ...downtimePhrases, ...cut].join('; ') || 'nothing'}.`;
 }
 
 /** What has happened up to `now`. Messages are left whole, because an arrow in flight needs its direction. */

@@ -24,6 +24,7 @@ const narrowWidth = 560;
 export const nameSize = 13;
 const [narrowNameWidth, wideNameWidth] = [66, 120];
 const layerHeight = 19;
+const maxBarHeight = 56;
 /** The space between two lanes, for messages and their labels. */
 const gap = 36;
 
@@ -49,9 +50,10 @@ export function layOutLanes(
   const left = hasNamesAbove ? 12 : 22 + (hasStatuses ? room : Math.ceil(Math.max(nameWidth, 44)));
   const laneWidth = width - left - (isNarrow ? 12 : 16);
   let y = hasNamesAbove ? 28 : 20;
-  const boxes = lanes.map(({ bands }): Box => {
+  const boxes = lanes.map(({ bands, scale }): Box => {
     const layers = Math.max(1, ...bands.map(({ layer }) => layer?.of ?? 1));
-    const box = { x: left, y, width: laneWidth, height: Math.max(32, layers * layerHeight) };
+    const height = scale ? layerHeight + maxBarHeight : Math.max(32, layers * layerHeight);
+    const box = { x: left, y, width: laneWidth, height };
     y += box.height + gap + (hasNamesAbove ? 10 : 0);
     return box;
   });
@@ -76,11 +78,11 @@ export const visibleTimeRange = ([from, to]: TimeRange, now: Time): TimeRange =>
 export function bandBox(
   { lanes, along }: LanesLayout,
   laneIndex: number,
-  band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>,
+  band: Pick<LaneStateBand, 'from' | 'to' | 'layer' | 'amount'>,
 ): Box {
   const { from, to, layer = { nth: 0, of: 1 } } = band;
   const lane = lanes[laneIndex]!;
-  const height = lane.height / layer.of;
+  const height = band.amount === undefined ? lane.height / layer.of : layerHeight;
   return {
     x: along(from),
     y: lane.y + lane.height - (layer.nth + 1) * height,
@@ -88,6 +90,10 @@ export function bandBox(
     height,
   };
 }
+
+/** The y coordinate of an amount in a lane whose scale ends at `max`. */
+export const amountY = (lane: Box, max: number, amount: number): number =>
+  lane.y + maxBarHeight * (1 - Math.min(1, amount / max));
 
 export interface LaneArrow {
   readonly message: LaneMessage;

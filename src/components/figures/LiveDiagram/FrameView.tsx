@@ -185,6 +185,7 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
       className={styles.box}
       data-kind={box.kind}
       data-role={box.role}
+      data-wrong={box.isWrong || undefined}
       data-status={box.isDown ? 'down' : box.status === 'Paused' ? 'paused' : undefined}
     >
       {box.kind === 'store' ? (

@@ -3,6 +3,7 @@ import { placeLabels, axisTicks, type LaneLabel } from '../../../figures/lanes/l
 import { truncateLanes, type LaneStateBand, type Lane, type Lanes } from '../../../figures/lanes/lanes.ts';
 import type { Point } from '../../../figures/geometry.ts';
 import {
+  amountY,
   messageArrowsAt,
   bandBox,
   cutLinkLines,
@@ -140,16 +141,31 @@ interface LaneProps {
   readonly places: LanesLayout;
 }
 
-function LaneShapes({ lane: { bands, downtime = [], statuses }, nth, places }: LaneProps) {
+function LaneShapes({ lane: { bands, downtime = [], statuses, scale }, nth, places }: LaneProps) {
   const box = places.lanes[nth]!;
   const rect = (band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>) => {
     const { x, width, ...rest } = bandBox(places, nth, band);
     return { ...rest, x: x.toFixed(1), width: width.toFixed(1) };
   };
+  const yOf = (amount = 0) => amountY(box, scale!.max, amount);
   const status = statuses?.some(({ words }) => words === 'paused') ? 'paused' : 'down';
   return (
     <g>
       <rect className={styles.base} {...box} />
+      {scale &&
+        bands.map((band) => (
+          <rect
+            key={band.from}
+            className={styles.bar}
+            data-tone={band.tone}
+            {...rect(band)}
+            y={yOf(band.amount).toFixed(1)}
+            height={(yOf(0) - yOf(band.amount)).toFixed(1)}
+          />
+        ))}
+      {scale?.limit && (
+        <path className={styles.line} d={`M${box.x} ${yOf(scale.limit.amount)}h${box.width}`} />
+      )}
       {bands.map((band, index) =>
         band.isEvent ? (
           <rect key={index} className={styles.event} data-tone={band.tone} {...rect(band)} width={2.5} />
