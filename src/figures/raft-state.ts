@@ -34,6 +34,8 @@ export interface RaftServerState extends RaftServerView {
   readonly matchIndex: Readonly<Record<NodeId, LogIndex>> | null;
   /** Null if the state does not contain them. */
   readonly members: readonly NodeId[] | null;
+  /** Whether it's a follower that its own configuration doesn't include. */
+  readonly isNonMember: boolean;
 }
 
 /** States are immutable, so the results are cached. */
@@ -59,13 +61,18 @@ function readServer(state: object): RaftServerState | null {
   const all = isRecord(role) ? { ...rest, ...role } : rest;
   const isLeader = observed.role === 'leader';
   const isCandidate = observed.role === 'candidate' || observed.role === 'pre-candidate';
+  const members = isNames(all['members']) ? all['members'] : null;
   return {
     ...observed,
     leader: observed.role === 'follower' && typeof all['leader'] === 'string' ? all['leader'] : null,
     votes: isCandidate && isNames(all['votes']) ? all['votes'] : [],
     nextIndex: isLeader ? countsOf(all['nextIndex']) : null,
     matchIndex: isLeader ? countsOf(all['matchIndex']) : null,
-    members: isNames(all['members']) ? all['members'] : null,
+    members,
+    isNonMember:
+      observed.role === 'follower' &&
+      typeof all['self'] === 'string' &&
+      members?.includes(all['self']) === false,
   };
 }
 

@@ -87,17 +87,16 @@ const roleNames = {
   'pre-candidate': 'Pre-vote',
 } as const;
 
-function showServer(id: NodeId, state: unknown, timer: string, layout: DiagramLayout): BoxContent {
+function showServer(state: unknown, timer: string, layout: DiagramLayout): BoxContent {
   const server = readRaftState(state);
   if (!server) return {};
-  const { role, currentTerm, log, commitIndex, members } = server;
-  const isOutside = role === 'follower' && members?.includes(id) === false;
+  const { role, currentTerm, log, commitIndex, isNonMember } = server;
   // A narrow box would have room for only two commands.
   const showsCommands = layout === 'wide';
   const name = showsCommands ? 'Log' : 'Log terms';
   return {
-    role: role === 'pre-candidate' ? 'candidate' : role,
-    status: isOutside ? 'Not a member' : `${roleNames[role]}, term ${currentTerm}`,
+    ...(!isNonMember && { role: role === 'pre-candidate' ? 'candidate' : role }),
+    status: isNonMember ? 'Not a member' : `${roleNames[role]}, term ${currentTerm}`,
     ...(role !== 'leader' && { timer }),
     sections: [
       {
@@ -140,7 +139,7 @@ export function clusterDiagramFrame(
       kind: 'service',
       wide: rects[index]!,
       narrow: rects[index]!,
-      show: (state: unknown) => showServer(id, state, electionTimer(timersOf(id)), layout),
+      show: (state: unknown) => showServer(state, electionTimer(timersOf(id)), layout),
     })),
     arrows: [],
     label: () => null,

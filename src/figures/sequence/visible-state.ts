@@ -34,6 +34,7 @@ function visibleRaftState(server: RaftServerState): VisibleState {
   return {
     role: role === 'pre-candidate' ? 'candidate' : role,
     roleName: role === 'pre-candidate' ? 'Pre-vote' : undefined,
+    ...(server.isNonMember && { role: undefined, roleName: 'Not a member' }),
     term: currentTerm,
     cells: raftCells(server),
     snapshotIndex,
