@@ -224,10 +224,10 @@ function DiagramView({
             )}
           </div>
         </div>
+        {diagram.solution && (
+          <RunMySolutionToggle slot={diagram.solution} solution={solution} Link={site?.Link} />
+        )}
       </div>
-      {diagram.solution && (
-        <RunMySolutionToggle slot={diagram.solution} solution={solution} Link={site?.Link} />
-      )}
     </figure>
   );
 }
