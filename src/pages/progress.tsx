@@ -56,7 +56,7 @@ function Overview() {
     <>
       <div data-core-only>
         <CoreProgress />
-        <p>The grid shows the full course. Exercises with a dashed outline are optional.</p>
+        <p>The grid shows the full course. The small dots are optional exercises.</p>
       </div>
       <p data-not-core>
         {step.kind === 'begin'
