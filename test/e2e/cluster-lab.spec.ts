@@ -81,7 +81,7 @@ test('the cluster, its controls and the current step fit a laptop’s screen', a
   for (const preset of await page.getByRole('navigation', { name: 'Scenarios' }).getByRole('button').all()) {
     await preset.click();
     const actions = lab.getByRole('group', { name: 'Actions for the selection' });
-    for (const part of [playButton(lab), actions, clusterHistory(lab).locator('[data-time="current"]')])
+    for (const part of [playButton(lab), actions, clusterHistory(lab).locator('[aria-current="step"]')])
       await expect(part).toBeInViewport({ ratio: 0.99 });
   }
   const before = await lab.locator('[data-play]').boundingBox();
