@@ -11,7 +11,7 @@
  * ```
  *
  * - A new leader guesses that the follower is up to date. It knows of no match.
- * - A request carries all entries from `nextIndex` on. A heartbeat has none.
+ * - A request carries the entries from `nextIndex` on. You can limit how many.
  * - A rejection makes the leader back up. `nextIndexAfter` says how far.
  * - `matchIndex` is the highest index acknowledged in this term. Entries up to
  *   it are never sent again. Replies can be late, duplicated or out of order.

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { serversExcept } from './helpers.ts';
+import { confineClient, serversExcept } from './helpers.ts';
 import type { ClusterTestCase, ClusterTest } from './cluster-test.ts';
 
 /** Fires the election timer of a server every 35 ms until it leads. Returns false if it cannot win. */
@@ -19,14 +19,9 @@ function elect(cluster: ClusterTest, node: NodeId): void {
   );
 }
 
-/**
- * Sends one request, and then blocks the client's messages to all other servers, so that the next leader does not get
- * the request again and commit it.
- */
 function submitWithoutRetry(cluster: ClusterTest, client: NodeId, to: NodeId): void {
   cluster.ask('add x 1', { client, to });
-  for (const other of serversExcept(cluster.servers, to))
-    cluster.do({ kind: 'network', link: { from: client, to: other, ways: 'one' }, faults: { loss: 1 } });
+  confineClient(cluster, client, to);
 }
 
 export const figure8Cases: readonly ClusterTestCase[] = [

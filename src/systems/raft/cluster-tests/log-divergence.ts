@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { commands, submitAll, serversExcept, expectMessagesAtMost } from './helpers.ts';
+import { commands, confineClient, submitAll, serversExcept } from './helpers.ts';
 import type { ClusterTestCase } from './cluster-test.ts';
 
 export const logDivergenceCases: readonly ClusterTestCase[] = [
@@ -43,24 +43,25 @@ export const logDivergenceCases: readonly ClusterTestCase[] = [
       const [follower, ...others] = serversExcept(cluster.servers, first) as [NodeId, ...NodeId[]];
       // Entries that will never be committed, on two servers.
       cluster.do({ kind: 'partition', groups: [[first, follower], others] });
-      for (let n = 0; n < 3; n++) {
-        submitAll(cluster, commands(10), first);
-        cluster.wait(60);
-      }
+      for (const command of commands(30)) cluster.ask(command, { client: 'c2', to: first });
+      confineClient(cluster, 'c2', first);
+      cluster.wait(60);
       cluster.crash(first, follower);
-      const pending = commands(20).map((command) => {
-        const each = cluster.ask(command, { client: 'c20' });
-        cluster.wait(20);
-        return each;
-      });
-      cluster.agree(pending);
+      // One at a time, so that a leader with small batches keeps up.
+      for (const command of commands(20)) cluster.answered([cluster.ask(command, { client: 'c20' })]);
       cluster.do({ kind: 'heal-all' });
       cluster.restart(first, follower);
       // The next leader assumes that all followers have its log, and finds out which do not.
       cluster.crash(cluster.leader());
       cluster.leader();
-      // A correct leader usually needs about 20, but 50 in an unlucky run. Going entry by entry takes 140.
-      expectMessagesAtMost(cluster, 'replace 30 conflicting entries in two logs', 90, () => cluster.agree());
+      // The number of all messages depends on the size of a batch, but that of rejections doesn't.
+      const before = cluster.traffic().rejections;
+      cluster.agree();
+      const rejections = cluster.traffic().rejections - before;
+      cluster.expect(
+        rejections <= 40,
+        `It took ${rejections} rejected requests to replace 30 conflicting entries in two logs. The limit is 40.`,
+      );
     },
   },
 ];

@@ -51,9 +51,13 @@ export const randomFaultCases: readonly ClusterTestCase[] = [
     network: { ...lossyNetwork, duplication: 0.1, reordering: 0.4 },
     drive(cluster, random) {
       let disconnected: readonly NodeId[] = [];
+      let pending: SubmittedRequest[] = [];
       for (let round = 0; round < 25; round++) {
         const leaders = cluster.servers.filter((server) => cluster.look(server)?.role === 'leader');
-        for (const to of leaders) cluster.ask(`set x ${round}`, { client: `c${round}`, to });
+        // Every retry adds an entry, so more waiting clients would overload a leader with small batches.
+        pending = pending.filter((each) => !cluster.isAnswered(each));
+        if (pending.length < 4)
+          for (const to of leaders) pending.push(cluster.ask(`set x ${round}`, { client: `c${round}`, to }));
         cluster.wait(random.chance(0.2) ? random.integer(250) : random.integer(14));
         if (random.chance(0.5)) disconnected = [...new Set([...disconnected, ...leaders])];
         if (disconnected.length > 2) disconnected = serversExcept(disconnected, random.pick(disconnected));

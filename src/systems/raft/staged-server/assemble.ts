@@ -1,10 +1,12 @@
 import {
   append,
   apply,
+  isTorn,
   reply,
   send,
   setTimer,
   sync,
+  type Disk,
   type Effect,
   type Input,
   type NodeId,
@@ -13,7 +15,13 @@ import {
 import { keyValueStore } from '../key-value.ts';
 import { takeOnce } from '../sessions.ts';
 import type { Conflict, Reply } from '../types.ts';
-import { toExerciseEntry, toSimulatedEntry, type SimulatedEntry } from './entries.ts';
+import {
+  serialize,
+  toExerciseEntry,
+  toSimulatedEntries,
+  type IsNoOp,
+  type SimulatedEntry,
+} from './entries.ts';
 import { initialState, toServer, toState, type SimulatedServer } from './state.ts';
 import type {
   AppendEntries,
@@ -48,10 +56,15 @@ interface Step {
   readonly server: Server;
   readonly io: Io;
   readonly effects: Effects;
+  readonly isNoOp: IsNoOp;
 }
 
 /** The key of the write-ahead log on the simulated disk. */
 const walKey = 'wal';
+
+/** A torn record wasn't synced, so nothing relies on it. A real log would drop it for its checksum. */
+const recordsOn = (disk: Disk) =>
+  ((disk[walKey] ?? []) as readonly StoredRecord[]).filter((record) => !isTorn(record));
 
 /**
  * Builds a server for the simulator. After each event's handler, it calls `onElected` if the server has just won,
@@ -71,34 +84,61 @@ export const assembleServer = (
     const effects: Effects = [];
     let replicated = { machine: before.machine, sessions: before.sessions };
     let position = before.lastApplied;
-    const io = createIo(effects, ({ clientId: client, seq: request, command }) => {
+    const isNoOp = recognizeNoOps(before, input, server);
+    const io = createIo(effects, isNoOp, ({ clientId: client, seq: request, command }) => {
       const entry = { term: server.currentTerm, kind: 'command', client, request, command } as const;
       const { reply, isNew, ...after } = takeOnce(machine, replicated, entry, Infinity);
       replicated = after;
+      while (position < server.log.length && isNoOp(server.log[position]!.command)) position++;
       position++;
       if (isNew) effects.push(apply(position, command));
       return reply as Result;
     });
 
-    dispatch(handlers, { server, io, effects }, input);
+    const step = { server, io, effects, isNoOp };
+    dispatch(handlers, step, input);
     if (server.role === 'leader') {
       if (before.role.kind !== 'leader') handlers.onElected(server, io);
       handlers.advanceCommitIndex(server);
     }
     if (server.commitIndex > server.lastApplied) handlers.applyCommitted(server, io);
 
-    const state = { ...toState(server, before), ...replicated };
+    const state = { ...toState(server, before, isNoOp), ...replicated };
     const isSaved =
       input.kind === 'start' ||
       (state.currentTerm === before.currentTerm &&
         state.votedFor === before.votedFor &&
         state.log === before.log);
-    return { state, effects: isSaved ? effects : withWrites(handlers, toServer(before), server, effects) };
+    return { state, effects: isSaved ? effects : withWrites(handlers, toServer(before), step) };
   },
 });
 
+/**
+ * An entry that a leader appends without a client's request is a no-op (§8), whatever its text. Handlers can copy
+ * entries, so in later steps it's recognized by that text.
+ */
+function recognizeNoOps(before: SimulatedServer, input: Input<Message, string>, server: Server): IsNoOp {
+  let kinds: Map<string, SimulatedEntry['kind']> | undefined;
+  return (text) => {
+    if (!kinds) {
+      kinds = new Map();
+      for (const entries of [before.log, entriesIn(input)])
+        for (const entry of entries) kinds.set(toExerciseEntry(entry).command, entry.kind);
+    }
+    const kind = kinds.get(text);
+    return kind ? kind === 'no-op' : server.role === 'leader' && input.kind !== 'request';
+  };
+}
+
+function entriesIn(input: Input<Message, string>): readonly SimulatedEntry[] {
+  if (input.kind === 'start')
+    return recordsOn(input.disk).flatMap((record) => (record.kind === 'append' ? record.entries : []));
+  return input.kind === 'message' && input.message.kind === 'AppendEntries' ? input.message.entries : [];
+}
+
 /** An `Io` that adds to `effects`. */
-function createIo(effects: Effects, execute: Io['execute']): Io {
+function createIo(effects: Effects, isNoOp: IsNoOp, execute: Io['execute']): Io {
+  const hasClient = (request: ClientRequest) => request.clientId !== '' && !isNoOp(serialize(request));
   const respond = ({ clientId: client, seq: request }: ClientRequest, response: Reply) =>
     void effects.push(reply({ client, request }, response));
   return {
@@ -111,14 +151,16 @@ function createIo(effects: Effects, execute: Io['execute']): Io {
           term,
           prevLogIndex,
           prevLogTerm,
-          entries: entries.map(toSimulatedEntry),
+          entries: toSimulatedEntries(entries, isNoOp),
           leaderCommit,
         }),
       ),
     resetElectionTimer: () => void effects.push(setTimer('election', [150, 300])),
     resetHeartbeatTimer: () => void effects.push(setTimer('heartbeat', 50)),
-    execute,
-    respond,
+    execute: (request) => (hasClient(request) ? execute(request) : { kind: 'done', output: null }),
+    respond(request, result) {
+      if (hasClient(request)) respond(request, result);
+    },
     redirect: (request, leader) => respond(request, { kind: 'not-leader', leader }),
   };
 }
@@ -127,7 +169,7 @@ function dispatch(handlers: Handlers, step: Step, input: Input<Message, string>)
   const { server, io, effects } = step;
   switch (input.kind) {
     case 'start': {
-      const records = ((input.disk[walKey] ?? []) as readonly StoredRecord[]).map((record) =>
+      const records = recordsOn(input.disk).map((record) =>
         record.kind === 'append'
           ? { ...record, entries: record.entries.map(toExerciseEntry) }
           : { ...record },
@@ -199,7 +241,11 @@ function conflictAt(log: readonly Entry[], prevLogIndex: number): Conflict {
 }
 
 /** Lets `finishStep` order the step's writes and its other effects. */
-function withWrites(handlers: Handlers, before: Server, after: Server, others: Effects): Effects {
+function withWrites(
+  handlers: Handlers,
+  before: Server,
+  { server: after, effects: others, isNoOp }: Step,
+): Effects {
   const effects: Effects = [];
   const write = (record: StoredRecord) => void effects.push(append(walKey, record, { sync: false }));
   handlers.finishStep(
@@ -208,7 +254,7 @@ function withWrites(handlers: Handlers, before: Server, after: Server, others: E
     {
       writeTermAndVote: (currentTerm, votedFor) => write({ kind: 'termAndVote', currentTerm, votedFor }),
       truncateFrom: (index) => write({ kind: 'truncateFrom', index }),
-      append: (entries) => write({ kind: 'append', entries: entries.map(toSimulatedEntry) }),
+      append: (entries) => write({ kind: 'append', entries: toSimulatedEntries(entries, isNoOp) }),
       fsync: () => void effects.push(sync()),
     },
     () => void effects.push(...others),

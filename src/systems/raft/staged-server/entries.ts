@@ -6,20 +6,29 @@
 import type { Entry as AnyEntry } from '../types.ts';
 import type { ClientRequest, Entry } from './types.ts';
 
-export type SimulatedEntry = AnyEntry<string> & { readonly kind: 'command' };
+/** A no-op's `text` is the `command` that its leader chose for it. */
+export type SimulatedEntry = AnyEntry<string> &
+  ({ readonly kind: 'command' } | { readonly kind: 'no-op'; readonly text: string });
+
+/** Whether an entry with this `command` is a no-op. */
+export type IsNoOp = (text: string) => boolean;
 
 /** Turns a client's request into the `command` of a log entry. */
 export const serialize = ({ clientId, seq, command }: ClientRequest): string =>
   JSON.stringify([clientId, seq, command]);
 
+const isSerialized = (text: string): boolean => String(text).startsWith('["');
+
 /**
- * The client's request in the `command` of a log entry.
+ * The client's request in the `command` of a log entry. Other text, such as a no-op's, gives a request with an empty
+ * `clientId`, which `io.execute` and `io.respond` ignore.
  *
- * @throws Error if `serialize` didn't produce the text
+ * @throws TypeError if it's given an object, such as the whole entry
  */
 export function deserialize(text: string): ClientRequest {
-  if (!String(text).startsWith('["'))
-    throw new Error(`A log entry’s command is “${text}”, which names no client. Store serialize(request).`);
+  if (typeof text === 'object' && text !== null)
+    throw new TypeError('deserialize received an object. Pass it the entry’s command.');
+  if (!isSerialized(text)) return { clientId: '', seq: 0, command: text };
   const [clientId, seq, command] = JSON.parse(text) as [string, number, string];
   return { clientId, seq, command };
 }
@@ -31,20 +40,29 @@ const simulatedEntries = new WeakMap<Entry, SimulatedEntry>();
 export function toExerciseEntry(simulated: SimulatedEntry): Entry {
   let entry = exerciseEntries.get(simulated);
   if (!entry) {
-    const { term, client: clientId, request: seq, command } = simulated;
-    entry = Object.freeze({ term, command: serialize({ clientId, seq, command }) });
+    const command =
+      simulated.kind === 'no-op'
+        ? simulated.text
+        : serialize({ clientId: simulated.client, seq: simulated.request, command: simulated.command });
+    entry = Object.freeze({ term: simulated.term, command });
     exerciseEntries.set(simulated, entry);
     simulatedEntries.set(entry, simulated);
   }
   return entry;
 }
 
-export function toSimulatedEntry(entry: Entry): SimulatedEntry {
-  let simulated = simulatedEntries.get(entry);
-  if (!simulated) {
-    const { clientId: client, seq: request, command } = deserialize(entry.command);
-    simulated = { term: entry.term, kind: 'command', client, request, command };
-    simulatedEntries.set(entry, simulated);
-  }
-  return simulated;
+/** @throws Error if an entry is neither a no-op nor a serialized request */
+export const toSimulatedEntries = (entries: readonly Entry[], isNoOp: IsNoOp): SimulatedEntry[] =>
+  entries.map((entry) => {
+    let simulated = simulatedEntries.get(entry);
+    if (!simulated) simulatedEntries.set(entry, (simulated = convert(entry, isNoOp)));
+    return simulated;
+  });
+
+function convert({ term, command: text }: Entry, isNoOp: IsNoOp): SimulatedEntry {
+  if (isNoOp(text)) return { term, kind: 'no-op', text: text ?? '' };
+  if (!isSerialized(text))
+    throw new Error(`A log entry’s command is “${text}”, which names no client. Store serialize(request).`);
+  const { clientId: client, seq: request, command } = deserialize(text);
+  return { term, kind: 'command', client, request, command };
 }

@@ -1,7 +1,7 @@
 /** Converts between the mutable `Server` that handlers work on, and the plain, immutable state of the simulator. */
 import type { NodeId } from '../../../sim/index.ts';
 import type { Sessions } from '../types.ts';
-import { toExerciseEntry, toSimulatedEntry, type SimulatedEntry } from './entries.ts';
+import { toExerciseEntry, toSimulatedEntries, type IsNoOp, type SimulatedEntry } from './entries.ts';
 import type { Progress, Server } from './types.ts';
 
 /** The invariants and the figures read it like the state of the course's own server. */
@@ -69,8 +69,8 @@ export function toServer(state: SimulatedServer): Server {
 }
 
 /** The result shares `before`'s log if the entries are the same. */
-export function toState(server: Server, before: SimulatedServer): SimulatedServer {
-  const log = server.log.map(toSimulatedEntry);
+export function toState(server: Server, before: SimulatedServer, isNoOp: IsNoOp): SimulatedServer {
+  const log = toSimulatedEntries(server.log, isNoOp);
   const isSameLog = log.length === before.log.length && log.every((entry, at) => entry === before.log[at]);
   const nextIndex: Record<NodeId, number> = {};
   const matchIndex: Record<NodeId, number> = {};

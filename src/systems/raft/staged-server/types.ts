@@ -2,7 +2,7 @@
 
 export interface Entry {
   term: number;
-  /** A client's request, as `serialize` returns it. */
+  /** A client's request, as `serialize` returns it. A new leader's no-op can have any text. */
   command: string;
 }
 

@@ -222,7 +222,11 @@ dependentTest(
     deliver(followerWith([ana, ben, cleo]), request(2, [ana, mia], { prevLogIndex: 1 }));
     deliver(followerWith([ana, ben, cleo]), request(2, [ana, mia, tom]));
     // Ben has retried at the new leader.
-    deliver(followerWith([ana, ben]), request(2, [ana, payment('Ben', 2)], { prevLogIndex: 1 }));
+    for (const log of [
+      [ana, ben],
+      [ana, ben, cleo],
+    ])
+      deliver(followerWith(log), request(2, [ana, payment('Ben', 2)], { prevLogIndex: 1 }));
   },
 );
 
@@ -336,6 +340,9 @@ edgeCase(
                     request(10, log, { prevLogIndex, count, leaderCommit }),
                   );
       }
+
+    // A retry is a new entry with the same term and command.
+    deliver(followerWith([ana]), request(1, [ana, ana, ben], { prevLogIndex: 1 }));
 
     const long = Array.from({ length: longHistory }, (_, at) => payment(`Customer ${at + 1}`, 1));
     const first = request(1, long, { count: 1 });

@@ -182,7 +182,7 @@ dependentTest(
   {
     meta: {
       requirement: 4,
-      hint: 'Every server has the result. Which one is the client waiting for? If `server.role` is `leader`, call `io.respond(request, result)` for every entry.',
+      hint: 'Every server has the result. Which one is the client waiting for? If `server.role` is `leader`, call `io.respond(request, result)` for every entry. Any other server sends nothing.',
     },
   },
   () => {
@@ -197,8 +197,14 @@ dependentTest(
       `Ana needs a result for each committed request, including her retry. n1 sent ${told} instead of ${expected}.`,
     );
     clearHistory();
+    // A deposed leader still has its progress.
+    const asFollower = commit(createLeader({ log, role: 'follower' }), 3);
     assert(
-      commit(createStageServer({ log }), 3).responses.length === 0,
+      asFollower.appendEntries.length === 0,
+      'n1 is a follower, but it sent AppendEntries. It can overwrite the real leader’s entries.',
+    );
+    assert(
+      asFollower.responses.length === 0,
       'n1 is a follower, but it responded. Ana would get a response from every server, and again after every restart.',
     );
   },
@@ -326,7 +332,7 @@ describe('a cluster', () => {
     'catches up a follower that was disconnected',
     {
       meta: {
-        hint: 'Each heartbeat carries the entries from nextIndex on. A rejection lowers nextIndex until the logs agree.',
+        hint: 'Compare the servers’ final states. If a log is behind, check what the leader sends after a rejection. If the logs agree but `commitIndex` is behind, the leader needs an entry from its own term: does it append every retry?',
       },
     },
     checkCluster,
@@ -346,7 +352,7 @@ describe('a cluster', () => {
     'commits concurrent requests with few messages',
     {
       meta: {
-        hint: 'One message to each follower is enough for a request. Do you call `replicate` only once for it, and never when you apply entries?',
+        hint: 'Call `replicate` once for a request, and at most once when `commitIndex` advances.',
       },
     },
     checkCluster,
@@ -466,7 +472,7 @@ describe('a cluster', () => {
     'reaches agreement when one message in ten is lost',
     {
       meta: {
-        hint: 'A lost message has to be sent again. The heartbeat does this if it carries all entries from nextIndex on.',
+        hint: 'A lost message has to be sent again. The heartbeat does this if it carries the entries from nextIndex on.',
       },
     },
     checkCluster,

@@ -84,7 +84,8 @@ function leaderWith(terms: readonly number[]) {
       check(
         `With \`nextIndex\` ${nextIndex}, it sends ${entries.length} entries after index ${prevLogIndex} (term ${prevLogTerm})`,
       );
-      const due = log.slice(nextIndex - 1);
+      // A batch can have any size.
+      const due = log.slice(nextIndex - 1).slice(0, Math.max(1, entries.length));
       const wrong = due.findIndex(
         ({ term, command }, at) => entries[at]?.command !== command || entries[at].term !== term,
       );
@@ -111,6 +112,7 @@ function leaderWith(terms: readonly number[]) {
         fail(
           `The leader has committed up to entry ${commitIndex}, but tells n1 to apply the payments up to ${leaderCommit}.`,
         );
+      return prevLogIndex + entries.length;
     },
   };
 }
@@ -308,13 +310,12 @@ edgeCase(
   {
     meta: {
       requirement: 2,
-      hint: 'Does your request have a size limit? Send everything from `nextIndex` on.',
+      hint: 'If you limit a request’s size, count its entries from `nextIndex`, not from either end of the log.',
     },
   },
   () => {
     const leader = leaderWith(Array.from({ length: longHistory }, () => 1));
     leader.reject(null, 1);
-    leader.send();
-    leader.acknowledge(longHistory);
+    for (let batch = 0; batch < 3; batch++) leader.acknowledge(leader.send());
   },
 );

@@ -184,7 +184,7 @@ dependentTest(
   {
     meta: {
       requirement: 4,
-      hint: 'Where is the vote after `handleRequestVote` returns? Copy `voter.votedFor` to `server`, reset the timer if `reply.voteGranted`, and return `reply`.',
+      hint: 'Where is the vote after `handleRequestVote` returns? Copy `voter.votedFor` to `server`, reset the timer if `reply.voteGranted`, and return `reply`. Only a heartbeat sets `leader`.',
     },
   },
   () => {
@@ -203,6 +203,10 @@ dependentTest(
       'n1 voted for n2 but left its timer running, so it can start a rival election before n2 has won.',
     );
     assert(
+      server.leader === null,
+      `n1 would send Ana to ${server.leader}, but it has only voted in term 4, and doesn’t know who wins.`,
+    );
+    assert(
       !requestVote('n3', 4, 2).result?.voteGranted,
       'n1 voted for both n2 and n3 in term 4, so both can win.',
     );
@@ -214,7 +218,7 @@ dependentTest(
   {
     meta: {
       requirement: 4,
-      hint: 'n3 can’t win, but keeps asking. When would n1 get its turn? Reset the timer only if you grant the vote.',
+      hint: 'n3 can’t win, but keeps asking. When would n1 get its turn? Reset the timer only if you grant the vote, and leave `role` and `leader` alone.',
     },
   },
   () => {
@@ -238,6 +242,14 @@ dependentTest(
         'n1 reset its timer for a candidate that it rejected. If n3 keeps asking, Ana never gets a leader.',
       );
     }
+    for (const before of [follower, candidate, leader]) {
+      const { server, requestVote } = createServer(before);
+      requestVote('n2', 3, 2);
+      assert(
+        server.role === before.role && server.leader === (before.leader ?? null),
+        'n2 only asked for a vote in n1’s own term, but that changed n1’s role or leader.',
+      );
+    }
   },
 );
 
@@ -252,6 +264,7 @@ dependentTest(
   () => {
     for (const [before, term] of [
       [{ votedFor: 'n3' }, 3],
+      [{ votedFor: 'n3', leader: 'n2' }, 3],
       [candidate, 3],
       [leader, 4],
     ] as const) {
@@ -280,7 +293,7 @@ dependentTest(
     },
   },
   () => {
-    for (const before of [follower, leader]) {
+    for (const before of [follower, candidate, leader]) {
       const { server, heartbeat } = createServer(before);
       const { hasReset } = heartbeat('n2', 2);
       assert(

@@ -5,7 +5,7 @@ import {
   runClusterCase,
   withLaterStages,
 } from '#course/harness';
-import type { AppendEntriesReply, Io, Server } from '#course/raft-server';
+import type { AppendEntriesReply, Entry, Io, Server } from '#course/raft-server';
 import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
 import { assert, describe, expect, it, type TestContext } from 'vitest';
 import {
@@ -16,6 +16,8 @@ import {
 } from '#exercise/raft/server-replication';
 
 const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier tests pass.');
+
+const isSame = (one: Entry, other?: Entry) => one.term === other?.term && one.command === other.command;
 
 /** n1, which has just won term 3 with three entries, of which the first is committed. */
 function createLeader(change: Partial<Server> = {}) {
@@ -31,15 +33,28 @@ function createLeader(change: Partial<Server> = {}) {
     recordStep(event);
     const { io, calls } = createFakeIo(recordStep);
     handler(io);
+    const changed = log.findIndex((entry, at) => !isSame(entry, server.log[at]));
     assert(
-      server.log.length === 3,
-      `n1’s log went from 3 entries to ${server.log.length}. Replication never changes the leader’s own log, which can have confirmed payments.`,
+      changed === -1,
+      `n1 deleted or replaced entry ${changed + 1} of its own log. A leader only appends, because its log can have confirmed payments.`,
     );
-    for (const { to, prevLogIndex, prevLogTerm, entries } of calls.appendEntries)
+    const added = server.log.slice(3).map(({ term }) => term);
+    assert(
+      added.length <= 1 && added.every((term) => term === 3),
+      `n1 appended entries with the terms [${added.join(', ')}], although no client sent a request. It can append one no-op, in its own term 3.`,
+    );
+    for (const { to, prevLogIndex, prevLogTerm, entries } of calls.appendEntries) {
       assert(
-        prevLogTerm === (log[prevLogIndex - 1]?.term ?? 0) && prevLogIndex + entries.length === 3,
-        `The request to ${to} doesn’t describe n1’s log from index ${prevLogIndex} to its end, so ${to} can’t catch up. Let nextAppendEntries build it.`,
+        prevLogIndex <= server.log.length &&
+          prevLogTerm === (server.log[prevLogIndex - 1]?.term ?? 0) &&
+          entries.every((entry, at) => isSame(entry, server.log[prevLogIndex + at])),
+        `The request to ${to} doesn’t match n1’s log from index ${prevLogIndex} on. Let nextAppendEntries build it.`,
       );
+      assert(
+        entries.length > 0 || prevLogIndex >= 3,
+        `The request to ${to} has none of the entries after index ${prevLogIndex}, so ${to} can’t catch up. Let nextAppendEntries build it.`,
+      );
+    }
     return {
       sent: calls.appendEntries,
       hasReset: calls.timers.has('heartbeat'),
@@ -52,9 +67,9 @@ function createLeader(change: Partial<Server> = {}) {
     server,
     elect: () => handle('n1 is elected in term 3, with 3 entries', (io) => onElected(server, io)),
     timeOut: () => handle('The heartbeat timer fires', (io) => onHeartbeatTimeout(server, io)),
-    depose() {
-      recordStep('n1 learns of term 4, and becomes a follower');
-      Object.assign(server, { role: 'follower', currentTerm: 4 });
+    become(role: Server['role'], currentTerm: number) {
+      recordStep(`n1 becomes a ${role} in term ${currentTerm}`);
+      Object.assign(server, { role, currentTerm });
     },
     acknowledge: (from: string, matchIndex: number, term = 3) =>
       receive(`${from} acknowledges entry ${matchIndex} in term ${term}`, from, {
@@ -129,9 +144,11 @@ dependentTest(
     },
   },
   () => {
-    const { elect, timeOut } = createLeader();
+    const { server, elect, timeOut, acknowledge } = createLeader();
     elect();
     checkRound(timeOut());
+    checkRound(timeOut());
+    acknowledge('n2', server.log.length);
     checkRound(timeOut());
   },
 );
@@ -150,7 +167,7 @@ dependentTest(
   () => {
     const { elect, reject, timeOut } = createLeader();
     elect();
-    const { to } = reject('n3');
+    const { to, hasReset } = reject('n3');
     assert(
       to('n3').length > 0,
       'n3 has to wait for the next heartbeat to get Ana’s payments, and again after each rejection.',
@@ -160,9 +177,13 @@ dependentTest(
       `n3’s log ends at entry 1, but n1 continued after entry ${to('n3')[0]?.prevLogIndex}, so n3 will reject that too.`,
     );
     assert(to('n2').length === 0, 'n3’s rejection caused a request to n2, which hadn’t rejected anything.');
+    assert(
+      !hasReset,
+      'n3’s rejection postponed the next heartbeat. While n3 keeps rejecting, n2 might not get one.',
+    );
     const [next] = timeOut().to('n2');
     assert(
-      next?.entries.length === 0,
+      next !== undefined && next.prevLogIndex >= 3,
       'n3’s rejection changed what n1 sends to n2. Each follower needs a progress object of its own.',
     );
   },
@@ -180,17 +201,19 @@ dependentTest(
     const { server, elect, acknowledge, timeOut } = createLeader();
     elect();
     const matchIndexOf = (follower: string) => server.progress.get(follower)?.matchIndex;
-    const { sent, hasReset } = acknowledge('n2', 3);
+    const last = server.log.length;
+    const { sent, hasReset } = acknowledge('n2', last);
     assert(
-      matchIndexOf('n2') === 3,
-      `n2 has acknowledged entry 3, but its matchIndex is ${matchIndexOf('n2')}, so Ana’s payment can’t be committed.`,
+      matchIndexOf('n2') === last,
+      `n2 has acknowledged entry ${last}, but its matchIndex is ${matchIndexOf('n2')}, so Ana’s payment can’t be committed.`,
     );
     assert(
       matchIndexOf('n3') === 0,
       'n2’s acknowledgment also counts for n3, which might not have those entries.',
     );
+    // This reply commits a no-op, which the leader can announce once.
     assert(
-      sent.length === 0,
+      sent.every(({ leaderCommit }) => leaderCommit > 3) && acknowledge('n2', last).sent.length === 0,
       'n2 is up to date, but its reply caused another request. That one gets a reply too, and so on forever.',
     );
     assert(
@@ -200,8 +223,8 @@ dependentTest(
     acknowledge('n2', 1);
     timeOut();
     assert(
-      matchIndexOf('n2') === 3,
-      `n1 forgot that n2 has entry 3: its matchIndex went back to ${matchIndexOf('n2')}.`,
+      matchIndexOf('n2') === last,
+      `n1 forgot that n2 has entry ${last}: its matchIndex went back to ${matchIndexOf('n2')}.`,
     );
   },
 );
@@ -211,11 +234,11 @@ dependentTest(
   {
     meta: {
       requirement: 4,
-      hint: 'A deposed leader still has its `progress`, and its timer fires once more. Check `server.role` in both handlers, and the reply’s term too.',
+      hint: 'A deposed leader still has its `progress`, and its timer fires once more. Check that `server.role` is `leader` in both handlers, and check the reply’s term too.',
     },
   },
   () => {
-    const { server, elect, depose, timeOut, reject, acknowledge } = createLeader();
+    const { server, elect, become, timeOut, reject, acknowledge } = createLeader();
     elect();
     acknowledge('n2', 3, 2);
     assert(
@@ -226,11 +249,15 @@ dependentTest(
       reject('n2', 2).sent.length === 0,
       'n1 retried after a rejection from term 2, which says nothing about n2’s log now.',
     );
-    depose();
-    const impostor =
-      'n1 sent AppendEntries in term 4, which it doesn’t lead. It can overwrite the real leader’s entries.';
-    assert(timeOut().sent.length === 0, impostor);
-    assert(reject('n3', 4).sent.length === 0, impostor);
+    for (const [role, term] of [
+      ['follower', 4],
+      ['candidate', 5],
+    ] as const) {
+      become(role, term);
+      const impostor = `n1 sent AppendEntries in term ${term}, which it doesn’t lead. It can overwrite the real leader’s entries.`;
+      assert(timeOut().sent.length === 0, impostor);
+      assert(reject('n3', term).sent.length === 0, impostor);
+    }
   },
 );
 
@@ -272,7 +299,7 @@ describe('a cluster', () => {
     'commits concurrent requests with few messages',
     {
       meta: {
-        hint: 'How many requests can one reply cause? At most one, to the follower that replied. You needn’t send any after a success.',
+        hint: 'How many requests can one reply cause? At most one, to the follower that replied. After a success, send the next batch only if that reply raised `matchIndex`.',
       },
     },
     (context) => checkCluster(context, 20),
@@ -302,7 +329,7 @@ describe('a cluster', () => {
     'reaches agreement when one message in ten is lost',
     {
       meta: {
-        hint: 'A lost message has to be sent again. The heartbeat does this if it carries all entries from nextIndex on.',
+        hint: 'A lost message has to be sent again. The heartbeat does this if it carries the entries from nextIndex on.',
       },
     },
     checkCluster,
