@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { runRegisteredScenario, type ScenarioTextRun as ScenarioRun } from '../../systems/registry.ts';
-import type { RunFeedback } from '../../features/exercise/feedback.ts';
+import { huntNamed, runHunt } from '../../systems/raft/hunts/index.ts';
+import type { HuntRuns } from '../../systems/raft/hunts/judge.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { ExerciseFeedback, RunFeedback } from '../../features/exercise/feedback.ts';
 import { playheadAt } from '../../figures/playhead.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
 import { ClusterHistory } from '../figures/ClusterPlayer/ClusterHistory.tsx';
@@ -11,29 +13,34 @@ import { Button } from '../ui/Button.tsx';
 import styles from './HuntRun.module.css';
 
 interface HuntRunProps {
+  readonly id: ExerciseId;
   readonly text: string;
   readonly onFeedback: (feedback: RunFeedback) => void;
 }
 
-/**
- * Runs the learner's scenario on the buggy cluster. While the scenario doesn't parse, the previous run stays
- * visible.
- */
-export default function HuntRun({ text, onFeedback }: HuntRunProps) {
-  const last = useRef<ScenarioRun>(undefined);
-  const run = useMemo(() => (last.current = tryRun(text) ?? last.current), [text]);
-  const checkResult = run?.checkResult;
-  useEffect(() => {
-    // In a bug hunt a violation is the goal, so it isn't shown as a failure.
-    const title =
-      checkResult?.kind === 'broken' ? checkResult.sentence : 'No guarantee is violated in this run yet.';
-    if (checkResult) onFeedback({ isPrimary: true, headline: { status: 'open', title } });
-  }, [checkResult, onFeedback]);
-  return run ? <Playback run={run} /> : null;
+/** Runs the learner's scenario on the buggy cluster, or reports why it can't run. */
+export default function HuntRun({ id, text, onFeedback }: HuntRunProps) {
+  const result = useMemo(() => runHunt(huntNamed(id.split('/')[1]!), text), [id, text]);
+  useEffect(() => onFeedback({ isPrimary: true, headline: headlineOf(result) }), [result, onFeedback]);
+  return 'hunted' in result ? <Playback {...result.hunted} /> : null;
+}
+
+function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
+  if ('sentence' in result) {
+    const { line, sentence } = result;
+    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split('\n');
+    return { status: 'broken', title: title!, detail: others[0] };
+  }
+  const { checkResult } = result.hunted;
+  // In a bug hunt a violation is the goal, so it isn't shown as a failure.
+  return {
+    status: 'open',
+    title: checkResult.kind === 'kept' ? 'No guarantee is violated in this run yet.' : checkResult.sentence,
+  };
 }
 
 /** It shows the end of the run, which is the violation if there is one, until the reader moves the playhead. */
-function Playback({ run: { trace, scenario, checkResult } }: { readonly run: ScenarioRun }) {
+function Playback({ run: { trace }, scenario, checkResult }: HuntRuns['hunted']) {
   const until = checkResult.kind === 'broken' ? 0 : (scenario.until ?? 0);
   const run = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const clock = useMemo(() => createAnimatedStore(playheadAt(run, run.until)), [run]);
@@ -58,12 +65,4 @@ function Playback({ run: { trace, scenario, checkResult } }: { readonly run: Sce
       </div>
     </section>
   );
-}
-
-function tryRun(text: string): ScenarioRun | undefined {
-  try {
-    return runRegisteredScenario(text);
-  } catch {
-    return undefined;
-  }
 }

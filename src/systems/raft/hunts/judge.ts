@@ -1,6 +1,7 @@
 import {
   printScenario,
   runScenario,
+  WorldError,
   type CheckResult,
   type Scenario,
   type ScenarioRun,
@@ -34,6 +35,15 @@ export const isSolved = ({ hunted, repaired }: HuntRuns): boolean =>
 export function runHunt(hunt: Hunt, text: string): HuntRuns | HuntProblem {
   const scenario = parseHuntScenario(hunt, text);
   if ('sentence' in scenario) return scenario;
+  try {
+    return runOnBothClusters(hunt, scenario);
+  } catch (error) {
+    if (error instanceof WorldError) return { sentence: error.message };
+    throw error;
+  }
+}
+
+function runOnBothClusters(hunt: Hunt, scenario: Scenario): HuntRuns | HuntProblem {
   const hunted = runOnCluster(hunt, scenario, false);
   const repaired = runOnCluster(hunt, scenario, true);
   const oversized = [hunted, repaired].find(exceedsEventLimit);
@@ -136,7 +146,7 @@ export function createHuntTests(hunt: Hunt, text: string): HuntTests {
     return 'sentence' in result ? result : find(result);
   };
   return {
-    todo: todoIn(text),
+    todo: 'sentence' in parseHuntScenario(hunt, text) ? undefined : todoIn(text),
     tests: {
       buggyCluster: testWith(checkBuggyRun),
       correctCluster: testWith(checkCorrectRun),
