@@ -1,15 +1,14 @@
-import { existsSync } from 'node:fs';
 import * as v from 'valibot';
 import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exerciseFilePaths, isUntouchedStub, readReferenceSolution } from '../grading/cli/catalogue.ts';
+import { readSourcesAsWritten } from '../grading/cli/read-sources-as-written.ts';
+import { describeSourceOwners } from '../grading/verdict/sources-as-written.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
-import { readText } from '../lib/node/read-text.ts';
 import { validateSandboxOutput, withSandboxedSolution, type CompiledSolution } from './sandboxed-solution.ts';
 import type { AuditResult } from './bank/audit.ts';
 import { generateBankRequests, type BankRequest } from './bank/requests.ts';
 import { accountCommandOf, accountCommands } from './account-commands.ts';
-import { compileWithDependencies } from './compile-solution.ts';
+import { compileAsWritten } from './compile-solution.ts';
 import { dryRunSolution } from './sandboxed-state-machine.ts';
 import type { LabWorkload } from './workload.ts';
 
@@ -17,7 +16,7 @@ import type { LabWorkload } from './workload.ts';
 const dryRunCommands = 1_000;
 
 /**
- * The learner's bank account, or the reference solution if theirs is unfinished.
+ * The learner's bank account, or the reference solution if theirs isn't started.
  *
  * @throws Error if the learner's code can't run
  */
@@ -27,7 +26,7 @@ export async function accountWorkload(): Promise<LabWorkload> {
 }
 
 /**
- * The learner's capstone bank. Reference solutions replace the modules that aren't solved yet.
+ * The learner's capstone bank. Reference solutions replace the modules that aren't started.
  *
  * @throws Error if the learner's code can't run
  */
@@ -69,34 +68,24 @@ export async function auditInSandbox(
 }
 
 /**
- * The learner's solution, or the reference solution if theirs is missing or unfinished.
+ * The learner's solution, or the reference solution if theirs isn't started.
  *
  * @throws Error if it can't run
  */
 async function chooseSolution(
   exercise: ExerciseId,
   commands: readonly unknown[],
-): Promise<Pick<LabWorkload, 'owner' | 'why' | 'machine'>> {
-  const { answer } = exerciseFilePaths(exercise, repoRoot);
-  const name = `exercises/${exercise}.ts`;
-  const reference = async (reason: string) => {
-    const { answer: machine, why } = await compileWithDependencies(
-      exercise,
-      readReferenceSolution(exercise, repoRoot),
-    );
-    return { owner: 'reference' as const, machine, why: [`${name} ${reason}`, ...why] };
-  };
-  if (!existsSync(answer))
-    return reference(
-      `is missing, so the lab runs the reference solution. \`npm run reset -- ${exercise}\` restores your file.`,
-    );
-  const unfinished = 'is not finished yet, so the lab runs the reference solution.';
-  if (isUntouchedStub(exercise, repoRoot)) return reference(unfinished);
+): Promise<Pick<LabWorkload, 'owner' | 'message' | 'machine'>> {
+  const chosen = await readSourcesAsWritten(exercise, repoRoot);
+  // The bank imports the Raft server, but a replica doesn't run it.
+  const runsOnReplicas = (id: ExerciseId) => !id.startsWith('raft/');
+  const [own, references] = [chosen.own.filter(runsOnReplicas), chosen.references.filter(runsOnReplicas)];
   try {
-    const { answer: machine, why } = await compileWithDependencies(exercise, readText(answer));
-    if (await dryRunSolution(machine, commands)) return { owner: 'own', machine, why };
+    const machine = await compileAsWritten(exercise, chosen);
+    await dryRunSolution(machine, commands);
+    const message = `Each replica runs ${describeSourceOwners({ own, references })}.`;
+    return { owner: own.length > 0 ? 'own' : 'reference', machine, message };
   } catch (error) {
-    throw new Error(`${name} cannot run. ${(error as Error).message}`, { cause: error });
+    throw new Error(`Your state machine cannot run. ${(error as Error).message}`, { cause: error });
   }
-  return reference(unfinished);
 }

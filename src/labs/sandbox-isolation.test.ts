@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readReferenceSolution, readDependencySources } from '../grading/cli/catalogue.ts';
+import { readSourcesAsWritten } from '../grading/cli/read-sources-as-written.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
@@ -36,29 +37,32 @@ async function tryMachine(exercise: string, place: string, attack: string, comma
   return dryRunSolution(answer, commands).then(String, ({ message }: Error) => message);
 }
 
+/** The lab's error message for the reference Raft server with `attack` at the start of its last stage. */
+async function tryRaft(attack: string) {
+  const read = (id: string) =>
+    id === 'raft/raft-node' ? `${attack};${readReferenceSolution(id, repoRoot)}` : '';
+  const chosen = await readSourcesAsWritten('raft/raft-node', repoRoot, read);
+  return compileAndSmokeTestRaft(chosen).then(String, ({ message }: Error) => message);
+}
+
 const labs: Readonly<Record<string, (attack: string) => Promise<string>>> = {
   'a bank account': (attack) =>
     tryMachine('state-machines/bank-account', "if (command.kind === 'open')", attack, accountCommands(10)),
   'a whole bank': (attack) =>
     tryMachine('capstone/fault-injection', 'export const components', attack, ['a1 on day 1: open Ana']),
-  'a Raft server': async (attack) =>
-    (await compileAndSmokeTestRaft(`${attack};${readReferenceSolution('raft/raft-node', repoRoot)}`)).message,
+  'a Raft server': tryRaft,
 };
 
 describe.each(Object.entries(labs))('%s that attacks', (_, messageFor) => {
   it.each(Object.entries(attacks))('and %s has no effect, and gets an error', async (_, attack) => {
-    expect(await messageFor(attack())).toMatch(/Line \d+: ReferenceError: process is not defined\./);
+    expect(await messageFor(attack())).toMatch(/\.ts:\d+: ReferenceError: process is not defined\./);
     expect(existsSync(file)).toBe(false);
     expect(connections).toBe(0);
   });
 });
 
 it('says which modules a Raft server may import', async () => {
-  const { message, answer } = await compileAndSmokeTestRaft(
-    `import 'node:fs';\n${readReferenceSolution('raft/raft-node', repoRoot)}`,
+  expect(await tryRaft("import 'node:fs'")).toContain(
+    "exercises/raft/raft-node.ts:1: This file imports 'node:fs', a Node module.",
   );
-  expect(message).toMatch(
-    /^Each server runs the course’s Raft, because exercises\/raft\/raft-node\.ts cannot run\. Line 1: This file imports 'node:fs', a Node module\./,
-  );
-  expect(answer).toBeUndefined();
 });

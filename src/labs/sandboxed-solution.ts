@@ -13,6 +13,8 @@ export interface CompiledSolution {
   readonly exercise: ExerciseId;
   readonly program: CompiledProgram;
   readonly code: SandboxCode;
+  /** The exercises whose code in `program` isn't the learner's. */
+  readonly references?: readonly ExerciseId[];
 }
 
 /** A solution that's running in a sandbox. */
@@ -23,14 +25,11 @@ export interface SandboxedSolutionClient {
    * @param label starts the timeout message, such as `200 commands take`
    * @param timeoutMs catches hangs that the loop guard can't detect
    * @returns an untrusted value. Check it with `validateSandboxOutput`.
-   * @throws Error with a message for the learner, or `UnfinishedSolutionError` if the call reached unfinished
-   * code
+   * @throws Error with a message for the learner
    */
   call(method: string, argument: unknown, label: string, timeoutMs?: number): Promise<unknown>;
   end(): void;
 }
-
-export class UnfinishedSolutionError extends Error {}
 
 /** Enough for the longest lab. Only an infinite loop reaches it. */
 const maxCpuSeconds = 900;
@@ -57,8 +56,8 @@ export async function startSandboxedSolution({
     if (ending !== 'completed') throw new Error(`${label} more than ${timeoutMs / 1000} seconds.`);
     const { value, error, isUnfinished } = validateSandboxOutput(responseSchema, response);
     if (isUnfinished)
-      throw new UnfinishedSolutionError(
-        escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.'),
+      throw new Error(
+        `${escapeControlCharacters(error ?? 'Part of it isn’t implemented yet.')} Finish that exercise, or reset it to run its reference solution.`,
       );
     if (error !== undefined) throw new Error(escapeControlCharacters(error));
     return value;

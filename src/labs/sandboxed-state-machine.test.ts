@@ -28,14 +28,16 @@ it('applies commands to an account, and shows the outcome and the whole state', 
 });
 
 it('distinguishes a finished solution from an unfinished one', async () => {
-  expect(await dryRunText(solution)).toBe(true);
-  expect(await dryRunText(readStub(exercise, repoRoot))).toBe(false);
+  await dryRunText(solution);
+  await expect(dryRunText(readStub(exercise, repoRoot))).rejects.toThrow(
+    /bank-account\.ts:\d+: .*To do: .* Finish that/,
+  );
 });
 
 it('names the line that throws', async () => {
   const line = 1 + solution.split(first)[0]!.split('\n').length - 1;
   await expect(dryRunText(withLine("throw new Error('no money');"))).rejects.toThrow(
-    `Line ${line}: Error: no money. The command was { kind: 'deposit', cents: 390 }, and the account { status: 'open', balance: 0 }.`,
+    `exercises/${exercise}.ts:${line}: Error: no money. The command was { kind: 'deposit', cents: 390 }, and the account { status: 'open', balance: 0 }.`,
   );
 });
 
@@ -46,7 +48,7 @@ it('stops an infinite loop', async () => {
 });
 
 it('names the line that does not compile', async () => {
-  await expect(dryRunText('\nconst = 1;')).rejects.toThrow(/^Line 2: /);
+  await expect(dryRunText('\nconst = 1;')).rejects.toThrow(`exercises/${exercise}.ts:2: `);
 });
 
 it('says which export is missing', async () => {
@@ -65,7 +67,7 @@ it('times out a hang that the loop guard can’t detect', async () => {
 
 it('does not print what the machine prints', async () => {
   const log = vi.spyOn(console, 'log');
-  expect(await dryRunText(withLine("console.log('here');"))).toBe(true);
+  await dryRunText(withLine("console.log('here');"));
   expect(log).not.toHaveBeenCalled();
   log.mockRestore();
 });

@@ -2,7 +2,6 @@ import * as v from 'valibot';
 import { escapeControlCharacters } from '../lib/text/escape-control.ts';
 import {
   validateSandboxOutput,
-  UnfinishedSolutionError,
   withSandboxedSolution,
   type CompiledSolution,
   type SandboxedSolutionClient,
@@ -33,19 +32,12 @@ export const sandboxedStateMachine =
 /**
  * Applies commands to a solution before any server starts, so that errors show up early.
  *
- * @returns false if it reaches unfinished code
  * @throws Error with a message for the learner
  */
 export async function dryRunSolution(
   compiled: CompiledSolution,
   commands: readonly unknown[],
   timeoutMs?: number,
-): Promise<boolean> {
-  try {
-    await withSandboxedSolution(compiled, (solution) => sandboxedStateMachine(solution, timeoutMs)(commands));
-    return true;
-  } catch (error) {
-    if (error instanceof UnfinishedSolutionError) return false;
-    throw error;
-  }
+): Promise<void> {
+  await withSandboxedSolution(compiled, (solution) => sandboxedStateMachine(solution, timeoutMs)(commands));
 }

@@ -6,8 +6,8 @@ export interface LabWorkload {
   readonly owner: 'own' | 'reference';
   /** Such as `bank account`. */
   readonly name: string;
-  /** Messages that explain where reference solutions replace the learner's. */
-  readonly why: readonly string[];
+  /** Says whose code runs. */
+  readonly message: string;
   readonly machine: CompiledSolution;
   commandOf(id: number): unknown;
   /**

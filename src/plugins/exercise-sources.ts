@@ -134,13 +134,14 @@ function suiteFingerprint(id: ExerciseId): string {
  * @param course the root folder of the course
  */
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
-  const { fallsBackToReference, try: example } = readExerciseMetadata(id, course);
+  const { fallsBackToReference } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readReferenceSolution(id, course));
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
     others: readAlternativeSolutions(id, course),
-    ...(example !== undefined && { reference: solution }),
+    reference: solution,
+    stub: readStub(id, course),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
     dependencies: readDependencySources(id, course, readStub),
     ...(fallsBackToReference && { references: readDependencySources(id, course) }),

@@ -6,7 +6,7 @@ import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index
 import type { EngineFailure, EngineRunProgress } from '../../src/features/cluster-lab/simulation-engine.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { violationsIn } from '../../src/features/cluster-lab/invariant-monitor.ts';
-import { raftNodeExerciseId } from '../../src/features/exercise/saved-solutions.ts';
+import { raftNodeExerciseId } from '../../src/grading/verdict/sources-as-written.ts';
 import { createLearnerRaftEngine } from '../../src/features/cluster-lab/learner-raft-engine.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 import { systemFor } from '../../src/systems/raft/systems.ts';
@@ -30,8 +30,8 @@ const runSolution = (
 ) =>
   new Promise<EngineRunProgress | EngineFailure>((resolve) => {
     const turns = { now: () => 0, schedule: () => () => {} };
-    const open = async () => ({ ...dependencies, [raftNodeExerciseId]: solution });
-    createLearnerRaftEngine(open, run, resolve, turns).runUntil(of, until);
+    const solutions = { ...dependencies, [raftNodeExerciseId]: solution };
+    createLearnerRaftEngine(solutions, run, resolve, turns).runUntil(of, until);
   });
 
 const referenceNode = `
@@ -59,6 +59,19 @@ describe('the learner’s node in the cluster lab', () => {
     )) as EngineRunProgress;
     expect(violationsIn(judged)).toEqual([]);
     expect(recording.trace.events.some(({ kind }) => kind === 'return')).toBe(true);
+  });
+
+  it('names the file and the line of an earlier stage that throws', async () => {
+    const { judged } = (await runSolution(
+      readReferenceSolution(raftNodeExerciseId, repoRoot),
+      1_000,
+      scenario,
+      {
+        ...readDependencySources(raftNodeExerciseId, repoRoot),
+        'raft/persist-before-reply': 'export function finishStep() {\n  throw new Error("no disk");\n}',
+      },
+    )) as EngineRunProgress;
+    expect(violationsIn(judged)[0]?.sentence).toContain('Error: no disk (persist-before-reply.ts, line 2)');
   });
 
   it('that votes for every candidate breaks an invariant', async () => {

@@ -68,44 +68,51 @@ export function ClusterSettingsPanel({ scenario, retry, own: usesLearnerCode }: 
             <option key={count}>{count}</option>
           ))}
         </Select>
-        <label htmlFor={members}>Initial members</label>
-        <Select
-          id={members}
-          value={setup.members ?? servers}
-          onChange={({ currentTarget }) => change({ members: Number(currentTarget.value) })}
-        >
-          {Array.from({ length: servers }, (_, index) => index + 1).map((count) => (
-            <option key={count}>{count}</option>
-          ))}
-        </Select>
-        <label htmlFor={read}>Reads</label>
-        <Select
-          id={read}
-          disabled={usesLearnerCode}
-          value={setup.reads}
-          onChange={({ currentTarget }) => change({ reads: currentTarget.value as ReadMode })}
-        >
-          {reads.map(([value, description]) => (
-            <option key={value} value={value}>
-              {description}
-            </option>
-          ))}
-        </Select>
+        {!usesLearnerCode && (
+          <>
+            <label htmlFor={members}>Initial members</label>
+            <Select
+              id={members}
+              value={setup.members ?? servers}
+              onChange={({ currentTarget }) => change({ members: Number(currentTarget.value) })}
+            >
+              {Array.from({ length: servers }, (_, index) => index + 1).map((count) => (
+                <option key={count}>{count}</option>
+              ))}
+            </Select>
+            <label htmlFor={read}>Reads</label>
+            <Select
+              id={read}
+              value={setup.reads}
+              onChange={({ currentTarget }) => change({ reads: currentTarget.value as ReadMode })}
+            >
+              {reads.map(([value, description]) => (
+                <option key={value} value={value}>
+                  {description}
+                </option>
+              ))}
+            </Select>
+          </>
+        )}
       </div>
-      <fieldset disabled={usesLearnerCode}>
-        <legend>Protocol options{usesLearnerCode && ' (set by your own code)'}</legend>
-        {switches.map(([name, title, description]) => (
-          <Checkbox
-            key={name}
-            role="switch"
-            checked={setup[name]}
-            onChange={(on) => change({ [name]: on })}
-            about={description}
-          >
-            {title}
-          </Checkbox>
-        ))}
-      </fieldset>
+      {usesLearnerCode ? (
+        <p className={styles.aside}>Protocol options apply only to the course’s code.</p>
+      ) : (
+        <fieldset>
+          <legend>Protocol options</legend>
+          {switches.map(([name, title, description]) => (
+            <Checkbox
+              key={name}
+              role="switch"
+              checked={setup[name]}
+              onChange={(on) => change({ [name]: on })}
+              about={description}
+            >
+              {title}
+            </Checkbox>
+          ))}
+        </fieldset>
+      )}
     </Panel>
   );
 }

@@ -11,6 +11,8 @@ interface InvariantStatusListProps {
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
   readonly run: EngineRunProgress | undefined;
+  /** Why the test that linked to this run failed, if it wasn't for an invariant. */
+  readonly testFailure: string | undefined;
 }
 
 const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; readonly path: string }>> = {
@@ -20,7 +22,13 @@ const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; r
 };
 
 /** The cluster's invariants, and whether each holds in this run. */
-export function InvariantStatusList({ judged: statuses, trace, goTo, run }: InvariantStatusListProps) {
+export function InvariantStatusList({
+  judged: statuses,
+  trace,
+  goTo,
+  run,
+  testFailure,
+}: InvariantStatusListProps) {
   const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
   return (
     <div className={styles.invariants}>
@@ -36,7 +44,12 @@ export function InvariantStatusList({ judged: statuses, trace, goTo, run }: Inva
         ))}
       </ul>
       <div role="status" className={styles.verdict}>
-        {statuses.every(({ kind }) => kind === 'kept') && (
+        {testFailure !== undefined && (
+          <p>
+            <b>The test that linked to this run failed.</b> {testFailure}
+          </p>
+        )}
+        {testFailure === undefined && statuses.every(({ kind }) => kind === 'kept') && (
           <p>
             {run?.running === false
               ? 'All invariants hold. They’re checked after every event.'

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Recording } from '../../sim/index.ts';
 import type { ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
-import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
 import { useSaveLabToUrl } from './useSaveLabToUrl.ts';
@@ -14,7 +14,7 @@ import styles from './Lab.module.css';
 export interface LabProps {
   readonly opening: () => State;
   /** The learner's code, if the servers run it from the start. */
-  readonly learnerCode?: SolutionSources | undefined;
+  readonly learnerCode?: SourcesAsWritten | undefined;
   /**
    * Whether the lab has its own page. It then updates the URL, and its shortcuts also work while nothing has
    * the focus.

@@ -11,8 +11,8 @@ import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { labStateFromLink } from '../../features/cluster-lab/link-state-conversion.ts';
 import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { Lab } from './Lab.tsx';
-import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
-import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import { savedRaftServer } from '../../features/exercise/resolve-solutions.ts';
+import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { Notice } from '../ui/Notice.tsx';
 
@@ -27,8 +27,6 @@ export interface LabLoaderProps {
 
 /** What the page needs in order to introduce a run from a link. */
 export interface LinkedRunOrigin {
-  /** Whether the servers run the learner's code. */
-  readonly own: boolean;
   /** The bug hunt that the cluster belongs to, if any. */
   readonly hunt?: ExerciseId;
 }
@@ -36,7 +34,7 @@ export interface LinkedRunOrigin {
 interface Opened {
   readonly source: LabPresetOrLink;
   readonly opening: () => State;
-  readonly learnerCode?: SolutionSources | undefined;
+  readonly learnerCode?: SourcesAsWritten | undefined;
   /** Why the lab doesn't show the run in the link. */
   readonly notice?: string;
 }
@@ -51,7 +49,7 @@ export default function LabLoader({ source, onOpen }: LabLoaderProps) {
       if (isCanceled) return;
       setOpened(found);
       const hunted = findEnabledHunt(shownScenarioOf(found.opening()));
-      onOpen({ own: found.learnerCode !== undefined, ...(hunted && { hunt: huntExerciseId(hunted.hunt) }) });
+      onOpen(hunted ? { hunt: huntExerciseId(hunted.hunt) } : {});
       setVersion((version) => version + 1);
     });
     return () => void (isCanceled = true);
@@ -78,7 +76,7 @@ async function openSource(source: LabPresetOrLink): Promise<Opened> {
   try {
     const link = await readLabHash(source.hash);
     const lab = labStateFromLink(link);
-    const learnerCode = link.usesSolution === true ? await savedRaftNodeSolutions() : undefined;
+    const learnerCode = link.usesSolution === true ? await savedRaftServer() : undefined;
     const notice = link.usesSolution === true && !learnerCode ? notStored : undefined;
     return { source, opening: () => lab, learnerCode, ...(notice !== undefined && { notice }) };
   } catch (error) {

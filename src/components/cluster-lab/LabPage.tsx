@@ -21,7 +21,7 @@ const LabLoader = lazyComponent(
 export function LabPage() {
   const { hash } = useLocation();
   const [source, setSource] = useState<LabPresetOrLink>({ kind: 'preset', id: presets[0]!.id });
-  const [run, setRun] = useState<LinkedRunOrigin>({ own: false });
+  const [run, setRun] = useState<LinkedRunOrigin>({});
   const watch = useRef<HTMLParagraphElement>(null);
   const [isMounted, setIsMounted] = useState(false);
   useEffect(() => setIsMounted(true), []);
@@ -49,7 +49,7 @@ export function LabPage() {
           ))}
         </nav>
         <p ref={watch} className={styles.watch}>
-          {about?.watch ?? (run.hunt ? <AboutHunt id={run.hunt} /> : aboutLink(run))}
+          {about?.watch ?? (run.hunt ? <AboutHunt id={run.hunt} /> : aboutLink)}
         </p>
       </header>
       <div className={styles.room}>
@@ -65,8 +65,7 @@ export function LabPage() {
   );
 }
 
-const aboutLink = ({ own }: LinkedRunOrigin) =>
-  `${own ? 'Every server runs your code. ' : ''}You opened this run from a link, which contains its seed, its script and a point in time.`;
+const aboutLink = 'You opened this run from a link, which contains its seed, its script and a point in time.';
 
 const AboutHunt = ({ id }: { readonly id: ExerciseId }) => (
   <>

@@ -12,6 +12,7 @@ import { InspectorTabs } from './InspectorTabs.tsx';
 import { InvariantStatusList } from './InvariantStatusList.tsx';
 import { HuntPanel } from './HuntPanel.tsx';
 import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
+import { ServerCodeNote } from './ServerCodeSwitcher.tsx';
 import { useLabViewState } from './useLabViewState.ts';
 import { useLabShortcuts } from './useLabShortcuts.ts';
 import type { LabController } from './useLabController.ts';
@@ -66,6 +67,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <ClusterPlayer {...{ playback, selected }} onSelect={select}>
             <SelectionActions {...{ controller, view }} />
           </ClusterPlayer>
+          {(!hunted || controller.own) && <ServerCodeNote controller={controller} />}
           {futures.kind === 'two' && (
             <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
           )}
@@ -91,7 +93,18 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
         </div>
         {isSecondPass && (
           <>
-            <InvariantStatusList {...{ judged, goTo }} trace={indexedTrace.trace} run={run} />
+            {controller.problem === undefined && (
+              <InvariantStatusList
+                {...{ judged, goTo }}
+                trace={indexedTrace.trace}
+                run={controller.isCurrent ? run : undefined}
+                testFailure={
+                  controller.own && lab.testFailure?.scenario === scenario
+                    ? lab.testFailure.sentence
+                    : undefined
+                }
+              />
+            )}
             <OtherActions {...{ controller, view }} />
           </>
         )}

@@ -3,7 +3,7 @@ import type { Intervention, Scenario, Time } from '../../sim/index.ts';
 import type { EngineFailure, EngineRunProgress } from '../../features/cluster-lab/simulation-engine.ts';
 import * as labs from '../../features/cluster-lab/lab-state.ts';
 import type { ClusterLabState, BranchName } from '../../features/cluster-lab/lab-state.ts';
-import type { SolutionSources } from '../../features/exercise/run-in-sandbox.ts';
+import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import {
   createAnimatedStore,
   useSettledState,
@@ -12,7 +12,7 @@ import {
 } from '../figures/inspector/animated-store.ts';
 import { hasUnfinishedRun } from '../../grading/sandbox/crash-marker.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
-import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
+import { savedRaftServer } from '../../features/exercise/resolve-solutions.ts';
 import { useScenarioRuns, type RunsByScenario } from './useScenarioRuns.ts';
 
 /**
@@ -29,12 +29,12 @@ const extensionMs = 5_000;
  *
  * @param initialCode the learner's server, if the lab starts with it
  */
-export function useLabController(opening: () => ClusterLabState, initialCode: SolutionSources | undefined) {
+export function useLabController(opening: () => ClusterLabState, initialCode: SourcesAsWritten | undefined) {
   const [store] = useState(() => createAnimatedStore(opening()));
   const lab = useSettledState(store);
   // Code that froze the page last time must not run again just because the URL requests it.
   const [isPaused, setIsPaused] = useState(() => initialCode !== undefined && hasUnfinishedRun());
-  const [learnerCode, setLearnerCode] = useState<SolutionSources | null>((!isPaused && initialCode) || null);
+  const [learnerCode, setLearnerCode] = useState<SourcesAsWritten | null>((!isPaused && initialCode) || null);
   const [requestedUntil, setRequestedUntil] = useState<Time>(
     () => labs.shownScenarioOf(lab).until ?? defaultDurationMs,
   );
@@ -50,7 +50,7 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
     ...scenarios.map((scenario) => scenario.until ?? 0),
     Math.ceil((moment.time + lookaheadMs) / growthStepMs) * growthStepMs,
   );
-  const engineOf = useMemo(() => selectEngineFactory(learnerCode), [learnerCode]);
+  const engineOf = useMemo(() => selectEngineFactory(learnerCode?.sources ?? null), [learnerCode]);
   const runs = useScenarioRuns(scenarios, until, engineOf);
   const { shown, other, problem } = useShownRun(lab, runs);
 
@@ -95,9 +95,9 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
         ),
       /** Reads the solution again, because the learner's own editor can have changed it. */
       async runLearnerCode() {
-        const saved = await savedRaftNodeSolutions();
+        const saved = await savedRaftServer();
         setIsPaused(false);
-        setLearnerCode((before) => saved ?? before);
+        setLearnerCode(saved ?? null);
       },
       runCourseCode() {
         setIsPaused(false);
@@ -115,6 +115,8 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
     isPaused,
     scenario: labs.shownScenarioOf(lab),
     run: shown.run,
+    /** Whether `run` is of the current code and script. Otherwise, the new run is pending or has failed. */
+    isCurrent: shown.fresh !== undefined,
     other,
     problem,
     canUndo: undoStack.current.length > 0,

@@ -20,8 +20,8 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
   const [result, setResult] = useState<string>();
   useEffect(() => {
     const all = Promise.all([solutionsForSimulation(id, [], text), loadExercise(id)]);
-    return startWhenReady(all, ([solutions, { reference = '' }]) =>
-      evaluateCall(id, solutions, reference, call, run, setResult),
+    return startWhenReady(all, ([{ sources }, { reference }]) =>
+      evaluateCall(id, sources, reference, call, run, setResult),
     );
   }, [id, text, call]);
   return (

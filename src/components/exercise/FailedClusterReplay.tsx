@@ -4,7 +4,8 @@ import type { Trace } from '../../sim/index.ts';
 import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { parseLabScenario } from '../../features/cluster-lab/parse-lab-scenario.ts';
 import { selectEngineFactory } from '../../features/cluster-lab/select-engine.ts';
-import { savedRaftNodeSolutions } from '../../features/exercise/saved-solutions.ts';
+import { solutionsAsGraded } from '../../features/exercise/resolve-solutions.ts';
+import { raftNodeExerciseId } from '../../grading/verdict/sources-as-written.ts';
 import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import styles from './FeedbackPanel.module.css';
@@ -44,10 +45,8 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
   let isCanceled = false;
   const begin = async () => {
     const link = await readLabHash(hash);
-    const solutions = link.usesSolution ? await savedRaftNodeSolutions() : null;
+    const solutions = link.usesSolution ? await solutionsAsGraded(raftNodeExerciseId) : null;
     if (isCanceled) return;
-    if (solutions === undefined)
-      return onResult('This run needs your Raft server, but you haven’t saved a solution to that exercise.');
     const scenario = parseLabScenario(link.scenario);
     // A link without a time shows the end of the run.
     const { time = scenario.until ?? 0 } = link;

@@ -2,8 +2,14 @@ import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
+import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
+import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import type { RunFeedback } from '../../features/exercise/feedback.ts';
-import { modelCheckFeedback, simulationFeedback } from '../../features/exercise/simulation-feedback.ts';
+import {
+  describeSimulatedCode,
+  modelCheckFeedback,
+  simulationFeedback,
+} from '../../features/exercise/simulation-feedback.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
 import {
   simulateSolution,
@@ -18,6 +24,7 @@ import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { CopyRunLink } from './CopyRunLink.tsx';
 import { SharedCodePreview } from './SharedCodePreview.tsx';
 import { useSharedRun } from './useSharedRun.ts';
+import styles from './FeedbackPanel.module.css';
 
 interface SolutionSimulationProps {
   readonly exercise: ExercisePageData;
@@ -50,33 +57,42 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
     () => system && { kind: 'fault-free', scenario: scenarioOf(system, []) },
   );
   const [shown, setShown] = useState<ShownSimulation>();
+  const [note, setNote] = useState('');
   const [runError, setRunError] = useState<string>();
   const [coverage, setCoverage] = useState<ModelCheckCoverage>();
   const { sharedSolutions, linkError, leave } = useSharedRun(id, system, (scenario) =>
     setRequest({ kind: 'shared', scenario }),
   );
   const solutions = useMemo(
-    () =>
-      sharedSolutions ? Promise.resolve(sharedSolutions) : solutionsForSimulation(id, system?.also, text),
+    (): Promise<SourcesAsWritten> =>
+      sharedSolutions
+        ? Promise.resolve({ sources: sharedSolutions, own: [], references: [] })
+        : solutionsForSimulation(id, system?.also, text),
     [sharedSolutions, id, system, text],
   );
 
   useEffect(() => {
     if (!request) return;
-    return startWhenReady(solutions, (solutions) =>
+    return startWhenReady(solutions, ({ sources: solutions, ...owners }) =>
       simulateSolution(
         id,
         solutions,
         request,
         (run) => {
           setRunError(undefined);
+          setNote(describeSimulatedCode(owners, request, run));
           setShown({ ...request, run, code: solutions[id]! });
         },
         (message, failure) => {
           // Code that fails to run is usually half-typed, so the error isn't reported.
           const isReported = sharedSolutions !== undefined || failure?.kind === 'tampered';
           setRunError(isReported ? message : undefined);
-          if (isReported) setShown(undefined);
+          const isInOtherFile = owners.own.some(
+            (other) => other !== id && solutionPathInEditor(other) === (failure as { file?: string })?.file,
+          );
+          if (!isReported && !isInOtherFile) return;
+          setShown(undefined);
+          setNote(isReported ? '' : `The simulation can’t run your solution to another exercise. ${message}`);
         },
       ),
     );
@@ -86,7 +102,7 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
     setCoverage(undefined);
     if (!verdict || verdict.tests.length === 0 || sharedSolutions) return;
     const defaultScenario = system && defaultScenarioOf(system);
-    return startWhenReady(solutions, (solutions) =>
+    return startWhenReady(solutions, ({ sources: solutions }) =>
       searchForCounterexample(id, solutions, defaultScenario, hasModelCheck, {
         onCounterexample: setRequest,
         onPass(coverage) {
@@ -146,6 +162,7 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
           </Suspense>
         </ErrorBoundary>
       )}
+      {note !== '' && <p className={styles.whole}>{note}</p>}
       {request?.solutions && (
         <CopyRunLink
           run={{

@@ -14,6 +14,7 @@ const format: UrlHashFormat<LabLink> = {
     event: v.optional(count),
     time: v.optional(time),
     usesSolution: v.optional(v.boolean()),
+    testFailure: v.optional(v.pipe(v.string(), v.maxLength(500))),
   }),
 };
 

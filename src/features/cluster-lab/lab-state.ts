@@ -18,6 +18,8 @@ export interface ClusterLabState {
   readonly seen: number;
   /** Where to go as soon as the new run gets there, or null. */
   readonly pendingSeek: SeekTarget | null;
+  /** The failure in the link that opened the lab. It applies only to that link's scenario. */
+  readonly testFailure?: { readonly scenario: Scenario; readonly sentence: string };
 }
 
 export type LabBranches = SingleBranch | ForkedBranches;

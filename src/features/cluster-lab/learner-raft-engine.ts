@@ -9,7 +9,7 @@ import {
   type SandboxProgramRunner,
   type UnvalidatedSandboxOutput,
 } from '../exercise/run-in-sandbox.ts';
-import { raftNodeExerciseId } from '../exercise/saved-solutions.ts';
+import { raftNodeExerciseId } from '../../grading/verdict/sources-as-written.ts';
 import type { SimulationEngine, EngineListener, TimeSliceScheduler } from './simulation-engine.ts';
 import { createInvariantMonitor } from './invariant-monitor.ts';
 
@@ -22,10 +22,10 @@ const lookaheadMs = 1_500;
 /**
  * An engine that runs scenarios with the learner's Raft server, in the sandbox.
  *
- * @param load returns the server's source and its dependencies
+ * @param solutions the server's source and its dependencies
  */
 export function createLearnerRaftEngine(
-  load: () => Promise<SolutionSources>,
+  solutions: SolutionSources,
   run: SandboxProgramRunner,
   onRun: EngineListener,
   scheduler: TimeSliceScheduler,
@@ -34,21 +34,6 @@ export function createLearnerRaftEngine(
   let stop = () => {};
 
   function start(scenario: Scenario, until: Time): void {
-    const fail = (message: string) => onRun({ scenario, sentence: message });
-    let isStopped = false;
-    stop = () => (isStopped = true);
-    load().then(
-      (solutions) => isStopped || begin(solutions, scenario, until, fail),
-      (error: Error) => isStopped || fail(error.message),
-    );
-  }
-
-  function begin(
-    solutions: SolutionSources,
-    scenario: Scenario,
-    until: Time,
-    fail: (message: string) => void,
-  ): void {
     let recording: Recording | undefined;
     const onResult = (result: UnvalidatedSandboxOutput) => (recording = parseRecording(result, until));
     const request = { scenario: printScenario(scenario), until, maxEvents: defaultTraceSizeLimits.events };
@@ -56,7 +41,7 @@ export function createLearnerRaftEngine(
     stop = runInSandbox(solutions, main, run, onResult, (message) => {
       stop = () => {};
       if (message === undefined && recording) checkInvariants(scenario, recording);
-      else fail(message ?? exitedEarlyMessage);
+      else onRun({ scenario, sentence: message ?? exitedEarlyMessage });
     });
   }
 

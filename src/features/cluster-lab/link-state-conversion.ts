@@ -8,7 +8,13 @@ import { parseLabScenario } from './parse-lab-scenario.ts';
  *
  * @throws Error with a message for the learner if a scenario doesn't parse
  */
-export function labStateFromLink({ scenario, branch: other, event, time }: LabLink): ClusterLabState {
+export function labStateFromLink({
+  scenario,
+  branch: other,
+  event,
+  time,
+  testFailure,
+}: LabLink): ClusterLabState {
   const lab = createLabState(parseLabScenario(scenario));
   const from = { event: other?.from ?? 0, time: 0 };
   const branches = other
@@ -24,6 +30,7 @@ export function labStateFromLink({ scenario, branch: other, event, time }: LabLi
     ...lab,
     branches,
     pendingSeek: seekTargetOf(event, time),
+    ...(testFailure !== undefined && { testFailure: { scenario: branches.first, sentence: testFailure } }),
   };
 }
 
@@ -39,7 +46,7 @@ function seekTargetOf(event: number | undefined, time: Time | undefined): SeekTa
  * @param usesLearnerCode whether the servers run the learner's code
  */
 export function labStateToLink(lab: ClusterLabState, usesLearnerCode: boolean): LabLink {
-  const { branches, moment } = lab;
+  const { branches, moment, testFailure } = lab;
   return {
     scenario: printScenario(branches.first),
     ...(branches.kind === 'two' && {
@@ -51,5 +58,6 @@ export function labStateToLink(lab: ClusterLabState, usesLearnerCode: boolean): 
     }),
     ...(moment.event > 0 && { event: moment.event, time: Math.round(moment.time * 10) / 10 }),
     ...(usesLearnerCode && { usesSolution: usesLearnerCode }),
+    ...(testFailure?.scenario === branches.first && { testFailure: testFailure.sentence }),
   };
 }

@@ -9,9 +9,7 @@ import {
   type SimulationEngine,
   type EngineListener,
 } from './simulation-engine.ts';
-import { raftNodeExerciseId } from '../exercise/saved-solutions.ts';
 import { createLearnerRaftEngine } from './learner-raft-engine.ts';
-import { resolveSavedDependencies } from '../exercise/resolve-solutions.ts';
 
 /**
  * Returns a factory for an engine that runs the learner's Raft server or, if `solutions` is null, the system
@@ -27,22 +25,5 @@ export function selectEngineFactory(
         onRun,
         createMessageChannelScheduler(),
       );
-  let loading: Promise<SolutionSources> | undefined;
-  return (onRun) =>
-    createLearnerRaftEngine(
-      () => (loading ??= withDependencies(solutions)),
-      run,
-      onRun,
-      createMessageChannelScheduler(),
-    );
-}
-
-/** Resolves the server's imports the same way as a check does. */
-async function withDependencies(solutions: SolutionSources): Promise<SolutionSources> {
-  const node = solutions[raftNodeExerciseId]!;
-  if (!node.includes('#exercise/')) return solutions;
-  return {
-    ...(await resolveSavedDependencies(raftNodeExerciseId, node)).dependencies,
-    [raftNodeExerciseId]: node,
-  };
+  return (onRun) => createLearnerRaftEngine(solutions, run, onRun, createMessageChannelScheduler());
 }

@@ -17,8 +17,9 @@ export interface LazyExerciseData {
   readonly dependencies: DependencySources;
   /** Their reference solutions, if the exercise falls back to them: see `chooseDependencySources`. */
   readonly references?: DependencySources;
-  /** The whole reference solution, for an exercise with a call playground. */
-  readonly reference?: string;
+  /** The whole reference solution. */
+  readonly reference: string;
+  readonly stub: string;
   /** Hints by full test name. */
   readonly hints: Readonly<Record<string, Hint>>;
 }

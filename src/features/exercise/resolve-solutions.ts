@@ -1,52 +1,80 @@
-import type { ResolvedDependencies } from '../../grading/verdict/reference-fallback.ts';
+import {
+  chooseSourcesAsWritten,
+  raftNodeExerciseId,
+  raftServerStages,
+  type SourcesAsWritten,
+} from '../../grading/verdict/sources-as-written.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { progressReader } from '../progress/read-progress.ts';
 import type { SolutionSources } from './run-in-sandbox.ts';
 import { resolveDependenciesInBrowser } from './grade-with-dependencies.ts';
 import { createBrowserGrader } from './browser-grader.ts';
 import { loadExercise } from './load-exercise.ts';
-import { savedSolutionWithImports, savedDependencies } from './saved-solutions.ts';
+import { savedDependencies, savedSolutionWithImports } from './saved-solutions.ts';
 
 /**
- * Resolves the dependencies that a check of this solution would use now.
+ * The saved solution to an exercise, and the dependencies that a check of it would use now.
  *
  * @throws Error if the exercise files fail to load
  */
-export async function resolveSavedDependencies(
-  exercise: ExerciseId,
-  solution: string,
-): Promise<ResolvedDependencies> {
+export async function solutionsAsGraded(exercise: ExerciseId): Promise<SolutionSources> {
   const files = await loadExercise(exercise);
-  return resolveDependenciesInBrowser(
-    solution,
-    files,
-    await savedDependencies(files.dependencies),
-    createBrowserGrader(),
-  );
+  const { [exercise]: text = '', ...own } = await savedDependencies({
+    ...files.dependencies,
+    [exercise]: files.stub,
+  });
+  const { dependencies } = await resolveDependenciesInBrowser(text, files, own, createBrowserGrader());
+  return { ...dependencies, [exercise]: text };
 }
 
 /**
- * The solutions that a simulation needs. An import that doesn't pass its own tests is replaced by the
- * reference solution.
+ * `chooseSourcesAsWritten` for the saved solutions.
  *
- * @param also other exercises whose saved solutions run in the same system, if their latest check passed
+ * @param edited the text in an editor, which runs even if it isn't started
  */
-export async function solutionsForSimulation(
+async function savedSourcesAsWritten(
+  exercises: readonly ExerciseId[],
+  edited: SolutionSources = {},
+): Promise<SourcesAsWritten> {
+  const stubs: Record<ExerciseId, string> = {};
+  const references: Record<ExerciseId, string> = {};
+  for (const exercise of exercises) {
+    const files = await loadExercise(exercise);
+    Object.assign(stubs, files.dependencies, { [exercise]: files.stub });
+    references[exercise] = files.reference;
+    for (const id of Object.keys(files.dependencies))
+      references[id] = files.references?.[id] ?? (await loadExercise(id)).reference;
+  }
+  for (const id of Object.keys(edited)) delete stubs[id];
+  const own = { ...(await savedDependencies(stubs)), ...edited };
+  return chooseSourcesAsWritten(exercises, { own, stubs, references: { ...references, ...edited } });
+}
+
+/**
+ * The code that an exercise's simulation runs.
+ *
+ * @param also other exercises whose solutions run in the same system
+ * @throws Error if the exercise files fail to load
+ */
+export const solutionsForSimulation = async (
   exercise: ExerciseId,
   also: readonly ExerciseId[] = [],
   text: string,
-): Promise<SolutionSources> {
-  const dependencies = text.includes('#exercise/')
-    ? (await resolveSavedDependencies(exercise, text)).dependencies
-    : {};
-  // A bug in another exercise's code would be blamed on this exercise's solution.
-  const solved = also.filter((other) => progressReader().readVerdict(other)?.outcome === 'solved');
-  const saved = await Promise.all(solved.map(savedSolutionWithImports));
-  return {
-    ...Object.assign({}, ...saved),
-    ...dependencies,
-    [exercise]: text,
-  };
+): Promise<SourcesAsWritten> =>
+  also.length > 0 || text.includes('#exercise/')
+    ? savedSourcesAsWritten([exercise, ...also], { [exercise]: text })
+    : { sources: { [exercise]: text }, own: [exercise], references: [] };
+
+/**
+ * The learner's Raft server for the cluster lab, or undefined if no stage is started.
+ *
+ * @throws Error if the exercise files fail to load
+ */
+export async function savedRaftServer(): Promise<SourcesAsWritten | undefined> {
+  // Most readers have saved no stage, and needn't download the exercise.
+  const saved = await Promise.all(raftServerStages.map(savedSolutionWithImports));
+  if (!saved.some(Boolean)) return undefined;
+  const chosen = await savedSourcesAsWritten([raftNodeExerciseId]);
+  return raftServerStages.some((stage) => chosen.own.includes(stage)) ? chosen : undefined;
 }
 
 /**

@@ -22,10 +22,6 @@ export async function savedSolutionWithImports(exercise: ExerciseId): Promise<So
   }
 }
 
-/** The exercise whose solution the cluster lab's servers can run. */
-export const raftNodeExerciseId: ExerciseId = 'raft/raft-node';
-export const savedRaftNodeSolutions = () => savedSolutionWithImports(raftNodeExerciseId);
-
 /** The learner's latest saved solution to each exercise in `stubs`, or the stub if there is none. */
 export async function savedDependencies(stubs: DependencySources): Promise<DependencySources> {
   await refreshSolutions(Object.keys(stubs));

@@ -1,6 +1,8 @@
+import { formatList } from '../../lib/text/format-list.ts';
+import { describeSourceOwners, type SourceOwners } from '../../grading/verdict/sources-as-written.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFeedback, RunFeedback } from './feedback.ts';
-import type { ShownSimulation, ModelCheckCoverage } from './simulate.ts';
+import type { ShownSimulation, ModelCheckCoverage, SimulationRequest, SimulationResult } from './simulate.ts';
 
 /**
  * Feedback for a simulated run, or undefined if there's nothing to say. A passing run proves nothing, so it's reported
@@ -61,6 +63,24 @@ function causesOf({ causes, interleavings, isModelCheck }: ShownSimulation): str
   return causes.length > 0
     ? `Minimal reproduction: ${causes.join('; ')}.`
     : 'It fails even without any faults.';
+}
+
+/** Says whose code a simulation ran. It's empty if that's only the file in the editor. */
+export function describeSimulatedCode(
+  owners: SourceOwners,
+  { scenario }: SimulationRequest,
+  { fallbacks, trace }: SimulationResult,
+): string {
+  const sentences: string[] = [];
+  // The model checker runs one exercise on its own.
+  if (scenario !== undefined && owners.own.length + owners.references.length > 1)
+    sentences.push(`This simulation runs ${describeSourceOwners(owners)}.`);
+  const last = trace.events.at(-1);
+  if (fallbacks.length > 0 && !(last?.kind === 'broke' && last.isUnwritten))
+    sentences.push(
+      `The reference solution stands in for unwritten code: ${formatList([...new Set(fallbacks)])}.`,
+    );
+  return sentences.join(' ');
 }
 
 /** Feedback for a model check that completed without a counterexample. */

@@ -109,23 +109,6 @@ export async function gradeSubmissions(
   return graded;
 }
 
-/**
- * Resolves an exercise's dependencies to the learner's files, or to the reference solutions where those are
- * unsolved.
- */
-export const resolveDependenciesOnDisk = (
-  exercise: ExerciseId,
-  text: string,
-  course = repoRoot,
-): Promise<ResolvedDependencies> =>
-  chooseDependencySources(
-    text,
-    candidatesFor(exercise, readDependencies({ exercise, text }, course), course, async (submission) => {
-      const [graded] = await gradeSubmissions([submission], course);
-      return graded!.verdict;
-    }),
-  );
-
 /** Each pool is opened once, and lasts as long as this process. */
 const opened = new Map<boolean, Promise<WorkerPool>>();
 const workersFor = (reuse: boolean) =>

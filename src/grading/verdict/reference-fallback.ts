@@ -72,13 +72,14 @@ export const withReferenceFallbacks = (verdict: Verdict, fallbacks: readonly Ref
 
 /** The exercises that a file imports. `runs` is false for type-only imports. */
 const importedBy = (text: string): readonly { readonly dependency: ExerciseId; readonly runs: boolean }[] =>
-  [...text.replace(comments, '').matchAll(importPattern)].map(([, names = '', dependency]) => ({
+  [...withoutComments(text).matchAll(importPattern)].map(([, names = '', dependency]) => ({
     dependency: dependency!,
     runs: !onlyTypes.test(names),
   }));
 
-/** A comment among the imported names can contain any character. */
-const comments = /(?<=^|\s)(\/\/.*|\/\*[\s\S]*?\*\/)/gm;
+export const withoutComments = (text: string): string =>
+  text.replace(/(?<=^|\s)(\/\/.*|\/\*[\s\S]*?\*\/)/gm, '');
+
 const importPattern =
   /(?:^|;)\s*(?:import|export)\b([^'"();=]*?)(?:\bfrom)?\s*['"]#exercise\/([\w-]+\/[\w-]+)['"]/gm;
 const onlyTypes = /^\s*(type\b|\{(\s*type\s[^,}]*,?)+\s*\})/;

@@ -81,6 +81,6 @@ it('shows the balances after each command, and names the command that throws', a
     "if (request.key === 'a3') throw new Error('no money');\n  const record =",
   );
   await expect(apply(broken, 'a3 on day 1: open Ana')).rejects.toThrow(
-    /^Line \d+ of capstone\/idempotency-keys: Error: no money\. The command was “a3 on day 1: open Ana”\.$/,
+    /^exercises\/capstone\/idempotency-keys\.ts:\d+: Error: no money\. The command was “a3 on day 1: open Ana”\.$/,
   );
 });

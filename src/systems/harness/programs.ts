@@ -7,6 +7,7 @@ import { parseScenario, watchScenario, type Scenario, type System, type Time } f
 import { raftSystem } from '../raft/index.ts';
 import { runInDiagram } from './diagrams.ts';
 import type { LearnerExports } from './exercise-system.ts';
+import { withErrorLocations } from './locate-errors.ts';
 import { modelCheckInSteps, replayCounterexample, type CounterexamplePath } from './model-check.ts';
 import { runSolution, runWithoutFaults, shrinkSolutionRun } from './run-solution.ts';
 
@@ -67,7 +68,7 @@ export function* clusterLabProgram(
     throw new Error(
       'This file doesn’t export a raftNode with init and step. Add: export const raftNode = { init, step };',
     );
-  const system: System = { ...raftSystem(), program: () => raftNode };
+  const system: System = { ...raftSystem(), program: (node) => withErrorLocations(node, raftNode) };
   const run = watchScenario(system, parseScenario(request.scenario, system), request.maxEvents);
   let steps = 0;
   while (!run.goOn(request.until, () => ++steps % simulationStepsPerYield === 0)) yield;

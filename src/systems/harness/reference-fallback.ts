@@ -7,6 +7,7 @@ import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import { WorldError, type System } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import type { LearnerExports } from './exercise-system.ts';
+import { withErrorLocations } from './locate-errors.ts';
 
 /**
  * Wraps a learner's function. If it's missing or calls `unfinished`, the reference runs instead, and
@@ -127,7 +128,7 @@ export function withResultDiagnostics(system: System): System {
   return {
     ...system,
     program(node) {
-      const { init, step } = program(node);
+      const { init, step } = withErrorLocations(node, program(node));
       return { init: blameLastResult(init), step: blameLastResult(step) };
     },
     always: always && blameLastResult(always),

@@ -14,6 +14,8 @@ export interface LabLink {
   readonly time?: Time;
   /** Whether the servers run the learner’s own node instead of the course’s. */
   readonly usesSolution?: boolean;
+  /** Why a test failed in this run, if the lab's invariants don't show it. */
+  readonly testFailure?: string;
 }
 
 /** The path of the lab on the site. */

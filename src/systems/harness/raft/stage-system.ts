@@ -17,7 +17,7 @@ export const stageSystem = (
   reference: Partial<Handlers>,
   fault: FaultToggle,
 ): ExerciseSystem => ({
-  about: 'Three servers run the stages that you’ve built so far, and the course’s code for the later ones.',
+  about: 'Three servers run this stage and the earlier ones, and the course’s code for the later ones.',
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

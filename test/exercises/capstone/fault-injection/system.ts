@@ -1,6 +1,5 @@
 import { bankSystem, referenceBank, type BankComponents } from '#course/bank';
-import { parseScenario, runScenario } from '#course/sim';
-import { buildReadModel, fromSnapshot, toSnapshot } from '#systems/bank/components';
+import { fromSnapshot, toSnapshot } from '#systems/bank/components';
 import {
   dedupeFallbackReports,
   isUnfinished,
@@ -10,7 +9,7 @@ import {
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 
 export const system: ExerciseSystem = {
-  about: 'Three of your Raft servers run your bank, and another node builds the customer statements.',
+  about: 'Three Raft servers run your bank, and another node builds the customer statements.',
   scenario: `seed 1
 latency 5ms to 20ms
 at 400ms client Ana-phone sends a1 on day 1: open Ana to n1
@@ -66,7 +65,8 @@ until 4s`,
     }
     const { applyCommand, entriesAfter } = solution;
     return bankSystem({
-      ...withImplemented(own['components'] as Partial<BankComponents>, report),
+      ...referenceBank,
+      ...(own['components'] as Partial<BankComponents> | undefined),
       applyCommand(bank, command, rules) {
         // The solution can change the bank before it reaches unfinished code.
         const before = fromSnapshot(toSnapshot(bank));
@@ -81,53 +81,3 @@ until 4s`,
     });
   },
 };
-
-/**
- * Collects the learner's solutions to earlier exercises. The Raft server and the read model each have their
- * own state, so if any of their functions is unimplemented, the reference replaces the whole component.
- */
-function withImplemented(
-  own: Partial<BankComponents> = {},
-  onFallback: (name: string) => void,
-): BankComponents {
-  const { createRaftNode, StatementReadModel } = own;
-  const raft = createRaftNode && isImplemented(() => smokeTest(createRaftNode)) && { createRaftNode };
-  const readModel = StatementReadModel &&
-    isImplemented(() => buildReadModel({ StatementReadModel }, [firstEntry]).getStatement('Ana', 1)) && {
-      StatementReadModel,
-    };
-  if (!raft) onFallback('createRaftNode');
-  if (!readModel) onFallback('StatementReadModel');
-  return { ...referenceBank, ...raft, ...readModel };
-}
-
-const firstEntry = {
-  position: 1,
-  day: 1,
-  key: 'a1',
-  postings: [
-    { account: 'Ana', cents: 100 },
-    { account: 'cash', cents: -100 },
-  ],
-};
-
-/** Any other error is a bug in the solution, which the real run will show. */
-function isImplemented(run: () => void): boolean {
-  try {
-    run();
-    return true;
-  } catch (error) {
-    return !/To do: /.test((error as Error).message);
-  }
-}
-
-/** Smoke test: runs two requests through a cluster of these servers, and throws if that fails. */
-function smokeTest(createRaftNode: BankComponents['createRaftNode']): void {
-  const system = bankSystem({ ...referenceBank, createRaftNode });
-  const { failure } = runScenario(system, parseScenario(faultFreeScenario, system));
-  if (failure) throw new Error(failure.sentence);
-}
-
-const faultFreeScenario = `at 400ms client Ana sends a1 on day 1: open Ana to n1
-at 500ms client Ana sends a2 on day 1: deposit 1.00 to Ana to n1
-until 900ms`;
