@@ -155,6 +155,8 @@ async function generated(): Promise<Plugin> {
   const files: LazyExerciseData = {
     suite: compileSuite('bench/machine', { suite: vitestSuite }, {}),
     solution: { code: '', changed: [] },
+    reference: '',
+    stub: '',
     others: [],
     dependencies: {},
     hints: {},

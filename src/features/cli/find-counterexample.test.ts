@@ -3,13 +3,15 @@ import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { exerciseFilePaths, readBlankStub, readReferenceSolution } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub, readReferenceSolution } from '../../grading/cli/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { findCounterexampleOnDisk } from './find-counterexample.ts';
 
 it('doesn’t blame a solution for a bug in another exercise of its system', async () => {
   const course = mkdtempSync(join(tmpdir(), 'counterexample-'));
   onTestFinished(() => rmSync(course, { recursive: true }));
+  const suites = 'test/exercises/total-ordering';
+  cpSync(join(repoRoot, suites), join(course, suites), { recursive: true });
   const [buffer, sequencer] = ['total-ordering/in-order-delivery', 'total-ordering/sequencer'];
   for (const [exercise, text] of [
     [buffer, 'export class HoldBackBuffer { receive(message: unknown) { return [message]; } }'],
@@ -24,7 +26,7 @@ it('doesn’t blame a solution for a bug in another exercise of its system', asy
   expect(await findCounterexampleOnDisk(sequencer, course)).toBeUndefined();
 });
 
-it('doesn’t run an unfinished import that the tests replaced with the reference solution', async () => {
+it('runs an import as it’s written, once it’s started', async () => {
   const course = mkdtempSync(join(tmpdir(), 'counterexample-'));
   onTestFinished(() => rmSync(course, { recursive: true }));
   const stage = 'raft/server-elections';
@@ -32,9 +34,12 @@ it('doesn’t run an unfinished import that the tests replaced with the referenc
   await cp(join(repoRoot, 'test/exercises/raft'), join(course, 'test/exercises/raft'), { recursive: true });
   mkdirSync(join(course, 'exercises/raft'), { recursive: true });
   writeFileSync(exerciseFilePaths(stage, course).answer, readReferenceSolution(stage, repoRoot));
-  for (const id of imports) writeFileSync(exerciseFilePaths(id, course).answer, readBlankStub(id, repoRoot));
-  const fallbacks = imports.map((exercise) => ({ exercise, reason: 'is not finished' }));
+  for (const id of imports) writeFileSync(exerciseFilePaths(id, course).answer, readStub(id, repoRoot));
+  expect(await findCounterexampleOnDisk(stage, course)).toBeUndefined();
 
-  expect(await findCounterexampleOnDisk(stage, course)).toContain('#simulation=');
-  expect(await findCounterexampleOnDisk(stage, course, fallbacks)).toBeUndefined();
+  writeFileSync(
+    exerciseFilePaths(imports[0]!, course).answer,
+    'export function handleRequestVote() { throw new Error(); }',
+  );
+  expect(await findCounterexampleOnDisk(stage, course)).toBeDefined();
 });

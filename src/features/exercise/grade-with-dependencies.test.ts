@@ -8,6 +8,8 @@ const bank = "import { book } from '#exercise/bank/book';";
 const filesOf = (dependencies: LazyExerciseData['dependencies']): LazyExerciseData => ({
   suite: { requiredExports: [], mayImport: {}, modules: {}, fieldNames: [] },
   solution: { code: '', changed: [] },
+  reference: '',
+  stub: '',
   others: [],
   hints: {},
   dependencies,

@@ -4,12 +4,13 @@ import { chooseSourcesAsWritten, type SourcesAsWritten } from '../verdict/source
 import type { ExerciseId } from '../verdict/verdict.ts';
 import { exerciseFilePaths, readDependencySources, readReferenceSolution, readStub } from './catalogue.ts';
 
-function readLearnerFile(exercise: ExerciseId, course: string): string {
+/** A missing file is empty. */
+export function readLearnerFile(exercise: ExerciseId, course: string): string {
   const { answer } = exerciseFilePaths(exercise, course);
   return existsSync(answer) ? readText(answer) : '';
 }
 
-/** `chooseSourcesAsWritten` for the files in `exercises/`. A missing file isn't started. */
+/** `chooseSourcesAsWritten` for the files in `exercises/`. */
 export function readSourcesAsWritten(
   exercise: ExerciseId,
   course: string,

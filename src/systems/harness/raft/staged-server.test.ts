@@ -10,7 +10,7 @@ it('keeps its log if the last record on disk is torn', () => {
   const { init, step } = withLaterStages({});
   const entries = [{ term: 1, kind: 'command', client: 'Ana', request: 1, command: 'add x 1' }];
   const disk = { wal: [{ kind: 'append', entries }, tornWriteMarker] };
-  expect(step(init('n1', ['n1']), { kind: 'start', now: 0, disk }).state.log).toEqual(entries);
+  expect(step(init('n1', ['n1']), { kind: 'start', clock: 0, disk }).state.log).toEqual(entries);
 });
 
 it.each(['', 'no-op', serialize({ clientId: 'leader', seq: 0, command: 'noop' })])(

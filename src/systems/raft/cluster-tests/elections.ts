@@ -13,7 +13,12 @@ export const electionCases: readonly ClusterTestCase[] = [
     title: 'elects a leader, and keeps it while nothing fails',
     servers: 3,
     drive(cluster) {
-      expectMessagesAtMost(cluster, 'elect a leader', 30, () => cluster.leader());
+      expectMessagesAtMost(
+        cluster,
+        'elect a leader',
+        () => 30,
+        () => cluster.leader(),
+      );
       const leader = cluster.leader();
       cluster.wait(200);
       const { currentTerm } = cluster.look(leader)!;

@@ -7,8 +7,9 @@ import type { Entry as AnyEntry } from '../types.ts';
 import type { ClientRequest, Entry } from './types.ts';
 
 /** A no-op's `text` is the `command` that its leader chose for it. */
-export type SimulatedEntry = AnyEntry<string> &
-  ({ readonly kind: 'command' } | { readonly kind: 'no-op'; readonly text: string });
+export type SimulatedEntry =
+  | Extract<AnyEntry<string>, { kind: 'command' }>
+  | { readonly term: number; readonly kind: 'no-op'; readonly text: string };
 
 /** Whether an entry with this `command` is a no-op. */
 export type IsNoOp = (text: string) => boolean;
@@ -55,7 +56,10 @@ export function toExerciseEntry(simulated: SimulatedEntry): Entry {
 export const toSimulatedEntries = (entries: readonly Entry[], isNoOp: IsNoOp): SimulatedEntry[] =>
   entries.map((entry) => {
     let simulated = simulatedEntries.get(entry);
-    if (!simulated) simulatedEntries.set(entry, (simulated = convert(entry, isNoOp)));
+    if (!simulated) {
+      simulated = convert(entry, isNoOp);
+      simulatedEntries.set(entry, simulated);
+    }
     return simulated;
   });
 
