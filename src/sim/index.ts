@@ -52,6 +52,7 @@ export { formatRun } from './scenario/format-run.ts';
 export { ScenarioError, type ScenarioProblem, type Scenario } from './scenario/scenario.ts';
 export { withFakeGlobals, withReplaced } from './fake-globals.ts';
 export type { Duration, Time } from './time.ts';
+export { formatTrace } from './trace/format.ts';
 export { hashTrace } from './trace/hash.ts';
 export { messagesOf, type TracedMessage } from './trace/messages.ts';
 export { readTrace } from './trace/validate-trace.ts';

@@ -303,14 +303,29 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await expectStep(lab, /votes for n[12]/);
   });
 
-  test('gets the course’s code for missing imports, and names the stub’s unfinished part', async ({
-    page,
-  }) => {
-    await storeBeforeLoad(page, savedCode('raft/raft-node', readStub('raft/raft-node', repoRoot)));
-    const scenario = 'system raft\nat 0ms client c1 sends set x 1 to n1\nuntil 1s';
-    const lab = await openLab(page, `lab/${await encodeLabHash({ scenario, time: 100 })}`);
+  test('runs a started stage as it’s written, and says whose code runs', async ({ page }) => {
+    const stage = 'raft/server-commit';
+    const code = readStub(stage, repoRoot).replace(/unfinished\(.*/, "throw new Error('my rule ran');");
+    await storeBeforeLoad(page, savedCode(stage, code));
+    const lab = await openLab(page);
     await switchCode(lab, 'Run with my code');
-    await expect(lab.getByText(/To do: append and replicate the request/).first()).toBeVisible();
+    await expect(lab).toContainText(/my rule ran \(server-commit\.ts, line \d+\)/, rendered);
+    await expect(lab).toContainText(`your code for ${stage}, and the reference solutions for raft/raft-node`);
+    await expect(lab).not.toContainText(/All invariants hold|Pre-vote|ReadIndex/);
+    await choosePreset(page, 'A split vote');
+    await expect(lab).toContainText('The servers run the course’s code, not yours.');
+  });
+
+  test('repeats the failure of the test that linked to it', async ({ page }) => {
+    await storeBeforeLoad(
+      page,
+      savedCode('raft/raft-node', readReferenceSolution('raft/raft-node', repoRoot)),
+    );
+    const testFailure = 'After 2000 ms request 6 from c1 has no response, even after retries.';
+    const hash = await encodeLabHash({ scenario: 'system raft\nuntil 1s', usesSolution: true, testFailure });
+    const lab = await openLab(page, `lab/${hash}`);
+    await expect(lab).toContainText(testFailure);
+    await expect(lab).not.toContainText('All invariants hold');
   });
 
   test('doesn’t start from a link after an unfinished run, and reports a load error', async ({ page }) => {
@@ -326,6 +341,7 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await expect(loadError).toHaveCount(0);
     await runAnyway.click();
     await expect(loadError).toBeVisible();
+    await expect(lab).not.toContainText('All invariants hold');
     await switchCode(lab, 'Run with the course’s code');
     await expect(page.getByText(/doesn’t export a raftNode/)).toHaveCount(0);
   });
@@ -351,6 +367,13 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
     await expect(lab).toContainText(failure!, rendered);
     await expectTime(lab, Number(/is violated at (\d+) ms/.exec(await lab.innerText())![1]));
   });
+});
+
+test('a hunt’s syntax error is its headline', async ({ page }) => {
+  await openExercise(page, 'hunts/warehouse');
+  await submit(page, 'seed 1\nat 300ms isolate n1\nuntil 1s');
+  await expect(testResult(page).getByRole('heading')).toHaveText(/^Line 2: “isolate” is not a command/);
+  await expect(testResult(page).getByRole('region', { name: /^Run:/ })).toHaveCount(0);
 });
 
 for (const hunt of hunts)

@@ -44,7 +44,9 @@ export function formatTestFailure(test: string, failure: Failure, format: Failur
   const body = blocks
     .filter((lines) => lines.length > 0)
     .flatMap((lines, at) => (at === 0 ? lines : ['', ...lines]));
-  return [`${style.bad('✗')} ${headline}`, ...body.map((line) => line && `  ${line}`)];
+  // The trace comes first, so that it doesn't push the explanation off the screen.
+  const trace = failure.trace ? ['Every event of the failed run:', ...failure.trace, ''] : [];
+  return [...trace, `${style.bad('✗')} ${headline}`, ...body.map((line) => line && `  ${line}`)];
 }
 
 /** A failure of the whole file, such as a syntax error, as lines of text. */

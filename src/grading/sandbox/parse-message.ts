@@ -58,6 +58,7 @@ const result = v.object({
   state: v.picklist(['pass', 'fail', 'skip']),
   error: v.optional(error),
   compared: v.optional(v.object({ differences, more: nonNegativeIntegerSchema })),
+  trace: v.optional(boundedArraySchema(truncatedStringSchema, 100_000)),
   steps: v.optional(boundedArraySchema(truncatedStringSchema)),
   cause: v.optional(error),
   last: v.optional(call),

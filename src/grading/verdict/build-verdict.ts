@@ -86,12 +86,13 @@ function testVerdict(name: string, result: RawTestResult, solution: string): Tes
 
 /** Combines what the test says about its failure with what the grader observed. Neither replaces the other. */
 export function failureFromTestResult(error: RawError, result: RawTestResult, solution: string): Failure {
-  const { cause, compared, steps, last, reportedLine } = result;
+  const { cause, compared, steps, trace, last, reportedLine } = result;
   return {
     ...(error.name === 'AssertionError' && !cause
       ? { ...failureFromAssertion(error, compared), ...sourceLocation(reportedLine, solution) }
       : failureFromError(cause ?? error, solution)),
     ...wordsOfTest(error),
+    ...(trace && { trace }),
     ...(steps && { steps }),
     ...(last && { calls: [last] }),
   };

@@ -158,4 +158,27 @@ export function seeds(count: number): readonly number[] {
 export const rerunSeedHint = (exercise: string, seed: number): string =>
   `To run only this seed: npm test -- ${exercise} --seed ${seed}`;
 
+export interface FailedRun {
+  readonly message: string;
+  /** What the solution threw, or an error whose causes lead to it. The grader shows that first, with its line. */
+  readonly cause?: unknown;
+  /** The run's events, one per line. It's called only for `--seed N --full`. */
+  formatTrace(): string;
+}
+
+const maxTraceLines = 50_000;
+
+/** Fails the test with the report of a simulated run. */
+export function failRun({ message, cause, formatTrace }: FailedRun): never {
+  const trace = inject('printsTrace' as never) ? formatTrace().trimEnd().split('\n') : undefined;
+  // A flood of messages would exceed the sandbox's output limit.
+  if (trace && trace.length > maxTraceLines)
+    trace.splice(maxTraceLines, Infinity, `… and ${trace.length - maxTraceLines} more events`);
+  try {
+    return expect.fail(message);
+  } catch (error) {
+    throw Object.assign(error as Error, cause !== undefined && { cause }, trace && { trace });
+  }
+}
+
 export { runLink } from './run-link.ts';

@@ -25,6 +25,8 @@ export interface RawTestResult {
   readonly compared?: Differences;
   /** What the test recorded with `recordStep`, or the steps of a randomized run. */
   readonly steps?: readonly string[];
+  /** Every event of a simulated run, for `--seed N --full`. */
+  readonly trace?: readonly string[];
   /** The solution's exception, if the test failed with another error after it. */
   readonly cause?: RawError;
   /** The last call to the solution, unless the failure is about something else. */

@@ -172,6 +172,7 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
         : true;
     return {
       ...steps,
+      ...(isAssertion && 'trace' in error && Array.isArray(error.trace) && { trace: error.trace }),
       ...(compared && { compared }),
       ...(reportedLine !== undefined && { reportedLine }),
       ...(exception && exception !== error && { cause: rawError(exception) }),

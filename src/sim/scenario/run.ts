@@ -38,7 +38,7 @@ export interface ScenarioRun<State = unknown, Command = unknown> {
   readonly checkResult: CheckResult<RunViolation>;
   /** The violation, if any. Also null if a check was inconclusive: see `checkResult`. */
   readonly failure: RunViolation | null;
-  /** The error behind a violation of a rule. If a program threw, that exception is its `cause`. */
+  /** The error that ended the run. Its `cause` is what a program threw, if one did. */
   readonly error?: WorldError;
 }
 
@@ -89,7 +89,7 @@ function runUntilViolation<State, Message, Command, Reply>(
   world: World<State, Command>,
   until: Time | undefined,
   budget: number | undefined,
-): { end?: ViolatedResult; error?: WorldError } {
+): { readonly end?: ViolatedResult; readonly error?: WorldError } {
   try {
     const sentence = world.run({ until, budget, stopIf: always && (() => always(world)) });
     return sentence === undefined ? {} : { end: { kind: 'broken', of: 'always', sentence } };

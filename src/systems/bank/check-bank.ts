@@ -1,4 +1,5 @@
 import {
+  formatTrace,
   printScenario,
   runScenario,
   shrinkInSteps,
@@ -6,11 +7,13 @@ import {
   type RunViolation,
   type Intervention,
   type Scenario,
+  type ScenarioRun,
   type ShrinkResult,
   type Steps,
   type Time,
   type World,
 } from '../../sim/index.ts';
+import { describeFinalStates } from '../raft/describe-servers.ts';
 import type { BankProperty, SubmittedCommand } from './differential-check.ts';
 import { isBankFunctionError } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
@@ -22,10 +25,14 @@ import { generateBankScenario } from './generate-scenario.ts';
 /** A run that violated a property, shrunk to a minimal scenario. */
 export interface FailingRun {
   readonly property: BankProperty;
-  /** What went wrong, and the scenario lines that cause it. */
+  /** What went wrong, the scenario lines that cause it, and each server's final state. */
   readonly report: string;
   /** The text of the shortest scenario. */
   readonly scenario: string;
+  /** Leads to what the learner's code threw, if it did. */
+  readonly cause: unknown;
+  /** The events of the scenario's run, one per line. */
+  formatTrace(): string;
 }
 
 /** Limits the shrinking of a failing run, because the learner is waiting for the result. */
@@ -46,19 +53,26 @@ export function* checkSeedInSteps(components: BankComponents, seed: number): Ste
   const shrunk =
     (yield* shrinkWithoutFaults(components, property, first.received, scenario)) ??
     (yield* shrinkWithFaults(components, property, upTo(first.at, scenario)));
-  if (!shrunk)
-    return {
-      property,
-      report: `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`,
-      scenario: printScenario(scenario),
-    };
+  const failingRun = (
+    lines: readonly string[],
+    scenario: Scenario,
+    { world, trace, error }: ScenarioRun,
+  ) => ({
+    property,
+    report: [...lines, ...describeFinalStates(world)].join('\n'),
+    scenario: printScenario(scenario),
+    cause: error,
+    formatTrace: () => formatTrace(trace),
+  });
+  if (!shrunk) {
+    const sentence = `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`;
+    return failingRun([sentence], scenario, first.run);
+  }
   yield;
   const [sentence, ...details] = describeShrunk(shrunk);
-  return {
-    property,
-    report: [sentence, ...blameRaft(components, scenario, first), ...details].join('\n'),
-    scenario: printScenario(shrunk.scenario),
-  };
+  const lines = [sentence!, ...blameRaft(components, scenario, first), ...details];
+  yield;
+  return failingRun(lines, shrunk.scenario, runScenario(bankSystem(components, property), shrunk.scenario));
 }
 
 /** Shrinks a scenario: first removes all faults of one kind at a time, and then single lines. */
@@ -106,19 +120,22 @@ interface RunFailure {
   readonly property: BankProperty;
   readonly sentence: string;
   readonly at: Time;
+  readonly run: ScenarioRun;
   /** The commands that the bank had received when the property was violated. */
   readonly received: readonly SubmittedCommand[];
 }
 
 function runOnce(components: BankComponents, scenario: Scenario): RunFailure | null {
   const system = bankSystem(components);
-  const { failure, world } = runScenario(system, scenario);
+  const run = runScenario(system, scenario);
+  const { failure, world } = run;
   if (!failure) return null;
   const { received: receivedCommands } = system.auditOf(world);
   return {
     property: violatedPropertyIn(system, world, failure),
     sentence: failure.sentence,
     at: world.now,
+    run,
     received: receivedCommands,
   };
 }

@@ -101,7 +101,7 @@ describe('the failure report for the bug', () => {
   it.each(sampleOf(bugs))('$name is produced within the step limits', async (bug) => {
     const { told } = firstFailure(await load(bug));
     expect(told.story).toMatch(
-      /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
+      /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?(At the end, n\d .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
     expect(Math.max(...told.pieces)).toBeLessThan(maxStepsWithoutYield);
     expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);

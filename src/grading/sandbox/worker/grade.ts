@@ -38,7 +38,7 @@ export const grade: GradeJob = async (
   Object.assign(vitestConfig, { testTimeout: 0, hookTimeout: isDebugging ? 0 : timeLimitsMs.test });
   setCurrentTestFile(program.entry);
   const reloadSolution = () => recorder.watch(modules.reload(compiledSolutionPath(exercise)));
-  provideTestContext({ seed, reloadSolution, ...provided });
+  provideTestContext({ seed, reloadSolution, printsTrace: isFull && seed !== undefined, ...provided });
   const endOutput = captureTestOutput(
     isFull,
     (lines) => send({ type: 'test-event', entry: { type: 'printed', lines } }),

@@ -62,7 +62,7 @@ describe('a failure message', () => {
       40,
     );
     expect(message).toMatch(
-      /^With seed \d+: .+\nMinimal reproduction \(\d+ of \d+ lines, found in \d+ runs\):\n( +\d+ms .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
+      /^With seed \d+: .+\nMinimal reproduction \(\d+ of \d+ lines, found in \d+ runs\):\n( +\d+ms .+\n)+(At the end, n\d .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
   });
 
@@ -73,7 +73,7 @@ describe('a failure message', () => {
       createServer({ hasWon: () => false }),
     );
     expect(message).toMatch(
-      /^With seed 1: After 2000 ms there is no leader, although a majority is connected\.\nAgain\.\nOpen in/,
+      /^With seed 1: After 2000 ms there is no leader, although a majority is connected\.\n(At the end, n\d is a \w+ in term \d+, with commitIndex 0\. Log: empty\n){3}Again\.\nOpen in/,
     );
   });
 
@@ -88,7 +88,7 @@ describe('a failure message', () => {
       },
     };
     expect(firstFailureMessage(clusterTestCases, /keeps it while/, echoing)).toMatch(
-      /^With seed 1: The run exceeded 5000 events by \d+ ms/,
+      /^With seed 1: The run exceeded 10000 events by \d+ ms/,
     );
   });
 

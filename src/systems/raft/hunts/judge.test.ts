@@ -151,3 +151,9 @@ describe('a stub', () => {
     expect(todoIn('until 1s')).toBeUndefined();
   });
 });
+
+it('reports a syntax error in a scenario that has no command yet', () => {
+  const { todo, tests } = createHuntTests(huntNamed('warehouse'), '# To do: find it\nuntil soon');
+  expect(todo).toBeUndefined();
+  expect(tests.buggyCluster()).toMatchObject({ line: 2 });
+});

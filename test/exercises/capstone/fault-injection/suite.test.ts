@@ -10,6 +10,7 @@ import {
 } from '#course/bank';
 import {
   dependentTest,
+  failRun,
   longHistory,
   recordStep,
   requireEarlierTests,
@@ -17,7 +18,7 @@ import {
   runLink,
   seeds,
 } from '#suite';
-import { assert, expect, it, type TestContext } from 'vitest';
+import { assert, it, type TestContext } from 'vitest';
 import { applyCommand, components, entriesAfter } from '#exercise/capstone/fault-injection';
 
 const exercise = 'capstone/fault-injection';
@@ -115,7 +116,10 @@ function checkProperties(...properties: BankProperty[]) {
     if (failure === null) return;
     const { property, report, scenario, seed } = failure;
     skip(!properties.includes(property), oneAtATime);
-    expect.fail([report, rerunSeedHint(exercise, seed), runLink(exercise, scenario)].join('\n'));
+    failRun({
+      ...failure,
+      message: [report, rerunSeedHint(exercise, seed), runLink(exercise, scenario)].join('\n'),
+    });
   };
 }
 

@@ -6,12 +6,13 @@ import {
   dependentTest,
   edgeCase,
   longHistory,
+  failRun,
   recordStep,
   requireEarlierTests,
   rerunSeedHint,
   seeds,
 } from '#suite';
-import { assert, describe, expect, it, type TestContext } from 'vitest';
+import { assert, describe, it, type TestContext } from 'vitest';
 import { applyCommitted, createRaftNode, onClientRequest, raftNode } from '#exercise/raft/raft-node';
 
 const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier tests pass.');
@@ -261,7 +262,7 @@ async function checkCluster(context: TestContext): Promise<void> {
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
     linksToLab: true,
   });
-  if (failure) expect.fail(failure);
+  if (failure) failRun(failure);
   context.skip(inconclusive !== undefined, inconclusive);
 }
 

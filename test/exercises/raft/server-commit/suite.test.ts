@@ -1,5 +1,5 @@
 import { createStageServer, logWithTerms, runClusterCase, withLaterStages } from '#course/harness';
-import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
+import { dependentTest, failRun, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
 import { assert, describe, expect, it, type TestContext } from 'vitest';
 import { advanceCommitIndex, stage3 } from '#exercise/raft/server-commit';
 
@@ -155,7 +155,7 @@ async function checkCluster(context: TestContext): Promise<void> {
     rerunHint: (seed) => rerunSeedHint('raft/server-commit', seed),
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
   });
-  if (failure) expect.fail(failure);
+  if (failure) failRun(failure);
   context.skip(inconclusive !== undefined, inconclusive);
 }
 

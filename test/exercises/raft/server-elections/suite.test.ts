@@ -6,8 +6,16 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { Server } from '#course/raft-server';
-import { clearHistory, dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
-import { assert, describe, expect, it, type TestContext } from 'vitest';
+import {
+  clearHistory,
+  dependentTest,
+  failRun,
+  recordStep,
+  requireEarlierTests,
+  rerunSeedHint,
+  seeds,
+} from '#suite';
+import { assert, describe, it, type TestContext } from 'vitest';
 import {
   observeTerm,
   onElectionTimeout,
@@ -313,7 +321,7 @@ async function checkCluster(context: TestContext): Promise<void> {
     rerunHint: (seed) => rerunSeedHint('raft/server-elections', seed),
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
   });
-  if (failure) expect.fail(failure);
+  if (failure) failRun(failure);
   context.skip(inconclusive !== undefined, inconclusive);
 }
 

@@ -6,8 +6,8 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { AppendEntriesReply, Entry, Io, Server } from '#course/raft-server';
-import { dependentTest, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
-import { assert, describe, expect, it, type TestContext } from 'vitest';
+import { dependentTest, failRun, recordStep, requireEarlierTests, rerunSeedHint, seeds } from '#suite';
+import { assert, describe, it, type TestContext } from 'vitest';
 import {
   onAppendEntriesReply,
   onElected,
@@ -269,7 +269,7 @@ async function checkCluster(context: TestContext, seedCount = 5): Promise<void> 
     rerunHint: (seed) => rerunSeedHint('raft/server-replication', seed),
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
   });
-  if (failure) expect.fail(failure);
+  if (failure) failRun(failure);
   context.skip(inconclusive !== undefined, inconclusive);
 }
 

@@ -11,12 +11,13 @@ import {
   dependentTest,
   edgeCase,
   longHistory,
+  failRun,
   recordStep,
   requireEarlierTests,
   rerunSeedHint,
   seeds,
 } from '#suite';
-import { assert, describe, expect, it, type TestContext } from 'vitest';
+import { assert, describe, it, type TestContext } from 'vitest';
 import { recover, stage4 } from '#exercise/raft/server-restart';
 
 const onceOthersPass = requireEarlierTests('Whole clusters run once the earlier tests pass.');
@@ -189,7 +190,7 @@ async function checkCluster(context: TestContext): Promise<void> {
     rerunHint: (seed) => rerunSeedHint('raft/server-restart', seed),
     nextTurn: () => new Promise((resolve) => setTimeout(resolve)),
   });
-  if (failure) expect.fail(failure);
+  if (failure) failRun(failure);
   context.skip(inconclusive !== undefined, inconclusive);
 }
 
