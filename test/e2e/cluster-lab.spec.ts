@@ -372,7 +372,7 @@ export const raftNode = raftServer(keyValueStore, { isRead, preVote: false, rule
 test('a hunt’s syntax error is its headline', async ({ page }) => {
   await openExercise(page, 'hunts/warehouse');
   await submit(page, 'seed 1\nat 300ms isolate n1\nuntil 1s');
-  await expect(testResult(page).getByRole('heading')).toHaveText(/^Line 2: “isolate” is not a command/);
+  await expect(testResult(page).getByRole('heading')).toHaveText(/^Line 2: “isolate n1” is not a command/);
   await expect(testResult(page).getByRole('region', { name: /^Run:/ })).toHaveCount(0);
 });
 

@@ -28,8 +28,8 @@ export default function HuntRun({ id, text, onFeedback }: HuntRunProps) {
 function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
   if ('sentence' in result) {
     const { line, sentence } = result;
-    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split('\n');
-    return { status: 'broken', title: title!, detail: others[0] };
+    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split(/\n|(?<=\.) (?=[A-Z])/);
+    return { status: 'broken', title: title!, detail: others.join(' ') };
   }
   const { checkResult } = result.hunted;
   // In a bug hunt a violation is the goal, so it isn't shown as a failure.

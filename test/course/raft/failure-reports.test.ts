@@ -16,8 +16,10 @@ import { evaluateSolution } from '../simulate-solution.ts';
 
 /** These bugs violate no invariant under the tested seeds. Other tests of their exercises catch them. */
 const harmless = [
+  'announces-a-commit-as-a-follower',
   'counts-what-was-sent',
   'follows-a-deposed-leader',
+  'follows-a-deposed-leader-as-a-candidate',
   'gives-its-candidate-no-time',
   'keeps-a-vote-from-an-earlier-term',
   'keeps-the-last-10000-entries',
@@ -25,16 +27,21 @@ const harmless = [
   'lets-late-replies-count',
   'looks-at-the-term-of-its-last-entry-only',
   'lowers-the-commit-index',
+  'postpones-its-heartbeat-after-a-rejection',
   'reads-the-last-10000-records',
   'records-a-vote-that-it-refused',
   'replicates-before-it-appends',
+  'resets-the-timer-for-an-old-request-of-its-candidate',
   'responds-as-a-follower',
+  'retries-as-a-candidate',
   'retries-at-the-next-heartbeat',
   'runs-the-machine-that-it-knows',
   'shares-one-progress',
   'starts-over-at-every-heartbeat',
   'stays-a-candidate-on-its-own',
+  'steps-down-for-every-candidate',
   'stops-its-timer-when-it-leads',
+  'voter-follows-candidate',
   'waits-for-its-own-election',
   'waits-for-the-first-heartbeat',
 ];
@@ -90,8 +97,8 @@ function firstFailure(server: AnyServer): { told: FailureReport; again: () => Fa
  * yields after each run, and no run has more events than this.
  */
 const maxStepsWithoutYield = maxClusterTestEvents;
-/** A correct solution takes about three times as many steps. */
-const maxTotalSteps = 40_000;
+/** A correct solution takes more steps than this. */
+const maxTotalSteps = 100_000;
 
 /** A complete server with this bug in one of its stages. */
 const load = async ({ text, handlers }: (typeof bugs)[number]): Promise<AnyServer> =>

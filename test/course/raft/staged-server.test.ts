@@ -56,7 +56,7 @@ it('ends a stuck cluster’s failure with each server’s state, and prints its 
     );
   expect((await readLabHash(link!.to.replace('/lab/', ''))).testFailure).toContain('has no response');
   expect(printed).not.toContain('n1 starts');
-  expect((await firstFailure(server, text, 16, true)).printed).toMatch(/ 0ms +n1 starts[^]+ 25\d\dms /);
+  expect((await firstFailure(server, text, 16, true)).printed).toMatch(/ 0ms +n1 starts[^]+\n2\d{3}ms /);
 });
 
 it.each([

@@ -250,6 +250,10 @@ dependentTest(
         'n1 reset its timer for a candidate that it rejected. If n3 keeps asking, Ana never gets a leader.',
       );
     }
+    assert(
+      !createServer(follower).requestVote('n3', 2, 2).hasReset,
+      'n1 reset its timer for a request from term 2, which is over.',
+    );
     for (const before of [follower, candidate, leader]) {
       const { server, requestVote } = createServer(before);
       requestVote('n2', 3, 2);
