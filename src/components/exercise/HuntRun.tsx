@@ -28,7 +28,9 @@ export default function HuntRun({ id, text, onFeedback }: HuntRunProps) {
 function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
   if ('sentence' in result) {
     const { line, sentence } = result;
-    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split(/\n|(?<=\.) (?=[A-Z])/);
+    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split(
+      /\n|(?<=\.) (?=[A-Z])/,
+    );
     return { status: 'broken', title: title!, detail: others.join(' ') };
   }
   const { checkResult } = result.hunted;

@@ -1,5 +1,4 @@
-import { WorldError, type NodeId, type Program } from '../../sim/index.ts';
-import { stepThrewError } from '../../sim/world/errors.ts';
+import { stepThrewError, WorldError, type NodeId, type Program } from '../../sim/index.ts';
 
 /** In the sandbox, the solutions are in the root folder, beside the entry file, `lab.ts`. */
 const solutionFrame = /[ (@]\/(?!lab\.ts)([\w-]+\.ts):(\d+):\d+\)?$/m;

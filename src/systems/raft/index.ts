@@ -50,3 +50,4 @@ export { checkLinearizability } from './linearizable.ts';
 export { checkClusterInSteps, checkCluster, type AnyServer } from './cluster-tests/check-cluster.ts';
 export type { ClusterTestCase } from './cluster-tests/cluster-test.ts';
 export { clusterTestRandom, clusterTestCases } from './cluster-tests/cases.ts';
+export { ClusterFailure } from './cluster-tests/failure-message.ts';
