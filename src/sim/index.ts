@@ -61,7 +61,7 @@ export { stateOf, statesAround } from './trace/node-states.ts';
 export { type LossReason, type MessageRole, type Trace, type TraceEvent } from './trace/trace.ts';
 export type { ClientOptions } from './world/clients.ts';
 export { isTorn } from './world/disk.ts';
-export { stepThrewError, WorldError } from './world/errors.ts';
+export { NotPlainDataError, stepThrewError, WorldError } from './world/errors.ts';
 export type { RunOptions, World, WorldOptions } from './world/api.ts';
 export { createWorld } from './world/world.ts';
 export { kept, keptUnless, formatCheckResult, together, type CheckResult } from './check-result.ts';

@@ -91,6 +91,21 @@ it('an infinite loop in a solution is stopped in the worker and reported with it
   );
 });
 
+it('reports a value that the simulator can’t store without naming the model’s fields', async () => {
+  const exercise = 'total-ordering/quorum-commit';
+  const text = readReferenceSolution(exercise, repoRoot).replace(
+    /commitPosition\(\): number \{/,
+    '$& return;',
+  );
+  const run = runSolution(exercise, await evaluateSolution(text), scenarioOf(exerciseSystemOf(exercise), []));
+  for (const report of [run.checkResult, run.trace.events.at(-1)])
+    expect(report).toMatchObject({
+      sentence: expect.stringMatching(
+        /^The simulation stopped after commitPosition returned undefined\. It can store only JSON[^.]+\.$/,
+      ),
+    });
+});
+
 describe('a buggy solution on the command line', () => {
   const exercise = 'raft/request-vote';
   const buggy = readBuggySolutions(exercise, repoRoot).find(

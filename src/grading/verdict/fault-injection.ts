@@ -1,5 +1,5 @@
 /** Runs an asynchronous solution against fakes, as a process that can crash after any call. Part of `#suite`. */
-import { expect, inject } from 'vitest';
+import { inject } from 'vitest';
 import { copyWithClasses } from './deep-values.ts';
 import { failWithCause } from './fail-with-cause.ts';
 import { clearHistory, interceptCalls, recordStep, type Fake } from './test-history.ts';
@@ -60,7 +60,8 @@ interface SolutionProcess<Instance> {
   readonly instance: Instance;
   /**
    * Records a step, calls the solution, and waits until it has finished or crashed. Fails the test if the solution
-   * doesn't wait for one of its calls. Rethrows its error, unless that follows an injected one.
+   * doesn't wait for one of its calls. Rethrows its error, unless that follows an injected one and
+   * isn't a `TypeError` or a `ReferenceError`.
    */
   run(step: string, call: (instance: Instance) => unknown, fault?: InjectedFault): Promise<void>;
   /** Discards the instance, so that its fields are lost. */
@@ -158,12 +159,15 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
       const problem = wasInterrupted ? undefined : findMissingAwait(run);
       if (problem !== undefined) {
         restart();
-        expect.fail(problem);
+        failWithCause(problem, outcome.status === 'rejected' ? outcome.reason : undefined);
       }
       // A fake can fail the test, even if the solution catches its error.
       const assertion = run.errors.find(isAssertion);
       if (assertion) throw assertion;
-      if (outcome.status === 'fulfilled' || run.hasFault) return;
+      if (outcome.status === 'fulfilled') return;
+      // A solution can pass an injected error on, or wrap it. These two mean that its own error handling crashed.
+      const isBug = outcome.reason instanceof TypeError || outcome.reason instanceof ReferenceError;
+      if (run.hasFault && !isBug) return;
       if (isMissingPrivateMember(outcome.reason))
         failWithCause(
           'Your code used a `#private` member that the object doesn’t have. An object that you store or send is copied without those members.',

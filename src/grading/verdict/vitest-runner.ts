@@ -162,8 +162,10 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
     if (guard.endlessLine !== undefined) return { ...steps, ...(last && { last }) };
     const compared = differencesFromAssertionError(error);
     const isAssertion = error.name === 'AssertionError';
-    const exception =
-      isThrownInSolution(error) && !isAssertion ? error : (causeInSolution(error) ?? uncaught);
+    // The simulator's own error has the stack of its cause.
+    const isWrapper = isAssertion || error.name === 'WorldError';
+    const own = !isAssertion && isThrownInSolution(error) ? error : undefined;
+    const exception = (own && !isWrapper ? own : causeInSolution(error)) ?? own ?? uncaught;
     // A call that's shown beside a failure looks like its cause, so it must be the one that threw or was compared.
     const isAboutLastCall = exception
       ? last?.result === undefined

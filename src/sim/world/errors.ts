@@ -66,8 +66,10 @@ export function invalidStepResultError(node: NodeId, input: Input<unknown>, step
   );
 }
 
+export class NotPlainDataError extends WorldError {}
+
 export const notPlainDataError = (node: NodeId, where: string, problem: string): WorldError =>
-  new WorldError(
+  new NotPlainDataError(
     `${node} returned something that is not plain data ${where}: ${problem}. States and effects are recorded, written to disk or sent, so use plain objects, arrays, strings, finite numbers, booleans and null.`,
     node,
   );

@@ -34,7 +34,7 @@ describe('a solution', () => {
 
   it('must not read a clock or generate a random number', () => {
     expect(() => callWith(() => Date.now())).toThrow(
-      'half called Date.now. A replay would get a different value and produce a different result: use only the function’s arguments.',
+      'half called Date.now. The simulation has no clock or random numbers, so it stopped.',
     );
     expect(() => callWith(() => Math.random())).toThrow('half called Math.random.');
   });
@@ -56,9 +56,7 @@ describe('withResultDiagnostics', () => {
 
   it('reports the result that it could not use', () => {
     expect(failureWith(() => ['a'])).toBeUndefined();
-    expect(failureWith(() => 5)).toBe(
-      'list returned 5, which the simulation can’t use. Check it against the return type of list: an “any” can hide a mismatch.',
-    );
+    expect(failureWith(() => 5)).toBe('The simulation stopped after list returned 5.');
   });
 
   it('doesn’t blame a function that updates its arguments for returning nothing', () => {

@@ -4,7 +4,7 @@
 import { deepFreeze } from '../../lib/data/deep-freeze.ts';
 import { NotDeterministic, runDeterministic } from '../events/determinism-guard.ts';
 import { formatValueCompactly } from '../../lib/text/describe-value.ts';
-import { WorldError, type System } from '../../sim/index.ts';
+import { NotPlainDataError, WorldError, type System, type Trace } from '../../sim/index.ts';
 import { createPlainDataConverter } from '../../lib/data/to-plain-data.ts';
 import type { LearnerExports } from './exercise-system.ts';
 import { withErrorLocations } from './locate-errors.ts';
@@ -68,9 +68,16 @@ export const withReferenceFallback = <Parts extends object>(
 /** Runs a function with the clock and random numbers disabled. */
 export function runDeterministically<Result>(name: string, run: () => Result): Result {
   try {
-    return runDeterministic(name, run, 'use only the function’s arguments');
+    return runDeterministic(name, run);
   } catch (error) {
-    throw error instanceof NotDeterministic ? new WorldError(error.message, undefined, error) : error;
+    if (!(error instanceof NotDeterministic)) throw error;
+    // The call can be harmless, such as a timestamp in a log line, so this doesn't call it a bug.
+    const [call] = error.message.split('. ');
+    throw new WorldError(
+      `${call}. The simulation has no clock or random numbers, so it stopped.`,
+      undefined,
+      error,
+    );
   }
 }
 
@@ -147,14 +154,25 @@ export const blameLastResult =
       return run(...inputs);
     } catch (error) {
       if (lastReturned === undefined || error instanceof WorldError) throw error;
-      const { name, result } = lastReturned;
-      throw new WorldError(
-        `${name} returned ${formatValueCompactly(result, 80)}, which the simulation can’t use. Check it against the return type of ${name}: an “any” can hide a mismatch.`,
-        undefined,
-        error,
-      );
+      throw new WorldError(describeLastResult(), undefined, error);
     }
   };
+
+const describeLastResult = (): string =>
+  lastReturned
+    ? `The simulation stopped after ${lastReturned.name} returned ${formatValueCompactly(lastReturned.result, 80)}.`
+    : 'The simulation stopped.';
+
+/**
+ * Explains why a run has just ended, and puts that in its trace. The simulator's own message for a value that it can't
+ * store names fields of our model, which the learner has never seen.
+ */
+export function explainAbortedRun(trace: Trace, error: WorldError): { trace: Trace; sentence: string } {
+  if (!(error instanceof NotPlainDataError)) return { trace, sentence: error.message };
+  const sentence = `${describeLastResult()} It can store only JSON values, which rules out undefined, NaN, a Map or a Set.`;
+  const events = trace.events.map((event) => (event.kind === 'broke' ? { ...event, sentence } : event));
+  return { trace: { ...trace, events }, sentence };
+}
 
 /** Deduplicates fallback reports, for functions that are wrapped once per member or process. */
 export function dedupeFallbackReports(onFallback: (name: string) => void): (name: string) => void {

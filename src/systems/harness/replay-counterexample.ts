@@ -11,7 +11,7 @@ import {
   type Time,
   type Trace,
 } from '../../sim/index.ts';
-import { blameLastResult } from './reference-fallback.ts';
+import { blameLastResult, explainAbortedRun } from './reference-fallback.ts';
 
 /** Simulated time between two actions. */
 const actionIntervalMs = 10;
@@ -55,17 +55,17 @@ export function replayScript(nodes: ModelSpec['nodes'], script: Script, until: T
     faults: { network: { latency: { kind: 'constant', ms: latencyMs } } },
     script,
   });
-  let broke: string | undefined;
+  let aborted: ReturnType<typeof explainAbortedRun> | undefined;
   try {
     world.run({ until });
   } catch (error) {
     if (!(error instanceof WorldError)) throw error;
-    broke = error.message;
+    aborted = explainAbortedRun(world.trace(), error);
   }
-  const trace = world.trace();
+  const trace = aborted?.trace ?? world.trace();
   // Delays only schedule the deliveries. They aren't faults, so hide them.
   const events = trace.events.filter(({ kind }) => kind !== 'delay');
-  return { trace: { ...trace, events }, ...(broke !== undefined && { broke }) };
+  return { trace: { ...trace, events }, ...(aborted && { broke: aborted.sentence }) };
 }
 
 /** A state space has no time, so the clock stays at 0 and timers fire only when the script says so. */

@@ -12,7 +12,7 @@ import {
   type System,
   type Trace,
 } from '../../sim/index.ts';
-import { withResultDiagnostics } from './reference-fallback.ts';
+import { explainAbortedRun, withResultDiagnostics } from './reference-fallback.ts';
 import type { LearnerExports, RegisteredSystem } from './exercise-system.ts';
 import { systems } from './registry.generated.ts';
 
@@ -49,11 +49,18 @@ export interface SolutionScenarioRun {
   readonly fallbacks: readonly string[];
 }
 
+function runForLearner(system: System, scenario: Scenario): Omit<SolutionScenarioRun, 'fallbacks'> {
+  const run = runScenario(system, scenario);
+  if (!run.error || run.checkResult.kind !== 'broken') return run;
+  const { trace, sentence } = explainAbortedRun(run.trace, run.error);
+  return { trace, checkResult: { ...run.checkResult, sentence } };
+}
+
 /** Runs a scenario with a learner's solution, or with the reference if `own` is empty. */
 export function runSolution(exercise: string, own: LearnerExports, scenario: string): SolutionScenarioRun {
   const fallbacks: string[] = [];
   const system = systemWith(exerciseSystemOf(exercise), own, (name) => fallbacks.push(name));
-  const { trace, checkResult } = runScenario(system, parseScenario(scenario, system));
+  const { trace, checkResult } = runForLearner(system, parseScenario(scenario, system));
   return { trace, checkResult, fallbacks };
 }
 
@@ -80,7 +87,7 @@ function runUntilUnimplemented(
       missing.push(name);
       throw new WorldError(`${name} isn’t implemented yet.`);
     });
-    const { trace, checkResult } = runScenario(system, parseScenario(scenario, system));
+    const { trace, checkResult } = runForLearner(system, parseScenario(scenario, system));
     const last = trace.events.at(-1);
     const isUnwritten = missing.length > 0 && last?.kind === 'broke';
     const events = isUnwritten ? trace.events.with(-1, { ...last, isUnwritten }) : trace.events;
@@ -140,7 +147,7 @@ export function* shrinkSolutionRun(
   const isSame =
     runScenario(system, extended).failure?.sentence === shrunk.failure.sentence && referencePasses(extended);
   const found = isSame ? extended : shrunk.scenario;
-  const { trace, checkResult } = runScenario(system, found);
+  const { trace, checkResult } = runForLearner(system, found);
   const causes = found.script.map((line) => describeIntervention(line.intervention));
   return { trace, checkResult, fallbacks, causes, scenario: printScenario(found) };
 }
