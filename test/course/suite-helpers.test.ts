@@ -62,6 +62,13 @@ describe('a suite with fakes and faults', () => {
     ]);
   });
 
+  it.each([
+    ['in a catch block', `try { ${ship} ${acknowledge} } catch (error) { error.printStackTrace(); }`],
+    ['that follows a missing await', 'store.has(order).booleanValue();'],
+  ])('reports an exception %s, with its line', async (_, body) => {
+    expect((await grade(body)).failure).toMatchObject({ name: 'TypeError', line: expect.any(Number) });
+  });
+
   it('loses the fields in a crash', async () => {
     const { failure } = await grade(
       `if (!this.seen) await store.insert(order); this.seen = true; ${acknowledge}`,

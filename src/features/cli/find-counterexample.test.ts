@@ -11,7 +11,7 @@ it('doesn’t blame a solution for a bug in another exercise of its system', asy
   const course = mkdtempSync(join(tmpdir(), 'counterexample-'));
   onTestFinished(() => rmSync(course, { recursive: true }));
   const suites = 'test/exercises/total-ordering';
-  cpSync(join(repoRoot, suites), join(course, suites), { recursive: true });
+  await cp(join(repoRoot, suites), join(course, suites), { recursive: true });
   const [buffer, sequencer] = ['total-ordering/in-order-delivery', 'total-ordering/sequencer'];
   for (const [exercise, text] of [
     [buffer, 'export class HoldBackBuffer { receive(message: unknown) { return [message]; } }'],

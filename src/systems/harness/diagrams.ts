@@ -5,7 +5,7 @@ import { receiverSolution } from '../ordering/index.ts';
 import { replicaIds, sequencedCounterSystem } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
 import type { ExerciseSystem, LearnerExports } from './exercise-system.ts';
-import { isUnfinished, withResultDiagnostics } from './reference-fallback.ts';
+import { explainAbortedRun, isUnfinished, withResultDiagnostics } from './reference-fallback.ts';
 import { checkedRaftCluster } from './raft/cluster.ts';
 import { withLearnerBuffer } from './total-ordering/learner-receiver.ts';
 import { deliveryOrderViolation } from './total-ordering/sequenced-system.ts';
@@ -53,13 +53,13 @@ export function runInDiagram(
   const { inTheEnd: _, ...system } = withResultDiagnostics(
     builders[exercise]!(watched, (name) => unfinished.add(name)),
   );
-  const { trace, failure } = runScenario(system, scenario);
+  const { trace, failure, error } = runScenario(system, scenario);
   if (failure?.of === 'rule' && thrown.length > 0) throw thrown[0];
   return {
     trace,
     unfinished: [...unfinished],
     violation: failure?.of === 'always' ? failure.sentence : undefined,
-    error: failure?.of === 'rule' ? failure.sentence : undefined,
+    error: error && explainAbortedRun(trace, error).sentence,
   };
 }
 
