@@ -39,7 +39,7 @@ it.each([
   const line = text.split('\n').findIndex((each) => each.includes('Oops')) + 1;
   expect((await grade(exercise, text)).failure).toMatchObject({
     kind: 'threw',
-    message: expect.stringContaining('Oops'),
+    message: 'Oops',
     line,
   });
 });

@@ -29,6 +29,8 @@ export async function linkToCounterexample(
     ),
   );
   if (typeof runs === 'string' || runs.run.checkResult.kind !== 'broken') return undefined;
+  // A run that stopped at an exception, or at a timestamp in a log line, shows no violation.
+  if (runs.run.trace.events.at(-1)?.kind === 'broke') return undefined;
   return runLink(
     exercise,
     runs.shortest?.scenario ?? defaultScenario,

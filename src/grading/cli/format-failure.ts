@@ -95,8 +95,13 @@ function formatLocation(
   { path, columns, style = noStyle }: FailureFormat,
 ): string[] {
   if (line === undefined) return [];
-  // Code is cut off instead of wrapped, so that the column marker below it stays aligned.
-  const code = frame?.split('\n').map((text) => truncateWithEllipsis(text, columns - 2)) ?? [];
+  // Code is cut off instead of wrapped, so that a column marker stays aligned. A line that threw has none.
+  const code =
+    frame
+      ?.split('\n')
+      .map((text) =>
+        column === undefined && text.startsWith('>') ? text : truncateWithEllipsis(text, columns - 2),
+      ) ?? [];
   return [`${path}:${line}${column === undefined ? '' : `:${column}`}`, ...code].map((text) =>
     style.quiet(text),
   );

@@ -110,8 +110,8 @@ describe('a copy', () => {
     const copied = copy(circular);
     expect(JSON.parse(JSON.stringify(copied))).toEqual(copied);
     expect(copied).toMatchObject({
-      votes: ['a'],
-      balances: { ana: 0 },
+      votes: { [placeholderKey]: "Set [ 'a' ]" },
+      balances: { [placeholderKey]: 'Map { ana: 0 }' },
       none: { [placeholderKey]: 'undefined' },
       run: { [placeholderKey]: 'a function' },
       cents: { [placeholderKey]: 'NaN' },

@@ -35,7 +35,7 @@ export function createCallRecorder(
     const parameters = parseParameterNames(Function.prototype.toString.call(callable));
     const copyArguments = (args: readonly unknown[]) =>
       // `entries.reduce(evolve, order)` passes more arguments than the function declares.
-      parameters.map((parameter, at) => ({
+      parameters.slice(0, args.length).map((parameter, at) => ({
         ...(parameter !== undefined && { name: parameter }),
         value: truncatedCopy(parameter?.startsWith('...') ? args.slice(at) : args[at]),
       }));

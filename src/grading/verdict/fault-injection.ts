@@ -217,6 +217,10 @@ function findMissingAwait({ notAwaited, lateCall }: Run): string | undefined {
 
 /** A promise that reports when something waits for it. `await` calls the `then` of a subclass. */
 class ObservedPromise extends Promise<unknown> {
+  static {
+    // A history prints the promise if the solution passes it on instead of its result.
+    Object.defineProperty(this, 'name', { value: 'Promise' });
+  }
   static override readonly [Symbol.species] = Promise;
   readonly #onAwait: () => void;
 

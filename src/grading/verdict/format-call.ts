@@ -29,16 +29,15 @@ export interface PrintedValue {
 
 export interface PrintedCall {
   readonly name: string;
-  /** Every argument that contains data, because any of them can decide the result. */
+  /** Every argument, because any of them can decide the result. One that has only functions is `…`. */
   readonly args: readonly PrintedValue[];
   readonly result?: PrintedValue;
 }
 
 export function printCall({ name, given, result }: SerializedCall): PrintedCall {
-  const shown = given.filter(({ value }) => hasData(value));
-  const args = shown.map((argument, index) => {
-    const mentioned = new Set(shown.flatMap((other) => (other === argument ? [] : scalarsIn(other.value))));
-    const text = formatArgument(argument, shown.slice(0, index), mentioned);
+  const args = given.map((argument, index) => {
+    const mentioned = new Set(given.flatMap((other) => (other === argument ? [] : scalarsIn(other.value))));
+    const text = hasData(argument.value) ? formatArgument(argument, given.slice(0, index), mentioned) : '…';
     return { ...(argument.name !== undefined && { name: argument.name }), ...folded(text, argument.value) };
   });
   return {
@@ -54,8 +53,7 @@ function folded(text: string, value: SerializedValue): PrintedValue {
 }
 
 function hasData(value: SerializedValue): boolean {
-  if (placeholderText(value) !== undefined)
-    return !['a function', 'undefined'].includes(placeholderText(value)!);
+  if (placeholderText(value) !== undefined) return placeholderText(value) !== 'a function';
   const parts =
     isSerializedList(value) || isSerializedRecord(value) ? Object.values<SerializedValue>(value) : [];
   return parts.length === 0 || parts.some(hasData);

@@ -51,7 +51,8 @@ export function truncatedCopy(original: unknown): SerializedValue {
   function object(value: object, depth: number): SerializedValue {
     const prototype: unknown = Object.getPrototypeOf(value);
     if (prototype === Object.prototype || prototype === null) return fields(value, depth);
-    if (value instanceof Set) return items([...firstOf(value, sizeLimits.items)], value.size, depth);
+    if (value instanceof Set)
+      return named('Set', items([...firstOf(value, sizeLimits.items)], value.size, depth));
     return value instanceof Map ? fieldsOfMap(value, depth) : (placeholderFor(value) ?? fields(value, depth));
   }
 
@@ -68,12 +69,12 @@ export function truncatedCopy(original: unknown): SerializedValue {
     return shown;
   }
 
-  /** A Map is copied like an object if its keys are names or numbers. */
+  /** A Map's entries are shown if its keys are names or numbers. */
   function fieldsOfMap(map: ReadonlyMap<unknown, unknown>, depth: number): SerializedValue {
     const entries = [...firstOf(map, sizeLimits.fields)];
     if (entries.some(([key]) => typeof key !== 'string' && typeof key !== 'number'))
       return { [placeholderKey]: `a Map of ${map.size}` };
-    return fields(Object.fromEntries(entries), depth, map.size);
+    return named('Map', fields(Object.fromEntries(entries), depth, map.size));
   }
 
   function fields(value: object, depth: number, size?: number): SerializedValue {
@@ -92,6 +93,11 @@ export function truncatedCopy(original: unknown): SerializedValue {
   }
 }
 
+/** Without its type, a Map would look like an object, and a Set like an array. */
+const named = (type: string, content: SerializedValue): SerializedValue => ({
+  [placeholderKey]: `${type} ${formatSerialized(content)}`,
+});
+
 function* firstOf<T>(values: Iterable<T>, count: number): Iterable<T> {
   let budget = count;
   for (const value of values) {
@@ -105,7 +111,7 @@ function placeholderFor(value: object): SerializedValue | undefined {
   if (value instanceof Error) return { [placeholderKey]: `${String(value.name)}: ${String(value.message)}` };
   if (value instanceof Promise) return { [placeholderKey]: 'a promise' };
   if (ArrayBuffer.isView(value)) return { [placeholderKey]: `${value.byteLength} bytes` };
-  return value instanceof Date ? { [placeholderKey]: String(value.getTime()) } : undefined;
+  return value instanceof Date ? { [placeholderKey]: `new Date(${value.getTime()})` } : undefined;
 }
 
 export const isSerializedList = (value: SerializedValue | undefined): value is readonly SerializedValue[] =>

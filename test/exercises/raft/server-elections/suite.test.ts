@@ -54,7 +54,12 @@ function createServer(change: Partial<Server>) {
         `${from} asks for a vote in term ${term}, with ${lastLogIndex < 2 ? 'an outdated' : 'an up-to-date'} log`,
         (io) => {
           observeTerm(server, term);
-          return onRequestVote(server, io, from, { term, lastLogIndex, lastLogTerm: lastLogIndex });
+          const reply = onRequestVote(server, io, from, { term, lastLogIndex, lastLogTerm: lastLogIndex });
+          assert(
+            typeof reply?.voteGranted === 'boolean',
+            `${from} gets no reply: \`onRequestVote\` must return \`{ term, voteGranted }\`.`,
+          );
+          return reply;
         },
       ),
     heartbeat: (from: string, term: number) =>
