@@ -185,6 +185,7 @@ it('breaks sentences at the width of the terminal, and cuts code off', () => {
     name: 'AssertionError',
     message: 'The follower has to answer with the index of its last entry.',
     line: 1,
+    column: 8,
     frame: `> 1 | return ${'x'.repeat(40)};\n    |        ^`,
   } as const;
   const exercises = [row('raft-node', [{ name: 'answers', state: 'failed', failure }])];
@@ -192,7 +193,7 @@ it('breaks sentences at the width of the terminal, and cuts code off', () => {
         The follower has to answer with the
           index of its last entry.
 
-        exercises/state-machines/raft-node.ts:1
+        exercises/state-machines/raft-node.ts:1:8
         > 1 | return xxxxxxxxxxxxxxxxxxxxxxxxxx…
             |        ^
 `);

@@ -60,7 +60,7 @@ describe('withResultDiagnostics', () => {
   });
 
   it('doesn’t blame a function that updates its arguments for returning nothing', () => {
-    expect(failureWith(() => {})).toMatch(/^list returned undefined/);
+    expect(failureWith(() => {})).toMatch(/after list returned undefined/);
     expect(failureWith(() => {}, true)).toMatch(/^n1 threw while handling its start event: /);
   });
 
