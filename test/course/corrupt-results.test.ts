@@ -80,14 +80,14 @@ describe.each(sampleOf(systems).map((system) => [system.exercise, system] as con
 );
 
 it('an infinite loop in a solution is stopped in the worker and reported with its line', async () => {
-  const exercise = 'state-machines/majority-vote';
-  const answers = { [exercise]: 'export function vote() {\n  for (;;);\n}\n' };
+  const exercise = 'total-ordering/sequencer';
+  const answers = { [exercise]: 'export function onRequest() {\n  for (;;);\n}\n' };
   const run = await createNodeProgramRunner();
   const result = await new Promise<ScenarioRunResult | string>((resolve) =>
     runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
   expect(formatCheckResult((result as ScenarioRunResult).run.checkResult)).toMatch(
-    /^Broken: voter threw .* The loop on line 2 ran for more than 1 second without finishing\.$/,
+    /^Broken: sequencer threw .* The loop on line 2 ran for more than 1 second without finishing\.$/,
   );
 });
 

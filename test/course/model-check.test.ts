@@ -18,7 +18,6 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 const expectedStates: Readonly<Record<string, number>> = {
   'beyond-the-log/fencing': 9_779,
   'raft/append-entries': 12_551,
-  'raft/client-sessions': 19_943,
   'raft/request-vote': 10_201,
   'raft/persist-before-reply': 4_451,
   'raft/run-election': 4_142,

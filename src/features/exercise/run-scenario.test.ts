@@ -3,7 +3,7 @@ import { runSolution, scenarioOf, exerciseSystemOf } from '../../systems/harness
 import type { RunEvent, RunRequest } from '../../grading/sandbox/runner-types.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts';
 
-const exercise = 'state-machines/majority-vote';
+const exercise = 'total-ordering/sequencer';
 const system = exerciseSystemOf(exercise);
 const scenario = scenarioOf(system, [true, true]);
 const reference = runSolution(exercise, {}, scenario);
@@ -29,8 +29,8 @@ describe('a run in the worker', () => {
 
   it('imports the solution under its own name', () => {
     const [request] = runWithEvents(finished).requests;
-    expect(Object.keys(request!.files)).toEqual(['/majority-vote.ts', request!.entry]);
-    expect(request!.files[request!.entry]).toContain("from './majority-vote.ts'");
+    expect(Object.keys(request!.files)).toEqual(['/sequencer.ts', request!.entry]);
+    expect(request!.files[request!.entry]).toContain("from './sequencer.ts'");
   });
 
   it('discards the parts of a result that the learner’s code tampered with', () => {

@@ -13,8 +13,6 @@ interface ServiceExercise<Service extends ClusteredService> {
   /** The reference solution. Each unimplemented method falls back to it separately. */
   readonly Reference: new () => Service;
   readonly protocol: ClientMessageCodec;
-  /** Patches each new service, to inject a fault that a scenario can't express. */
-  readonly instrument?: (service: ClusteredService) => void;
   /** Applies back pressure, for an exercise that requires retrying an offer. See `ContainerOptions`. The default is 0. */
   readonly refusals?: number;
   /** Whether the members' fields may differ, such as one that holds the role. Then only the responses are checked. */
@@ -27,7 +25,7 @@ interface ServiceExercise<Service extends ClusteredService> {
  */
 export function clusteredServiceSystem<Service extends ClusteredService>(
   learnerExports: LearnerExports,
-  { name, Reference, protocol, instrument, refusals = 0, checksOnlyResponses }: ServiceExercise<Service>,
+  { name, Reference, protocol, refusals = 0, checksOnlyResponses }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {
   const reportFallback = dedupeFallbackReports(onFallback);
@@ -36,9 +34,7 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
   const service = () => {
     if (typeof LearnerService !== 'function' || !('prototype' in LearnerService))
       throw new WorldError(`${name} must be a class.`);
-    const service = withReferenceMethods(new LearnerService(), new Reference(), reportFallback);
-    instrument?.(service);
-    return service;
+    return withReferenceMethods(new LearnerService(), new Reference(), reportFallback);
   };
   const reference: Application = { service: () => new Reference(), protocol };
   return {
