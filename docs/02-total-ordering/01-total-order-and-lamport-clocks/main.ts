@@ -16,4 +16,3 @@ const { trace } = runScenario(bank(waitUntilStable), scenario);
 for (const event of trace.events)
   if (event.kind === 'note')
     console.log(`${event.at}ms`, event.node, event.text);
-console.log(trace);

@@ -35,4 +35,3 @@ for (const broker of ['b1', 'b2', 'b3']) {
   );
   console.log(`${broker} log: [${log.join(', ')}]`);
 }
-console.log(trace);

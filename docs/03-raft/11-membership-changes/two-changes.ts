@@ -52,4 +52,3 @@ for (const event of world.trace().events) {
         : 'not the leader';
   console.log(`${event.at} ms: ${event.node} receives: ${response}`);
 }
-console.log(world.trace());

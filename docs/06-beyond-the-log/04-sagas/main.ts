@@ -15,11 +15,10 @@ function transfer(when: string, crash: string) {
     ${crash}
     until 800ms
   `);
-  const { world, trace } = runScenario(system, scenario);
+  const { world } = runScenario(system, scenario);
   const ana = (world.state('berlin') as Shard).balance;
   const ben = (world.state('paris') as Shard).balance;
   console.log(`${when}: Ana €${ana}, Ben €${ben}, total €${ana + ben}`);
-  return trace;
 }
 
 const crashAt = (ms: number) => `
@@ -27,6 +26,5 @@ const crashAt = (ms: number) => `
   at 200ms restart coordinator`;
 
 transfer('no crash', '');
-const trace = transfer('crash after sending the debit', crashAt(15));
+transfer('crash after sending the debit', crashAt(15));
 transfer('crash after sending the credit', crashAt(35));
-console.log(trace);

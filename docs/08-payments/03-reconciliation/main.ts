@@ -4,7 +4,7 @@ import { banks, type Records, type Payment } from './banks.ts';
 const matchBy = 'amount' as 'amount' | 'id'; // Try 'id'
 const filesReceived = 1; // Try 2: the next day's file has arrived too
 
-const { world, trace } = runScenario(
+const { world } = runScenario(
   banks,
   parseScenario(`
     latency 5ms
@@ -35,4 +35,3 @@ for (const { id, euros } of payments) {
   else console.log(`${id}: only in the ledger`);
 }
 for (const { id } of unmatched) console.log(`${id}: only in the file`);
-console.log(trace);
