@@ -1,8 +1,7 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { enabledLessonFiles } from '../src/grading/cli/course-settings.ts';
-import { formatValueAsProse } from '../src/lib/text/value-in-prose.ts';
-import { describeEvent } from '../src/figures/describe-event.ts';
+import { describeEvent } from '../src/figures/describe-run.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
@@ -13,6 +12,7 @@ import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { readExamples, type LessonExample } from '../test/course/examples.ts';
 import { parseCommandLine } from './command-line.ts';
+import { literalDescription } from '../src/sim/trace/description.ts';
 
 const command = {
   usage: [
@@ -26,10 +26,7 @@ const command = {
 /** The time and description of each step, as in the page's event list. */
 function stepsOf(trace: Trace): readonly (readonly [string, string])[] {
   const frames = indexTrace(trace);
-  return frames.steps.map(({ at, start, end }) => [
-    `${at} ms`,
-    describeEvent(frames, start, end, formatValueAsProse),
-  ]);
+  return frames.steps.map(({ at, start }) => [`${at} ms`, describeEvent(frames, literalDescription, start)]);
 }
 
 /** This many steps fit on a screen together with the program's output. */

@@ -4,13 +4,14 @@
  */
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { runSolution, systems, defaultScenarioOf } from '../systems/harness/index.ts';
+import { descriptionOf, runSolution, systems, defaultScenarioOf } from '../systems/harness/index.ts';
 import { readTrace } from '../sim/trace/validate-trace.ts';
 import type { Trace } from '../sim/trace/trace.ts';
-import { describeEvent } from './describe-event.ts';
-import { buildSequence } from './sequence/build-sequence.ts';
+import { describeEvent } from './describe-run.ts';
+import { excerptOf } from './sequence/excerpt.ts';
 import { cellChanges } from './sequence/visible-state.ts';
 import { indexTrace } from './trace-index.ts';
+import type { SystemDescription } from '../sim/trace/description.ts';
 
 /** Invalid values to substitute into a trace. */
 const invalidValues: readonly unknown[] = [
@@ -27,7 +28,7 @@ const pathsIn = (value: unknown, path: Path = []): readonly Path[] =>
 const runs = systems.map((system) => {
   const { trace } = runSolution(system.exercise, {}, defaultScenarioOf(system));
   const run = structuredClone({ ...trace, events: trace.events.slice(0, 100) });
-  return { run, paths: pathsIn(run) };
+  return { run, description: descriptionOf(system.exercise), paths: pathsIn(run) };
 });
 
 /** Mutations of a trace: replace a value, delete it, or duplicate some events. */
@@ -44,7 +45,7 @@ it('draws every trace that it accepts, and rejects the others with a clear error
   let drawn = 0;
   fc.assert(
     fc.property(fc.nat(), changes, (which, changes) => {
-      const { run, paths } = runs[which % runs.length]!;
+      const { run, description, paths } = runs[which % runs.length]!;
       const changed = structuredClone(run);
       for (const { how, place, value } of changes) {
         const path = how === 'again' ? ['events'] : paths[place % paths.length]!;
@@ -64,7 +65,7 @@ it('draws every trace that it accepts, and rejects the others with a clear error
         expect((error as Error).message).toMatch(/^(?:This|Event|The|A) .+\.$/);
         return;
       }
-      draw(trace);
+      draw(trace, description);
       drawn++;
     }),
     { numRuns: 1_000 },
@@ -81,10 +82,11 @@ const withDuplicates = (events: readonly unknown[], place: number) => {
 };
 
 /** Runs every computation that a sequence diagram needs. */
-function draw(trace: Trace): void {
+function draw(trace: Trace, description: SystemDescription): void {
   const indexedTrace = indexTrace(trace);
-  for (const showsAll of [undefined, true])
-    for (const row of buildSequence(indexedTrace, { showsMessage: () => showsAll }).rows) {
+  for (const showsAll of [false, true])
+    for (const row of excerptOf(indexedTrace, description, { showsAll, marksWrongValues: true }).sequence
+      .rows) {
       row.after.forEach((after, column) => cellChanges(row.before[column]!, after));
       // React throws if it's given an object as text.
       const texts = row.after.flatMap(({ text = '', cells = [] }) => [
@@ -93,5 +95,5 @@ function draw(trace: Trace): void {
       ]);
       expect([row.caption, row.label, ...texts].filter((text) => typeof text !== 'string')).toEqual([]);
     }
-  trace.events.forEach((_, event) => describeEvent(indexedTrace, event));
+  trace.events.forEach((_, event) => describeEvent(indexedTrace, description, event));
 }

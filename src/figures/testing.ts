@@ -1,17 +1,8 @@
 import { raftSystem, type RaftClusterOptions } from '../systems/raft/index.ts';
-import {
-  note,
-  parseScenario,
-  reply,
-  runScenario,
-  sendAll,
-  type NodeId,
-  type Program,
-  type System,
-  type Trace,
-} from '../sim/index.ts';
-import { describeEvent } from './describe-event.ts';
+import { parseScenario, runScenario, type NodeId, type Trace } from '../sim/index.ts';
 import { indexTrace, latestStepIndex, type IndexedTrace } from './trace-index.ts';
+import { raftDescription } from '../systems/raft/description/index.ts';
+import { describeEvent } from './describe-run.ts';
 
 /**
  * Runs a Raft cluster with this many servers. Every message takes 10 ms, unless the scenario lines change
@@ -55,36 +46,6 @@ at 1050ms crash n1
 at 1200ms restart n1
 until 1500ms`;
 
-interface State {
-  readonly role: 'leader' | 'follower';
-  readonly taken: readonly string[];
-}
-
-/** n1 forwards its requests to n2 and n3, which store them. */
-export const relaySystem: System<State, string, string, string> = {
-  nodes: ['n1', 'n2', 'n3'],
-  program: (node): Program<State, string, string, string> => ({
-    init: () => ({ role: node === 'n1' ? 'leader' : 'follower', taken: [] }),
-    step(state, input) {
-      const take = (command: string): State => ({ ...state, taken: [...state.taken, command] });
-      if (input.kind === 'request')
-        return {
-          state: take(input.command),
-          effects: [...sendAll(['n2', 'n3'], input.command), reply(input, 'done')],
-        };
-      if (input.kind === 'message' && input.message !== 'ping')
-        return { state: take(input.message), effects: [note(`took ${input.message}`)] };
-      return { state, effects: [] };
-    },
-  }),
-  readCommand: (words) => words,
-};
-
-/** Describes the latest step or, in the middle of one, its latest event. Empty before the first step. */
-export function describeLatestStep(indexedTrace: IndexedTrace, event: number): string {
-  const step = indexedTrace.steps[latestStepIndex(indexedTrace.steps, event)];
-  if (!step) return '';
-  return event < step.end
-    ? describeEvent(indexedTrace, event - 1)
-    : describeEvent(indexedTrace, step.start, step.end);
-}
+/** Describes the input of the latest step of a Raft run. Empty before the first step. */
+export const describeLatestStep = (run: IndexedTrace, event: number): string =>
+  describeEvent(run, raftDescription, run.steps[latestStepIndex(run.steps, event)]?.start ?? -1);

@@ -6,6 +6,7 @@ import type { ReplicaHistory } from './replica.ts';
 import { measureDowntimeAndThroughput } from './downtime-and-throughput.ts';
 import { labRunToTrace } from './lab-run-to-trace.ts';
 import type { LabRunHistory } from './run-with-faults.ts';
+import { labDescription } from './description.ts';
 
 /**
  * A hundred commands, one every 10 ms. After the 50th, n2 is killed, and nothing is acknowledged for 3
@@ -84,7 +85,7 @@ it('shows when a server crashes, becomes leader and restarts', () => {
   expect(pick('crash')).toMatchObject([{ node: 'n2', at: 495 }]);
   expect(pick('start').at(-1)).toMatchObject({ node: 'n2', at: 3_700 });
   // The lab saw the new leader at 3,595 ms, but a command was stored earlier.
-  const { rows, initial, columnOf } = buildSequence(trace);
+  const { rows, initial, columnOf } = buildSequence(trace, labDescription);
   expect(['n1', 'n2', 'n3'].map((node) => initial[columnOf.get(node)!]!.role)).toEqual([
     'follower',
     'leader',

@@ -20,6 +20,7 @@ import { chapterMinutesByItem, minutesOfLesson } from './reading-time.ts';
 import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { sectionNumberOf } from './sidebar.ts';
 import { readClusterLabPreset } from './cluster-lab-presets.ts';
+import { describedSystems } from '../systems/described-systems.ts';
 
 interface Element extends Parent {
   name: string | null;
@@ -63,6 +64,12 @@ export default function remarkLessonFiles() {
         const title = read('title');
         if (titles.has(title)) fail(`Two live examples are called "${title}". Give each its own title.`);
         titles.add(title);
+        if (valueOf('system') !== undefined && !describedSystems.some((name) => name === read('system')))
+          fail(
+            `There is no system "${read('system')}". Use one of ${describedSystems.join(', ')}, or leave it out.`,
+          );
+        if (valueOf('from') !== undefined && !/^\d+$/.test(read('from')))
+          fail(`from="${read('from')}" isn't a time. Write a number of milliseconds, such as from="400".`);
         const example = readLiveExample(dirname(file.path), read('files'), fail);
         const entry = example.entry.slice(1);
         if (entries.has(entry))
@@ -84,6 +91,12 @@ export default function remarkLessonFiles() {
         if (titles.has(title))
           fail(`"${title}" occurs twice. Give each figure and live example its own title.`);
         titles.add(title);
+        if (valueOf('system') !== undefined && !describedSystems.some((name) => name === read('system')))
+          fail(
+            `There is no system "${read('system')}". Use one of ${describedSystems.join(', ')}, or leave it out.`,
+          );
+        if (valueOf('from') !== undefined && !/^\d+$/.test(read('from')))
+          fail(`from="${read('from')}" isn't a time. Write a number of milliseconds, such as from="400".`);
         setAttribute('source', readScenarioText(read('scenario'), fail));
       }
       for (const [tag, kind] of Object.entries(figureKindByTag)) {

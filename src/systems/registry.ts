@@ -15,6 +15,10 @@ import { sequencedSystem } from './ordering/sequenced/system.ts';
 import { huntSystem } from './raft/hunts/hunts.ts';
 import { systemFor as raftSystemFor } from './raft/systems.ts';
 import { parseVariantName } from './raft/variant.ts';
+import type { SystemDescription } from '../sim/trace/description.ts';
+import { aeronDescription, aeronElectionsDescription } from './aeron/description.ts';
+import { sequencerDescription } from './ordering/sequenced/description.ts';
+import { raftDescription, raftElectionsDescription } from './raft/description/index.ts';
 
 export interface ScenarioTextRun {
   readonly scenario: Scenario;
@@ -26,11 +30,28 @@ export interface ScenarioTextRun {
 const maxTraceEvents = 20_000;
 const budget = 200_000;
 
-const systems: Readonly<Record<string, () => System>> = {
-  'aeron-auction': () => ({ ...clusterSystem(auction, { retries: true }), always: clusterInvariants() }),
-  gating: () => sequencedSystem({ gating: true }),
-  'non-gating': () => sequencedSystem({ standby: true }),
+interface NamedSystem {
+  readonly build: () => System;
+  readonly description: SystemDescription;
+  /** A description that leaves out everything but the elections. */
+  readonly elections?: SystemDescription;
+}
+
+const systems: Readonly<Record<string, NamedSystem>> = {
+  'aeron-auction': {
+    build: () => ({ ...clusterSystem(auction, { retries: true }), always: clusterInvariants() }),
+    description: aeronDescription,
+    elections: aeronElectionsDescription,
+  },
+  gating: { build: () => sequencedSystem({ gating: true }), description: sequencerDescription },
+  'non-gating': { build: () => sequencedSystem({ standby: true }), description: sequencerDescription },
 };
+
+/** How a diagram shows the runs of a valid scenario. Every system that isn't listed above is a Raft cluster. */
+export function descriptionFor({ system }: Pick<Scenario, 'system'>, show?: 'elections'): SystemDescription {
+  const named = systems[system] ?? { description: raftDescription, elections: raftElectionsDescription };
+  return (show && named[show]) ?? named.description;
+}
 
 /**
  * The system that a scenario's `system` line names. The name of a Raft cluster also contains its options.
@@ -43,7 +64,7 @@ export function systemFor(scenario: Pick<Scenario, 'system' | 'nodes'>): System 
   if (name === '')
     throw new Error(`The scenario names no system. Write a line “system …” with one of: ${known}.`);
   if (parseVariantName(name)) return raftSystemFor(scenario);
-  const system = Object.hasOwn(systems, name) ? systems[name]!() : huntSystem(name);
+  const system = Object.hasOwn(systems, name) ? systems[name]!.build() : huntSystem(name);
   if (!system) throw new Error(`There is no system “${name}”. Use one of: ${known}.`);
   return system;
 }

@@ -2,11 +2,15 @@ import { modelCheckSpecs, systems, modelCheck } from '../../src/systems/harness/
 import { exerciseIdOfCard } from '../../src/features/review/card.ts';
 import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
 
+/** Their runs fail, but the bug is in how one function reads its arguments, which a diagram doesn't show. */
+const withoutDiagram = ['aeron-cluster/first-service#ignores-the-offset'];
+
 /**
  * Whether the page can show this buggy solution violating an invariant, in a simulation with the default
  * faults or in the model checker.
  */
 export async function hasCounterexample([bugId, text]: readonly [string, string]): Promise<boolean> {
+  if (withoutDiagram.includes(bugId)) return false;
   const exercise = exerciseIdOfCard(bugId);
   const solution = await evaluateSolution(text);
   const system = systems.find((system) => system.exercise === exercise);

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { narrateTrace } from '../../src/figures/narrate-trace.ts';
 import { modelCheckSpecs, stateSpaceOf, modelCheck } from '../../src/systems/harness/model-check.ts';
 import { replayStateSpacePath } from '../../src/systems/harness/replay-counterexample.ts';
 import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
@@ -68,10 +67,6 @@ describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as c
             .toBe(expectedMisses[exercise]!.includes(name));
           if (!broken) continue;
           expect(broken.sentence, name).toMatch(/^\S.{10}/);
-          // Nothing has happened yet if a node's initial state is invalid.
-          if (!broken.sentence.includes('while handling its start event'))
-            expect(narrateTrace(broken.trace), name).not.toEqual([]);
-          for (const cause of narrateTrace(broken.trace)) expect(cause, name).toMatch(/^\S.{9,}\.$/s);
         }
       }),
     );

@@ -8,7 +8,7 @@ import {
   type Rect,
 } from '../../../src/figures/diagram/diagram.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
-import { formatEntryRange } from '../../../src/figures/message-summary.ts';
+import { formatEntryRange } from '../../../src/lib/text/format-entry-range.ts';
 import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import { describeGap, replicaName } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';

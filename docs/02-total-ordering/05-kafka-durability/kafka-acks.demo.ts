@@ -8,6 +8,7 @@ import { parseScenario, startScenario, type Trace } from '../../../src/sim/index
 import { kafkaSystem, type Acks, type BrokerState } from '../../../src/systems/ordering/index.ts';
 import type { KafkaMessage } from '../../../src/systems/ordering/kafka/messages.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import type { SystemDescription } from '../../../src/sim/trace/description.ts';
 import precomputed from './kafka-acks.demo.json' with { type: 'json' };
 
 const [startAt, end] = [1_030, 1_800];
@@ -132,12 +133,21 @@ function labelOf(flight: MessageFlight): string | undefined {
   }
 }
 
+const description: SystemDescription<BrokerState, KafkaMessage> = {
+  message: ({ kind }) => ({ text: kind, isReply: kind === 'produced' || kind === 'fetched' }),
+  state: (state, node) =>
+    brokers.includes(node)
+      ? {
+          role: state.partitions[0]?.leading ? 'leader' : 'follower',
+          cells: hasWithdrawal(state) ? [{ label: '−€80' }] : [],
+        }
+      : {},
+};
+
 function sequenceOf(trace: Trace, isFixed: boolean): Sequence {
-  const sequence = buildSequence(trace, {
+  const sequence = buildSequence(trace, description, {
     columns: Object.fromEntries(['producer', ...brokers].map((node) => [node, nameOf(node)])),
     from: startAt,
-    state: ({ role }, state, node) =>
-      brokers.includes(node) ? { role, cells: hasWithdrawal(state) ? [{ label: '−€80' }] : [] } : {},
     label: labelOf,
     showsMessage: (flight) => labelOf(flight) !== undefined,
     caption: (row) => captionOf(row, isFixed),

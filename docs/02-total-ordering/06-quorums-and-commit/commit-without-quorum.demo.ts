@@ -2,6 +2,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { quorumSolution, quorumSystem, type QuorumMemberState } from '../../../src/systems/ordering/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { quorumDescription } from '../../../src/systems/ordering/quorum/description.ts';
 import precomputed from './commit-without-quorum.demo.json' with { type: 'json' };
 
 const replicas = ['n1', 'n2', 'n3'];
@@ -109,7 +110,7 @@ export default {
         const drawn = lanesFromTrace(trace, {
           names: { atm: 'ATM', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
-          roles: 'bands',
+          roles: quorumDescription,
           labelMessage(message, { role, from, to, sentAt, changesLane }) {
             if (role !== 'message') return role === 'request' ? 'withdraw' : changesLane ? 'OK' : undefined;
             const { kind } = message as { readonly kind: string };

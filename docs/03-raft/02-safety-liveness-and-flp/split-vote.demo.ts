@@ -63,7 +63,6 @@ export default {
         const { lanes, messages } = lanesFromTrace(trace, {
           names: Object.fromEntries(system.nodes.map((name) => [name, name])),
           time,
-          roles: 'none',
           cellsOfState: (state) => cellsOf(state as Server<unknown, unknown>),
           // Only n2's first election is drawn in full.
           labelMessage(message, { from, to }) {

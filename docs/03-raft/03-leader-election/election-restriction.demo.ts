@@ -6,6 +6,7 @@ import { parseScenario, startScenario, type Time, type Trace } from '../../../sr
 import { isUpToDate } from '../../../src/systems/raft/election.ts';
 import { raftSystem, type Candidacy, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './election-restriction.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -97,7 +98,7 @@ type Member = Server<unknown, unknown>;
 const hasDeposit = ({ log }: Member): boolean => log.entries.some(({ kind }) => kind === 'command');
 
 function sequenceOf(trace: Trace, until: Time): Sequence {
-  const sequence = buildSequence(trace, {
+  const sequence = buildSequence(trace, raftDescription, {
     columns: Object.fromEntries(servers.map((name) => [name, name])),
     from: time[0],
     until,

@@ -13,7 +13,7 @@ import {
   runningServers,
   serverBoxContent,
 } from '../../../src/figures/diagram/raft-diagram-parts.ts';
-import { readRaftState } from '../../../src/figures/raft-state.ts';
+import { readRaftState } from '../../../src/systems/raft/description/server-state.ts';
 import { raftSystem } from '../../../src/systems/raft/cluster.ts';
 import { slowTiming } from '../../../src/systems/raft/slow-timing.ts';
 

@@ -9,6 +9,7 @@ import {
   type Server,
 } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './log-consistency-check.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -80,7 +81,7 @@ export default {
         lanesFromTrace(world.trace(), {
           names: { n1: 'n1', n4: 'n4' },
           time,
-          roles: 'bands',
+          roles: raftDescription,
           labelMessage(message, { sentAt, changesLane }) {
             const { entries = [] } = message as { entries?: readonly Entry<unknown>[] };
             const last = nameOf(entries.at(-1));

@@ -5,9 +5,11 @@ import { raftSystem, termAt, type Message, type Server } from '../../../src/syst
 import type { MessageFlight } from '../../../src/figures/cluster-state.ts';
 import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
 import { subjectOf } from '../../../src/lib/text/subject.ts';
-import type { NodeStep, Sequence, SequenceRow, VisibleState } from '../../../src/figures/sequence/types.ts';
+import type { NodeStep, Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
 import { lastTerm } from '../../../src/systems/raft/log.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
+import type { VisibleState } from '../../../src/sim/trace/description.ts';
 import precomputed from './commit-from-earlier-term.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -139,7 +141,7 @@ function sequenceOf(trace: Trace): Sequence {
         return undefined;
     }
   };
-  const sequence = buildSequence(trace, {
+  const sequence = buildSequence(trace, raftDescription, {
     columns: Object.fromEntries(servers.map((name) => [name, name])),
     from: startAt,
     state: ({ role }, state) => ({ role, ...summaryOf(state as Server<unknown, unknown>) }),
@@ -165,7 +167,8 @@ function sequenceOf(trace: Trace): Sequence {
   );
 }
 
-function captionOf({ kind, label, steps, after }: SequenceRow): string | undefined {
+function captionOf({ kind, label, steps, after, caption }: SequenceRow): string | undefined {
+  if (label === 'vote granted') return caption.replace('“seat=14”', 'the booking');
   const subject = (test: (step: NodeStep) => boolean) => {
     const names = steps.filter(test).map(({ node }) => node);
     return names.length > 0 ? subjectOf(names.toSorted()) : undefined;
@@ -180,7 +183,7 @@ function captionOf({ kind, label, steps, after }: SequenceRow): string | undefin
   if (label === 'append booking')
     return `n3 stores the booking. ${after.filter(({ cells }) => cells!.length > 0).length} of 5 servers now have it.`;
   if (label === 'ack') {
-    const { commitIndex } = steps[0]!.stateAfter as Server<unknown, unknown>;
+    const { commitIndex } = steps[0]!.observed!.after as Server<unknown, unknown>;
     if (commitIndex < booking)
       return 'A majority has the booking, but it’s from term 1, so n1 doesn’t commit it yet.';
     return commitIndex === booking
@@ -204,7 +207,7 @@ function captionOf({ kind, label, steps, after }: SequenceRow): string | undefin
   // The standard caption explains a vote that the last terms don't decide.
   if (
     !label.startsWith('RequestVote') ||
-    steps.some((step) => votes(step) !== lastTermOf(step.stateAfter) < 2)
+    steps.some((step) => votes(step) !== lastTermOf(step.observed!.after) < 2)
   )
     return undefined;
   const [voters, deniers] = [subject(votes), subject((step) => !votes(step))];

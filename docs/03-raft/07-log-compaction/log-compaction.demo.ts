@@ -4,6 +4,7 @@ import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem, type KeyValues, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './log-compaction.demo.json' with { type: 'json' };
 
 const customers = ['Ana', 'Ben', 'Mia', 'Tom'];
@@ -63,13 +64,16 @@ export default {
         const until = [time[0], at] as const;
         const [stored] = lanesFromTrace(trace, {
           names: { n1: 'n1’s log' },
+          cellsOfState: (state) =>
+            raftDescription
+              .state(state)
+              .cells!.map(({ label, isCommitted }) => ({ words: label, isUnsure: !isCommitted })),
           time: until,
         }).lanes;
         const [count] = lanesFromTrace(trace, {
           names: { n1: 'n1’s state' },
           time: until,
           cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),
-          roles: 'none',
         }).lanes;
         const rest = waiting.map((name, index): LaneStateBand => {
           const layer = { nth: sold + index, of: customers.length };
@@ -93,7 +97,6 @@ export default {
           lanes: [
             {
               ...stored!,
-              statuses: [],
               bands: [...stored!.bands.flatMap(withName), ...rest],
             },
             { ...count!, bands: [...count!.bands, saved] },

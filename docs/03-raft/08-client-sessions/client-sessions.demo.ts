@@ -123,7 +123,6 @@ export default {
             time,
             cellsOfState: (state) =>
               (state as Server<unknown, unknown>).self === 'n1' ? '' : labelOf(state),
-            roles: 'none',
             labelMessage(_, { role, from, to, changesLane, sentAt }) {
               if (role === 'request') return to === 'n1' ? 'pay' : 'retry';
               if (role === 'reply') return 'OK';

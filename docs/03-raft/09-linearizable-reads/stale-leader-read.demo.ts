@@ -3,6 +3,7 @@ import { parseScenario, startScenario, type Time } from '../../../src/sim/index.
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem, type KeyValues, type Reply, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './stale-leader-read.demo.json' with { type: 'json' };
 
 const startAt = 130;
@@ -71,7 +72,7 @@ export default {
         lanesFromTrace(trace, {
           names: { ana: 'Ana', n3: 'n3', n1: 'n1', shop: 'Shop' },
           time: [startAt, end],
-          roles: 'bands',
+          roles: raftDescription,
           labelMessage(message, { role, from, to }) {
             if (role === 'request') return from === 'ana' ? 'set €0' : 'read';
             if (role !== 'reply') return undefined;

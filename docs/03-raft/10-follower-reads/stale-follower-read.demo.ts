@@ -2,6 +2,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Request } from '../../../src/sim/index.ts';
 import { raftSystem, type Cluster } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './stale-follower-read.demo.json' with { type: 'json' };
 
 const page = 'Ana';
@@ -83,7 +84,7 @@ export default {
           },
           cellOfReply: (reply) =>
             isStale && reply === lastReply ? { words: balance, tone: 'wrong' } : balanceIn(reply),
-          roles: 'bands',
+          roles: raftDescription,
           cellsOfState: (state) => [euros((state as State).machine['ana'])],
         }),
     };

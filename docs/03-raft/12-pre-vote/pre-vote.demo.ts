@@ -88,7 +88,6 @@ export default {
         lanesFromTrace(trace, {
           names: { tom: 'Tom', n1: 'n1', n3: 'n3' },
           time: [startAt, end],
-          roles: 'none',
           labelMessage: (_, { from, role, changesLane, sentAt }) =>
             from === 'n3' && role === 'message' && changesLane && sentAt < at + pause
               ? 'higher term'

@@ -12,6 +12,7 @@ import {
 } from '../../../src/systems/aeron/index.ts';
 import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { aeronDescription } from '../../../src/systems/aeron/description.ts';
 import precomputed from './retry-after-failover.demo.json' with { type: 'json' };
 
 const time = [560, 1_190] as const;
@@ -98,7 +99,7 @@ export default {
         const { lanes, messages } = lanesFromTrace(trace, {
           names: { client: 'Ana’s client', m0: 'Member 0', m2: 'Member 2' },
           time,
-          roles: 'bands',
+          roles: aeronDescription,
           labelMessage(message, { to, changesLane }) {
             const { kind } = message as ClusterMessage;
             if (kind === 'SessionMessage') return to === 'm0' ? 'bid €110' : 'retry';

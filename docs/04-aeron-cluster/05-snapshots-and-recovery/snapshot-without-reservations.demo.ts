@@ -65,7 +65,6 @@ export default {
           lanesFromTrace(trace, {
             names: { m0: name },
             time,
-            roles: 'none',
             cellsOfState: (state) => cellOf(state as AeronMemberState),
           }).lanes[0]!;
         const timer = laneOf('Timer', ({ timers }) => (timers.length > 0 ? 'running' : ''));

@@ -26,8 +26,7 @@ function run(name: 'Delayed event' | 'Outage') {
   for (const event of trace.events)
     if (event.kind === 'note')
       console.log(`${name}: ${event.text} at ${event.at} ms`);
-  return trace;
 }
 
 run('Delayed event');
-console.log(run('Outage')); // draws the outage
+run('Outage');

@@ -83,7 +83,6 @@ export default {
           names: { orders, shipping },
           time,
           via: 'bus',
-          roles: 'none',
           cellsOfState: () => '',
           labelMessage(message, { sentAt }) {
             const { kind, event } = message as ShopMessage;

@@ -28,9 +28,7 @@ function run(name: keyof typeof scenarios) {
   for (const event of trace.events)
     if (event.kind === 'note')
       console.log(`${name}: ${event.text} at ${event.at} ms`);
-  return trace;
 }
 
-const delayed = run('Delayed event');
+run('Delayed event');
 run('Outage');
-console.log(delayed); // draws the delayed event

@@ -84,7 +84,6 @@ export default {
           lanesFromTrace(trace, {
             names: { bank: 'Bank', shop: 'Shop' },
             time,
-            roles: 'none',
             cellsOfState: labelOf,
             labelMessage: () => 'charge',
           }),

@@ -5,6 +5,10 @@ import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { cqrs } from '../../../src/systems/shop/cqrs.ts';
 import type { ShopReply } from '../../../src/systems/shop/protocol.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import type { ReaderState } from '../../../src/systems/shop/cqrs/reader.ts';
+import type { WriteSideState } from '../../../src/systems/shop/cqrs/write-side.ts';
+import type { Rows, UserRow } from '../../../src/systems/shop/domain/tables.ts';
+import type { ServiceNodeState } from '../../../src/systems/shop/service-runtime.ts';
 import precomputed from './read-model-lag.demo.json' with { type: 'json' };
 
 const shop = cqrs.system();
@@ -108,17 +112,13 @@ export default {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'Write model', 'user-list': 'Read model' },
           time: [startAt, end],
-          roles: 'none',
+          cellsOfState: (state) => cityIn(state as ServiceNodeState<Model>),
           labelMessage: (message) => labels[(message as { readonly kind: string }).kind],
         });
         const shown = { words: `shows ${city}`, tone: city === 'Bonn' ? 'good' : 'wrong' } as const;
         const models = lanes.slice(1).map((lane): Lane => ({
           ...lane,
-          bands: lane.bands.map((band) =>
-            band.words.includes('Bonn')
-              ? { ...band, words: 'Bonn', tone: 'filled' }
-              : { ...band, words: 'Berlin' },
-          ),
+          bands: lane.bands.map((band) => (band.words === 'Bonn' ? { ...band, tone: 'filled' } : band)),
         }));
         return {
           lanes: [
@@ -144,3 +144,10 @@ export default {
 /** The address in a list of one user: `ana: Bonn, DE`. */
 const cityIn = (reply: unknown): string | undefined =>
   /: (\w+)/.exec((reply as { readonly lines?: readonly string[] }).lines?.[0] ?? '')?.[1];
+
+type Model = WriteSideState<UserRow> | ReaderState<Rows<Pick<UserRow, 'address'>>>;
+
+function cityIn({ state }: ServiceNodeState<Model>): string {
+  const users = 'tables' in state ? state.tables.rows : state.following.sources['users']?.view;
+  return users?.['ana']?.address ?? '';
+}

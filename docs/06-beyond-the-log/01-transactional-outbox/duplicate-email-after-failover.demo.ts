@@ -10,6 +10,7 @@ import {
 import { seededRandom } from '../../../src/sim/random.ts';
 import { isRead, keyValueStore, retryingClients, raftServer } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/demos/demo.ts';
+import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './duplicate-email-after-failover.demo.json' with { type: 'json' };
 
 const members = ['n1', 'n2', 'n3'];
@@ -84,7 +85,7 @@ export default {
         const { lanes, messages } = lanesFromTrace(trace, {
           names: { n1: 'n1', mail: 'Ana’s inbox', [successor]: successor },
           time,
-          roles: 'bands',
+          roles: raftDescription,
           labelMessage: (_, { to }) => (to === 'mail' ? 'email' : undefined),
           cellsOfState: (state) => (isMember(state) ? stageOf(state) : mailsIn(state as readonly Email[])),
         });

@@ -119,7 +119,6 @@ export default {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { berlin: 'Berlin', program: 'Coordinator', paris: 'Paris' },
           time,
-          roles: 'none',
           cellsOfState: (state) => cellOf(state, isBroken),
           labelMessage: (message) => labelOf(message as Message | string),
         });

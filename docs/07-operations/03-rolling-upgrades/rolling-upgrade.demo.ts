@@ -118,7 +118,6 @@ export default {
         const { lanes } = lanesFromTrace(trace, {
           names: { n1: 'n1', n2: 'n2', n3: 'n3' },
           time,
-          roles: 'none',
           cellsOfState: (state) => String((state as Server<Ledger, string>).machine.fees || ''),
         });
         const paidAt = (now: number) => receipts.findLast(({ at }) => at <= now)?.paid;

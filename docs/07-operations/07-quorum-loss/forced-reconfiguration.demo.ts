@@ -118,7 +118,6 @@ export default {
         } = lanesFromTrace(world.trace(), {
           names: { n1: 'n1', n2: others },
           time,
-          roles: 'none',
           cellsOfState: (state) => balanceIn(state as Member),
         });
         const overwrittenAt = n1!.bands[2]?.from;

@@ -11,6 +11,7 @@ import { ScriptPanel } from './ScriptPanel.tsx';
 import type { LabViewState } from './useLabViewState.ts';
 import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 interface InspectorTabsProps {
   readonly controller: LabController;
@@ -42,6 +43,7 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
             name: 'Latest event',
             show: () => (
               <SelectionDetails
+                description={raftDescription}
                 indexedTrace={indexedTrace}
                 selected={null}
                 playhead={moment}
@@ -52,7 +54,12 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
           {
             name: 'Selection',
             show: () => (
-              <SelectionDetails {...{ indexedTrace, selected }} playhead={moment} onEvent={toEvent} />
+              <SelectionDetails
+                description={raftDescription}
+                {...{ indexedTrace, selected }}
+                playhead={moment}
+                onEvent={toEvent}
+              />
             ),
           },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },

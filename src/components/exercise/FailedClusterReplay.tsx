@@ -9,6 +9,7 @@ import { raftNodeExerciseId } from '../../grading/verdict/sources-as-written.ts'
 import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import { useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import styles from './FeedbackPanel.module.css';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 interface Replay {
   readonly trace: Trace;
@@ -28,7 +29,7 @@ export default function FailedClusterReplay({ to }: { readonly to: string }) {
     return <p className={styles.whole}>{replay ?? 'Rerunning this cluster…'}</p>;
   return (
     <div ref={reveal}>
-      <TraceDiagram title="The cluster in this test" {...replay} />
+      <TraceDiagram title="The cluster in this test" description={raftDescription} {...replay} />
     </div>
   );
 }

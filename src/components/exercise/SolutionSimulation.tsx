@@ -1,6 +1,12 @@
 import { Suspense, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { modelCheckSpecs, scenarioOf, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
+import {
+  descriptionOf,
+  modelCheckSpecs,
+  scenarioOf,
+  systems,
+  defaultScenarioOf,
+} from '../../systems/harness/index.ts';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
@@ -153,7 +159,7 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
             <TraceDiagram
               // The diagram keeps its position while the learner edits, and resets when the outcome changes.
               key={shown.kind + shown.run.checkResult.kind}
-              opensAt={violation === undefined ? 'first-fault' : 'end'}
+              description={descriptionOf(id)}
               trace={shown.run.trace}
               title={system?.about ?? exercise.title}
               violation={violation}

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
-import { modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
+import { descriptionOf, modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { exerciseIdOfCard, bugIdOf } from '../../features/review/card.ts';
 import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import {
@@ -55,6 +55,7 @@ export default function CardCounterexample({ card, isFix }: CardCounterexamplePr
       <h2>{isFix ? 'What the old code did' : 'What this code does'}</h2>
       <TraceDiagram
         trace={shown.run.trace}
+        description={descriptionOf(exerciseIdOfCard(card))}
         title="A run that violates the guarantee"
         violation={shown.run.checkResult.sentence}
       />

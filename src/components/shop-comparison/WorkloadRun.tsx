@@ -11,6 +11,7 @@ import { Tabs } from '../ui/Tabs.tsx';
 import { architectureTitles } from './architecture-descriptions.ts';
 import { DataStoresPanel } from './DataStoresPanel.tsx';
 import { RequestList } from './RequestList.tsx';
+import { shopDescription } from '../../systems/shop/description.ts';
 
 interface WorkloadRunProps {
   readonly run: ShopRun;
@@ -21,7 +22,7 @@ interface WorkloadRunProps {
 
 /** The run on one architecture, with what every service stores and every client has received at the selected step. */
 export function WorkloadRun({ run: { architecture, trace }, at, onTime }: WorkloadRunProps) {
-  const sequence = useMemo(() => buildSequence(trace), [trace]);
+  const sequence = useMemo(() => buildSequence(trace, shopDescription), [trace]);
   const storesAt = useMemo(() => indexStoreHistory(architecture, trace), [architecture, trace]);
   // Several rows can have the same time, so the time alone doesn't say which one was selected.
   const [clicked, setClicked] = useState(-1);

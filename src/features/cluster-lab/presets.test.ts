@@ -39,10 +39,10 @@ describe('a preset', () => {
   });
 
   it.each([
-    ['split-vote', 105, /votes for n2/],
-    ['isolated-leader', 716, /^c1 receives response “1”/],
-    ['late-follower', 833, /snapshot/],
-    ['membership-change', 639, /^admin receives response/],
+    ['split-vote', 105, /“RequestVote, term 1” from n2/],
+    ['isolated-leader', 716, /^c1 receives “result 1”/],
+    ['late-follower', 833, /InstallSnapshot/],
+    ['membership-change', 639, /^admin receives “result/],
   ] as const)('opens shortly before the step to watch: %s', (id, time, step) => {
     const run = indexTrace(play(id).trace);
     expect(describeLatestStep(run, playheadAt(run, time).event)).toMatch(step);

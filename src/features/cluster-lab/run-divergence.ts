@@ -1,6 +1,7 @@
-import { describeEvent } from '../../figures/describe-event.ts';
+import { describeEvent } from '../../figures/describe-run.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import { deepEqual } from '../../lib/data/deep-equal.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 /** The first difference between the original run and a changed one. */
 export interface RunDivergence {
@@ -22,6 +23,6 @@ export function findDivergence(first: IndexedTrace, second: IndexedTrace, from =
   while (event < both && deepEqual(one[event], other[event])) event += 1;
   if (event === both) return null;
   const describe = (frames: IndexedTrace) =>
-    `${frames.trace.events[event]!.at} ms: ${describeEvent(frames, event)}`;
+    `${frames.trace.events[event]!.at} ms: ${describeEvent(frames, raftDescription, event)}`;
   return { event, sentence: `Original run, ${describe(first)} Changed run, ${describe(second)}` };
 }

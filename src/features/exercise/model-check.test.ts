@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest';
-import { narrateTrace } from '../../figures/narrate-trace.ts';
 import { modelCheck } from '../../systems/harness/index.ts';
 import type { RunEvent } from '../../grading/sandbox/runner-types.ts';
 import { startModelCheck, type ModelCheckReport } from './model-check.ts';
@@ -28,7 +27,7 @@ it('returns the shortest counterexample, and ignores malformed results', () => {
   const result = modelCheck(exercise, { PriceDatabase });
   const broken = result.broken!;
   expect(resultsOf({ kind: 'result', value: broken }, { kind: 'result', value: result }, finished)).toEqual([
-    { ...result, broken: { ...broken, causes: narrateTrace(broken.trace) } },
+    { ...result, broken },
   ]);
 });
 

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { narrateTrace } from '../../figures/narrate-trace.ts';
 import type { CounterexamplePath, Counterexample, ModelCheckResult } from '../../systems/harness/index.ts';
 import { boundedArraySchema, truncatedStringSchema } from '../../grading/sandbox/parse-message.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
@@ -16,8 +15,6 @@ import {
 /** A model checker result, with the details that the page shows. */
 export interface ModelCheckReport extends Omit<ModelCheckResult, 'broken'> {
   readonly broken?: Counterexample & {
-    /** One sentence for each step of the shortest counterexample. */
-    readonly causes: readonly string[];
     /** The same interleaving with the reference solution. */
     readonly referenceTrace?: Trace;
   };
@@ -88,6 +85,5 @@ function parseReport(value: UnvalidatedSandboxOutput): ModelCheckReport | undefi
   const passingReplay = parseTrace(value['passingReplay']);
   if (!broken) return { ...report, ...(passingReplay && { passingReplay }) };
   const referenceTrace = parseTrace(value['referenceTrace']);
-  const causes = narrateTrace(broken.trace);
-  return { ...report, broken: { ...broken, causes, ...(referenceTrace && { referenceTrace }) } };
+  return { ...report, broken: { ...broken, ...(referenceTrace && { referenceTrace }) } };
 }

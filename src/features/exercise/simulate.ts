@@ -111,12 +111,11 @@ export function searchForCounterexample(
     stop = startModelCheck(exercise, withImportsOnly(exercise, solutions), runProgram, (report) => {
       const broken = typeof report === 'object' && report.broken;
       if (!broken) return onPass(typeof report === 'object' && report.isComplete ? report : undefined);
-      const { counterexamplePath, causes, interleavings } = broken;
+      const { counterexamplePath, interleavings } = broken;
       onCounterexample({
         kind: 'counterexample',
         isModelCheck: true,
         counterexamplePath,
-        causes,
         interleavings,
         solutions,
       });

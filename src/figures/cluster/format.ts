@@ -1,7 +1,8 @@
 import type { CutLink, MessageFlight, PendingRequest } from '../cluster-state.ts';
-import { formatMessageName, summarizeMessage } from '../message-summary.ts';
 import type { FlightFrame } from './message-positions.ts';
 import type { NodeFrame } from './frame.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
+import { labelOf } from '../describe-run.ts';
 
 /** A node's role and status: `leader`, `follower, paused`, `down`. */
 export function formatRole({ status, role, server }: NodeFrame): string {
@@ -10,16 +11,15 @@ export function formatRole({ status, role, server }: NodeFrame): string {
   return role ?? '';
 }
 
-/** Describes a message in flight: `RequestVote of term 3 from n1 to n2: the sender’s log is empty`. */
+/** Describes a message in flight: `“RequestVote, term 3” from n1 to n2`. */
 export function formatFlight(
   { message, role, from, to, copy }: MessageFlight,
   fate: FlightFrame['fate'],
 ): string {
-  const summary = summarizeMessage(message, role);
-  const what = `${formatMessageName(summary)}${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
+  const { text } = labelOf(raftDescription, { message, role });
+  const what = `“${text}”${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
   const how = { flies: '', waits: `, queued until ${to} resumes`, lost: ', lost' }[fate];
-  const says = summary.says === '' || role !== 'message' ? '' : `: ${summary.says}`;
-  return `${what}${how}${says}`;
+  return `${what}${how}`;
 }
 
 /** Lists cut links by sender: `n1 ↔ n2, n3; n4 → n2`. */

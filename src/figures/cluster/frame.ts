@@ -2,9 +2,9 @@ import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { PendingRequest, CutLink, MessageFlight, NodeState, RunningTimer } from '../cluster-state.ts';
 import type { Playhead } from '../playhead.ts';
-import { nodeRole, readRaftState, type NodeRole, type RaftServerState } from '../raft-state.ts';
 import { clusterStateAfterEvents, type IndexedTrace } from '../trace-index.ts';
 import { positionMessagesInFlight, type FlightFrame } from './message-positions.ts';
+import { readRaftState, type RaftServerState } from '../../systems/raft/description/server-state.ts';
 
 /** The state of a run at the playhead, as the cluster lab and the inspector show it. */
 export interface ClusterFrame extends Playhead {
@@ -24,7 +24,7 @@ export interface NodeFrame {
   /** Its Raft state, or the last one while it's down. Null if it isn't a Raft server or has never started. */
   readonly server: RaftServerState | null;
   /** Its role in the cluster; null while it is down. */
-  readonly role: NodeRole | 'pre-candidate' | null;
+  readonly role: RaftServerState['role'] | null;
   readonly timers: readonly RunningTimer[];
 }
 
@@ -64,7 +64,7 @@ function nodeFrame(name: NodeId, { status, state, timers }: NodeState): NodeFram
     status,
     state,
     server,
-    role: status === 'down' ? null : (server?.role ?? nodeRole(state)),
+    role: status === 'down' ? null : (server?.role ?? null),
     timers,
   };
 }

@@ -3,12 +3,13 @@ import { playheadAt, startOfRun, type Playhead } from '../playhead.ts';
 import { buildSequence } from '../sequence/build-sequence.ts';
 import { describeLatestStep, faultFreeScript, indexedRaftTrace } from '../testing.ts';
 import { playheadAfterMove, playheadAfterPlaying, shownRowCount, type PlayheadMove } from './playback.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 const run = indexedRaftTrace(
   3,
   `${faultFreeScript}at 600ms crash n3\nat 700ms restart n3\nat 800ms pause n2\nuntil 900ms`,
 );
-const { rows } = buildSequence(run);
+const { rows } = buildSequence(run, raftDescription);
 const move = (from: Playhead, how: PlayheadMove) => playheadAfterMove(run, rows, from, how);
 const caption = ({ event }: Playhead) => describeLatestStep(run, event);
 

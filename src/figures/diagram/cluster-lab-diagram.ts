@@ -3,9 +3,6 @@ import type { NodeId } from '../../sim/index.ts';
 import type { CutLink, MessageFlight } from '../cluster-state.ts';
 import type { FlightFrame } from '../cluster/message-positions.ts';
 import type { Playhead } from '../playhead.ts';
-import { entryLabel } from '../raft-reasons.ts';
-import { readRaftState } from '../raft-state.ts';
-import { arrowLabel, isReply } from '../sequence/arrow-labels.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import {
   layoutWidths,
@@ -18,6 +15,9 @@ import {
 import { buildDiagramFrame, type DiagramFrame } from './frame.ts';
 import { distance, rectAround, rectsOverlap } from './geometry.ts';
 import { snapshotAt } from './system-snapshot.ts';
+import { entryLabel, readRaftState } from '../../systems/raft/description/server-state.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
+import { labelOf } from '../describe-run.ts';
 
 // The live diagram of any run of a Raft cluster. The servers face each other across a gap that all links run through, so
 // no link crosses a box. Hundreds of messages can be in flight, so they aren't part of the frame, but a few SVG paths.
@@ -201,7 +201,10 @@ export function drawTraffic(places: ClusterLayout, flights: readonly FlightFrame
   for (const each of flights) {
     const { flight, fate } = each;
     if (!isDrawn(places, flight)) continue;
-    const [tip, part] = [tipFraction(each), isReply(flight) ? 'replies' : 'requests'] as const;
+    const [tip, part] = [
+      tipFraction(each),
+      labelOf(raftDescription, flight).isReply ? 'replies' : 'requests',
+    ] as const;
     if (fate === 'lost') paths.crosses += crossPath(places.pointOn(flight, tip));
     else paths.arrowheads += arrowheadPath(places, flight, tip);
     const line = `${flight.from} ${flight.to} ${part}`;
@@ -228,7 +231,7 @@ export function placeMessageLabels(places: ClusterLayout, flights: readonly Flig
   const tips = drawn.map((each) => places.pointOn(each.flight, tipFraction(each)));
   const taken = [...places.rects, ...tips.map((tip) => rectAround(tip, 12, 12))];
   return drawn.map(({ flight }, index) => {
-    const [text, tip] = [arrowLabel(flight).replace(/, term \d+$/, ''), tips[index]!];
+    const [text, tip] = [labelOf(raftDescription, flight).text.replace(/, term \d+$/, ''), tips[index]!];
     const [width, height] = [6 * text.length + 4, 14];
     const aside = width / 2 + 8;
     const rect = [0, -15, 15]

@@ -1,6 +1,6 @@
 import type { Disk, NodeId, System, Time } from '../../sim/index.ts';
-import type { NodeRole } from '../raft-state.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
+import type { NodeRole } from '../../sim/trace/description.ts';
 
 /** An architecture diagram whose boxes and messages come from a simulated run. See "Live diagrams" in AUTHORING.md. */
 export interface Diagram extends DiagramArchitecture {

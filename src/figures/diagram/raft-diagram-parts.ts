@@ -1,17 +1,25 @@
-import { abbreviateCommand } from '../../sim/trace/node-summary.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { majorityOf } from '../../systems/ordering/quorum/majority.ts';
 import { lastIndex } from '../../systems/raft/log.ts';
 import type { KeyValueCommand, KeyValues } from '../../systems/raft/key-value.ts';
-import { formatEntry } from '../../systems/raft/server-view.ts';
 import type { Message, Reply } from '../../systems/raft/types.ts';
-import { explainRaftStep, sentField, type RaftStep } from '../raft-reasons.ts';
-import { readRaftState, type RaftServerState } from '../raft-state.ts';
-import { clusterStateAfterEvents, messageFlightOfEvent } from '../trace-index.ts';
 import { routine, type BoxContent, type DiagramLabel, type Sentence } from './diagram.ts';
 import { formatList } from '../../lib/text/format-list.ts';
-import { formatEntryRange } from '../message-summary.ts';
 import type { SystemSnapshot } from './system-snapshot.ts';
+import { formatEntryRange } from '../../lib/text/format-entry-range.ts';
+import { subjectOf } from '../../lib/text/subject.ts';
+import { captionText } from '../../sim/trace/description.ts';
+import { explainRaftStep } from '../../systems/raft/description/captions.ts';
+import {
+  commandLabel,
+  entryLabel,
+  readRaftState,
+  readRaftStep,
+  sentMessage,
+  type RaftServerState,
+  type RaftStep,
+} from '../../systems/raft/description/server-state.ts';
+import { observedSteps } from '../describe-run.ts';
 
 /** The parts that all diagrams of a Raft cluster share. They work for a learner's servers, too. */
 
@@ -40,7 +48,7 @@ export function serverBoxContent(state: unknown): BoxContent {
           return {
             index,
             term: entry.term,
-            text: abbreviateCommand(formatEntry(entry)),
+            text: entryLabel(entry),
             isPending: index > commitIndex,
           };
         }),
@@ -53,7 +61,7 @@ export function raftMessageLabel(
   message: RaftMessage | Reply | KeyValueCommand,
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
 ): DiagramLabel {
-  if (typeof message === 'string') return { text: abbreviateCommand(message) };
+  if (typeof message === 'string') return { text: commandLabel(message) };
   switch (message.kind) {
     case 'AppendEntries': {
       if (message.entries.length === 0) return { text: 'heartbeat', isIdle: true };
@@ -96,38 +104,30 @@ export const highestTermLeader = (now: SystemSnapshot): RunningServer | undefine
     .sort((a, b) => b.currentTerm - a.currentTerm)[0];
 
 /** The steps of the servers between two snapshots. */
-function raftStepsBetween({ count }: SystemSnapshot, after: SystemSnapshot): RaftStep[] {
-  const { frames } = after;
-  const { events, nodes } = frames.trace;
-  return frames.steps
-    .filter(({ start }) => start >= count && start < after.count)
-    .flatMap(({ start, end }) => {
-      const event = events[start]!;
-      if (event.kind !== 'deliver' && event.kind !== 'timer') return [];
-      const stateAt = (count: number, node: NodeId) =>
-        clusterStateAfterEvents(frames, count).nodes.get(node)?.state;
-      const { node } = event;
-      const [before, after] = [start, end].map((count) => readRaftState(stateAt(count, node)));
-      if (!before || !after) return [];
-      let input: RaftStep['input'];
-      if (event.kind === 'timer') input = { kind: 'timer', timer: event.timer };
-      else {
-        const { role, from, message } = messageFlightOfEvent(frames, start)!;
-        input = role === 'request' ? { kind: 'request', from } : { kind: 'message', from: [from], message };
-      }
-      const sent = events.slice(start, end).flatMap((each) => (each.kind === 'send' ? [each.message] : []));
-      return [{ node, before, after, input, sent, nodes, stateOf: (other: NodeId) => stateAt(end, other) }];
-    });
-}
+const raftStepsBetween = ({ count }: SystemSnapshot, after: SystemSnapshot): RaftStep[] =>
+  [...observedSteps(after.frames)]
+    .filter(([index, { input }]) => index >= count && index < after.count && input.kind !== 'start')
+    .flatMap(([, step]) => readRaftStep(step) ?? []);
+
+/** A live diagram shows no times, so its captions leave them out. */
+const explain = (step: RaftStep, names: readonly string[]): string =>
+  captionText(
+    explainRaftStep(
+      step.input.kind === 'timer' && step.before.role !== 'leader' ? { ...step, previous: undefined } : step,
+      subjectOf(names),
+    ),
+  );
+
+const voteIn = (step: RaftStep) => sentMessage(step, 'RequestVoteReply', 'PreVoteReply')?.voteGranted;
+const successIn = (step: RaftStep) => sentMessage(step, 'AppendEntriesReply')?.success;
 
 /** Whether a step is a decision about the leader, a decision about the log, a follower's routine work, or nothing to tell. */
 function topicOf(step: RaftStep): 'election' | 'log' | 'copy' | undefined {
   const { before, after } = step;
   const isNewElection = after.role === 'candidate' && after.currentTerm > before.currentTerm;
-  if (before.role !== after.role || isNewElection || sentField(step, 'voteGranted') !== undefined)
-    return 'election';
+  if (before.role !== after.role || isNewElection || voteIn(step) !== undefined) return 'election';
   const isKept = before.log.entries.every(({ term }, index) => after.log.entries[index]?.term === term);
-  if (!isKept || sentField(step, 'success') === false) return 'log';
+  if (!isKept || successIn(step) === false) return 'log';
   if (lastIndex(after.log) === lastIndex(before.log) && after.commitIndex === before.commitIndex)
     return undefined;
   return after.role === 'leader' ? 'log' : 'copy';
@@ -144,7 +144,7 @@ export function describeRaftChanges(
   for (const step of raftStepsBetween(before, after)) {
     const topic = topicOf(step);
     if (topic !== 'election' && !(topic && showsLogs)) continue;
-    const key = explainRaftStep(step, ['*']);
+    const key = explain(step, ['*']);
     if (key) groups.set(key, [...(groups.get(key) ?? []), step]);
   }
   return [...groups.values()].map((group) => {
@@ -152,7 +152,7 @@ export function describeRaftChanges(
     if (!hasMajority && step.before.role === 'candidate' && step.input.kind === 'timer')
       return `${step.node} can’t win a majority while the others are down, so it keeps starting new elections.`;
     const names = group.map(({ node }) => node);
-    const text = describeTrigger(step, names) + explainRaftStep(step, names).replace(/“(.*?)”/g, '`$1`');
+    const text = describeTrigger(step, names) + explain(step, names).replace(/“(.*?)”/g, '`$1`');
     return topicOf(step) === 'copy' ? routine(text) : text + describeRetry(step);
   });
 }
@@ -161,8 +161,7 @@ export function describeRaftChanges(
 function describeTrigger(step: RaftStep, names: readonly string[]): string {
   const { input, before } = step;
   if (input.kind === 'timer' && before.role === 'follower') return 'No heartbeat arrives in time. ';
-  if (input.kind !== 'message' || (sentField(step, 'success') ?? sentField(step, 'voteGranted')) !== false)
-    return '';
+  if (input.kind !== 'message' || (successIn(step) ?? voteIn(step)) !== false) return '';
   return `${input.from[0]}’s \`${(input.message as RaftMessage).kind}\` reaches ${formatList(names)}. `;
 }
 

@@ -1,9 +1,9 @@
 import type { NodeId, Time, Trace, TraceEvent } from '../../sim/index.ts';
 import { spansOf } from '../../sim/trace/fault-spans.ts';
 import { messagesOf, type TracedMessage } from '../../sim/trace/messages.ts';
-import { summarizeNode } from '../node-summaries.ts';
 import { bandsFrom, toCells, within } from './bands.ts';
 import type { Lane, LaneCell, LaneMessage, Lanes, LaneStateBand, Role, TimeRange } from './lanes.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
 
 interface LanesOptions {
   /** The nodes and clients that get a lane, from top to bottom, with their display names. */
@@ -18,10 +18,10 @@ interface LanesOptions {
   readonly via?: NodeId;
   /** What a client's lane shows after a response, such as the page that it displays. Undefined leaves it empty. */
   readonly cellOfReply?: (reply: unknown) => string | LaneCell | undefined;
-  /** What a node's lane shows, such as the value of one key. By default, all cells of its summary. */
+  /** What a node's lane shows, such as the value of one key. */
   readonly cellsOfState?: (state: unknown) => string | LaneCell | readonly (string | LaneCell)[];
-  /** Where a server's role is shown: as a row of bands on top of its lane, or (by default) beside its name. */
-  readonly roles?: 'bands' | 'status' | 'none';
+  /** The system's description, to show each server's role as a row of bands on top of its lane. */
+  readonly roles?: SystemDescription;
 }
 
 interface MessageContext extends Pick<TracedMessage, 'from' | 'to' | 'role' | 'sentAt'> {
@@ -37,12 +37,9 @@ interface LaneState {
   readonly role?: Role | undefined;
 }
 
-/**
- * Builds a swimlane figure from a trace. By default, a lane shows the node's summary
- * (sim/trace/node-summary.ts), so a system needs no drawing code of its own.
- */
+/** Builds a swimlane figure from a trace. */
 export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
-  const { names, time, cellOfReply, roles } = options;
+  const { names, time, cellOfReply } = options;
   const isClient = (node: NodeId) => trace.clients.includes(node);
   const statesOf = new Map(
     Object.keys(names).map((node) => {
@@ -57,7 +54,7 @@ export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
     within(time)([span.from, span.until ?? Infinity]).map((during) => ({ ...span, during })),
   );
   const lanes = [...statesOf].map(([node, states]): Lane => {
-    const hasRoleRow = roles === 'bands' && states.some(({ role }) => role);
+    const hasRoleRow = states.some(({ role }) => role);
     const rows = Array.from({ length: isClient(node) ? 1 : cellCount }, (_, row) =>
       bandsOf(states, ({ cells }) => cells[row], time),
     );
@@ -81,8 +78,6 @@ export function lanesFromTrace(trace: Trace, options: LanesOptions): Lanes {
   return { lanes, messages: labeledMessages(trace, lanes, options) };
 }
 
-const roleOfSummary = { leads: 'leader', stands: 'candidate', follows: 'follower' } as const;
-
 /** @param events those of one node */
 function nodeStates(
   events: readonly TraceEvent[],
@@ -101,10 +96,9 @@ function nodeStates(
       });
     if (kind === 'resume') states.push({ ...whileUp, at });
     if (!('state' in event) || event.state === undefined) continue;
-    const summary = summarizeNode(event.state);
-    const role = roles === 'none' ? undefined : summary.role && roleOfSummary[summary.role];
-    const status = roles === 'none' ? undefined : (summary.says ?? role);
-    const cells = cellsOfState?.(event.state) ?? summary.rows.flatMap(({ cells }) => cells);
+    const { role, term } = roles?.state?.(event.state, event.node, {}) ?? {};
+    const status = role === 'leader' && term !== undefined ? `leader, term ${term}` : role;
+    const cells = cellsOfState?.(event.state) ?? [];
     whileUp = { at, cells: [cells].flat().flatMap(toCells), status, role };
     states.push(whileUp);
   }

@@ -5,6 +5,7 @@ import { describeLane, timeFormatter, truncateLanes } from './lanes.ts';
 import { placeLabels } from './label-placement.ts';
 import { lanesFromTrace } from './from-trace.ts';
 import { cutLinkLines, layOutLanes, visibleTimeRange } from './layout.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 const system = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const { trace } = runScenario(
@@ -23,6 +24,10 @@ const { lanes, messages } = lanesFromTrace(trace, {
   names: { ana: 'Ana’s phone', n1: 'n1', n3: 'n3' },
   time: [40, 200],
   cellOfReply: () => 'done',
+  cellsOfState: (state) =>
+    raftDescription
+      .state(state)
+      .cells!.map(({ label, isCommitted }) => ({ words: label, isUnsure: !isCommitted })),
   labelMessage: (_, { role, to, changesLane }) =>
     role !== 'message' || (to === 'n3' && changesLane) ? '' : undefined,
 });
@@ -48,7 +53,6 @@ describe('the lanes of a run', () => {
 
   it('keep showing the log of a node that is down', () => {
     expect(n3!.downtime).toEqual([[120, 200]]);
-    expect(n3!.statuses!.at(-1)).toEqual({ at: 120, words: '' });
     expect(n3!.bands.some(({ words, to }) => words === 'x=1' && to === 200)).toBe(true);
   });
 
@@ -61,7 +65,7 @@ describe('the lanes of a run', () => {
   });
 
   it('can show roles as a row of bands, which ends when the server crashes', () => {
-    const options = { names: { n1: 'n1', n3: 'n3' }, cellsOfState: () => '', roles: 'bands' } as const;
+    const options = { names: { n1: 'n1', n3: 'n3' }, cellsOfState: () => '', roles: raftDescription };
     const roles = lanesFromTrace(trace, { ...options, time: [0, 200] }).lanes.map(({ bands }) =>
       bands.map(({ from, to, words, tone }) => [from, to, words, tone]),
     );

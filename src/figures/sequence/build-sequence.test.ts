@@ -1,14 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Trace } from '../../sim/index.ts';
 import { stateOf } from '../../sim/trace/node-states.ts';
-import { defaultScenarioOf, runSolution, systems } from '../../systems/harness/index.ts';
+import { defaultScenarioOf, descriptionOf, runSolution, systems } from '../../systems/harness/index.ts';
 import { lastIndex } from '../../systems/raft/log.ts';
-import { readRaftState } from '../raft-state.ts';
 import { faultFreeScript, faultyScript, runRaftCluster } from '../testing.ts';
 import { buildSequence } from './build-sequence.ts';
 import { rowIndexAt } from './find-row.ts';
 import type { Sequence, SequenceRow } from './types.ts';
-import { looksSame, visibleStateOf } from './visible-state.ts';
+import { looksSame } from './visible-state.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
+import { readRaftState } from '../../systems/raft/description/server-state.ts';
 
 const randomFaults = `latency 5ms to 25ms
 loss 5%
@@ -26,17 +27,27 @@ const raftRuns = Array.from({ length: 40 }, (_, seed) => {
     { preVote: seed % 3 === 0 },
     seed,
   );
-  return { trace, sequence: buildSequence(trace) };
+  return { trace, sequence: buildSequence(trace, raftDescription, { marksWrongValues: true }) };
 });
 
 const otherRuns = systems.map((system) => {
   const { trace } = runSolution(system.exercise, {}, defaultScenarioOf(system));
-  return { trace, sequence: buildSequence(trace) };
+  return {
+    trace,
+    sequence: buildSequence(trace, descriptionOf(system.exercise), { marksWrongValues: true }),
+  };
 });
 
 const runs = [...raftRuns, ...otherRuns];
 
 describe('in every run', () => {
+  it('no value of a correct system is marked as wrong', () => {
+    const rows = runs.flatMap(({ sequence }) => sequence.rows);
+    expect(
+      rows.filter(({ steps }) => steps.some(({ wrongValue }) => wrongValue)).map(({ caption }) => caption),
+    ).toEqual([]);
+  });
+
   it('times and positions never go backward', () => {
     for (const { sequence } of runs) {
       const times = sequence.rows.flatMap(({ at, endsAt }) => [at, endsAt]);
@@ -47,7 +58,7 @@ describe('in every run', () => {
   });
 
   it('every change of visible state has a row, in the order of the trace', () => {
-    for (const { trace, sequence } of runs)
+    for (const { trace, sequence } of raftRuns)
       for (const node of trace.nodes) {
         const column = sequence.columnOf.get(node)!;
         const drawn = sequence.rows.flatMap(({ steps }) => steps.filter((step) => step.node === node));
@@ -57,7 +68,7 @@ describe('in every run', () => {
         trace.events.forEach((event, index) => {
           if (!('state' in event) || event.node !== node || (event.kind === 'start' && event.at === 0))
             return;
-          const next = { ...visibleStateOf(event.state), status: undefined };
+          const next = { ...raftDescription.state(event.state), status: undefined };
           if (!looksSame(state, next)) expect(indexes).toContain(index);
           state = next;
         });
@@ -113,7 +124,7 @@ describe('in Raft runs with faults', () => {
       ({ role, currentTerm }, [term, old]) => role === 'follower' && currentTerm === +term! && +old! < +term!,
     ],
     [
-      /(n\d) now knows that a majority has/g,
+      /A majority has [^,]+, so (n\d) commits/g,
       ({ matchIndex, commitIndex }, _, { nodes }) =>
         1 + Object.values(matchIndex!).filter((index) => index >= commitIndex).length > nodes.length / 2,
     ],
@@ -146,25 +157,31 @@ describe('rows', () => {
     );
 
   it('merge a broadcast and its equal replies, and leave out routine heartbeats', () => {
-    expect(summary(buildSequence(run(), { until: 199 })).slice(0, 3)).toEqual([
+    expect(summary(buildSequence(run(), raftDescription, { until: 199 })).slice(0, 3)).toEqual([
       '100 | timeout',
       '110 | RequestVote, term 1 | n1>n2 arrived | n1>n3 arrived',
       '120 | vote granted | n2>n1 arrived | n3>n1 arrived',
     ]);
-    expect(buildSequence(run(), { from: 300 }).rows).toEqual([]);
-    expect(buildSequence(run(), { from: 300, showsMessage: () => true }).rows).not.toEqual([]);
+    expect(buildSequence(run(), raftDescription, { from: 300 }).rows).toEqual([]);
+    expect(buildSequence(run(), raftDescription, { from: 300, showsMessage: () => true }).rows).not.toEqual(
+      [],
+    );
   });
 
   it('show a delayed message when it is sent and when it arrives', () => {
     const sequence = buildSequence(
       runRaftCluster(3, 'delay message 1 from n1 to n3 by 15ms\nfire election of n1\nuntil 28ms'),
+      raftDescription,
     );
     expect(summary(sequence)[1]).toBe('10 | RequestVote, term 1 | n1>n2 arrived | n1>n3 delayed');
     expect(sequence.rows[rowIndexAt(sequence, 25)]).toMatchObject({ at: 25, sentAt: 0 });
   });
 
   it('include a vote that changes no visible state, even if the run ends before the reply arrives', () => {
-    const { rows } = buildSequence(runRaftCluster(2, 'fire election of n1\nfire election of n2\nuntil 15ms'));
+    const { rows } = buildSequence(
+      runRaftCluster(2, 'fire election of n1\nfire election of n2\nuntil 15ms'),
+      raftDescription,
+    );
     expect(rows.map(({ caption }) => caption)).toEqual([
       'n1 and n2’s election timers fire, so they become candidates in term 1.',
       'n2 denies the vote: it already voted for itself in term 1.',
@@ -173,13 +190,17 @@ describe('rows', () => {
   });
 
   it('keep a change whose message is hidden', () => {
-    const { columns, rows } = buildSequence(run(), { columns: { n2: 'Follower' }, from: 215, until: 220 });
+    const { columns, rows } = buildSequence(run(), raftDescription, {
+      columns: { n2: 'Follower' },
+      from: 215,
+      until: 220,
+    });
     expect(columns).toEqual(['Follower']);
     expect(rows).toMatchObject([{ kind: 'local', arrows: [], caption: 'Follower stores “x=1”.' }]);
   });
 
   it('take a figure’s own labels, states and captions', () => {
-    const { rows } = buildSequence(run(), {
+    const { rows } = buildSequence(run(), raftDescription, {
       until: 120,
       state: ({ role }) => ({ role }),
       label: ({ from }) => (from === 'n1' ? 'Vote for me' : undefined),

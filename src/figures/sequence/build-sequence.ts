@@ -1,10 +1,8 @@
 import type { NodeId, Trace, TraceEvent } from '../../sim/index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
-import { messageLabel } from '../message-labels.ts';
 import { indexTrace, type IndexedTrace } from '../trace-index.ts';
-import { arrowLabel, isReply } from './arrow-labels.ts';
 import { captionOf } from './captions.ts';
-import { columnsOf, withDisplayNames, type Columns } from './columns.ts';
+import { columnsOf, type Columns } from './columns.ts';
 import { groupIntoRows, type Occurrence } from './group.ts';
 import { emptyColumn, nodeStepsOf } from './node-steps.ts';
 import { delayedMessages, selectMessages } from './select.ts';
@@ -17,32 +15,38 @@ import type {
   SequenceOptions,
   SequenceRow,
 } from './types.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
+import { labelOf } from '../describe-run.ts';
 
 /**
- * Turns a run of any system into the rows of a sequence diagram, each with a caption. Its time is linear in the length
+ * Turns a run into the rows of a sequence diagram, each with a caption. Its time is linear in the length
  * of the trace, so memoize it, and don't call it for each frame of an animation.
  *
  * Faults, client requests and changes of visible state always get a row. Other messages get one if they have an effect.
  */
-export function buildSequence(run: Trace | IndexedTrace, options: SequenceOptions = {}): Sequence {
+export function buildSequence(
+  run: Trace | IndexedTrace,
+  description: SystemDescription,
+  options: SequenceOptions = {},
+): Sequence {
   const indexedTrace = 'trace' in run ? run : indexTrace(run);
-  const columns = columnsOf(indexedTrace.trace, options);
-  const steps = nodeStepsOf(indexedTrace, columns, options);
+  const columns = columnsOf(indexedTrace.trace, description, options);
+  const steps = nodeStepsOf(indexedTrace, description, columns, options);
   const { from = 0, until = Infinity } = options;
-  const isInitial = ({ event, stateBefore }: NodeStep) =>
-    event.at < from || (event.kind === 'start' && event.at === 0 && stateBefore === undefined);
+  const isInitial = ({ event, observed }: NodeStep) =>
+    event.at < from || (event.kind === 'start' && event.at === 0 && !observed?.previous);
 
   const initial = statesAfter(
     columns.names.map(() => emptyColumn),
     steps.filter(isInitial),
     columns,
   );
-  const occurrences = occurrencesOf(indexedTrace, steps, columns, options).filter(({ step, at }) =>
-    step ? !isInitial(step) : at >= from && at <= until,
+  const occurrences = occurrencesOf(indexedTrace, description, steps, columns, options).filter(
+    ({ step, at }) => (step ? !isInitial(step) : at >= from && at <= until),
   );
 
   function finalCaptionOf(row: SequenceRow): string {
-    const caption = captionOf(row, indexedTrace, columns);
+    const caption = captionOf({ row, indexedTrace, description, nameOf: columns.nameOf });
     return options.caption?.({ ...row, caption }) ?? caption;
   }
 
@@ -71,7 +75,7 @@ export function buildSequence(run: Trace | IndexedTrace, options: SequenceOption
       },
     });
   }
-  return { columns: columns.names, columnOf: columns.columnOf, initial, rows };
+  return { columns: columns.names, columnOf: columns.columnOf, legend: description.legend, initial, rows };
 }
 
 function statesAfter(before: ColumnStates, steps: readonly NodeStep[], { columnOf }: Columns): ColumnStates {
@@ -94,11 +98,16 @@ const faultLabels: Partial<Record<TraceEvent['kind'], string>> = {
 /** Everything that gets a row or a part of one, in the order of the trace. */
 function occurrencesOf(
   indexedTrace: IndexedTrace,
+  description: SystemDescription,
   steps: readonly NodeStep[],
-  { columnOf, nameOf }: Columns,
+  { columnOf }: Columns,
   options: SequenceOptions,
 ): readonly Occurrence[] {
-  const selected = selectMessages(indexedTrace, steps, options);
+  const labels = indexedTrace.index.flights.map((flight) => labelOf(description, flight));
+  const declaredLabel = ({ number }: MessageFlight) => labels[number]!;
+  const showsMessage = (flight: MessageFlight) =>
+    options.showsMessage?.(flight) ?? (declaredLabel(flight).drawn === 'never' ? false : undefined);
+  const selected = selectMessages(indexedTrace, steps, declaredLabel, { showsMessage });
   const isDelayed = delayedMessages(indexedTrace);
   const occurrences: Occurrence[] = [];
   /** The index of the event at which each node last went down, was paused, or changed its role. */
@@ -107,8 +116,9 @@ function occurrencesOf(
   const arrowOf = (message: MessageFlight, end: SequenceArrow['end']) => {
     const [from, to] = [columnOf.get(message.from), columnOf.get(message.to)];
     if (from === undefined || to === undefined || from === to) return undefined;
-    const label = options.label?.(message) ?? withDisplayNames(arrowLabel(message), nameOf);
-    return { kind: 'message', label, arrow: { message, from, to, end, isReply: isReply(message) } } as const;
+    const { text, isReply = false } = declaredLabel(message);
+    const label = options.label?.(message) ?? text;
+    return { kind: 'message', label, arrow: { message, from, to, end, isReply } } as const;
   };
 
   for (const step of steps) {
@@ -120,7 +130,7 @@ function occurrencesOf(
     if (isLink ? !isDrawn : !columnOf.has(node)) continue;
     if (before.status !== after.status || before.role !== after.role) lastUpheaval.set(node, index);
 
-    const arrow = message && options.showsMessage?.(message) !== false && arrowOf(message, 'arrived');
+    const arrow = message && showsMessage(message) !== false && arrowOf(message, 'arrived');
     const note = options.note?.(event);
     if (arrow) {
       const isOutdated = (lastUpheaval.get(message.from) ?? -1) > message.sent;
@@ -128,9 +138,9 @@ function occurrencesOf(
       const sentAt = isOutdated || isLate ? message.sentAt : undefined;
       occurrences.push({ ...arrow, index, at, step, sentAt, isLate, isOptional: !selected.has(message) });
     } else if (kind in faultLabels) {
-      const label = kind === 'start' && step.stateBefore === undefined ? 'starts' : faultLabels[kind]!;
+      const label = kind === 'start' && !step.observed?.previous ? 'starts' : faultLabels[kind]!;
       occurrences.push({ kind: kind as RowKind, index, at, label, step });
-    } else if (note || before !== after || step.notes.length > 0 || startsPreVote(step)) {
+    } else if (note || step.isRelevant) {
       occurrences.push({
         kind: 'local',
         index,
@@ -150,8 +160,3 @@ function occurrencesOf(
   }
   return occurrences.toSorted((one, other) => one.index - other.index);
 }
-
-/** A repeated pre-vote changes no state, but its timeout explains the messages that follow. */
-const startsPreVote = ({ event, effects }: NodeStep): boolean =>
-  event.kind === 'timer' &&
-  effects.some((effect) => effect.kind === 'send' && messageLabel(effect).type === 'PreVote');

@@ -5,10 +5,11 @@
 import { expect, it } from 'vitest';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-import { runRegisteredScenario } from '../../systems/registry.ts';
+import { descriptionFor, runRegisteredScenario } from '../../systems/registry.ts';
 import { runRaftCluster } from '../testing.ts';
 import { buildSequence } from './build-sequence.ts';
 import type { Sequence } from './types.ts';
+import { raftDescription } from '../../systems/raft/description/index.ts';
 
 const format = ({ rows }: Sequence) => rows.map(({ at, caption }) => `${at} ms: ${caption}\n`).join('');
 
@@ -20,8 +21,9 @@ it.each([
   ['aeron-election', 'src/systems/aeron/scenarios/election-states.scenario'],
   ['vote-counted-twice', 'test/exercises/hunts/ferry/solution.scenario'],
 ])('explains %s as recorded', async (name, path) => {
-  const { trace } = runRegisteredScenario(readText(`${repoRoot}/${path}`));
-  await expect(format(buildSequence(trace))).toMatchFileSnapshot(`recorded/${name}.txt`);
+  const { trace, scenario } = runRegisteredScenario(readText(`${repoRoot}/${path}`));
+  const description = descriptionFor(scenario, name === 'aeron-election' ? 'elections' : undefined);
+  await expect(format(buildSequence(trace, description))).toMatchFileSnapshot(`recorded/${name}.txt`);
 });
 
 it.each([
@@ -36,7 +38,7 @@ it.each([
   ['at 1ms fire election of n3', 'n3 denies the vote: it already voted for itself in term 1.'],
 ])('gives the reason for a denied vote: %#', (script, caption) => {
   const trace = runRaftCluster(3, `fire election of n1\n${script}\nuntil 130ms`);
-  expect(format(buildSequence(trace))).toContain(caption);
+  expect(format(buildSequence(trace, raftDescription))).toContain(caption);
 });
 
 it('matches each response with the request of the same client', () => {
@@ -44,9 +46,9 @@ it('matches each response with the request of the same client', () => {
 at 50ms client ana sends set x 1 to n2
 at 55ms client ben sends set y 2 to n1
 until 150ms`;
-  const captions = format(buildSequence(runRaftCluster(3, script)));
-  expect(captions).toContain('n2 doesn’t accept “x=1”: redirect to n1.');
-  expect(captions).toContain('Ana follows the redirect, and sends “x=1” to n1.');
-  expect(captions).toContain('n1 responds to Ana’s “x=1” with “1”.');
-  expect(captions).toContain('n1 responds to Ben’s “y=2” with “2”.');
+  const captions = format(buildSequence(runRaftCluster(3, script), raftDescription));
+  expect(captions).toContain('n2 responds to Ana’s “x=1” with “redirect to n1”.');
+  expect(captions).toContain('Ana follows a redirect, and sends “x=1” to n1.');
+  expect(captions).toContain('n1 responds to Ana’s “x=1” with “result 1”.');
+  expect(captions).toContain('n1 responds to Ben’s “y=2” with “result 2”.');
 });

@@ -2,33 +2,28 @@ import { capitalize } from '../../lib/text/capitalize.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { subjectOf, type Subject } from '../../lib/text/subject.ts';
 import type { LossReason, NodeId } from '../../sim/index.ts';
-
-import { lastIndex } from '../../systems/raft/log.ts';
+import { captionText, type SystemDescription } from '../../sim/trace/description.ts';
 import type { MessageFlight } from '../cluster-state.ts';
-import { messageLabel } from '../message-labels.ts';
-import { formatEntryRange, summarizeMessage } from '../message-summary.ts';
-import { explainRaftStep, type RaftStep } from '../raft-reasons.ts';
-import { nodeRole, readRaftState } from '../raft-state.ts';
-import { clusterStateAfterEvents, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
-import { arrowLabel } from './arrow-labels.ts';
-import { withDisplayNames, type Columns } from './columns.ts';
-import type { NodeStep, SequenceArrow, SequenceRow, VisibleCell } from './types.ts';
-import { cellChanges } from './visible-state.ts';
+import { hasThrown, labelOf, tryDescribing } from '../describe-run.ts';
+import { stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
+import type { Columns } from './columns.ts';
+import type { NodeStep, SequenceArrow, SequenceRow } from './types.ts';
 
 interface Context {
   readonly row: SequenceRow;
   readonly indexedTrace: IndexedTrace;
+  readonly description: SystemDescription;
   readonly nameOf: Columns['nameOf'];
 }
 
-/** The standard caption of a row. It says only what the trace shows, so it's true for any run. */
-export function captionOf(row: SequenceRow, indexedTrace: IndexedTrace, { nameOf }: Columns): string {
-  const context = { row, indexedTrace, nameOf };
+/** A row's caption: its faults and client requests, and what the system's description says about its steps. */
+export function captionOf(context: Context): string {
+  const { row } = context;
   const sentences =
     row.kind === 'cut' || row.kind === 'heal'
       ? [describeLinks(context)]
       : [describeLateness(context), ...describeSteps(context), ...describeUndelivered(context)];
-  const text = withDisplayNames(sentences.filter(Boolean).join(' '), nameOf);
+  const text = captionText(sentences);
   return text.replace(/(?<=^|\. )the /g, 'The ');
 }
 
@@ -42,9 +37,17 @@ function describeSteps(context: Context): string[] {
   if (steps.length > 1 && steps.every(({ node }) => node === first.node)) {
     // Equal replies are explained as one step.
     const effects = steps.flatMap((step) => step.effects);
-    const notes = steps.flatMap((step) => step.notes);
-    const whole = { ...last, effects, notes, stateBefore: first.stateBefore, before: first.before };
     const senders = steps.map(({ message }) => message!.from).toSorted();
+    const observed = first.observed &&
+      last.observed && {
+        ...last.observed,
+        input: { ...last.observed.input, from: senders } as typeof last.observed.input,
+        before: first.observed.before,
+        previous: first.observed.previous,
+        effects,
+        sent: steps.flatMap((step) => step.observed?.sent ?? []),
+      };
+    const whole = { ...last, effects, observed };
     return [describeStep(context, whole, [context.nameOf(first.node)], senders)];
   }
   const describe = (step: NodeStep, names: readonly string[]) =>
@@ -66,49 +69,21 @@ function describeStep(
   senders: readonly NodeId[],
 ): string {
   const who = subjectOf(names);
-  const fault = describeFault(context, step, who);
-  if (fault) return fault;
-  const { message, effects } = step;
-  const raftStep = raftStepOf(context, step, senders);
-  const reason = raftStep && explainRaftStep(raftStep, names);
-  const request = message?.role === 'request' && describeRequest(context, message);
-  const input = describeInput(context, step, who, senders);
+  const { description, nameOf } = context;
+  const { event, message, effects, observed } = step;
+  const declared = captionText(
+    observed &&
+      !hasThrown(context.indexedTrace, step.index) &&
+      tryDescribing(() => description.caption?.(observed, who, nameOf)),
+  );
   const sync = effects.find((effect) => effect.kind === 'syncing');
-  const cause = request || ((!reason || step.event.kind === 'synced') && input) || '';
-  const changes = reason ? '' : describeChanges(step, who, context.row.label);
-  const isReceiver = !reason && message?.role === 'message';
-  const [opening, link] =
-    request || isReceiver
-      ? [cause.slice(0, -1), request ? ', which' : ', and']
-      : [cause, ` ${capitalize(who.it)}`];
-  return [
-    changes ? `${opening}${link} ${changes}.`.trim() : cause,
-    reason,
-    ...describeNotes(step, who, isReceiver),
+  const cause =
+    message?.role === 'request' ? describeRequest(context, message) : describeFault(context, step, who);
+  return captionText([
+    cause ?? ((!declared || event.kind === 'synced') && describeInput(context, step, who, senders)),
+    declared,
     sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-function raftStepOf(
-  { indexedTrace }: Context,
-  step: NodeStep,
-  from: readonly NodeId[],
-): RaftStep | undefined {
-  const { node, event, message, effects, lastHeardFromLeaderAt } = step;
-  const [before, after] = [readRaftState(step.stateBefore), readRaftState(step.stateAfter)];
-  if (!before || !after) return undefined;
-  let input: RaftStep['input'] = { kind: 'other' };
-  if (event.kind === 'timer') input = { kind: 'timer', timer: event.timer, lastHeardFromLeaderAt };
-  else if (message?.role === 'request') input = { kind: 'request', from: message.from };
-  else if (message) input = { kind: 'message', from, message: message.message };
-  return {
-    ...{ node, before, after, input },
-    sent: effects.flatMap((effect) => (effect.kind === 'send' ? [effect.message] : [])),
-    nodes: indexedTrace.trace.nodes,
-    stateOf: (other) => clusterStateAfterEvents(indexedTrace, step.index + 1).nodes.get(other)?.state,
-  };
+  ]);
 }
 
 function describeFault(context: Context, step: NodeStep, who: Subject): string | undefined {
@@ -118,11 +93,17 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
   switch (event.kind) {
     case 'crash': {
       const { effects, lost } = event;
+      const { trace, steps } = context.indexedTrace;
       const isInterrupted = effects !== null && effects.done < effects.of;
-      const executed = context.indexedTrace.trace.events.slice(step.index - (effects?.done ?? 0), step.index);
-      const hasSent = executed.some(({ kind }) => kind === 'send' || kind === 'lose');
+      const executed = trace.events.slice(steps[stepIndexOfEvent(steps, step.index - 1)]?.start, step.index);
+      const has = (kind: string) => executed.some((effect) => effect.kind === kind);
+      const progress = has('write')
+        ? 'after a write to disk'
+        : has('send')
+          ? 'after sending but before writing to disk'
+          : 'before sending or writing anything';
       const when = isInterrupted
-        ? ` in the middle of a step${hasSent ? '' : `, before ${it} ${verb('sends')} that step’s messages`}`
+        ? ` in the middle of a step, ${progress}${has('write') && !has('send') ? ' but before sending anything' : ''}`
         : '';
       const loss = lost.length > 0 ? `, and ${verb('loses')} the writes that ${it} hadn’t synced` : '';
       return `${leader} ${verb('crashes', 'crash')}${when}${loss}.`;
@@ -136,7 +117,7 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
         ? `${name} ${verb('resumes')}, and still ${verb('acts')} as the leader.`
         : `${name} ${verb('resumes')}.`;
     case 'start':
-      return describeStart(step, who, Object.keys(event.disk).length > 0);
+      return `${name} ${verb(step.observed?.previous ? 'restarts' : 'starts')}.`;
     case 'broke':
       return event.isUnwritten ? `${name} waits for your code.` : `The run ends: ${event.sentence}`;
     default:
@@ -144,118 +125,41 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
   }
 }
 
-function describeStart(step: NodeStep, who: Subject, hasDisk: boolean): string {
-  const { name, its, verb } = who;
-  if (step.stateBefore === undefined) return `${name} ${verb('starts')}.`;
-  const [old, now] = [readRaftState(step.stateBefore), readRaftState(step.stateAfter)];
-  const lostEntries = old && now ? lastIndex(old.log) - lastIndex(now.log) : 0;
-  const losses = [
-    old && now && now.currentTerm < old.currentTerm && `${its} term`,
-    old?.votedFor && now && now.votedFor === null && `${its} vote`,
-    lostEntries > 0 && `${lostEntries} log ${lostEntries === 1 ? 'entry' : 'entries'}`,
-  ].filter((loss) => typeof loss === 'string');
-  const source = hasDisk ? `from what ${its} disk holds` : 'with nothing on disk';
-  const loss = losses.length > 0 ? `, and ${verb('has', 'have')} lost ${formatList(losses)}` : '';
-  return [`${name} ${verb('restarts')} ${source}${loss}.`, ...describeNotes(step, who)].join(' ');
-}
-
-/** The input of the step in which a message was sent. */
-const causeOf = ({ indexedTrace: { trace, steps } }: Context, { sent }: MessageFlight) =>
-  trace.events[steps[stepIndexOfEvent(steps, sent)]!.start]!;
-
 function describeRequest(context: Context, request: MessageFlight): string {
   const [client, server] = [context.nameOf(request.from), context.nameOf(request.to)];
-  const command = `“${context.row.kind === 'message' ? context.row.label : arrowLabel(request)}”`;
+  const command = `“${context.row.kind === 'message' ? context.row.label : labelOf(context.description, request).text}”`;
   const [previous, cause] = [2, 1].map((back) => context.indexedTrace.trace.events[request.sent - back]);
   if (cause?.kind !== 'retry') return `${client} sends ${command} to ${server}.`;
   return previous?.kind === 'deliver' && previous.node === request.from && previous.at === cause.at
-    ? `${client} follows the redirect, and sends ${command} to ${server}.`
-    : `${client} has no result yet, so it retries ${command} at ${server}.`;
+    ? `${client} follows a redirect, and sends ${command} to ${server}.`
+    : `${client} has no result yet, and retries ${command} at ${server}.`;
 }
 
 function describeInput(context: Context, step: NodeStep, who: Subject, senders: readonly NodeId[]): string {
-  const { row, indexedTrace, nameOf } = context;
+  const { row, indexedTrace, description, nameOf } = context;
   const { event, message } = step;
   const { name, its, verb } = who;
   if (event.kind === 'timer') return `${name}’s ${event.timer} ${verb('timer fires', 'timers fire')}.`;
   if (event.kind === 'synced') return `${name} ${verb('has', 'have')} written to ${its} disk.`;
   if (!message) return row.label && `${name}: ${row.label}.`;
-  const label = row.kind === 'message' ? row.label : arrowLabel(message);
+  const label = row.kind === 'message' ? row.label : labelOf(description, message).text;
   const sender = formatList(senders.map(nameOf));
-  if (message.role === 'reply') {
-    const request = indexedTrace.index.flights.find(
-      (each) => each.role === 'request' && each.from === message.to && each.request === message.request,
-    );
-    const command = request ? `“${arrowLabel(request)}”` : 'the request';
-    const { type, tone } = messageLabel(message);
-    if (type === 'redirect') return `${sender} doesn’t accept ${command}: ${label}.`;
-    const { says } = summarizeMessage(message.message, 'reply');
-    const response = tone === 'no' || label.startsWith('result ') ? says : `“${label}”`;
-    return `${sender} ${subjectOf(senders).verb('responds')} to ${name}’s ${command} with ${response}.`;
-  }
-  const cause = causeOf(context, message);
-  const isTimed = cause.kind === 'timer' && senders.length === 1 && /retry|resend/i.test(cause.timer);
-  const why = isTimed ? `, whose ${cause.timer} timer fired` : '';
-  return `${name} ${verb('receives')} “${label}” from ${sender}${why}.`;
+  if (message.role !== 'reply') return `${name} ${verb('receives')} “${label}” from ${sender}.`;
+  const request = indexedTrace.index.flights.find(
+    (each) => each.role === 'request' && each.from === message.to && each.request === message.request,
+  );
+  const command = request ? `“${labelOf(description, request).text}”` : 'request';
+  return `${sender} ${subjectOf(senders).verb('responds')} to ${name.includes('’') ? command : `${name}’s ${command}`} with “${label}”.`;
 }
 
-/** The changes in a column as a verb phrase, for a system whose rules the captions don't know. */
-function describeChanges(step: NodeStep, { verb }: Subject, rowLabel: string): string {
-  const { before, after, effects } = step;
-  const { added, committed, deleted } = cellChanges(before, after);
-  const list = (cells: readonly VisibleCell[]) =>
-    cells.length > 3 ? `${cells.length} entries` : formatList(cells.map(({ label }) => `“${label}”`));
-  // A note explains a change better, except in a log.
-  const hasNotes = step.notes.length > 0;
-  if (hasNotes && after.role === undefined) return '';
-  const term =
-    !hasNotes && after.term !== undefined && after.term !== before.term ? ` in term ${after.term}` : '';
-  const role = !hasNotes && after.role !== before.role && after.role;
-  const isRepeated =
-    added.length === 1 && after.cells!.filter(({ label }) => label === added[0]!.label).length > 1;
-  const isSent = added.length === 1 && !isRepeated && ` ${rowLabel}`.endsWith(` ${added[0]!.label}`);
-  const addition = isSent
-    ? `${verb('stores')} it`
-    : `now ${verb('has', 'have')} ${isRepeated ? 'another ' : ''}${list(added)}`;
-  const changes = [
-    role ? `${verb('becomes')} ${verb(`${role === 'leader' ? 'the' : 'a'} ${role}`, `${role}s`)}${term}` : '',
-    !role && term ? `${verb('is', 'are')} now${term}` : '',
-    deleted.length > 0 ? `${verb('deletes')} ${list(deleted)}` : '',
-    added.length > 0 ? addition : '',
-    committed.length > 0 ? `${verb('marks')} ${list(committed)} as committed` : '',
-  ].filter(Boolean);
-  const applied = effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.position] : []));
-  if (changes.length === 0 && applied.length > 0 && after.role === undefined)
-    return `${verb('applies', 'apply')} ${formatEntryRange(applied[0]!, applied.at(-1)!)}`;
-  return changes.length > 0 ? formatList(changes) : '';
-}
-
-/** A note is a verb phrase (`drops the entry`), a state with a reason (`CANVASS: no leader`), or any other text. */
-function describeNotes(step: NodeStep, { name, it, verb }: Subject, isNamed = false): readonly string[] {
-  const notes = step.notes.map((note) => note.replace(/\.$/, ''));
-  const isState = (note: string) => /^[A-Z_]{4,}(:|$)/.test(note);
-  return notes.flatMap((note, at) => {
-    // Of the states that one step passes through, only the last matters.
-    if (isState(note))
-      return notes.slice(at + 1).some(isState) ? [] : `${capitalize(it)} ${verb('enters')} ${note}.`;
-    return /^(?!its )[a-z]+s\b/.test(note)
-      ? `${isNamed ? verb('It', 'Each') : verb(name, `Each of ${name}`)} ${note}.`
-      : `${name}: ${note}.`;
-  });
-}
-
-function describeLateness({ row, indexedTrace, nameOf }: Context): string {
+function describeLateness({ row, nameOf }: Context): string {
   const { arrows, sentAt, before } = row;
   if (sentAt === undefined) return '';
   const { message, from } = arrows[0]!;
   if (message.copy) return `A duplicate of a message sent at ${sentAt} ms.`;
   const [sent, sender] = [`Sent at ${sentAt} ms`, nameOf(message.from)];
   if (arrows.some((arrow) => arrow.from !== from)) return `${sent}.`;
-  const { status, role } = before[from]!;
-  if (status === 'down') return `${sent}, before ${sender} went down.`;
-  const then = clusterStateAfterEvents(indexedTrace, message.sent).nodes.get(message.from)?.state;
-  const isDeposed = role !== undefined && role !== 'leader' && nodeRole(then) === 'leader';
-  return isDeposed ? `${sent}, while ${sender} was still the leader.` : `${sent}.`;
+  return before[from]!.status === 'down' ? `${sent}, before ${sender} went down.` : `${sent}.`;
 }
 
 /** Says which of the row's messages are lost or delayed, and why. */

@@ -1,6 +1,7 @@
 import { capitalize } from '../../lib/text/capitalize.ts';
 import type { NodeId, Trace } from '../../sim/index.ts';
 import type { SequenceOptions } from './types.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
 
 export interface Columns {
   readonly names: readonly string[];
@@ -12,26 +13,32 @@ export interface Columns {
 /** More columns than this don't fit on a phone, so the clients then share one. */
 const maxColumns = 6;
 
-export function columnsOf({ nodes, clients }: Trace, { columns, hidden = [] }: SequenceOptions): Columns {
-  const shown = [...clients, ...nodes].filter((node) => !hidden.includes(node));
+export function columnsOf(
+  { nodes, clients }: Trace,
+  description: SystemDescription,
+  { columns, hidden = [] }: SequenceOptions,
+): Columns {
+  const declared = new Map(Object.entries({ ...description.names, ...columns }));
+  const nameOf = (node: NodeId) => declared.get(node) ?? displayName(node);
+  const shown = [...(description.hidesClients ? [] : clients), ...nodes].filter(
+    (node) => !hidden.includes(node),
+  );
   const sharesColumn = shown.length > maxColumns && shown.filter((node) => clients.includes(node)).length > 1;
   const headers = new Map(
     columns
       ? Object.entries(columns)
-      : shown.map((node) => [node, sharesColumn && clients.includes(node) ? 'Clients' : displayName(node)]),
+      : shown.map((node) => [
+          node,
+          sharesColumn && clients.includes(node) ? 'Clients' : capitalize(nameOf(node).replace(/^the /, '')),
+        ]),
   );
   const names = [...new Set(headers.values())];
   return {
     names,
     columnOf: new Map([...headers].map(([node, name]) => [node, names.indexOf(name)])),
-    nameOf: (node) => (columns && headers.get(node)) ?? nameInSentence(node),
+    nameOf,
   };
 }
-
-const nameInSentence = (node: NodeId): string =>
-  /^(sequencer|standby|controller|producer|consumer|admin|shop|client)$/.test(node)
-    ? `the ${node}`
-    : displayName(node);
 
 /** The name that the lessons use for an ID: `n1`, `Member 0`, `Broker 1`, `Replica 1`, `Ana`. */
 export const displayName = (node: NodeId): string =>
@@ -45,5 +52,5 @@ export const displayName = (node: NodeId): string =>
   );
 
 /** Replaces the numbered IDs in a text, such as a checker's sentence, with their names. */
-export const withDisplayNames = (text: string, nameOf = displayName): string =>
-  text.replace(/\b(?:[mbr]|replica-|atm-)\d\b/g, (node) => nameOf(node));
+export const withDisplayNames = (text: string): string =>
+  text.replace(/\b(?:[mbr]|replica-|atm-)\d\b/g, displayName);

@@ -1,6 +1,6 @@
 import type { Time } from '../../sim/index.ts';
-import { summarizeMessage } from '../message-summary.ts';
 import type { NodeStep, RowKind, SequenceArrow } from './types.ts';
+import { deepEqual } from '../../lib/data/deep-equal.ts';
 
 /** The least that can have a row: a step, the end of an arrow, or both. */
 export interface Occurrence {
@@ -76,12 +76,14 @@ function canShareRow(group: Group, next: Occurrence): boolean {
   const isBroadcast = (other: Occurrence) =>
     other.arrow!.to !== arrow.to && broadcastKey(other) === broadcastKey(next);
   const isEqualReply = (other: Occurrence) =>
-    other.arrow!.to === arrow.to && other.arrow!.from !== arrow.from && contentOf(other) === contentOf(next);
-  return group.every(isBroadcast) || (arrow.message.role !== 'request' && group.every(isEqualReply));
+    other.arrow!.to === arrow.to &&
+    other.arrow!.from !== arrow.from &&
+    deepEqual(contentOf(other.arrow!), contentOf(arrow));
+  return (
+    group.every(isBroadcast) ||
+    ((arrow.isReply || (arrow.end === 'lost' && arrow.message.role === 'message')) &&
+      group.every(isEqualReply))
+  );
 }
 
-function contentOf({ arrow }: Occurrence): string {
-  const { message, role, to, request } = arrow!.message;
-  const { name, term, says } = summarizeMessage(message, role);
-  return `${arrow!.end} ${to} ${request} ${name} ${term} ${says}`;
-}
+const contentOf = ({ end, message: { to, request, message } }: SequenceArrow) => [end, to, request, message];

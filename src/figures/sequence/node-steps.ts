@@ -1,10 +1,11 @@
-import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
-import { summarizeMessage } from '../message-summary.ts';
-import { readRaftState } from '../raft-state.ts';
+import { subjectOf } from '../../lib/text/subject.ts';
+import type { Disk, NodeId, TraceEvent } from '../../sim/index.ts';
+import { effectsOf, sentencesOf, type SystemDescription } from '../../sim/trace/description.ts';
+import { hasThrown, observedSteps, tryDescribing } from '../describe-run.ts';
 import { messageFlightOfEvent, type IndexedTrace } from '../trace-index.ts';
 import type { Columns } from './columns.ts';
 import type { ColumnState, NodeStep, SequenceOptions } from './types.ts';
-import { looksSame, visibleStateOf } from './visible-state.ts';
+import { isDrawable, looksSame } from './visible-state.ts';
 
 const statusAfter: Partial<Record<TraceEvent['kind'], ColumnState['status']>> = {
   crash: 'down',
@@ -19,48 +20,55 @@ export const emptyColumn: ColumnState = {};
 /** Every step of every node and client up to `options.until`, with what it changes in its column. */
 export function nodeStepsOf(
   indexedTrace: IndexedTrace,
-  { columnOf }: Columns,
-  { until = Infinity, showsNotes = true, state: show = (standard) => standard }: SequenceOptions,
+  description: SystemDescription,
+  { columnOf, nameOf }: Columns,
+  { until = Infinity, marksWrongValues, state: show = (standard) => standard }: SequenceOptions,
 ): readonly NodeStep[] {
   const { events } = indexedTrace.trace;
-  const states = new Map<NodeId, unknown>();
   const columns = new Map<number, ColumnState>();
-  const heardAt = new Map<NodeId, Time>();
+  const disks = new Map<NodeId, Disk>();
+  const marked = new Set<string>();
   const steps: NodeStep[] = [];
   for (const { at, start: index, end } of indexedTrace.steps) {
     const event = events[index]!;
     if (at > until) break;
     if (!('node' in event)) continue;
     const { node, kind } = event;
-    const stateBefore = states.get(node);
-    const stateAfter = 'state' in event && event.state !== undefined ? event.state : stateBefore;
-    states.set(node, stateAfter);
+    const observed = observedSteps(indexedTrace).get(index);
+    const effects = observed?.effects ?? events.slice(index + 1, end);
+    if (kind === 'start') disks.set(node, event.disk);
+    for (const { key, value } of effectsOf({ effects }, 'write'))
+      disks.set(node, { ...disks.get(node), [key]: value });
 
     const column = columnOf.get(node);
     const before = columns.get(column ?? -1) ?? emptyColumn;
     let after = before;
-    if (column !== undefined && (stateAfter !== stateBefore || kind in statusAfter)) {
-      const visible = show(visibleStateOf(stateAfter), stateAfter, node) ?? before;
-      const next = { ...visible, status: kind in statusAfter ? statusAfter[kind] : before.status };
+    if (column !== undefined) {
+      const declared =
+        observed && tryDescribing(() => description.state?.(observed.after, node, disks.get(node)!));
+      const visible =
+        observed && show(declared && isDrawable(declared) ? declared : {}, observed.after, node);
+      const next = {
+        ...(visible ?? before),
+        status: kind in statusAfter ? statusAfter[kind] : before.status,
+      };
       if (!looksSame(before, next)) columns.set(column, (after = next));
     }
 
+    const isLast = hasThrown(indexedTrace, index);
+    const needsCaption = observed && !isLast && (marksWrongValues || !description.isRelevant);
+    // A node can repeat its mistake with every heartbeat, and once is enough to show it.
+    const sentences = sentencesOf(
+      needsCaption && tryDescribing(() => description.caption?.(observed, subjectOf([nameOf(node)]), nameOf)),
+    ).filter((each) => typeof each === 'string' || !marked.has(node + each.sentence));
+    const mistake = marksWrongValues ? sentences.find((each) => typeof each !== 'string') : undefined;
+    if (mistake) marked.add(node + mistake.sentence);
+    const wrongValue = typeof mistake?.value === 'string' ? mistake.value : undefined;
+    const isDeclaredRelevant =
+      (observed && tryDescribing(() => description.isRelevant?.(observed))) ?? sentences.length > 0;
+    const isRelevant = before !== after || isLast || mistake !== undefined || isDeclaredRelevant;
     const message = kind === 'deliver' ? messageFlightOfEvent(indexedTrace, index) : undefined;
-    if (message?.role === 'message' && isFromLeader(message.message, stateBefore)) heardAt.set(node, at);
-    if (readRaftState(stateAfter)?.role === 'leader') heardAt.delete(node);
-    const effects = events.slice(index + 1, end);
-    const notes = effects.flatMap((effect) => (showsNotes && effect.kind === 'note' ? [effect.text] : []));
-    const lastHeardFromLeaderAt = heardAt.get(node);
-    steps.push({
-      ...{ node, event, index, effects, notes, message },
-      ...{ stateBefore, stateAfter, before, after, lastHeardFromLeaderAt },
-    });
+    steps.push({ node, event, index, effects, message, observed, before, after, isRelevant, wrongValue });
   }
   return steps;
-}
-
-function isFromLeader(message: unknown, receiverState: unknown): boolean {
-  const { kind, term } = summarizeMessage(message, 'message');
-  const isReplication = kind === 'append' || kind === 'heartbeat' || kind === 'snapshot';
-  return isReplication && (term ?? 0) >= (readRaftState(receiverState)?.currentTerm ?? Infinity);
 }

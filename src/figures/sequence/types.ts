@@ -1,11 +1,12 @@
 import type { NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import type { MessageFlight } from '../cluster-state.ts';
-import type { NodeRole } from '../raft-state.ts';
+import type { ObservedStep, VisibleState } from '../../sim/trace/description.ts';
 
 /** A run as the rows of a sequence diagram. `buildSequence` makes it, and `<SequenceDiagram>` draws it. */
 export interface Sequence {
   /** The names of the columns, from left to right. */
   readonly columns: readonly string[];
+  readonly legend: string | undefined;
   /** The state before the first row. */
   readonly initial: ColumnStates;
   readonly rows: readonly SequenceRow[];
@@ -13,7 +14,7 @@ export interface Sequence {
   readonly columnOf: ReadonlyMap<NodeId, number>;
 }
 
-/** All of these are optional: any trace of any system can be drawn without them. */
+/** What one figure changes about its system's description. */
 export interface SequenceOptions {
   /**
    * The nodes and clients to draw, from left to right, each with its name in the header and in captions:
@@ -39,32 +40,10 @@ export interface SequenceOptions {
   readonly showsMessage?: ((message: MessageFlight) => boolean | undefined) | undefined;
   /** Gives a step without an arrow (such as a `timer` or an `invoke`) a row, with this text on its lifeline. */
   readonly note?: (event: TraceEvent) => string | undefined;
-  /** Whether captions include the `note` effects of the nodes' programs, which they do by default. */
-  readonly showsNotes?: boolean;
+  /** Whether to mark the values that the description calls wrong. Each of them gets a row. */
+  readonly marksWrongValues?: boolean;
   /** Replaces a row's caption. `row.caption` is the standard one, which undefined keeps. */
   readonly caption?: (row: SequenceRow) => string | undefined;
-}
-
-/** What the diagram shows of a node's state. */
-export interface VisibleState {
-  readonly role?: NodeRole | undefined;
-  /** Replaces the role's word: `Pre-candidate`, `Standby`. */
-  readonly roleName?: string | undefined;
-  readonly term?: number | undefined;
-  /** A log, or the rows of a table. */
-  readonly cells?: readonly VisibleCell[] | undefined;
-  /** The cells up to this index are in a snapshot, so they don't count as deleted. */
-  readonly snapshotIndex?: number | undefined;
-  /** Anything else, in a few words: `Ana: €70`. */
-  readonly text?: string | undefined;
-}
-
-export interface VisibleCell {
-  readonly label: string;
-  readonly isCommitted?: boolean | undefined;
-  /** Its position in a log and its term, which tell it from a cell with the same label. */
-  readonly index?: number;
-  readonly term?: number;
 }
 
 export interface ColumnState extends VisibleState {
@@ -130,16 +109,14 @@ export interface NodeStep {
   /** The index of `event` in the trace. Its effects are the events after it. */
   readonly index: number;
   readonly effects: readonly TraceEvent[];
-  /** What the node's program says about the step. */
-  readonly notes: readonly string[];
   /** The message that arrives. */
   readonly message: MessageFlight | undefined;
-  /** The node's whole state before and after the step. */
-  readonly stateBefore: unknown;
-  readonly stateAfter: unknown;
+  /** Undefined for a client and for a fault. */
+  readonly observed: ObservedStep | undefined;
   /** What its column shows before and after the step: the same object, unless the step changes it. */
   readonly before: ColumnState;
   readonly after: ColumnState;
-  /** When a Raft server last received a message from a leader of its term or a later one, unless it has led since. */
-  readonly lastHeardFromLeaderAt: Time | undefined;
+  /** Whether it gets a row even if its message isn't drawn. */
+  readonly isRelevant: boolean;
+  readonly wrongValue: string | undefined;
 }

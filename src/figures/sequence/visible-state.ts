@@ -1,63 +1,12 @@
-import type { Entry } from '../../systems/raft/types.ts';
-import { summarizeNode } from '../node-summaries.ts';
-import { entryLabel } from '../raft-reasons.ts';
-import { nodeRole, readRaftState, type RaftServerState } from '../raft-state.ts';
-import { withDisplayNames } from './columns.ts';
-import type { ColumnState, VisibleCell, VisibleState } from './types.ts';
+import type { VisibleCell, VisibleState } from '../../sim/trace/description.ts';
+import type { ColumnState } from './types.ts';
 
-const roles = { leads: 'leader', follows: 'follower', stands: 'candidate' } as const;
-
-/** What a sequence diagram shows of any node's state, unless a figure overrides it. */
-export function visibleStateOf(state: unknown): VisibleState {
-  const server = readRaftState(state);
-  if (server) return visibleRaftState(server);
-  const { role, roleName, says, term, rows } = summarizeNode(state);
-  const text = says === 'candidate' || /^leader(, term|$)/.test(says ?? '') ? undefined : says;
-  return {
-    role: role && (nodeRole(state) ?? roles[role]),
-    roleName,
-    // During an Aeron election, the term is still the old one.
-    term: text === undefined ? term : undefined,
-    text: text && withDisplayNames(text),
-    cells: rows.flatMap(({ name, cells }) =>
-      cells.map(({ words, isUnsure }) => ({
-        label: name === undefined ? words : `${name}: ${words}`,
-        isCommitted: role !== undefined && roleName === undefined && isUnsure === false,
-      })),
-    ),
-  };
-}
-
-function visibleRaftState(server: RaftServerState): VisibleState {
-  const { role, currentTerm, log } = server;
-  const snapshotIndex = log.after.index;
-  return {
-    role: role === 'pre-candidate' ? 'candidate' : role,
-    roleName: role === 'pre-candidate' ? 'Pre-vote' : undefined,
-    ...(server.isNonMember && { role: undefined, roleName: 'Not a member' }),
-    term: currentTerm,
-    cells: raftCells(server),
-    snapshotIndex,
-    text: snapshotIndex > 0 ? `snapshot 1–${snapshotIndex}` : undefined,
-  };
-}
-
-/** Most steps change neither the log nor the commit index, and a log can be long. */
-const cellCache = new WeakMap<readonly Entry<unknown>[], { key: string; cells: readonly VisibleCell[] }>();
-const labelCache = new WeakMap<Entry<unknown>, string>();
-
-function raftCells({ log: { after, entries }, commitIndex }: RaftServerState): readonly VisibleCell[] {
-  const key = `${after.index} ${commitIndex}`;
-  const cached = cellCache.get(entries);
-  if (cached?.key === key) return cached.cells;
-  const cells = entries.map((entry, at) => {
-    const index = after.index + at + 1;
-    if (!labelCache.has(entry)) labelCache.set(entry, entryLabel(entry));
-    return { label: labelCache.get(entry)!, isCommitted: index <= commitIndex, index, term: entry.term };
-  });
-  cellCache.set(entries, { key, cells });
-  return cells;
-}
+/** A description can pass on a value from a learner's code, and React throws if it's given an object as text. */
+export const isDrawable = ({ role = 'leader', term = 0, text = '', cells = [] }: VisibleState): boolean =>
+  typeof role === 'string' &&
+  typeof term === 'number' &&
+  typeof text === 'string' &&
+  cells.every(({ label }) => typeof label === 'string');
 
 const fields = ['status', 'role', 'roleName', 'term', 'text'] as const;
 
@@ -81,13 +30,11 @@ export function cellChanges(before: VisibleState, after: VisibleState): CellChan
   const select = (cells: typeof old, test: (cell: VisibleCell, key: string) => boolean) =>
     [...cells].flatMap(([key, cell]) => (test(cell, key) ? [cell] : []));
   const added = select(now, (_, key) => !old.has(key));
-  // In a table, a new value replaces the old one. Only in a log is that a deletion.
-  const isUpdate = after.role === undefined && added.length > 0;
   const isCompacted = ({ index = Infinity }: VisibleCell) => index <= (after.snapshotIndex ?? 0);
   return {
     added,
     committed: select(now, (cell, key) => !!cell.isCommitted && old.has(key) && !old.get(key)!.isCommitted),
-    deleted: isUpdate ? [] : select(old, (cell, key) => !now.has(key) && !isCompacted(cell)),
+    deleted: select(old, (cell, key) => !now.has(key) && !isCompacted(cell)),
   };
 }
 

@@ -28,6 +28,8 @@ export interface ShrinkScenarioOptions {
   readonly events?: number;
   /** The smallest number of nodes with which the scenario makes sense. The default is 1. */
   readonly fewest?: number;
+  /** Whether the requests that remain keep their times and amounts, by which a reader tells them apart. */
+  readonly keepsRequests?: boolean;
   /**
    * A correct system. A candidate that also fails on it, for example because it ends too early, is rejected.
    */
@@ -45,7 +47,7 @@ export const shrink = <State, Message, Command, Reply>(
 export function* shrinkInSteps<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
-  { runs = 2000, events, fewest: minNodes = 1, reference }: ShrinkScenarioOptions = {},
+  { runs = 2000, events, fewest: minNodes = 1, keepsRequests = false, reference }: ShrinkScenarioOptions = {},
 ): Steps<ShrinkResult | null> {
   yield;
   const first = attempt(system, scenario, events);
@@ -74,6 +76,7 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
     yield* simplifyLines(
       () => best.scenario.script,
       (script) => failsWith({ script }),
+      keepsRequests,
     );
     const nodes = namesOf(system, best.scenario);
     if (nodes.length > minNodes)
@@ -108,8 +111,10 @@ const namesOf = (system: { readonly nodes: readonly NodeId[] }, { nodes }: Scena
 function* simplifyLines(
   script: () => readonly ScriptLine[],
   fails: (script: readonly ScriptLine[]) => Steps<boolean>,
+  keepsRequests: boolean,
 ): Steps<void> {
   for (let index = 0; index < script().length; index++) {
+    if (keepsRequests && script()[index]!.intervention.kind === 'request') continue;
     const above = script()[index - 1]?.at ?? 0;
     yield* tryUntilSuccess(simplerScriptLineCandidates(script()[index]!, above), (line) =>
       fails(script().with(index, line)),

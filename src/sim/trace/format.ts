@@ -18,18 +18,13 @@ export function formatTrace(trace: Trace): string {
  * Describes one event in a sentence.
  *
  * @param labelMessage returns the label of a message, given its ID
- * @param formatData formats a command, reply or stored value
  */
-export function formatEvent(
-  event: TraceEvent,
-  labelMessage: (id: number) => string,
-  formatData: (data: unknown) => string = formatValueCompactly,
-): string {
+export function formatEvent(event: TraceEvent, labelMessage: (id: number) => string): string {
   switch (event.kind) {
     case 'start':
       return Object.keys(event.disk).length === 0
         ? `${event.node} starts`
-        : `${event.node} starts and reads from disk: ${formatData(event.disk)}`;
+        : `${event.node} starts and reads from disk: ${formatValueCompactly(event.disk)}`;
     case 'deliver':
       return `${event.node} receives ${labelMessage(event.id)} from ${event.from}`;
     case 'timer':
@@ -38,7 +33,7 @@ export function formatEvent(
       return `${event.node} sends ${labelMessage(event.id)} to ${event.to}`;
     case 'write': {
       const where = event.append ? `appends to ${event.key}` : `writes ${event.key}`;
-      return `${event.node} ${where}: ${formatData(event.value)}${event.synced ? '' : ' (not synced)'}`;
+      return `${event.node} ${where}: ${formatValueCompactly(event.value)}${event.synced ? '' : ' (not synced)'}`;
     }
     case 'sync':
       return `${event.node} syncs its disk`;
@@ -47,7 +42,7 @@ export function formatEvent(
     case 'synced':
       return `${event.node} has synced its disk`;
     case 'apply':
-      return `${event.node} applies entry ${event.position}: ${formatData(event.command)}`;
+      return `${event.node} applies entry ${event.position}: ${formatValueCompactly(event.command)}`;
     case 'set-timer':
       return `${event.node} sets its ${event.timer} timer for ${event.due}ms`;
     case 'cancel-timer':
@@ -61,9 +56,9 @@ export function formatEvent(
     case 'delay':
       return `the network delays ${labelMessage(event.id)} from ${event.node} to ${event.to} by ${event.by}ms`;
     case 'invoke':
-      return `${event.node} requests “${formatData(event.command)}” (request ${event.request})`;
+      return `${event.node} requests “${formatValueCompactly(event.command)}” (request ${event.request})`;
     case 'return':
-      return `${event.node} receives the response to request ${event.request}: ${formatData(event.reply)}`;
+      return `${event.node} receives the response to request ${event.request}: ${formatValueCompactly(event.reply)}`;
     case 'retry':
       return `${event.node} retries request ${event.request}, sending it to ${event.to}`;
     case 'crash': {
@@ -92,7 +87,7 @@ export function formatEvent(
 }
 
 /** `#3 “ack number=1”` */
-export const messageLabel = (id: number, message: unknown): string =>
+const messageLabel = (id: number, message: unknown): string =>
   message === undefined ? `#${id}` : `#${id} “${formatValueCompactly(message)}”`;
 
 function describeLoss(why: LossReason, to: string): string {

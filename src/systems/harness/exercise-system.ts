@@ -1,4 +1,5 @@
 import type { System } from '../../sim/index.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
 
 /** What a learner's file exports, by name. */
 export type LearnerExports = Readonly<Record<string, unknown>>;
@@ -21,6 +22,8 @@ export interface ExerciseSystem {
   readonly also?: readonly string[];
   /** A one-sentence description for the learner: “Three replicas apply what your sequencer orders.” */
   readonly about: string;
+  /** How the diagram shows its runs. Without one, messages are labeled with their literal values. */
+  readonly description?: SystemDescription;
   /** The scenario text without faults: seed, latency, client commands and end time. */
   readonly scenario: string;
   /** Faults that the reader can switch on and off. */

@@ -7,6 +7,7 @@ import {
   type Input,
   type NodeId,
   type Program,
+  type Trace,
   type World,
 } from '../../sim/index.ts';
 
@@ -74,6 +75,19 @@ function asInput<Message, Command>(
   return request.kind === 'request'
     ? { kind: 'request', clock, client: from, request: request.id!, command: request.command! }
     : { ...input, message: message as Message };
+}
+
+/** Turns each `RequestMessage` of a trace back into a request, and its sender into a client. */
+export function withClients(trace: Trace): Trace {
+  const clients = new Set<NodeId>();
+  const events = trace.events.map((event) => {
+    if (event.kind !== 'send') return event;
+    const request = event.message as RequestMessage | null;
+    if (request?.kind !== 'request') return event;
+    clients.add(event.node);
+    return { ...event, role: 'request', request: request.id, message: request.command } as const;
+  });
+  return { ...trace, events, clients: [...clients], nodes: trace.nodes.filter((node) => !clients.has(node)) };
 }
 
 /** Wraps a program so that its first start finds these contents on disk. */

@@ -1,5 +1,6 @@
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { LearnerExports } from './exercise-system.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
 
 export type { GlobalState };
 
@@ -13,6 +14,8 @@ export interface ModelCheckSpec extends ExerciseModelCheck {
 export interface ExerciseModelCheck {
   /** What's being interleaved, for display: “two elections”. */
   readonly of: string;
+  /** How the diagram shows a counterexample, if the exercise has no `system.ts` that says so. */
+  readonly description?: SystemDescription;
   /**
    * The bounds of the check, for display: “one crash, one duplicated message”. List only what every model
    * covers, so that the page never claims too much.

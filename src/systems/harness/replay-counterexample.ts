@@ -12,6 +12,7 @@ import {
   type Trace,
 } from '../../sim/index.ts';
 import { blameLastResult, explainAbortedRun } from './reference-fallback.ts';
+import { withClients } from './model-adapters.ts';
 
 /** Simulated time between two actions. */
 const actionIntervalMs = 10;
@@ -65,7 +66,7 @@ export function replayScript(nodes: ModelSpec['nodes'], script: Script, until: T
   const trace = aborted?.trace ?? world.trace();
   // Delays only schedule the deliveries. They aren't faults, so hide them.
   const events = trace.events.filter(({ kind }) => kind !== 'delay');
-  return { trace: { ...trace, events }, ...(aborted && { broke: aborted.sentence }) };
+  return { trace: withClients({ ...trace, events }), ...(aborted && { broke: aborted.sentence }) };
 }
 
 /** A state space has no time, so the clock stays at 0 and timers fire only when the script says so. */

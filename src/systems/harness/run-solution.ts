@@ -14,7 +14,8 @@ import {
 } from '../../sim/index.ts';
 import { explainAbortedRun, withResultDiagnostics } from './reference-fallback.ts';
 import type { LearnerExports, RegisteredSystem } from './exercise-system.ts';
-import { systems } from './registry.generated.ts';
+import { modelCheckSpecs, systems } from './registry.generated.ts';
+import { literalDescription, type SystemDescription } from '../../sim/trace/description.ts';
 
 /**
  * Looks up the simulated system of an exercise.
@@ -26,6 +27,11 @@ export function exerciseSystemOf(exercise: string): RegisteredSystem {
   if (!found) throw new Error(`The exercise ${exercise} has no simulation.`);
   return found;
 }
+
+/** How the diagram shows the runs of an exercise's simulation and of its model check. */
+export const descriptionOf = (exercise: string): SystemDescription =>
+  [...systems, ...modelCheckSpecs].find((each) => each.exercise === exercise)?.description ??
+  literalDescription;
 
 /** Returns a system's scenario text with the enabled faults. `on` is parallel to `faults`. */
 export const scenarioOf = ({ scenario, faults }: RegisteredSystem, on: readonly boolean[]): string =>
@@ -134,7 +140,7 @@ export function* shrinkSolutionRun(
   const referencePasses = (scenario: Scenario) => runScenario(reference, scenario).failure === null;
   const original = parseScenario(scenario, system);
   // Keep every node: removing one changes the quorum size, and with it the failure.
-  const options = { runs: maxShrinkRuns, fewest: system.nodes.length };
+  const options = { runs: maxShrinkRuns, fewest: system.nodes.length, keepsRequests: true };
   let shrunk = yield* shrinkInSteps(system, original, options);
   // A run that's cut too short violates liveness even with correct code. Shrink again, requiring that the
   // reference passes.

@@ -1,4 +1,5 @@
 import type { NodeId } from '../../sim/index.ts';
+import type { MessageLabel } from '../../sim/trace/description.ts';
 
 /** A client's request. The client and the number identify it, even if it is sent several times. */
 export interface ClientRequest<Command = unknown> {
@@ -24,3 +25,8 @@ export const redirectTarget = (response: Answer | RedirectReply): NodeId | undef
 
 export const sameRequest = (one: ClientRequest, other: ClientRequest): boolean =>
   one.client === other.client && one.request === other.request;
+
+export const responseLabel = (response: Answer | RedirectReply): MessageLabel =>
+  'elsewhere' in response
+    ? { text: `redirect to ${response.elsewhere}`, drawn: 'routine' }
+    : { text: 'done' };

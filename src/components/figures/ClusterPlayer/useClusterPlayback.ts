@@ -11,6 +11,7 @@ import { useAnimationFrames } from '../../ui/useAnimationFrames.ts';
 import { useInView } from '../../ui/useInView.ts';
 import { useSettledState, type PlayheadStore } from '../inspector/animated-store.ts';
 import { useReducedMotion } from '../inspector/useReducedMotion.ts';
+import { raftDescription } from '../../../systems/raft/description/index.ts';
 
 /** During playback, only the messages move on every frame. Everything that React renders is updated this often. */
 const settleMs = 250;
@@ -39,7 +40,7 @@ export function useClusterPlayback(
   element: RefObject<Element | null>,
   isEndless: boolean,
 ) {
-  const sequence = useMemo(() => buildSequence(run), [run]);
+  const sequence = useMemo(() => buildSequence(run, raftDescription), [run]);
   const { rows } = sequence;
   const now = useSettledState(clock);
   const [isWanted, setIsWanted] = useState(false);

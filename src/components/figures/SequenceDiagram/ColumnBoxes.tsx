@@ -1,8 +1,9 @@
 import clsx from 'clsx';
-import type { ColumnState, ColumnStates, VisibleCell } from '../../../figures/sequence/types.ts';
+import type { ColumnState, ColumnStates } from '../../../figures/sequence/types.ts';
 import { cellChanges } from '../../../figures/sequence/visible-state.ts';
 import { capitalize } from '../../../lib/text/capitalize.ts';
 import styles from './SequenceDiagram.module.css';
+import type { VisibleCell } from '../../../sim/trace/description.ts';
 
 interface ColumnBoxesProps {
   readonly columns: readonly string[];
@@ -38,11 +39,13 @@ const roleName = (state: ColumnState) => state.roleName ?? (state.role && capita
 export function StateChange({
   before,
   after,
+  wrongValue,
 }: {
+  readonly wrongValue: string | undefined;
   readonly before: ColumnState;
   readonly after: ColumnState;
 }) {
-  if (before === after) return <div />;
+  if (before === after && !wrongValue) return <div />;
   const isRestart = before.status === 'down';
   const role = (isRestart || roleName(before) !== roleName(after)) && roleName(after);
   const term = (role || before.term !== after.term) && after.term !== undefined;
@@ -62,6 +65,11 @@ export function StateChange({
       )}
       <Cells cells={deleted} isDeleted />
       <Cells cells={role ? added : [...committed, ...added]} />
+      {wrongValue && (
+        <span className="ls-cell" data-state="wrong">
+          ✗&nbsp;{wrongValue}
+        </span>
+      )}
     </div>
   );
 }

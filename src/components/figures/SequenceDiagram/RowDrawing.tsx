@@ -34,7 +34,15 @@ export const RowDrawing = memo(function RowDrawing(props: RowDrawingProps) {
         <Band states={row.after}>
           <div className={styles.columns}>
             {row.after.map((after, column) => (
-              <StateChange key={column} before={row.before[column]!} after={after} />
+              <StateChange
+                key={column}
+                before={row.before[column]!}
+                after={after}
+                wrongValue={
+                  row.steps.find(({ node, wrongValue }) => wrongValue && props.columnOf.get(node) === column)
+                    ?.wrongValue
+                }
+              />
             ))}
           </div>
         </Band>

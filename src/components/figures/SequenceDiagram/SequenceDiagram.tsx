@@ -36,7 +36,7 @@ export interface SequenceDiagramProps {
   readonly onSelectMessage?: ((arrow: SequenceArrow, index: number) => void) | undefined;
   /** The `number` of the selected message's flight. */
   readonly selectedMessage?: number | undefined;
-  /** The checker's sentence, if the run violates a guarantee. It follows the last row. */
+  /** The checker's sentence, if the run violates a guarantee. It follows the last row, and any page with a wrong value. */
   readonly violation?: string | undefined;
   /** Controls for the selection. They appear below the diagram, and stay in view. */
   readonly children?: ReactNode;
@@ -60,7 +60,10 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
   const { first, end, pageSize, moveTo } = usePage(props, count);
   const hasPages = count > pageSize || props.rowCount !== undefined;
   const rows = sequence.rows.slice(first, end);
-  const ending = end === sequence.rows.length ? violation : undefined;
+  const isMarked = rows.some(({ steps }) => steps.some(({ wrongValue }) => wrongValue));
+  const ending =
+    violation &&
+    (end === sequence.rows.length ? violation : isMarked && `By the end of the run: ${violation}`);
   const current = sequence.rows[currentRow ?? -1];
   const messages = onSelectMessage ? (current?.arrows ?? []) : [];
   const timeOf = (index: number) => {
@@ -92,6 +95,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           {toolbar}
         </ButtonRow>
       )}
+      {sequence.legend && <p className={styles.legend}>{sequence.legend}</p>}
       <div className={styles.body}>
         <div className={styles.drawing} aria-hidden>
           <div className={styles.namesTrack}>
@@ -176,10 +180,10 @@ const selectedIn = ({ arrows }: SequenceRow, selected: number | undefined): numb
 function usePage({ pageSize = 12, initialRow, currentRow }: SequenceDiagramProps, count: number) {
   const lastPage = Math.max(0, count - pageSize);
   const clamp = (row: number) => Math.max(0, Math.min(row, lastPage));
-  // Undefined follows the end of the run.
-  const [wanted, setWanted] = useState(initialRow ?? (currentRow === undefined ? undefined : 0));
+  // Until the reader moves it, the page follows `initialRow`, or else the end of the run.
+  const [wanted, setWanted] = useState(currentRow === undefined ? undefined : (initialRow ?? 0));
   const [followed, setFollowed] = useState<number>();
-  let first = clamp(wanted ?? lastPage);
+  let first = clamp(wanted ?? initialRow ?? lastPage);
   if (currentRow !== followed) {
     setFollowed(currentRow);
     if (currentRow !== undefined) {

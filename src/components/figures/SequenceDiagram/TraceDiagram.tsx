@@ -1,5 +1,4 @@
 import { Suspense, useCallback, useMemo, useState } from 'react';
-import { buildSequence } from '../../../figures/sequence/build-sequence.ts';
 import type { Sequence, SequenceRow } from '../../../figures/sequence/types.ts';
 import { playheadAfterEvents } from '../../../figures/playhead.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
@@ -8,27 +7,23 @@ import type { Trace } from '../../../sim/index.ts';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { SequenceDiagram } from './SequenceDiagram.tsx';
+import { excerptOf, type ExcerptOptions } from '../../../figures/sequence/excerpt.ts';
+import type { SystemDescription } from '../../../sim/trace/description.ts';
 
 const SelectionDetails = lazyComponent(
   () => import(/* webpackChunkName: "lockstep-events" */ '../inspector/SelectionDetails.tsx'),
 );
 
-/** A run this short shows every message, even one without a visible effect. */
-const maxMessagesOfShortRun = 12;
-
-export interface TraceDiagramProps {
+export interface TraceDiagramProps extends Omit<ExcerptOptions, 'showsAll'> {
   readonly trace: Trace;
   readonly title: string;
-  /** The checker's sentence, if the run violates a guarantee. */
-  readonly violation?: string | undefined;
+  readonly description: SystemDescription;
   /** The reference solution's run of the same scenario, which the reader can switch to. */
   readonly referenceTrace?: Trace | undefined;
-  /** By default, the diagram opens at the end of the run, which is where a violation is. */
-  readonly opensAt?: 'first-fault' | 'end';
 }
 
 /**
- * The sequence diagram of any trace, for finding out what a program did. Selecting a row shows the whole message and
+ * The sequence diagram of a trace, for finding out what a program did. Selecting a row shows the whole message and
  * the node's state.
  */
 export default function TraceDiagram({
@@ -36,22 +31,20 @@ export default function TraceDiagram({
   title,
   violation,
   referenceTrace,
-  opensAt,
+  description,
+  marksWrongValues,
+  from,
 }: TraceDiagramProps) {
   const [showsAll, setShowsAll] = useState(false);
   const [prefersReference, setPrefersReference] = useState(false);
   const shown = (prefersReference && referenceTrace) || trace;
   const indexedTrace = useMemo(() => indexTrace(shown), [shown]);
-  const isShort = indexedTrace.index.flights.length <= maxMessagesOfShortRun;
-  const sequence = useMemo(() => {
-    // A violation can be in a step that changes nothing visible.
-    const lastDelivery =
-      violation && indexedTrace.trace.events.findLastIndex(({ kind }) => kind === 'deliver');
-    return buildSequence(indexedTrace, {
-      showsMessage: ({ end }) =>
-        showsAll || isShort || (end !== null && end.event === lastDelivery) || undefined,
-    });
-  }, [indexedTrace, showsAll, isShort, violation]);
+  const shownViolation = shown === trace ? violation : undefined;
+  const { sequence, initialRow, pageSize } = useMemo(
+    () =>
+      excerptOf(indexedTrace, description, { violation: shownViolation, marksWrongValues, from, showsAll }),
+    [indexedTrace, description, shownViolation, marksWrongValues, from, showsAll],
+  );
   // A selection belongs to one run, so it ends when the learner's next edit replaces the run.
   const [selection, setSelection] = useState<{ sequence: Sequence; row: number; event: number }>();
   const selected = selection?.sequence === sequence ? selection : undefined;
@@ -62,18 +55,15 @@ export default function TraceDiagram({
 
   return (
     <SequenceDiagram
-      {...{ sequence, title, onSelectRow }}
-      initialRow={opensAt === 'first-fault' ? rowBeforeFirstFault(sequence) : undefined}
+      {...{ sequence, title, initialRow, pageSize, onSelectRow }}
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
-      violation={shown === trace ? violation : undefined}
+      violation={shownViolation}
       toolbar={
         <>
-          {!isShort && (
-            <Checkbox checked={showsAll} onChange={setShowsAll}>
-              All messages
-            </Checkbox>
-          )}
+          <Checkbox checked={showsAll} onChange={setShowsAll}>
+            All messages
+          </Checkbox>
           {referenceTrace && (
             <Checkbox checked={prefersReference} onChange={setPrefersReference}>
               Show the correct run
@@ -86,7 +76,7 @@ export default function TraceDiagram({
         <div role="group" aria-label={`Details of step ${selected.row + 1}`}>
           <Suspense>
             <SelectionDetails
-              indexedTrace={indexedTrace}
+              {...{ indexedTrace, description }}
               playhead={playheadAfterEvents(indexedTrace, sequence.rows[selected.row]!.eventCount)}
               selected={{ kind: 'event', event: selected.event }}
               onEvent={(event) => setSelection({ ...selected, event })}
@@ -96,10 +86,4 @@ export default function TraceDiagram({
       )}
     </SequenceDiagram>
   );
-}
-
-/** A few rows before a fault show what it interrupts. A run without faults opens at its start. */
-function rowBeforeFirstFault({ rows }: Sequence): number {
-  const isFault = ({ kind }: SequenceRow) => ['crash', 'stop', 'pause', 'cut'].includes(kind);
-  return Math.max(0, rows.findIndex(isFault) - 5);
 }

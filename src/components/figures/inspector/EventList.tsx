@@ -1,8 +1,9 @@
 import { memo, useLayoutEffect, useRef, useState } from 'react';
-import { describeEvent } from '../../../figures/describe-event.ts';
+import { describeEvent } from '../../../figures/describe-run.ts';
 import { latestStepIndex, type IndexedTrace, type TraceStep } from '../../../figures/trace-index.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import styles from './EventList.module.css';
+import { raftDescription } from '../../../systems/raft/description/index.ts';
 
 interface EventListProps {
   readonly indexedTrace: IndexedTrace;
@@ -14,7 +15,7 @@ interface EventListProps {
 const pageSize = 30;
 
 /**
- * A paginated list of a run's steps and their events. It follows the playhead until the reader selects
+ * A paginated list of a Raft run's steps and their events. It follows the playhead until the reader selects
  * another page. It's memoized, because playback renders more often than events happen.
  */
 export const EventList = memo(function EventList({ indexedTrace, event, onSelect }: EventListProps) {
@@ -82,7 +83,7 @@ const StepEvents = memo(function StepEvents({ indexedTrace, step, selected, onSe
       <span>
         {Array.from({ length: shownCount }, (_, nth) => start + nth).map((event) => (
           <button key={event} type="button" aria-pressed={event === selected} onClick={() => onSelect(event)}>
-            {describeEvent(indexedTrace, event)}
+            {describeEvent(indexedTrace, raftDescription, event)}
           </button>
         ))}
         {shownCount < end - start && `And ${end - start - shownCount} more events at the same time.`}

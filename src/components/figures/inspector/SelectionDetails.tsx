@@ -11,16 +11,16 @@ import {
 import { clusterFrameAt, findNode, type NodeFrame } from '../../../figures/cluster/frame.ts';
 import { formatRole } from '../../../figures/cluster/format.ts';
 import type { MessageFlight } from '../../../figures/cluster-state.ts';
-import { formatMessageSummary, summarizeMessage } from '../../../figures/message-summary.ts';
 import { eventIndexToDescribe, type Playhead } from '../../../figures/playhead.ts';
-import { describeEvent } from '../../../figures/describe-event.ts';
-import type { RaftServerState } from '../../../figures/raft-state.ts';
 import { stepIndexOfEvent, type IndexedTrace } from '../../../figures/trace-index.ts';
 import { formatEntry } from '../../../systems/raft/server-view.ts';
 import { formatValueCompactly } from '../../../lib/text/describe-value.ts';
 import { stateOf, statesAround, type Trace, type TraceEvent } from '../../../sim/index.ts';
 import { Button } from '../../ui/Button.tsx';
 import styles from './SelectionDetails.module.css';
+import { describeEvent, labelOf } from '../../../figures/describe-run.ts';
+import type { RaftServerState } from '../../../systems/raft/description/server-state.ts';
+import type { SystemDescription } from '../../../sim/trace/description.ts';
 
 /**
  * What the reader has selected in a figure: a node by its name, a message by its flight number, or an event
@@ -33,6 +33,7 @@ export type InspectorSelection =
 
 interface SelectionDetailsProps {
   readonly indexedTrace: IndexedTrace;
+  readonly description: SystemDescription;
   readonly playhead: Playhead;
   readonly selected: InspectorSelection | null;
   readonly onEvent: (event: number) => void;
@@ -41,6 +42,7 @@ interface SelectionDetailsProps {
 /** The details of the selection or, without one, of the latest event. */
 export default function SelectionDetails({
   indexedTrace,
+  description,
   playhead,
   selected,
   onEvent,
@@ -55,16 +57,15 @@ export default function SelectionDetails({
   );
   if (node) return <NodeDetails node={node} />;
   const flight = selected?.kind === 'message' ? indexedTrace.index.flights[selected.number] : undefined;
-  if (flight) return <MessageDetails flight={flight} />;
+  if (flight) return <MessageDetails flight={flight} label={labelOf(description, flight).text} />;
   const shown = selected?.kind === 'event' ? selected.event : eventIndexToDescribe(indexedTrace, event);
   if (shown === null) return <p className={styles.aside}>Nothing has happened yet. Click Next or Play.</p>;
-  return <EventDetails key={shown} {...{ indexedTrace, onEvent, event }} selected={shown} />;
+  return <EventDetails key={shown} {...{ indexedTrace, description, onEvent }} selected={shown} />;
 }
 
 interface EventDetailsProps {
   readonly indexedTrace: IndexedTrace;
-  /** The number of events that have happened. */
-  readonly event: number;
+  readonly description: SystemDescription;
   readonly selected: number;
   readonly onEvent: (event: number) => void;
 }
@@ -72,7 +73,7 @@ interface EventDetailsProps {
 /** An event's description, the node's state before and after it, its message and its effects. */
 const EventDetails = memo(function EventDetails({
   indexedTrace,
-  event: happened,
+  description,
   selected,
   onEvent,
 }: EventDetailsProps) {
@@ -86,8 +87,7 @@ const EventDetails = memo(function EventDetails({
   return (
     <>
       <p className={styles.title}>
-        <b>{event.at} ms</b>{' '}
-        {describeEvent(indexedTrace, selected, selected === start && happened >= end ? end : undefined)}
+        <b>{event.at} ms</b> {describeEvent(indexedTrace, description, selected)}
       </p>
       <div className={styles.columns}>
         <StateChange {...{ trace, selected, event }} />
@@ -105,7 +105,7 @@ const EventDetails = memo(function EventDetails({
             {others.map((each) => (
               <li key={each}>
                 <Button look="link" onClick={() => onEvent(each)}>
-                  {describeEvent(indexedTrace, each)}
+                  {describeEvent(indexedTrace, description, each)}
                 </Button>
               </li>
             ))}
@@ -203,14 +203,14 @@ function FullState({ name, state }: { name: string; state: unknown }) {
   );
 }
 
-function MessageDetails({ flight }: { readonly flight: MessageFlight }) {
-  const { id, from, to, message, role, request, sentAt, copy, end } = flight;
+function MessageDetails({ flight, label }: { readonly flight: MessageFlight; readonly label: string }) {
+  const { id, from, to, message, request, sentAt, copy, end } = flight;
   const why = { loss: 'dropped at random or by the scenario', cut: 'the link is cut', down: `${to} is down` };
   const lost = end?.lost == null ? '' : `, lost: ${why[end.lost]}`;
   return (
     <>
       <p className={styles.title}>
-        {from} to {to}: {formatMessageSummary(summarizeMessage(message, role))}
+        {from} to {to}: {label}
       </p>
       <Facts
         facts={[

@@ -3,10 +3,9 @@ import { messageFaultActions } from '../../../features/cluster-lab/actions.ts';
 
 import { buildSequence } from '../../../figures/sequence/build-sequence.ts';
 import { rowIndexAt } from '../../../figures/sequence/find-row.ts';
-import { topics } from '../../../figures/sequence/topics.ts';
 import type { SequenceArrow, SequenceRow } from '../../../figures/sequence/types.ts';
 import { printScenario, type Intervention, type Time } from '../../../sim/index.ts';
-import type { ScenarioTextRun } from '../../../systems/registry.ts';
+import { descriptionFor, type ScenarioTextRun } from '../../../systems/registry.ts';
 import { SequenceDiagram } from '../../figures/SequenceDiagram/SequenceDiagram.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 
@@ -19,7 +18,7 @@ export interface ScenarioExcerpt {
   /** Nodes and clients that get no column, separated by spaces. */
   readonly hide?: string | undefined;
   /** Leaves out everything else. */
-  readonly show?: keyof typeof topics | undefined;
+  readonly show?: 'elections' | undefined;
 }
 
 export interface ScenarioDiagramProps extends ScenarioExcerpt {
@@ -42,8 +41,12 @@ export function ScenarioDiagram({
 }: ScenarioDiagramProps) {
   const { scenario, trace, checkResult } = run;
   const sequence = useMemo(
-    () => buildSequence(trace, { hidden: hide?.split(/\s+/), ...(show && topics[show]) }),
-    [trace, hide, show],
+    () =>
+      buildSequence(trace, descriptionFor(scenario, show), {
+        hidden: hide?.split(/\s+/),
+        marksWrongValues: checkResult.kind === 'broken',
+      }),
+    [trace, scenario, checkResult, hide, show],
   );
   const initialRow = rowIndexAt(sequence, Number(from ?? 0));
   const excerptRows = until === undefined ? 0 : rowIndexAt(sequence, Number(until) + 1) - initialRow;

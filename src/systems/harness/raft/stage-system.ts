@@ -3,6 +3,7 @@ import type { ExerciseSystem, FaultToggle } from '../exercise-system.ts';
 import { withReferenceFallback } from '../reference-fallback.ts';
 import { checkedRaftCluster, rollingCrashes } from './cluster.ts';
 import { withLaterStages } from './staged-server.ts';
+import { raftDescription } from '../../raft/description/index.ts';
 
 const servers = ['n1', 'n2', 'n3'];
 
@@ -18,6 +19,7 @@ export const stageSystem = (
   fault: FaultToggle,
 ): ExerciseSystem => ({
   about: 'Three servers run this stage and the earlier ones, and the course’s code for the later ones.',
+  description: raftDescription,
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

@@ -3,9 +3,17 @@ import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
 import { auctionHouseProtocol as protocol } from '#systems/aeron/services/auction-house-protocol';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
+import { compareWithLeader, describeService } from '#systems/harness/aeron-cluster/description';
+import type { AeronStep } from '#systems/aeron/description';
+import { wrong, type Caption } from '../../../../src/sim/trace/description.ts';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
+  description: describeService(
+    { service: () => new AuctionHouse(), protocol },
+    '“Ana 90 in 1” is Ana’s bid of €90 in auction 1, which a timer must close at its deadline. Back pressure makes the first attempt to schedule a timer fail.',
+    (step) => [compareWithLeader(step), checkTimerExists(step)],
+  ),
   scenario: `seed 1
 latency 10ms
 at 600ms client ana sends Ana 90 in 1 to c1
@@ -27,6 +35,17 @@ until 9s`,
     };
   },
 };
+
+function checkTimerExists({ after, sent }: AeronStep): Caption {
+  const isAccepted = sent.some(
+    (message) => message.kind === 'SessionEgress' && message.payload.says === 'accepted',
+  );
+  return (
+    isAccepted &&
+    after.timers.length === 0 &&
+    wrong('no timer', 'It accepts the bid, but no timer is scheduled to close the auction.')
+  );
+}
 
 /** A fault can lose an announcement, like any other egress, so only a run without faults is checked. */
 function missingSale({ events }: Trace): string | undefined {

@@ -2,9 +2,23 @@ import { AuctionService } from '#solution/aeron-cluster/first-service';
 import { bidProtocol as protocol } from '#systems/aeron/services/bid-protocol';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
+import {
+  compareWithEarlierSelf,
+  compareWithLeader,
+  describeService,
+  ignoresRequest,
+} from '#systems/harness/aeron-cluster/description';
+
+const reference = { service: () => new AuctionService(), protocol };
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction, and the leader responds to each bid.',
+  description: describeService(
+    reference,
+    '“Ana 90” is Ana’s bid of €90, and the response names the highest bid. Bidding closes at 3000 ms.',
+    // A correct service can keep its role in a field, so not every difference is wrong.
+    (step) => ignoresRequest(reference, step) && (compareWithEarlierSelf(step) || compareWithLeader(step)),
+  ),
   scenario: `seed 5
 latency 1ms to 5ms
 at 400ms client ben sends Ben 50 to c1

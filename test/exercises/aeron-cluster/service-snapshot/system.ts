@@ -2,9 +2,15 @@ import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import { boxOfficeProtocol as protocol } from '#systems/aeron/services/box-office';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
+import { compareWithEarlierSelf, describeService } from '#systems/harness/aeron-cluster/description';
 
 export const system: ExerciseSystem = {
   about: 'Three members sell seats. A member that restarts has only your snapshot, and the log after it.',
+  description: describeService(
+    { service: () => new BoxOfficeService(), protocol },
+    '“reserve 5” holds five seats until a timer releases them, and “pay 1” pays for reservation 1.',
+    compareWithEarlierSelf,
+  ),
   scenario: `seed 1
 latency 1ms to 15ms
 at 500ms client ben sends reserve 60 for Ben to c2

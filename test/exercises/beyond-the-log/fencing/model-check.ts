@@ -2,6 +2,12 @@ import { PriceDatabase } from '#solution/beyond-the-log/fencing';
 import { persist, send, type Program } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseModelCheck, ModelInstance, GlobalState } from '#systems/harness/model-spec';
+import {
+  earlierSteps,
+  effectsOf,
+  wrong,
+  type SystemDescription,
+} from '../../../../src/sim/trace/description.ts';
 
 /** A read, or with `euros` a write. */
 interface Request {
@@ -16,8 +22,53 @@ type AnyProgram = Program<unknown, unknown>;
 
 const [oldPrice, typo] = [100, 10];
 
+const description: SystemDescription<Leader | Database, Message> = {
+  legend:
+    'n1 is the old leader, with fencing token 1, and n2 the new one, with token 2. Both set the price of a lamp.',
+  names: { database: 'the database' },
+  message(message) {
+    if (message.kind === 'response')
+      return {
+        text: typeof message.result === 'number' ? `€${message.result}` : message.result,
+        isReply: true,
+      };
+    return {
+      text: `${message.kind === 'read' ? 'read' : `write €${message.euros}`}, token ${message.token}`,
+      drawn: 'always',
+    };
+  },
+  state: (state, _, { price = oldPrice, token = 0 }) => ({
+    text: 'status' in state ? state.status : `on disk: €${String(price)}, token ${String(token)}`,
+  }),
+  caption(step, { name }) {
+    const { input, before, after, sent } = step;
+    if (input.kind !== 'message') return '';
+    const { message } = input;
+    if (message.kind === 'response') {
+      if (typeof message.result !== 'number' || (before as Leader).status !== 'reading') return '';
+      return `${name} reads €${message.result}, ${(after as Leader).status === 'finished' ? 'which is already its price, so it has finished' : 'and sends its own price'}.`;
+    }
+    const request = `the ${message.kind} with token ${message.token}`;
+    if (sent.some((each) => each.kind === 'response' && each.result === 'rejected'))
+      return message.token === 2
+        ? wrong('rejects token 2', `${name} rejects ${request}, although no token is higher.`)
+        : `${name} rejects ${request}.`;
+    const saved = effectsOf(step, 'write')
+      .map(({ key }) => `the ${key}`)
+      .join(' and then ');
+    const accepts = `${name} accepts ${request}, and saves ${saved || 'nothing'} to disk.`;
+    const isStale =
+      message.token === 1 &&
+      earlierSteps(step).some(
+        ({ input, effects }) => input.kind === 'message' && input.from[0] === 'n2' && effects.length > 0,
+      );
+    return [accepts, isStale && wrong('accepts token 1', 'It had already accepted a request with token 2.')];
+  },
+};
+
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'a leader change',
+  description,
   within: 'two leaders, one crash, one duplicated message',
   worlds(own, onFallback) {
     const Own = own['PriceDatabase'] as typeof PriceDatabase | undefined;

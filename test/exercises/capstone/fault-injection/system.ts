@@ -7,9 +7,11 @@ import {
   runDeterministically,
 } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
+import { bankDescription } from '#systems/bank/description';
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers run your bank, and another node builds the customer statements.',
+  description: bankDescription,
   scenario: `seed 1
 latency 5ms to 20ms
 at 400ms client Ana-phone sends a1 on day 1: open Ana to n1

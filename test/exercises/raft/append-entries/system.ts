@@ -12,11 +12,13 @@ import {
   type KeyValueRaftProgram,
   raftServerWithRules,
 } from '#systems/harness/raft/cluster';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { handleAppendEntries };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose followers run your AppendEntries handler.',
+  description: raftDescription,
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

@@ -4,6 +4,7 @@ import type { NodeId } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { checkedRaftCluster, rollingCrashes, raftServerWithRules } from '#systems/harness/raft/cluster';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { advanceCommitIndex };
 
@@ -11,6 +12,7 @@ const servers = ['n1', 'n2', 'n3'];
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose leaders advance their commit index with your code.',
+  description: raftDescription,
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

@@ -24,6 +24,7 @@ import {
   withRequestMessages,
   withInitialDisk,
 } from '#systems/harness/model-adapters';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { finishStep };
 
@@ -31,6 +32,7 @@ const servers = ['n1', 'n2', 'n3'];
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
+  description: raftDescription,
   within: 'three servers, one crash of the voter, also in the middle of a step',
   worlds(own, onFallback) {
     const program = persisting(withReferenceFallback(own, reference, onFallback, { canMutate: true }));

@@ -12,12 +12,14 @@ import {
   type ExerciseRaftServer,
   raftServerWithRules,
 } from '#systems/harness/raft/cluster';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { initialProgress, nextAppendEntries, handleAppendEntriesReply };
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];
 export const system: ExerciseSystem = {
   about: 'Five Raft servers whose leaders repair their followers’ logs with your code.',
+  description: raftDescription,
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1

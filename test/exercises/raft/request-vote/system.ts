@@ -11,11 +11,13 @@ import {
   type KeyValueRaftProgram,
   raftServerWithRules,
 } from '#systems/harness/raft/cluster';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { handleRequestVote };
 
 export const system: ExerciseSystem = {
   about: 'Three Raft servers elect their leaders with your RequestVote handler.',
+  description: raftDescription,
   scenario: `seed 1
 at 0ms fire election of n1
 at 100ms client Ana sends set x 1 to n1

@@ -16,6 +16,7 @@ import {
   electionSafetyViolation,
   electionRuleViolation,
 } from '#systems/harness/raft/election-invariants';
+import { raftDescription } from '#systems/raft/description/index';
 
 const reference = { startElection, handleRequestVoteReply };
 
@@ -28,6 +29,10 @@ const behind: Logs = { n1: [1], n2: [1], n3: [] };
 
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
+  description: {
+    ...raftDescription,
+    state: ({ role, currentTerm }: State) => ({ role: role.kind, term: currentTerm }),
+  },
   within: 'three or four servers, and one duplicated message',
   worlds(own, onFallback) {
     const electing = withReferenceFallback(own, reference, onFallback, { canMutate: true });
@@ -104,6 +109,9 @@ const serverWith = (electing: typeof reference, logs: Logs): Program<State, Mess
     votedFor: null,
     role: { kind: 'follower' },
     votes: [],
+    // The captions compare the servers' logs.
+    log: logs[id]!.map((term) => ({ term, command: 'set x 1' })),
+    commitIndex: logs[id]!.length,
     lastLogIndex: logs[id]!.length,
     lastLogTerm: logs[id]!.at(-1) ?? 0,
   }),

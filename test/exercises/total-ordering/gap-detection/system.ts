@@ -1,9 +1,11 @@
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
+import { sequencerDescription } from '#systems/ordering/sequenced/description';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery'],
   about: 'Three replicas use your detector to recover the messages that the network loses.',
+  description: sequencerDescription,
   scenario: `seed 31${sequencerWorkload}`,
   faults: [
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%', on: true },

@@ -2,6 +2,7 @@ import { PartitionLeader } from '#solution/total-ordering/high-watermark';
 import { keptUnless, note, reply, send, setTimer, type Program, type World } from '#course/sim';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { createReplayer, type MethodCall } from '#systems/harness/total-ordering/replay-calls';
+import { wrong, type SystemDescription } from '../../../../src/sim/trace/description.ts';
 
 type Log = readonly string[];
 type Message =
@@ -70,8 +71,73 @@ const reader: Program<Log, Message, string> = {
   },
 };
 
+const quote = (records: Log) => records.map((record) => `“${record}”`).join(' and ');
+
+const description: SystemDescription<Leader | Log, Message> = {
+  legend:
+    'The boxes are the records that a broker has stored, or that the consumer has read. The ISR lists the in-sync replicas.',
+  names: { consumer: 'the consumer' },
+  message: (message) =>
+    message.kind === 'fetch'
+      ? { text: `fetch from offset ${message.offset}`, drawn: 'routine' }
+      : { text: message.records.join(', ') || 'no records', isReply: true },
+  response: () => ({ text: 'stored' }),
+  state(state, node) {
+    const cells = ('records' in state ? state.records : state).map((label) => ({ label }));
+    if (!('records' in state)) return { role: node === 'consumer' ? undefined : 'follower', cells };
+    return {
+      role: 'leader',
+      text: `ISR: ${['b1', ...state.inSync].map((id) => id.slice(1)).join(', ')}`,
+      cells,
+    };
+  },
+  caption({ node, input, before, after, sent, states }, { name }, nameOf) {
+    if (!('records' in after)) {
+      const added = quote(after.slice((before as Log).length));
+      return added && `${name} ${node === 'consumer' ? 'reads' : 'replicates'} ${added}.`;
+    }
+    const { records, inSync, calls } = after;
+    if (input.kind === 'request') return `${name} appends it at offset ${records.length - 1}.`;
+    if (input.kind === 'timer')
+      return `${nameOf(input.timer)} hasn’t caught up for ${maxLagMs} ms, so it leaves the ISR.`;
+    if (input.kind !== 'message') return '';
+    if (input.from[0] !== 'consumer')
+      return (
+        inSync.length > (before as Leader).inSync.length &&
+        `${nameOf(input.from[0]!)} has caught up, so it rejoins the ISR.`
+      );
+    const returned = sent.flatMap((message) => (message.kind === 'fetched' ? message.records : []));
+    const end = input.message.offset + returned.length;
+    if (returned.length === 0) {
+      const hasFetchedPast = (follower: string) =>
+        calls.some(
+          ([method, from, offset]) =>
+            method === 'onFollowerFetch' && from === follower && Number(offset) > end,
+        );
+      return (
+        inSync.length > 0 &&
+        inSync.every(hasFetchedPast) &&
+        wrong(
+          `withholds ${records[end]}`,
+          `${name} returns nothing, although every broker in the ISR has “${records[end]}”.`,
+        )
+      );
+    }
+    const returns = `${name} returns ${quote(returned)} to the consumer`;
+    const isBehind = (follower: string) => (states[follower] as Log).length < end;
+    const behind = inSync.find(isBehind);
+    const objection = behind
+      ? `${nameOf(behind)} is in the ISR and doesn’t have`
+      : followers.every(isBehind) && 'no other broker has';
+    return objection
+      ? wrong(`returns ${returned.at(-1)}`, `${returns}, although ${objection} “${returned.at(-1)}”.`)
+      : `${returns}.`;
+  },
+};
+
 export const system: ExerciseSystem = {
   about: 'Two followers replicate your leader’s records, and a consumer reads them.',
+  description,
   scenario: `seed 8
 at 10ms client Ana sends deposit 100 to b1
 at 110ms client Ana sends withdraw 80 to b1

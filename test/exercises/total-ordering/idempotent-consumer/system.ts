@@ -8,6 +8,14 @@ import {
 import { keptUnless, persist, reply, send, setTimer, type Program, type World } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
+import {
+  effectsOf,
+  wrong,
+  type Caption,
+  type ObservedStep,
+  type SystemDescription,
+} from '../../../../src/sim/trace/description.ts';
+import { formatList } from '../../../../src/lib/text/format-list.ts';
 
 type Message =
   | { readonly kind: 'fetch'; readonly offsets: readonly number[] }
@@ -96,8 +104,92 @@ function consumerWith(
   };
 }
 
+const paymentLabel = ({ account, cents }: Payment) =>
+  `${account} ${cents < 0 ? '−' : '+'}€${Math.abs(cents) / 100}`;
+const recordLabel = (record: PaymentRecord) => `${paymentLabel(record)} (${record.paymentId})`;
+const balanceOf = ({ tables }: PaymentStorage, account: string) =>
+  tables.credits.reduce((sum, each) => sum + (each.account === account ? each.cents : 0), 0) / 100;
+
+const description: SystemDescription<Log | ConsumerState, Message, Payment> = {
+  legend:
+    'A record has its payment ID in parentheses. Each account has its own partition. The balances are those in the consumer’s database.',
+  names: { log: 'Kafka', consumer: 'the consumer' },
+  request: paymentLabel,
+  response: () => ({ text: 'stored' }),
+  message: (message) =>
+    message.kind === 'fetch'
+      ? { text: 'fetch', drawn: 'never' }
+      : { text: message.records.map(recordLabel).join(', ') },
+  state(state, _, { storage = emptyPaymentStorage }) {
+    if (!('commits' in state)) return { cells: state.map((record) => ({ label: recordLabel(record) })) };
+    return {
+      text: accounts
+        .map((account) => `${account}:\u00a0€${balanceOf(storage as PaymentStorage, account)}`)
+        .join(' '),
+    };
+  },
+  caption(step) {
+    if ('commits' in step.after)
+      return explainConsumer(step as ObservedStep<ConsumerState>, (step.states['log'] ?? []) as Log);
+    const record = step.input.kind === 'request' && step.after.at(-1);
+    return record && `Kafka appends it at offset ${record.offset}, with the payment ID ${record.paymentId}.`;
+  },
+};
+
+/** Lists the writes that became durable, which aren't all of a step's writes if the consumer crashes. */
+function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Caption {
+  const { input, before, after, previous } = step;
+  if (input.kind === 'start') {
+    const { credits } = after.atStart.tables;
+    const skipped = records.find(
+      ({ partition, offset, paymentId, cents }) =>
+        cents > 0 &&
+        offset < after.offsets[partition]! &&
+        !credits.some((each) => each.paymentId === paymentId),
+    );
+    return (
+      previous && [
+        `It resumes ${accounts.map((account, partition) => `${account}’s partition at offset ${after.offsets[partition]}`).join(', and ')}.`,
+        skipped &&
+          wrong(
+            `skips ${skipped.paymentId}`,
+            `That’s after ${recordLabel(skipped)}, which it has never applied.`,
+          ),
+      ]
+    );
+  }
+  const writes = effectsOf(step, 'write').map(({ value }) => value as PaymentStorage);
+  return writes.map((storage, at) => {
+    const old = writes[at - 1] ?? before.commits.at(-1) ?? before.atStart;
+    const credits = storage.tables.credits.slice(old.tables.credits.length);
+    const changed = (from: Record<number, number>, to: Record<number, number>) =>
+      Object.entries(to).flatMap(([key, offset]) => (from[+key] === offset ? [] : offset));
+    const actions = [
+      ...storage.tables.processedIds
+        .slice(old.tables.processedIds.length)
+        .map((id) => `records “${id}” as processed`),
+      ...credits.map((credit) => `applies ${paymentLabel(credit)}`),
+      ...changed(old.tables.offsets, storage.tables.offsets).map((offset) => `saves offset ${offset}`),
+      ...changed(old.committedOffsets, storage.committedOffsets).map(
+        (offset) => `commits offset ${offset} to Kafka`,
+      ),
+    ];
+    return [
+      actions.length > 0 &&
+        `${at === 0 ? 'In one write, the consumer' : 'In another, it'} ${formatList(actions)}.`,
+      credits.map(({ paymentId, account }) =>
+        old.tables.credits.some((each) => each.paymentId === paymentId)
+          ? wrong(`${paymentId} applied twice`, `It had already applied payment ${paymentId}.`)
+          : balanceOf(storage, account) < 0 &&
+            wrong('overdrawn', `${account}’s balance was only €${balanceOf(old, account)}.`),
+      ),
+    ];
+  });
+}
+
 export const system: ExerciseSystem = {
   about: 'Two phones write payments to a log, and your consumer applies them.',
+  description,
   scenario: `seed 2
 at 10ms client Ana sends Ben 2000 to log
 at 20ms client Dev sends Cleo 3000 to log

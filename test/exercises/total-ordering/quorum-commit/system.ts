@@ -5,6 +5,7 @@ import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-s
 import { findUnansweredRequest } from '#systems/harness/liveness';
 import { createReplayer, type MethodCall } from '#systems/harness/total-ordering/replay-calls';
 import type { Leader } from '#systems/ordering/quorum/commit-position';
+import { quorumDescription } from '#systems/ordering/quorum/description';
 
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
@@ -33,6 +34,7 @@ function countingWith(own: LearnerExports, onFallback: (name: string) => void): 
 
 export const system: ExerciseSystem = {
   about: 'Five members replicate a log, and their leader uses your code to decide what is committed.',
+  description: quorumDescription,
   scenario: `seed 1
 latency 10ms
 at 10ms client Ana sends deposit 5 to n1

@@ -1,9 +1,11 @@
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/total-ordering/sequenced-system';
+import { sequencerDescription } from '#systems/ordering/sequenced/description';
 
 export const system: ExerciseSystem = {
   also: ['total-ordering/in-order-delivery', 'total-ordering/gap-detection'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
+  description: sequencerDescription,
   scenario: `seed 16${sequencerWorkload}`,
   faults: [
     {

@@ -1,28 +1,7 @@
-import { observe, type RaftServerView } from '../systems/raft/server-view.ts';
-import type { LogIndex } from '../systems/raft/types.ts';
-import type { NodeId } from '../sim/index.ts';
-
-/** The role of a node in its cluster, if its state has one. */
-export type NodeRole = 'leader' | 'follower' | 'candidate';
-
-const roles: Readonly<Record<string, NodeRole>> = {
-  leader: 'leader',
-  active: 'leader',
-  primary: 'leader',
-  follower: 'follower',
-  standby: 'follower',
-  backup: 'follower',
-  candidate: 'candidate',
-};
-
-/** Many states contain the role of their node: `{ role: 'leader' }` or `{ role: { kind: 'leader' } }`. */
-export function nodeRole(state: unknown): NodeRole | null {
-  const role = fieldOf(state, 'role');
-  const name = typeof role === 'string' ? role : fieldOf(role, 'kind');
-  return typeof name === 'string' && Object.hasOwn(roles, name) ? roles[name]! : null;
-}
-
-const fieldOf = (data: unknown, key: string): unknown => (isRecord(data) ? data[key] : undefined);
+import type { NodeId } from '../../../sim/index.ts';
+import { literalLabel, type ObservedStep } from '../../../sim/trace/description.ts';
+import { formatEntry, observe, type RaftServerView } from '../server-view.ts';
+import type { Entry, LogIndex, Message } from '../types.ts';
 
 /** The fields of a Raft server, extracted from its state. */
 export interface RaftServerState extends RaftServerView {
@@ -86,3 +65,56 @@ const countsOf = (value: unknown): Readonly<Record<NodeId, number>> | null =>
   isRecord(value) && Object.values(value).every((count) => typeof count === 'number')
     ? (value as Readonly<Record<NodeId, number>>)
     : null;
+
+type RaftMessage = Message<unknown, unknown>;
+type MessageOf<Kind> = RaftMessage & { readonly kind: Kind };
+
+/** One step of a Raft server. The server can be a learner's, so it can break any rule. */
+export interface RaftStep extends ObservedStep<unknown, RaftMessage> {
+  readonly before: RaftServerState;
+  readonly after: RaftServerState;
+}
+
+export function readRaftStep(step: ObservedStep): RaftStep | undefined {
+  const [before, after] = [readRaftState(step.before), readRaftState(step.after)];
+  return before && after ? ({ ...step, before, after } as RaftStep) : undefined;
+}
+
+export const membersOf = ({ after, states }: RaftStep): readonly NodeId[] =>
+  after.members ?? Object.keys(states);
+
+/** The message that a step handles and its senders, if it's of one of these kinds. */
+export const received = <Kind extends RaftMessage['kind']>(
+  { input }: ObservedStep,
+  ...kinds: Kind[]
+): (MessageOf<Kind> & { from: readonly NodeId[] }) | undefined =>
+  input.kind === 'message' && isOfKind(input.message, kinds)
+    ? { ...input.message, from: input.from }
+    : undefined;
+
+/** The first message of one of these kinds that a step sends, and its receiver. */
+export function sentMessage<Kind extends RaftMessage['kind']>(
+  { effects }: ObservedStep,
+  ...kinds: Kind[]
+): (MessageOf<Kind> & { to: NodeId }) | undefined {
+  for (const effect of effects)
+    if (effect.kind === 'send' && isOfKind(effect.message, kinds))
+      return { ...effect.message, to: effect.to };
+  return undefined;
+}
+
+const isOfKind = <Kind extends string>(message: unknown, kinds: Kind[]): message is MessageOf<Kind> =>
+  isRecord(message) && kinds.includes(message['kind'] as Kind);
+
+/** A short label for a key-value command: `x=1` for `set x 1`, `x+4` for `add x 4`. */
+export const commandLabel = (command: unknown): string =>
+  literalLabel(command)
+    .replace(/^set (\S+) (\S+)$/, '$1=$2')
+    .replace(/^add (\S+) (\S+)$/, '$1+$2')
+    .replace(/^(\w+)-\w+ server=/, '$1 ');
+
+/** A short label for a log entry: `x=1`, `no-op`, `n1 n2 n3`. */
+export const entryLabel = (entry: Entry<unknown>): string =>
+  entry.kind === 'configuration' && Array.isArray(entry.members)
+    ? entry.members.join(' ')
+    : commandLabel(formatEntry(entry));

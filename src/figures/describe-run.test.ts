@@ -1,0 +1,21 @@
+import { expect, it } from 'vitest';
+import { literalDescription } from '../sim/trace/description.ts';
+import { raftDescription } from '../systems/raft/description/index.ts';
+import { labelOf } from './describe-run.ts';
+import { buildSequence } from './sequence/build-sequence.ts';
+import { runRaftCluster } from './testing.ts';
+
+it('doesn’t interpret a system without a description, even if it looks like Raft', () => {
+  const { rows } = buildSequence(runRaftCluster(2, 'fire election of n1\nuntil 25ms'), literalDescription);
+  expect(rows.at(-1)!.caption).toBe('n1 receives “RequestVoteReply term=1 voteGranted=true” from n2.');
+  expect(rows.at(-1)!.after).toEqual([{}, {}]);
+});
+
+it.each([
+  [{ kind: 'Gossip', from: 'r1' }, 'Gossip from=r1'],
+  [{ kind: 'AppendEntries', batch: [] }, 'AppendEntries batch=[]'],
+  [['vote', 3], '[vote, 3]'],
+  [null, 'null'],
+])('labels %j literally, because the description doesn’t cover it', (message, text) => {
+  expect(labelOf(raftDescription, { role: 'message', message }).text).toBe(text);
+});

@@ -1,0 +1,112 @@
+import { describeFirstDifference } from '../../../lib/text/describe-value.ts';
+import { earlierSteps, wrong, type Caption } from '../../../sim/trace/description.ts';
+import { isMember, type Application } from '../../aeron/cluster.ts';
+import { isLeading } from '../../aeron/consensus/state.ts';
+import {
+  aeronDescription,
+  appliedIn,
+  serviceFields,
+  type AeronDescription,
+  type AeronStep,
+} from '../../aeron/description.ts';
+import { replay } from '../../aeron/replay.ts';
+import { deepEqual } from '../../../lib/data/deep-equal.ts';
+
+/**
+ * Describes a cluster that runs a learner's service, and marks a wrong response.
+ *
+ * @param legend what the requests mean
+ * @param check reports what else is wrong with a member's step
+ */
+export const describeService = (
+  reference: Application,
+  legend: string,
+  check: (step: AeronStep) => Caption,
+): AeronDescription => ({
+  ...aeronDescription,
+  legend: `${legend} ${aeronDescription.legend}`,
+  caption: (step, who, nameOf) => [
+    aeronDescription.caption(step, who, nameOf),
+    isMember(step.after) && [checkResponse(reference, step as AeronStep), check(step as AeronStep)],
+  ],
+});
+
+function checkResponse(reference: Application, step: AeronStep): Caption {
+  const { before, after, sent } = step;
+  const request = appliedIn(step).findLast((entry) => entry.kind === 'SessionMessage');
+  if (!request || !isLeading(before)) return '';
+  const { answers } = replayUpTo(reference, step, request.position);
+  const expected = answers.get(request.payload.says)!;
+  const responses = sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.says : []));
+  if (expected.length === 0 || responses.some((response) => expected.includes(response))) return '';
+  const actual = responses.at(-1);
+  return wrong(
+    actual ?? 'no response',
+    `It ${actual ? `responds “${actual}”` : 'doesn’t respond'}, but after the requests in its log, the response must be “${expected.at(-1)}”.`,
+  );
+}
+
+/** Reports a restarted member whose service differs from what it had at the same log position before. */
+export function compareWithEarlierSelf(step: AeronStep): Caption {
+  const { input, after } = step;
+  if (after.commitPosition === 0 || (input.kind !== 'start' && !appliesRequest(step))) return '';
+  const earlier = earlierSteps(step).findLast(
+    (each) => each.after.commitPosition === after.commitPosition,
+  )?.after;
+  const difference = earlier && describeFirstDifference(after.service, earlier.service);
+  return (
+    difference &&
+    wrong(
+      `${difference.path}: ${difference.one}`,
+      `Before the restart, it was ${serviceFields(earlier)} at this point in the log.`,
+    )
+  );
+}
+
+/** Reports a member whose timers or fields differ from those of the leader at the same log position. */
+export function compareWithLeader(step: AeronStep): Caption {
+  const { after, states } = step;
+  if (!appliesRequest(step)) return '';
+  const leader = Object.values(states).find(
+    (other) => isLeading(other) && other.commitPosition === after.commitPosition,
+  );
+  if (!leader) return '';
+  const difference = describeFirstDifference(after.service, leader.service);
+  if (difference)
+    return wrong(
+      `${difference.path}: ${difference.one}`,
+      `After the same log, the leader’s is ${serviceFields(leader)}.`,
+    );
+  const timer = leader.timers.find(
+    ({ correlationId }) => !after.timers.some((own) => own.correlationId === correlationId),
+  );
+  return (
+    timer &&
+    wrong(
+      `no timer ${timer.correlationId}`,
+      `It hasn’t scheduled timer ${timer.correlationId}, although the leader has.`,
+    )
+  );
+}
+
+const appliesRequest = (step: AeronStep): boolean =>
+  appliedIn(step).some(({ kind }) => kind === 'SessionMessage');
+
+/** Whether a member applies requests that must change its service, and the service stays the same. */
+export function ignoresRequest(reference: Application, step: AeronStep): boolean {
+  const { before, after } = step;
+  return (
+    appliesRequest(step) &&
+    deepEqual(before.service, after.service) &&
+    !deepEqual(
+      replayUpTo(reference, step, before.commitPosition).service,
+      replayUpTo(reference, step, after.commitPosition).service,
+    )
+  );
+}
+
+const replayUpTo = (reference: Application, { after }: AeronStep, end: number) =>
+  replay(
+    reference,
+    after.log.filter(({ position }) => position <= end),
+  );

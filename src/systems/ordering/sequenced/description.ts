@@ -1,0 +1,192 @@
+import type { Entry } from '#solution/total-ordering/sequencer';
+import { formatList } from '../../../lib/text/format-list.ts';
+import type { Subject } from '../../../lib/text/subject.ts';
+import {
+  earlierSteps,
+  effectsOf,
+  wrong,
+  type Caption,
+  type ObservedStep,
+  type SystemDescription,
+} from '../../../sim/trace/description.ts';
+import { responseLabel } from '../request.ts';
+import type { SequencerMessage } from './messages.ts';
+import type { Message } from './receiver.ts';
+import type { ReplicaState } from './replica.ts';
+import type { SequencerState } from './sequencer.ts';
+import type { StandbyState } from './standby.ts';
+
+type Replica = ReplicaState<unknown, unknown>;
+type Step<State> = ObservedStep<State, SequencerMessage>;
+
+const entryLabel = ({ sequence, command }: Message) => `#${sequence}: ${command}`;
+const cellsOf = (entries: readonly Message[]) => entries.map((entry) => ({ label: entryLabel(entry) }));
+const numbers = (sequences: readonly number[]) =>
+  formatList([...new Set(sequences)].map((each) => `#${each}`));
+const entriesIn = (messages: readonly SequencerMessage[]) =>
+  messages.flatMap((message) => ('entry' in message ? [message.entry] : []));
+
+export const sequencerDescription: SystemDescription<
+  SequencerState | StandbyState | Replica,
+  SequencerMessage
+> = {
+  legend: '#1 is sequence number 1. A replica’s boxes are the commands that it has applied.',
+  names: { sequencer: 'the sequencer', standby: 'the standby' },
+  message(message) {
+    switch (message.kind) {
+      case 'entry':
+      case 'copy':
+        return { text: entryLabel(message.entry) };
+      case 'heartbeat':
+        return { text: `heartbeat: latest is #${message.last}`, drawn: 'routine' };
+      case 'ask':
+        return {
+          text: `resend #${message.from}${message.to > message.from ? ` to #${message.to}` : ''}`,
+          drawn: 'always',
+        };
+      case 'copied':
+        return { text: `ack #${message.last}`, isReply: true };
+    }
+  },
+  response: responseLabel,
+  state(state) {
+    if ('sequencer' in state)
+      return { role: 'leader', roleName: 'Active', cells: cellsOf(state.sequencer.entries) };
+    return 'applied' in state
+      ? { cells: cellsOf(state.applied) }
+      : { role: 'follower', roleName: 'Passive', cells: cellsOf(state.entries) };
+  },
+  caption(step, who) {
+    const { before, after } = step;
+    if ('applied' in after) return explainReplica(step as Step<Replica>, who);
+    if ('sequencer' in before) return explainSequencer(step as Step<SequencerState>, who);
+    const { length } = (before as StandbyState).entries;
+    if ('sequencer' in after)
+      return `${who.name} is promoted. Its log ${length > 0 ? `ends at #${length}` : 'is empty'}, so it continues with #${after.sequencer.nextSequence}.`;
+    const stored = numbers(after.entries.slice(length).map(({ sequence }) => sequence));
+    return stored && `${who.name} stores a copy of ${stored}.`;
+  },
+};
+
+function explainSequencer(step: Step<SequencerState>, { name }: Subject): Caption {
+  const { input, before, after } = step;
+  const sent = entriesIn(step.sent);
+  const sentNumbers = numbers(sent.map(({ sequence }) => sequence));
+  if (input.kind === 'start')
+    return (
+      step.previous && `It reads its log from disk, and continues with #${after.sequencer.nextSequence}.`
+    );
+  if (input.kind === 'message')
+    return (
+      sentNumbers &&
+      (input.message.kind === 'ask'
+        ? `${name} resends ${sentNumbers}.`
+        : `The standby has ${sentNumbers}, so ${name} publishes it.`)
+    );
+  if (input.kind !== 'request') return '';
+
+  const isThisRequest = ({ client, id }: Entry) => client === input.from && id === input.request;
+  const known = before.sequencer.entries.find(isThisRequest);
+  const entry = sent[0] ?? after.sequencer.entries[before.sequencer.entries.length];
+  const request = `It’s that client’s request ${input.request}`;
+  if (!entry)
+    return known && after.gating
+      ? `${name} is still waiting for the standby to acknowledge #${known.sequence}.`
+      : wrong(
+          'not published',
+          `${request}${known ? `, which already has #${known.sequence}` : ''}. ${name} publishes nothing, so no replica responds.`,
+        );
+  const number = `#${entry.sequence}`;
+  if (known)
+    return known.sequence === entry.sequence
+      ? `${name} publishes it again as ${number}.`
+      : wrong(
+          `both #${known.sequence} and ${number}`,
+          `${request}, which already has #${known.sequence}, but ${name} also assigns it ${number}.`,
+        );
+  const other = entriesIn(earlierSteps(step).flatMap((each) => each.sent)).find(
+    (each) => each.sequence === entry.sequence && !isThisRequest(each),
+  );
+  if (other)
+    return wrong(
+      `${number} reused`,
+      `${name} assigns it ${number}, although it has already published “${other.command}” as ${number}.`,
+    );
+  return sent.length > 0 && effectsOf(step, 'write').length === 0
+    ? wrong(`${number} not on disk`, `${name} publishes it as ${number} without having written it to disk.`)
+    : `${name} assigns it ${number}.`;
+}
+
+function explainReplica(step: Step<Replica>, who: Subject): Caption {
+  const { input, before, after, sent } = step;
+  const { name, it, verb } = who;
+  const message = input.kind === 'message' ? input.message : undefined;
+  const entry = message?.kind === 'entry' ? message.entry : undefined;
+  // A timer repeats every request. A message reveals only the numbers above the highest known one.
+  const first = message ? before.receiver.highest + 1 : 1;
+  const missing = Array.from(
+    { length: Math.min(after.receiver.highest - first + 1, 100) },
+    (_, at) => first + at,
+  ).filter((number) => !after.heard.some(({ sequence }) => sequence === number));
+  const unrequested = numbers(
+    missing.filter(
+      (number) => !sent.some((each) => each.kind === 'ask' && each.from <= number && number <= each.to),
+    ),
+  );
+  const subject = entry
+    ? verb('It', 'They')
+    : message
+      ? `The heartbeat shows that ${name}`
+      : `When the retry timer fires, ${name} still`;
+  const lacks = `${subject} ${verb('lacks')} ${numbers(missing)}`;
+  return [
+    entry && explainDelivery(step, who, entry),
+    unrequested
+      ? wrong(
+          `${unrequested} not requested`,
+          `${lacks}, but ${it} ${verb('doesn’t', 'don’t')} request ${unrequested}.`,
+        )
+      : missing.length > 0 && `${lacks}, so ${it} ${verb('requests')} a resend.`,
+  ];
+}
+
+function explainDelivery(
+  { before, after }: Step<Replica>,
+  { name, it, verb }: Subject,
+  entry: Entry,
+): Caption {
+  const [number, count, applies] = [
+    `#${entry.sequence}`,
+    before.applied.length,
+    `${name} ${verb('applies', 'apply')}`,
+  ];
+  const applied = after.applied.slice(count).map(({ sequence }) => sequence);
+  const misplaced = applied.findIndex((sequence, at) => sequence !== count + at + 1);
+  if (misplaced >= 0) {
+    const [actual, expected] = [applied[misplaced]!, count + misplaced + 1];
+    return actual < expected
+      ? wrong(`#${actual} twice`, `${applies} #${actual} a second time.`)
+      : wrong(
+          `#${actual} before #${expected}`,
+          `${applies} #${actual}, although ${it} ${verb('hasn’t', 'haven’t')} applied #${expected}.`,
+        );
+  }
+  const next = after.heard.find(({ sequence }) => sequence === after.applied.length + 1);
+  if (applied.length > 0 || next)
+    return [
+      applied.length > 0 &&
+        `${applies} #${applied[0]}${applied.length > 1 ? `, and then ${numbers(applied.slice(1))}, which ${it} had held back` : ''}.`,
+      next &&
+        wrong(
+          `#${next.sequence} not applied`,
+          `${name} ${verb('has', 'have')} received “${entryLabel(next)}”, which is next in order, but ${verb('doesn’t', 'don’t')} apply it.`,
+        ),
+    ];
+  const earlier = before.applied[entry.sequence - 1];
+  if (!earlier)
+    return `${name} ${verb('doesn’t', 'don’t')} apply ${number} yet: #${count + 1} must come first.`;
+  const drops = `${name} ${verb('drops')} “${entry.command}”: ${it} already applied`;
+  return earlier.command === entry.command
+    ? `${drops} ${number}.`
+    : wrong(`drops ${entry.command}`, `${drops} a different command, “${earlier.command}”, as ${number}.`);
+}

@@ -1,0 +1,368 @@
+import { formatEntryRange } from '../../../lib/text/format-entry-range.ts';
+import { formatList } from '../../../lib/text/format-list.ts';
+import { subjectOf, type Subject } from '../../../lib/text/subject.ts';
+import type { NodeId } from '../../../sim/index.ts';
+import { effectsOf, wrong, type Caption, type ObservedStep } from '../../../sim/trace/description.ts';
+import { majorityOf } from '../../ordering/quorum/majority.ts';
+import { entryAt, lastIndex, termAt } from '../log.ts';
+import type { AppendEntries, AppendEntriesReply, Log, LogIndex, Reply } from '../types.ts';
+import { explainElectionTimeout, explainVote, explainVoteCount, startsElection } from './elections.ts';
+import {
+  entryLabel,
+  membersOf,
+  readRaftState,
+  readRaftStep,
+  received,
+  sentMessage,
+  type RaftStep,
+} from './server-state.ts';
+
+/**
+ * Says what a Raft server did in a step, and why. It gives a reason only if the trace confirms it: for a server
+ * that breaks a rule, “because” turns into “although”.
+ */
+export function explainRaftStep(observed: ObservedStep, who: Subject): Caption {
+  const step = readRaftStep(observed);
+  if (!step) return '';
+  if (step.input.kind === 'start') return explainRestart(step);
+  return [
+    explainStepDown(step, who),
+    checkVoteKept(step),
+    explainInput(step, who),
+    explainCommit(step, who),
+    checkNewLeader(step),
+    checkSentEntries(step),
+  ];
+}
+
+function explainInput(step: RaftStep, who: Subject): Caption {
+  const { input } = step;
+  if (input.kind === 'timer') return input.timer === 'election' && explainElectionTimeout(step, who);
+  if (input.kind === 'request') return explainRequest(step, who);
+  if (input.kind !== 'message') return describeLogChange(step, who, 'the leader');
+  const [message, sender] = [input.message, formatList(input.from)];
+  switch (message.kind) {
+    case 'RequestVote':
+    case 'PreVote':
+      return explainVote(step, who, sender, message);
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return explainVoteCount(step, input.from, message);
+    case 'AppendEntries':
+      return explainAppend(step, who, sender, message);
+    case 'AppendEntriesReply':
+      return explainAppendReply(step, subjectOf(input.from), message);
+    case 'TimeoutNow':
+      return (
+        startsElection(step) &&
+        `${sender} hands over its leadership, so ${who.name} starts an election for term ${step.after.currentTerm} immediately.`
+      );
+    default:
+      return describeLogChange(step, who, sender);
+  }
+}
+
+function explainRestart(step: RaftStep): Caption {
+  const { node, before, after, previous } = step;
+  const first = firstDifference(before.log, after.log);
+  const losses = formatList(
+    [
+      after.currentTerm < before.currentTerm && 'its term',
+      before.votedFor !== null && after.votedFor === null && voteOf(step),
+      first <= lastIndex(before.log) && nameOfEntries(before.log, first, lastIndex(before.log)),
+    ].filter((loss) => loss !== false),
+  );
+  const sentence = `${node} has lost ${losses}.`;
+  const last = nameOfEntry(after.log, after.commitIndex);
+  // A server can safely lose the changes of a step that it never told anyone about.
+  const told = previous?.sent.length === 0 ? readRaftState(previous.before)! : before;
+  const isSafe =
+    (after.currentTerm > told.currentTerm ||
+      (after.currentTerm === told.currentTerm &&
+        (told.votedFor === null || told.votedFor === after.votedFor))) &&
+    firstDifference(told.log, after.log) >= firstDifference(told.log, before.log);
+  return [
+    after.commitIndex > Math.max(before.commitIndex, after.log.after.index) &&
+      wrong(
+        `commits ${last}`,
+        `${node} now treats ${last} as committed, although it didn’t before the crash.`,
+      ),
+    losses && (isSafe ? sentence : wrong(`lost ${losses}`, sentence)),
+    first <= lastIndex(before.log) &&
+      first <= lastIndex(after.log) &&
+      `Its disk has ${nameOfEntry(after.log, first)} as entry ${first}.`,
+  ];
+}
+
+const voteOf = ({ node, before }: RaftStep) =>
+  `its vote for ${before.votedFor === node ? 'itself' : before.votedFor}`;
+
+function checkVoteKept(step: RaftStep): Caption {
+  const { node, before, after } = step;
+  const isCleared =
+    after.currentTerm === before.currentTerm && before.votedFor !== null && after.votedFor === null;
+  return isCleared && wrong('vote forgotten', `${node} clears ${voteOf(step)} within the same term.`);
+}
+
+function explainStepDown({ before, after, input }: RaftStep, { name, it, its, verb }: Subject): Caption {
+  if (before.role === 'follower' || after.role !== 'follower' || input.kind !== 'message') return '';
+  if (before.role === 'pre-candidate') return '';
+  const action = before.role === 'leader' ? `${verb('steps')} down` : `${verb('becomes')} a follower`;
+  if (after.currentTerm > before.currentTerm)
+    return `${name} ${verb('sees')} term ${after.currentTerm}, which is higher than ${before.currentTerm}, so ${it} ${action}.`;
+  return (
+    input.message.kind.startsWith('RequestVote') &&
+    input.message.term <= before.currentTerm &&
+    `${name} ${action}, although the message’s term, ${input.message.term}, isn’t higher than ${its} own.`
+  );
+}
+
+function explainAppend(
+  step: RaftStep,
+  who: Subject,
+  leader: NodeId,
+  request: AppendEntries<unknown>,
+): Caption {
+  const { before, after } = step;
+  const { name, it, its, verb } = who;
+  const { term, prevLogIndex, prevLogTerm, entries } = request;
+  const ownTerm = termAt(before.log, prevLogIndex);
+  const objection = [
+    term < before.currentTerm && `${it} ${verb('is', 'are')} already in term ${before.currentTerm}`,
+    prevLogIndex > lastIndex(before.log) && `${its} log lacks entry ${prevLogIndex}, which must come first`,
+    ownTerm !== undefined &&
+      ownTerm !== prevLogTerm &&
+      `${its} entry ${prevLogIndex} is from term ${ownTerm}, and ${leader}’s from term ${prevLogTerm}`,
+  ].find(Boolean);
+  const success = sentMessage(step, 'AppendEntriesReply')?.success;
+  const change = describeLogChange(step, who, leader);
+  if (success === false)
+    return [`${name} ${verb('rejects')} ${leader}’s message${objection ? `: ${objection}` : ''}.`, change];
+  if (objection && (success || change))
+    return [
+      wrong('accepted', `${name} ${verb('accepts')} ${leader}’s message, although ${objection}.`),
+      change,
+    ];
+  const [conflict, end] = [firstDifference(before.log, after.log), prevLogIndex + entries.length];
+  if (conflict <= Math.min(end, lastIndex(before.log)) && lastIndex(after.log) > end) {
+    const kept = nameOfEntries(after.log, end + 1, lastIndex(after.log));
+    return wrong(
+      `keeps ${kept}`,
+      `${name} ${verb('replaces')} ${nameOfEntry(before.log, conflict)} with ${nameOfEntry(after.log, conflict)}, but ${verb('keeps')} ${kept} after it.`,
+    );
+  }
+  const missing = entries.findIndex((entry, at) => !holds(after.log, prevLogIndex + at + 1, entry.term));
+  if (success && missing >= 0)
+    return [
+      change,
+      wrong(
+        'not stored',
+        `${name} ${verb('acknowledges')} ${leader}’s entry ${prevLogIndex + missing + 1}, although ${its} log doesn’t have it there.`,
+      ),
+    ];
+  if (change || after.commitIndex > before.commitIndex) return change;
+  const isNewLeader = after.currentTerm > before.currentTerm || after.role !== before.role;
+  if (isNewLeader && after.role === 'follower')
+    return `${name} ${verb('follows')} ${leader} as the leader of term ${term}.`;
+  return success && `${name} ${verb('has', 'have')} nothing new to store.`;
+}
+
+function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntriesReply): Caption {
+  const { node, before, after } = step;
+  if (
+    after.commitIndex > before.commitIndex ||
+    after.role !== before.role ||
+    after.currentTerm > before.currentTerm
+  )
+    return '';
+  if (after.role !== 'leader') return `${node} is no longer the leader, so the reply changes nothing.`;
+  if (!reply.success) {
+    const retry = sentMessage(step, 'AppendEntries');
+    return (
+      retry &&
+      `${node} tries again, and sends ${follower.name} its log from entry ${retry.prevLogIndex + 1} on.`
+    );
+  }
+  const { matchIndex } = reply;
+  if (!(matchIndex > after.commitIndex) || after.matchIndex === null || reply.term !== after.currentTerm)
+    return `${follower.name} ${follower.verb('acknowledges')} ${node} as the leader of term ${reply.term}.`;
+  const members = membersOf(step);
+  const count = holdersOf(step, matchIndex).filter(
+    (each) => each === node || after.matchIndex![each]! >= matchIndex,
+  ).length;
+  const knows = `${node} knows that ${count} of ${members.length} servers ${count === 1 ? 'has' : 'have'} ${nameOfEntry(after.log, matchIndex)}`;
+  if (count < majorityOf(members.length)) return `${knows}: not yet a majority.`;
+  const term = termAt(after.log, matchIndex);
+  return term !== undefined && term < after.currentTerm
+    ? `${knows}, but doesn’t commit it: it’s from the earlier term ${term}.`
+    : wrong('not committed', `${knows}, counting itself. It doesn’t commit it, although that’s a majority.`);
+}
+
+function explainRequest(step: RaftStep, who: Subject): Caption {
+  const { node, before, after, states } = step;
+  const reply = effectsOf(step, 'send').find(({ role }) => role === 'reply')?.message as Reply | undefined;
+  if (lastIndex(after.log) > lastIndex(before.log)) {
+    const appends = `appends ${nameOfEntry(after.log, lastIndex(after.log))} to its log as entry ${lastIndex(after.log)}`;
+    return [
+      before.role === 'leader' ? `${node} is the leader, so it ${appends}.` : `${node} ${appends}.`,
+      reply?.kind === 'done' &&
+        after.commitIndex < lastIndex(after.log) &&
+        wrong('responds early', 'It responds, although the entry isn’t committed.'),
+    ];
+  }
+  if (reply?.kind === 'not-leader')
+    return before.role !== 'leader' && `${node} isn’t the leader, so it rejects the request.`;
+  if (reply?.kind === 'done') {
+    const ahead = Object.keys(states).find(
+      (other) => (readRaftState(states[other])?.commitIndex ?? 0) > after.commitIndex,
+    );
+    return [
+      `${node} responds immediately, from its own state.`,
+      ahead && `${ahead} has committed more entries.`,
+    ];
+  }
+  return !reply && sentMessage(step, 'AppendEntries')
+    ? `${node} appends nothing, and doesn’t respond in this step. It sends AppendEntries to its followers.`
+    : describeLogChange(step, who, node);
+}
+
+function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
+  const { node, before, after, input } = step;
+  const { commitIndex, log } = after;
+  if (commitIndex <= before.commitIndex || log.after.index > lastIndex(before.log)) return '';
+  const entries = nameOfEntries(log, before.commitIndex + 1, commitIndex);
+  const last = nameOfEntry(log, commitIndex);
+  const isOwnDecision = before.role === 'leader' && after.currentTerm === before.currentTerm;
+  if (!isOwnDecision && after.role !== 'leader') {
+    const request = received(step, 'AppendEntries');
+    const confirmed =
+      request && Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length);
+    const commits = `${name} ${verb('commits')} ${entries}`;
+    if (request && commitIndex > confirmed!)
+      return wrong(
+        `commits ${last}`,
+        `${commits}, up to entry ${commitIndex}, although ${request.from[0]}’s message confirms the log only up to entry ${confirmed}.`,
+      );
+    if (input.kind !== 'message' || !holdersOf(step, commitIndex, input.from).length) return `${commits}.`;
+    return `${name} ${verb('learns')} from ${formatList(input.from)} that ${entries} ${commitIndex - before.commitIndex > 1 ? 'are' : 'is'} committed.`;
+  }
+  const [members, holders, term] = [membersOf(step), holdersOf(step, commitIndex), termAt(log, commitIndex)];
+  if (holders.length < majorityOf(members.length))
+    return wrong(
+      `commits ${last}`,
+      `${node} commits ${entries}, although only ${holders.length} of ${members.length} servers ${holders.length === 1 ? 'has' : 'have'} ${entries === last ? 'it' : last}.`,
+    );
+  const majority = members.includes(node) ? 'A majority' : `A majority of ${formatList(members)}`;
+  const commits = `${majority} has ${last}, so ${node} commits ${entries === last ? 'it' : entries}`;
+  if (term !== undefined && term < after.currentTerm)
+    return wrong(
+      `commits an entry of term ${term}`,
+      `${commits}, although it’s from the earlier term ${term}.`,
+    );
+  return [
+    `${commits}.`,
+    after.role === 'follower' &&
+      !members.includes(node) &&
+      `${node} is no longer a member, so it steps down.`,
+  ];
+}
+
+function checkNewLeader({ node, before, after, states }: RaftStep): Caption {
+  if (before.role === 'leader' || after.role !== 'leader') return '';
+  for (const [name, state] of Object.entries(states)) {
+    const other = readRaftState(state);
+    if (!other || name === node || other.currentTerm > after.currentTerm) continue;
+    const { role, currentTerm, log, commitIndex } = other;
+    if (role === 'leader' && currentTerm === after.currentTerm)
+      return wrong('second leader', `${name} has already won that term.`);
+    const entry = nameOfEntry(log, commitIndex);
+    if (!holds(after.log, commitIndex, termAt(log, commitIndex)))
+      return wrong(
+        `lacks ${entry}`,
+        `Its log lacks ${entry}, which ${name} committed as entry ${commitIndex}.`,
+      );
+  }
+  return '';
+}
+
+function checkSentEntries(step: RaftStep): Caption {
+  const { node, before, after } = step;
+  const request = sentMessage(step, 'AppendEntries');
+  if (!request) return '';
+  if (before.role !== 'leader' && after.role !== 'leader')
+    return wrong(
+      'acts as leader',
+      `${node} sends AppendEntries for term ${request.term}, although it’s a ${after.role}.`,
+    );
+  const index = request.prevLogIndex + 1;
+  const [sent, own] = [request.entries[0], entryAt(after.log, index)].map(
+    (entry) => entry && entryLabel(entry),
+  );
+  return (
+    sent &&
+    own &&
+    sent !== own &&
+    wrong(
+      `sends ${sent} as entry ${index}`,
+      `${node} sends “${sent}” as entry ${index}, although its own entry ${index} is “${own}”.`,
+    )
+  );
+}
+
+function describeLogChange(
+  { before, after }: RaftStep,
+  { name, its, verb }: Subject,
+  leader: string,
+): Caption {
+  const [old, log] = [before.log, after.log];
+  if (log.after.index > lastIndex(old))
+    return `${name} ${verb('installs')} ${leader}’s snapshot, which covers the log up to entry ${log.after.index}.`;
+  const first = firstDifference(old, log);
+  const added = first <= lastIndex(log) && nameOfEntries(log, first, lastIndex(log));
+  if (first <= lastIndex(old)) {
+    const deleted = nameOfEntries(old, first, lastIndex(old));
+    const deletes = `${name} ${verb('deletes')} ${deleted}`;
+    return added
+      ? `${deletes}, and ${verb('stores')} ${added} from ${leader} instead.`
+      : wrong(
+          `deletes ${deleted}`,
+          `${deletes}, although nothing replaces ${first === lastIndex(old) ? 'it' : 'them'}.`,
+        );
+  }
+  if (added) return `${name} ${verb('stores')} ${added}.`;
+  return (
+    log.after.index > old.after.index &&
+    `${name} ${verb('replaces')} ${its} log up to entry ${log.after.index} with a snapshot.`
+  );
+}
+
+/** The first index at which `log` lacks the entry of `old`, or the one after the end of `old`. */
+function firstDifference(old: Log<unknown>, log: Log<unknown>): LogIndex {
+  let first = Math.max(old.after.index, log.after.index) + 1;
+  while (entryAt(old, first) && termAt(old, first) === termAt(log, first)) first++;
+  return first;
+}
+
+const holds = (log: Log<unknown>, index: LogIndex, term: number | undefined): boolean =>
+  log.after.index > index || (term !== undefined && termAt(log, index) === term);
+
+/** The servers whose logs really have this server's entry, whatever it believes. */
+const holdersOf = (step: RaftStep, index: LogIndex, servers = membersOf(step)): readonly NodeId[] =>
+  servers.filter((server) => {
+    const log = readRaftState(step.states[server])?.log;
+    return log && holds(log, index, termAt(step.after.log, index));
+  });
+
+function nameOfEntry(log: Log<unknown>, index: LogIndex): string {
+  const entry = entryAt(log, index);
+  if (!entry) return `entry ${index}`;
+  if (entry.kind === 'no-op') return `the no-op of term ${entry.term}`;
+  return entry.kind === 'configuration' ? `the configuration ${entryLabel(entry)}` : `“${entryLabel(entry)}”`;
+}
+
+function nameOfEntries(log: Log<unknown>, first: LogIndex, last: LogIndex): string {
+  if (first === last) return nameOfEntry(log, first);
+  return last === first + 1 && nameOfEntry(log, first) !== nameOfEntry(log, last)
+    ? `${nameOfEntry(log, first)} and ${nameOfEntry(log, last)}`
+    : formatEntryRange(first, last);
+}
