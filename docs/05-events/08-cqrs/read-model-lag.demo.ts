@@ -112,7 +112,7 @@ export default {
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'Write model', 'user-list': 'Read model' },
           time: [startAt, end],
-          cellsOfState: (state) => cityIn(state as ServiceNodeState<Model>),
+          cellsOfState: (state) => storedCity(state as ServiceNodeState<Model>),
           labelMessage: (message) => labels[(message as { readonly kind: string }).kind],
         });
         const shown = { words: `shows ${city}`, tone: city === 'Bonn' ? 'good' : 'wrong' } as const;
@@ -147,7 +147,7 @@ const cityIn = (reply: unknown): string | undefined =>
 
 type Model = WriteSideState<UserRow> | ReaderState<Rows<Pick<UserRow, 'address'>>>;
 
-function cityIn({ state }: ServiceNodeState<Model>): string {
+function storedCity({ state }: ServiceNodeState<Model>): string {
   const users = 'tables' in state ? state.tables.rows : state.following.sources['users']?.view;
   return users?.['ana']?.address ?? '';
 }

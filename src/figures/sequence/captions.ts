@@ -5,7 +5,7 @@ import type { LossReason, NodeId } from '../../sim/index.ts';
 import { captionText, type SystemDescription } from '../../sim/trace/description.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import { hasThrown, labelOf, tryDescribing } from '../describe-run.ts';
-import { stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
+import { clusterStateAfterEvents, stepIndexOfEvent, type IndexedTrace } from '../trace-index.ts';
 import type { Columns } from './columns.ts';
 import type { NodeStep, SequenceArrow, SequenceRow } from './types.ts';
 
@@ -152,14 +152,18 @@ function describeInput(context: Context, step: NodeStep, who: Subject, senders: 
   return `${sender} ${subjectOf(senders).verb('responds')} to ${name.includes('’') ? command : `${name}’s ${command}`} with “${label}”.`;
 }
 
-function describeLateness({ row, nameOf }: Context): string {
+function describeLateness({ row, indexedTrace, description, nameOf }: Context): string {
   const { arrows, sentAt, before } = row;
   if (sentAt === undefined) return '';
   const { message, from } = arrows[0]!;
   if (message.copy) return `A duplicate of a message sent at ${sentAt} ms.`;
   const [sent, sender] = [`Sent at ${sentAt} ms`, nameOf(message.from)];
   if (arrows.some((arrow) => arrow.from !== from)) return `${sent}.`;
-  return before[from]!.status === 'down' ? `${sent}, before ${sender} went down.` : `${sent}.`;
+  const { status, role } = before[from]!;
+  if (status === 'down') return `${sent}, before ${sender} went down.`;
+  const then = clusterStateAfterEvents(indexedTrace, message.sent).nodes.get(message.from)?.state;
+  const wasLeader = tryDescribing(() => description.state?.(then, message.from, {}))?.role === 'leader';
+  return wasLeader && role !== 'leader' ? `${sent}, while ${sender} was still the leader.` : `${sent}.`;
 }
 
 /** Says which of the row's messages are lost or delayed, and why. */

@@ -75,7 +75,9 @@ function canShareRow(group: Group, next: Occurrence): boolean {
   if (next.at - first.at > maxRowDurationMs) return false;
   const isBroadcast = (other: Occurrence) =>
     other.arrow!.to !== arrow.to && broadcastKey(other) === broadcastKey(next);
+  // Equal replies share a caption, in which a later one would hide that a node decided too early or too late.
   const isEqualReply = (other: Occurrence) =>
+    !other.step?.wrongValue &&
     other.arrow!.to === arrow.to &&
     other.arrow!.from !== arrow.from &&
     deepEqual(contentOf(other.arrow!), contentOf(arrow));

@@ -32,7 +32,7 @@ export const describeService = (
 });
 
 function checkResponse(reference: Application, step: AeronStep): Caption {
-  const { before, after, sent } = step;
+  const { before, sent } = step;
   const request = appliedIn(step).findLast((entry) => entry.kind === 'SessionMessage');
   if (!request || !isLeading(before)) return '';
   const { answers } = replayUpTo(reference, step, request.position);
@@ -49,7 +49,7 @@ function checkResponse(reference: Application, step: AeronStep): Caption {
 /** Reports a restarted member whose service differs from what it had at the same log position before. */
 export function compareWithEarlierSelf(step: AeronStep): Caption {
   const { input, after } = step;
-  if (after.commitPosition === 0 || (input.kind !== 'start' && !appliesRequest(step))) return '';
+  if (after.commitPosition === 0 || (input.kind !== 'start' && !callsService(step))) return '';
   const earlier = earlierSteps(step).findLast(
     (each) => each.after.commitPosition === after.commitPosition,
   )?.after;
@@ -66,7 +66,7 @@ export function compareWithEarlierSelf(step: AeronStep): Caption {
 /** Reports a member whose timers or fields differ from those of the leader at the same log position. */
 export function compareWithLeader(step: AeronStep): Caption {
   const { after, states } = step;
-  if (!appliesRequest(step)) return '';
+  if (!callsService(step)) return '';
   const leader = Object.values(states).find(
     (other) => isLeading(other) && other.commitPosition === after.commitPosition,
   );
@@ -84,19 +84,19 @@ export function compareWithLeader(step: AeronStep): Caption {
     timer &&
     wrong(
       `no timer ${timer.correlationId}`,
-      `It hasn’t scheduled timer ${timer.correlationId}, although the leader has.`,
+      `It now has no timer ${timer.correlationId}, although the leader has one for ${timer.deadline} ms.`,
     )
   );
 }
 
-const appliesRequest = (step: AeronStep): boolean =>
-  appliedIn(step).some(({ kind }) => kind === 'SessionMessage');
+const callsService = (step: AeronStep): boolean =>
+  appliedIn(step).some(({ kind }) => kind === 'SessionMessage' || kind === 'TimerEvent');
 
 /** Whether a member applies requests that must change its service, and the service stays the same. */
 export function ignoresRequest(reference: Application, step: AeronStep): boolean {
   const { before, after } = step;
   return (
-    appliesRequest(step) &&
+    callsService(step) &&
     deepEqual(before.service, after.service) &&
     !deepEqual(
       replayUpTo(reference, step, before.commitPosition).service,

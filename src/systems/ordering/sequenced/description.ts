@@ -86,7 +86,8 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
   if (input.kind !== 'request') return '';
 
   const isThisRequest = ({ client, id }: Entry) => client === input.from && id === input.request;
-  const known = before.sequencer.entries.find(isThisRequest);
+  const published = entriesIn(earlierSteps(step).flatMap((each) => each.sent));
+  const known = [...before.sequencer.entries, ...published].find(isThisRequest);
   const entry = sent[0] ?? after.sequencer.entries[before.sequencer.entries.length];
   const request = `It’s that client’s request ${input.request}`;
   if (!entry)
@@ -97,6 +98,11 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
           `${request}${known ? `, which already has #${known.sequence}` : ''}. ${name} publishes nothing, so no replica responds.`,
         );
   const number = `#${entry.sequence}`;
+  if (!isThisRequest(entry))
+    return wrong(
+      'not published',
+      `${request}, but ${name} takes it for ${entry.client}’s request ${entry.id}, and publishes ${number} again.`,
+    );
   if (known)
     return known.sequence === entry.sequence
       ? `${name} publishes it again as ${number}.`
@@ -104,14 +110,15 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
           `both #${known.sequence} and ${number}`,
           `${request}, which already has #${known.sequence}, but ${name} also assigns it ${number}.`,
         );
-  const other = entriesIn(earlierSteps(step).flatMap((each) => each.sent)).find(
-    (each) => each.sequence === entry.sequence && !isThisRequest(each),
-  );
+  const other = published.find((each) => each.sequence === entry.sequence && !isThisRequest(each));
   if (other)
     return wrong(
       `${number} reused`,
       `${name} assigns it ${number}, although it has already published “${other.command}” as ${number}.`,
     );
+  const last = before.sequencer.entries.at(-1)?.sequence ?? Infinity;
+  if (entry.sequence > last + 1)
+    return wrong(`skips #${last + 1}`, `${name} assigns it ${number}, although its log ends at #${last}.`);
   return sent.length > 0 && effectsOf(step, 'write').length === 0
     ? wrong(`${number} not on disk`, `${name} publishes it as ${number} without having written it to disk.`)
     : `${name} assigns it ${number}.`;

@@ -2,7 +2,13 @@ import { formatEntryRange } from '../../../lib/text/format-entry-range.ts';
 import { formatList } from '../../../lib/text/format-list.ts';
 import { subjectOf, type Subject } from '../../../lib/text/subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { effectsOf, wrong, type Caption, type ObservedStep } from '../../../sim/trace/description.ts';
+import {
+  captionText,
+  effectsOf,
+  wrong,
+  type Caption,
+  type ObservedStep,
+} from '../../../sim/trace/description.ts';
 import { majorityOf } from '../../ordering/quorum/majority.ts';
 import { entryAt, lastIndex, termAt } from '../log.ts';
 import type { AppendEntries, AppendEntriesReply, Log, LogIndex, Reply } from '../types.ts';
@@ -44,7 +50,7 @@ function explainInput(step: RaftStep, who: Subject): Caption {
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote':
-      return explainVote(step, who, sender, message);
+      return [explainVote(step, who, sender, message), describeLogChange(step, who, sender)];
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return explainVoteCount(step, input.from, message);
@@ -86,6 +92,11 @@ function explainRestart(step: RaftStep): Caption {
       wrong(
         `commits ${last}`,
         `${node} now treats ${last} as committed, although it didn’t before the crash.`,
+      ),
+    after.lastApplied > after.commitIndex &&
+      wrong(
+        `lastApplied ${after.lastApplied}`,
+        `${node} treats entry ${after.lastApplied} as applied, although its commit index is ${after.commitIndex}.`,
       ),
     losses && (isSafe ? sentence : wrong(`lost ${losses}`, sentence)),
     first <= lastIndex(before.log) &&
@@ -136,8 +147,19 @@ function explainAppend(
   ].find(Boolean);
   const success = sentMessage(step, 'AppendEntriesReply')?.success;
   const change = describeLogChange(step, who, leader);
-  if (success === false)
-    return [`${name} ${verb('rejects')} ${leader}’s message${objection ? `: ${objection}` : ''}.`, change];
+  if (success === false) {
+    const rejects = `${name} ${verb('rejects')} ${leader}’s message`;
+    return [
+      objection || ownTerm === undefined
+        ? `${rejects}${objection ? `: ${objection}` : ''}.`
+        : wrong(
+            'rejected',
+            `${rejects}, although ${prevLogIndex === 0 ? 'no entry has to come first' : `${its} entry ${prevLogIndex} matches`}.`,
+          ),
+      // A follower can safely delete the entry that doesn't match right away.
+      objection && firstDifference(before.log, after.log) >= prevLogIndex ? captionText(change) : change,
+    ];
+  }
   if (objection && (success || change))
     return [
       wrong('accepted', `${name} ${verb('accepts')} ${leader}’s message, although ${objection}.`),
@@ -151,6 +173,14 @@ function explainAppend(
       `${name} ${verb('replaces')} ${nameOfEntry(before.log, conflict)} with ${nameOfEntry(after.log, conflict)}, but ${verb('keeps')} ${kept} after it.`,
     );
   }
+  if (lastIndex(after.log) > Math.max(end, lastIndex(before.log)))
+    return [
+      change,
+      wrong(
+        'extra entries',
+        `The message ends at entry ${end}, but ${its} log has grown to ${lastIndex(after.log)} entries.`,
+      ),
+    ];
   const missing = entries.findIndex((entry, at) => !holds(after.log, prevLogIndex + at + 1, entry.term));
   if (success && missing >= 0)
     return [
@@ -229,7 +259,12 @@ function explainRequest(step: RaftStep, who: Subject): Caption {
 function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
   const { node, before, after, input } = step;
   const { commitIndex, log } = after;
-  if (commitIndex <= before.commitIndex || log.after.index > lastIndex(before.log)) return '';
+  if (commitIndex < before.commitIndex)
+    return wrong(
+      `commit index ${commitIndex}`,
+      `${node}’s commit index goes back from ${before.commitIndex} to ${commitIndex}.`,
+    );
+  if (commitIndex === before.commitIndex || log.after.index > lastIndex(before.log)) return '';
   const entries = nameOfEntries(log, before.commitIndex + 1, commitIndex);
   const last = nameOfEntry(log, commitIndex);
   const isOwnDecision = before.role === 'leader' && after.currentTerm === before.currentTerm;
@@ -238,6 +273,8 @@ function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
     const confirmed =
       request && Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length);
     const commits = `${name} ${verb('commits')} ${entries}`;
+    if (sentMessage(step, 'AppendEntriesReply')?.success === false)
+      return wrong(`commits ${last}`, `${commits} anyway.`);
     if (request && commitIndex > confirmed!)
       return wrong(
         `commits ${last}`,
@@ -294,7 +331,14 @@ function checkSentEntries(step: RaftStep): Caption {
       'acts as leader',
       `${node} sends AppendEntries for term ${request.term}, although it’s a ${after.role}.`,
     );
-  const index = request.prevLogIndex + 1;
+  const { prevLogIndex, prevLogTerm } = request;
+  const ownTerm = termAt(after.log, prevLogIndex) ?? prevLogTerm;
+  if (ownTerm !== prevLogTerm)
+    return wrong(
+      `prevLogTerm ${prevLogTerm}`,
+      `${node} sends prevLogTerm ${prevLogTerm}, although its log has term ${ownTerm} at prevLogIndex ${prevLogIndex}.`,
+    );
+  const index = prevLogIndex + 1;
   const [sent, own] = [request.entries[0], entryAt(after.log, index)].map(
     (entry) => entry && entryLabel(entry),
   );

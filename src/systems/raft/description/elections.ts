@@ -63,6 +63,11 @@ export function explainVote(step: RaftStep, who: Subject, candidate: NodeId, req
   if (reply.voteGranted) {
     const votes = `${name} ${isPreVote ? 'would vote' : verb('votes')} for ${candidate}`;
     if (objection) return wrong(`votes for ${candidate}`, `${votes}, although ${objection}.`);
+    if (!isPreVote && reply.term !== request.term)
+      return wrong(
+        `replies with term ${reply.term}`,
+        `${votes} in term ${request.term}, but ${its} reply says term ${reply.term}.`,
+      );
     return isPreVote || step.after.votedFor === candidate
       ? `${votes}: ${isEligible}.`
       : wrong('vote not recorded', `${votes}, but ${verb('doesn’t', 'don’t')} record that in votedFor.`);
@@ -107,7 +112,7 @@ const earlierVotes = (step: RaftStep, term: Term): readonly NodeId[] =>
     if (recovered) return recovered.currentTerm === term ? (recovered.votedFor ?? []) : [];
     if (sentMessage(each, 'RequestVote')?.term === term) return each.node;
     const reply = sentMessage(each, 'RequestVoteReply');
-    return reply?.voteGranted && reply.term === term ? reply.to : [];
+    return reply?.voteGranted && (received(each, 'RequestVote') ?? reply).term === term ? reply.to : [];
   });
 
 export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], reply: VoteReply): Caption {

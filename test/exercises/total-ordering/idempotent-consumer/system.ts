@@ -164,6 +164,7 @@ function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Capti
     const credits = storage.tables.credits.slice(old.tables.credits.length);
     const changed = (from: Record<number, number>, to: Record<number, number>) =>
       Object.entries(to).flatMap(([key, offset]) => (from[+key] === offset ? [] : offset));
+    const problem = !findWrongPayment(records, old, false) && findWrongPayment(records, storage, false);
     const actions = [
       ...storage.tables.processedIds
         .slice(old.tables.processedIds.length)
@@ -180,8 +181,7 @@ function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Capti
       credits.map(({ paymentId, account }) =>
         old.tables.credits.some((each) => each.paymentId === paymentId)
           ? wrong(`${paymentId} applied twice`, `It had already applied payment ${paymentId}.`)
-          : balanceOf(storage, account) < 0 &&
-            wrong('overdrawn', `${account}’s balance was only €${balanceOf(old, account)}.`),
+          : problem && wrong(`${account}: €${balanceOf(storage, account)}`, problem),
       ),
     ];
   });
