@@ -131,7 +131,8 @@ export function earlierSteps<State, Message>(
 export const effectsOf = <Kind extends TraceEvent['kind']>(
   { effects }: Pick<ObservedStep, 'effects'>,
   kind: Kind,
-) => effects.filter((effect): effect is Extract<TraceEvent, { kind: Kind }> => effect.kind === kind);
+): readonly Extract<TraceEvent, { kind: Kind }>[] =>
+  effects.filter((effect): effect is Extract<TraceEvent, { kind: Kind }> => effect.kind === kind);
 
 /** A value as its author wrote it, cut to fit on an arrow. */
 export const literalLabel = (value: unknown): string => formatValueCompactly(value, 60);
