@@ -31,7 +31,7 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
       role: 'leader',
       text: Object.entries(accounts)
         .map(([name, { balance }]) => `${name}:\u00a0${formatMoney(balance)}`)
-        .join(' '),
+        .join(', '),
     };
   },
   caption(observed) {

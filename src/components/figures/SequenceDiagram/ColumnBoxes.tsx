@@ -67,7 +67,7 @@ export function StateChange({
       <Cells cells={role ? added : [...committed, ...added]} />
       {wrongValue && (
         <span className="ls-cell" data-state="wrong">
-          ✗&nbsp;{wrongValue}
+          ✗ {wrongValue}
         </span>
       )}
     </div>

@@ -29,7 +29,7 @@ export const quorumDescription: SystemDescription<QuorumReplicationState, Quorum
       case 'prepare':
         return { text: `follow me in term ${message.term}` };
       case 'promise':
-        return { text: 'yes, here’s my log', isReply: true };
+        return { text: 'yes, here’s my log', isReply: true, drawn: 'always' };
     }
   },
   response: responseLabel,
@@ -104,7 +104,7 @@ function explainCommit(step: Step): Caption {
   const have = `Counting ${node}, ${tally} replicas ${count === 1 ? 'has' : 'have'} acknowledged ${quote(log.slice(position - 1, position)) || `position ${position}`}`;
   if (count < majorityOf(members.length))
     return isCommit
-      ? wrong(`committed with ${tally}`, `${have}. ${node} commits it, although that’s not a majority.`)
+      ? wrong(`only ${tally}`, `${have}. ${node} commits it, although that’s not a majority.`)
       : `${have}: not yet a majority.`;
   return isCommit
     ? `${have}, so ${node} commits it.`

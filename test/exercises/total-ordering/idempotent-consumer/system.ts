@@ -125,7 +125,7 @@ const description: SystemDescription<Log | ConsumerState, Message, Payment> = {
     return {
       text: accounts
         .map((account) => `${account}:\u00a0€${balanceOf(storage as PaymentStorage, account)}`)
-        .join(' '),
+        .join(', '),
     };
   },
   caption(step) {
