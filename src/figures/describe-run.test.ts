@@ -4,6 +4,9 @@ import { raftDescription } from '../systems/raft/description/index.ts';
 import { labelOf } from './describe-run.ts';
 import { buildSequence } from './sequence/build-sequence.ts';
 import { runRaftCluster } from './testing.ts';
+import { parseScenario, runScenario } from '../sim/index.ts';
+import { quorumDescription } from '../systems/ordering/quorum/description.ts';
+import { quorumSystem } from '../systems/ordering/quorum/system.ts';
 
 it('doesn’t interpret a system without a description, even if it looks like Raft', () => {
   const { rows } = buildSequence(runRaftCluster(2, 'fire election of n1\nuntil 25ms'), literalDescription);
@@ -18,4 +21,11 @@ it.each([
   [null, 'null'],
 ])('labels %j literally, because the description doesn’t cover it', (message, text) => {
   expect(labelOf(raftDescription, { role: 'message', message }).text).toBe(text);
+});
+
+it('draws a command that a scenario parses as a number', () => {
+  const { trace } = runScenario(quorumSystem(), parseScenario('client ana sends -80 to n1\nuntil 100ms'));
+  expect(buildSequence(trace, quorumDescription).rows.at(-1)!.after[1]!.cells).toMatchObject([
+    { label: '-80' },
+  ]);
 });

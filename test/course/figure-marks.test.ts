@@ -11,6 +11,7 @@ import { buildSequence } from '../../src/figures/sequence/build-sequence.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 import { runRegisteredScenario } from '../../src/systems/registry.ts';
+import { raftDescription } from '../../src/systems/raft/description/index.ts';
 
 it('marks the seats of the replica that diverges', () => {
   const { lanes } = divergence.play({ at: divergence.fault.start, isFixed: false, seed: 0 }).draw();
@@ -45,7 +46,7 @@ it('draws a Raft server as a follower only once it has joined', () => {
   const { trace } = runRegisteredScenario(
     'system hunt-dry-dock\nfire election of n1\nat 100ms client a1 sends add n4 to n1\nuntil 400ms',
   );
-  expect(buildSequence(trace).rows.at(-1)!.after.slice(-2)).toMatchObject([
+  expect(buildSequence(trace, raftDescription).rows.at(-1)!.after.slice(-2)).toMatchObject([
     { role: 'follower' },
     { role: undefined, roleName: 'Not a member' },
   ]);

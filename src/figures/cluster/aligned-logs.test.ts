@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readRaftState } from '../raft-state.ts';
+import { readRaftState } from '../../systems/raft/description/server-state.ts';
 import { alignLogs } from './aligned-logs.ts';
 import type { NodeFrame } from './frame.ts';
 

@@ -1,5 +1,5 @@
 import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
-import { entryLabel } from '../raft-reasons.ts';
+import { entryLabel } from '../../systems/raft/description/server-state.ts';
 import { formatRole } from './format.ts';
 import { leaderOf, type NodeFrame } from './frame.ts';
 

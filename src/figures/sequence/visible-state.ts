@@ -34,7 +34,8 @@ export function cellChanges(before: VisibleState, after: VisibleState): CellChan
   return {
     added,
     committed: select(now, (cell, key) => !!cell.isCommitted && old.has(key) && !old.get(key)!.isCommitted),
-    deleted: select(old, (cell, key) => !now.has(key) && !isCompacted(cell)),
+    // A state that can't be described has no cells, which doesn't mean that they were deleted.
+    deleted: !after.cells ? [] : select(old, (cell, key) => !now.has(key) && !isCompacted(cell)),
   };
 }
 

@@ -120,6 +120,9 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
     added.some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === correlationId),
   );
   const scheduled = after.timers.find((timer) => !before.timers.some((old) => deepEqual(old, timer)));
+  const matchesLeader =
+    !isLeading(after) &&
+    Object.values(step.states).some((other) => isLeading(other) && deepEqual(other.service, after.service));
   const isUnchanged = deepEqual(before.service, after.service);
   return [
     isLeading(before) !== isLeading(after) &&
@@ -134,6 +137,7 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
     // The trace can't see private fields.
     applies &&
       serviceFields(after) !== '{}' &&
+      !matchesLeader &&
       `${service} ${isUnchanged ? 'is still' : 'is now'} ${serviceFields(after)}.`,
     scheduled &&
       `${verb('It schedules', 'They schedule')} timer ${scheduled.correlationId} for ${scheduled.deadline} ms.`,

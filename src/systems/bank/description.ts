@@ -30,7 +30,7 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
     return {
       role: 'leader',
       text: Object.entries(accounts)
-        .map(([name, { balance }]) => `${name}:\u00a0${formatMoney(balance)}`)
+        .map(([name, { balance }]) => `${name}: ${formatMoney(balance)}`)
         .join(', '),
     };
   },

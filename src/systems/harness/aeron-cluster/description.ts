@@ -58,7 +58,7 @@ export function compareWithEarlierSelf(step: AeronStep): Caption {
     difference &&
     wrong(
       `${difference.path}: ${difference.one}`,
-      `Before the restart, it was ${serviceFields(earlier)} at this point in the log.`,
+      `Before the restart, the state was ${serviceFields(earlier)} at this point in the log.`,
     )
   );
 }

@@ -2,6 +2,7 @@ import { formatList } from '../../../lib/text/format-list.ts';
 import type { Subject } from '../../../lib/text/subject.ts';
 import {
   earlierSteps,
+  literalLabel,
   wrong,
   type Caption,
   type ObservedStep,
@@ -36,7 +37,11 @@ export const quorumDescription: SystemDescription<QuorumReplicationState, Quorum
   state: ({ role, term, log, commit }) => ({
     role: role.kind,
     term,
-    cells: log.map(({ command }, at) => ({ label: command, index: at + 1, isCommitted: at < commit })),
+    cells: log.map(({ command }, at) => ({
+      label: literalLabel(command),
+      index: at + 1,
+      isCommitted: at < commit,
+    })),
   }),
   caption(step, who) {
     const { input, before, after } = step;
