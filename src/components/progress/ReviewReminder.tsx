@@ -11,8 +11,15 @@ export function ReviewReminder({ map }: { readonly map: readonly ChapterOverview
     const reviews = readReviews(sharedVersionedStore());
     if (Object.keys(reviews).length === 0) return;
     // Load the scheduler only for learners who have reviewed a card.
-    import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts').then(
-      ({ dueCards }) => setDue(dueCards(reviews, Date.now())),
+    Promise.all([
+      import(/* webpackChunkName: "lockstep-schedule" */ '../../features/review/schedule.ts'),
+      import(
+        /* webpackChunkName: "lockstep-card-ids" */ '@generated/lockstep-review/default/card-ids.lazy.json'
+      ),
+    ]).then(
+      // A card that a release has retired can't be reviewed, so it would stay due forever.
+      ([{ dueCards }, { default: ids }]) =>
+        setDue(dueCards(reviews, Date.now()).filter((card) => (ids as string[]).includes(card))),
       () => {},
     );
   }, []);

@@ -84,12 +84,17 @@ export function CodeReviewCard({
           question="Which guarantee does it violate?"
           answers={guaranteeChoices(card).map(asSentence)}
           onAnswer={(answer) =>
-            grade(answer === asSentence(breaks!.promise), 'The change violates this guarantee:')
+            grade(answer === asSentence(breaks!.promise), 'This change violates a guarantee.')
           }
         />
       )}
       <CardFeedback result={result} hash={cardUrlHash(card.id)} {...props}>
-        {breaks && <p className={styles.promise}>{asSentence(breaks.promise)}</p>}
+        {breaks && (
+          <p>
+            With the change, this is no longer true:{' '}
+            <q className={styles.promise}>{asSentence(breaks.promise)}</q>
+          </p>
+        )}
         <p>
           <TextWithCode text={card.because} />
         </p>

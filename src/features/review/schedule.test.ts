@@ -27,6 +27,14 @@ describe('a card', () => {
     expect(cardDueTimeMs(known, at)! - at).toBeGreaterThan(14 * day);
   });
 
+  it('that was well known comes back the day after a miss, even right after a correct answer', () => {
+    const known = [-60, -50, -30, 0].map((ago) => ({ right: true, at: monday + ago * day }));
+    for (const at of [monday + 60_000, monday + 40 * day]) {
+      const reviews = { 'raft/a#x': [...known, { right: false, at }] };
+      expect(pickSessionCards(['raft/a#x'], reviews, at + day)).toEqual(['raft/a#x']);
+    }
+  });
+
   it('that is attempted again immediately counts once: the answer was still on the screen', () => {
     const first = { right: false, at: monday };
     expect(cardDueTimeMs([first, { right: true, at: monday + 60_000 }], monday + 60_000)).toBe(

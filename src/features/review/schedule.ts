@@ -32,9 +32,13 @@ export function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): M
   for (const { right, at } of reviews.toSorted((one, other) => one.at - other.at)) {
     // Allow a day of clock skew, and ignore later timestamps.
     const isPlausible = at >= courseStart && at <= now + day;
-    if (!isPlausible || at < last + minIntervalMs) continue;
-    memory = scheduler.next(memory ?? createEmptyCard(at), at, right ? Rating.Good : Rating.Again).card;
-    last = at;
+    if (!isPlausible) continue;
+    if (!memory || at >= last + minIntervalMs) {
+      memory = scheduler.next(memory ?? createEmptyCard(at), at, right ? Rating.Good : Rating.Again).card;
+      last = at;
+    }
+    // We promise that a missed card returns tomorrow, but FSRS would wait several days if it was well known.
+    if (!right) memory = { ...memory, due: new Date(at + day) };
   }
   return memory;
 }

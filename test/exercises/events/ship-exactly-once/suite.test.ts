@@ -219,7 +219,7 @@ dependentTest(
       requirement: 3,
       hint: [
         'Find the call that throws. What did your code do, although that call had no effect?',
-        'Make each call only after the previous one has succeeded, and never from a `catch` or `finally` block.',
+        'If you acknowledge the event after a call has failed, it’s never redelivered, so that work stays undone. Make each call only after the previous one has succeeded, and never from a `catch` or `finally` block.',
       ],
     },
   },
