@@ -64,7 +64,7 @@ export function applyCommand(
     request.command.kind === 'transfer' ? feeFor(request.command.cents) : 0;
   const before = balancesOf(bank);
   const outcome = handleRequest(bank, request, fee);
-  appendEntry(bank.trail, request.day, request.key, before, balancesOf(bank));
+  appendEntry(bank.trail, bank.today, request.key, before, balancesOf(bank));
   return outcome;
 }
 
@@ -72,6 +72,14 @@ export function applyCommand(
 export function entriesAfter(bank: Bank, position: number): Entry[] {
   const recent = bank.trail.filter((entry) => entry.day === bank.today);
   return recent.filter((entry) => entry.position > position);
+}
+
+/** Fills the new, empty bank of a server that restarts from a snapshot. */
+export function restoreBank(bank: Bank, snapshot: Bank): void {
+  bank.accounts = snapshot.accounts;
+  bank.records = snapshot.records;
+  bank.today = snapshot.today;
+  bank.trail = snapshot.trail;
 }
 
 function balancesOf({ accounts }: Bank): Map<string, number> {

@@ -102,7 +102,16 @@ describe('the failure report of a run', () => {
     expect(firstFailure({ applyCommand })!.property).toBe('release');
   });
 
-  // The last exercise starts with this bug, and a request from a future day would be a misleading example.
+  it('keeps the crash that a bug in recovery needs, and little else', () => {
+    const { property, scenario } = firstFailure({
+      restoreBank: (bank, snapshot) => void Object.assign(bank, snapshot, { feeRule: 1 }),
+    })!;
+    expect(property).toBe('recovery');
+    expect(scenario).toMatch(/fee rule 2[^]*crash s1[^]*restart s1/);
+    expect(scenario.match(/^at /gm)!.length).toBeLessThan(10);
+  });
+
+  // A request from a future day would be a misleading example.
   it('shows a wrongly dated entry with a request that arrives late', () => {
     const applyCommand: Apply = (bank, command, rules) => {
       const { length } = bank.trail;

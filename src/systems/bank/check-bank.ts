@@ -19,7 +19,7 @@ import { isBankFunctionError } from './guarded-apply.ts';
 import { bankSystem, type BankSystem } from './cluster.ts';
 import type { BankComponents } from './components.ts';
 import { createRaftNode } from './reference.ts';
-import { shrinkWithoutFaults } from './shrink.ts';
+import { shrinkCommands } from './shrink.ts';
 import { generateBankScenario } from './generate-scenario.ts';
 
 /** A run that violated a property, shrunk to a minimal scenario. */
@@ -51,7 +51,7 @@ export function* checkSeedInSteps(components: BankComponents, seed: number): Ste
   if (!first) return null;
   const { property } = first;
   const shrunk =
-    (yield* shrinkWithoutFaults(components, property, first.received, scenario)) ??
+    (yield* shrinkCommands(components, property, first.received, scenario)) ??
     (yield* shrinkWithFaults(components, property, upTo(first.at, scenario)));
   const failingRun = (
     lines: readonly string[],

@@ -15,6 +15,8 @@ export interface BankComponents {
   applyCommand(bank: Bank, command: BankCommand, rules: FeeRules): string;
   /** The audit trail entries after a position, which a member sends to the statement node. */
   entriesAfter(bank: Bank, position: number): readonly Entry[];
+  /** Fills a new bank from a snapshot, after a crash. Without it, the snapshot is restored as it is. */
+  readonly restoreBank?: ((bank: Bank, snapshot: Bank) => void) | undefined;
   createRaftNode(machine: BankMachine): AnyServer;
   readonly StatementReadModel: new () => ReadModel;
 }

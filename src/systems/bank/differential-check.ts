@@ -21,6 +21,7 @@ export const bankProperties = [
   'audit-trail',
   'statement',
   'release',
+  'recovery',
   'raft',
   'liveness',
 ] as const;

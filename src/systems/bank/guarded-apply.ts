@@ -56,7 +56,7 @@ function formatError(name: string, where: string, error: unknown): string {
  * calls them.
  */
 export const isBankFunctionError = (sentence: string): boolean =>
-  /^(applyCommand|entriesAfter|StatementReadModel)\b/.test(sentence);
+  /^(applyCommand|entriesAfter|restoreBank|StatementReadModel)\b/.test(sentence);
 
 /** What's wrong with a result, as a phrase that follows the function's name. Undefined if it's valid. */
 function validateResult({ state, output }: Transition): string | undefined {

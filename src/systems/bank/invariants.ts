@@ -1,4 +1,5 @@
 import { deepEqual } from '../../lib/data/deep-equal.ts';
+import { describeFirstDifference } from '../../lib/text/describe-value.ts';
 import { createChecker, observe, watchInvariants, type RaftServerView } from '../raft/index.ts';
 import type { NodeId, World } from '../../sim/index.ts';
 import {
@@ -9,6 +10,7 @@ import {
 import { withErrorContext } from './guarded-apply.ts';
 import { feeRules, formatMoney } from './fees.ts';
 import { buildReadModel, toBankMachine, type BankComponents } from './components.ts';
+import { takesSnapshots, type SnapshottingMember } from './member-program.ts';
 import { balanceOf } from './reference.ts';
 import { statementNodeId, type StatementState } from './statement-node.ts';
 import type { BankSnapshot } from './types.ts';
@@ -37,11 +39,24 @@ export function createBankMonitor(components: BankComponents, world: World): Ban
       const violation = audit.follow(checker.committed);
       if (violation) return violation;
       for (const { node, state } of changed) {
-        const violation = checkMember(node, observe(state)!, audit);
+        const violation = checkRecovery(node, state) ?? checkMember(node, observe(state)!, audit);
         if (violation) return violation;
       }
       return checkFinalStatements();
     },
+  };
+}
+
+/** A member that has applied nothing since its snapshot must have the snapshot's bank. Only `restoreBank` can break that. */
+function checkRecovery(node: NodeId, state: unknown): BankViolation | undefined {
+  if (!takesSnapshots(node)) return undefined;
+  const { snapshot, lastApplied, machine } = state as SnapshottingMember;
+  if (snapshot?.last.index !== lastApplied || machine === snapshot.machine) return undefined;
+  const difference = describeFirstDifference({ bank: machine }, { bank: snapshot.machine });
+  if (!difference) return undefined;
+  return {
+    property: 'recovery',
+    sentence: `${node} restarted, and no longer agrees with the log: after ${lastApplied} entries, its ${difference.path} is ${difference.one} instead of ${difference.other}.`,
   };
 }
 

@@ -1,8 +1,9 @@
 import { raftServer, type AnyServer } from '../raft/index.ts';
+import type { Server } from '../raft/types.ts';
 import { send, type Disk, type NodeId } from '../../sim/index.ts';
 import { applyValidated, withErrorContext } from './guarded-apply.ts';
 import { feeRules } from './fees.ts';
-import { fromSnapshot, toBankMachine, type BankComponents } from './components.ts';
+import { createBank, fromSnapshot, toBankMachine, toSnapshot, type BankComponents } from './components.ts';
 import { statementNodeId, type AuditTrailMessage } from './statement-node.ts';
 import type { BankSnapshot, BankMachine } from './types.ts';
 
@@ -24,7 +25,12 @@ export function memberProgram(components: BankComponents, node: NodeId): AnyServ
         nodes.filter((each) => each !== statementNodeId),
       ) as unknown,
     step(state: { readonly machine: BankSnapshot }, input) {
-      if (input.kind === 'start') return server.step(state, { ...input, disk: jsonRoundTrip(input.disk) });
+      if (input.kind === 'start') {
+        const started = server.step(state, { ...input, disk: jsonRoundTrip(input.disk) });
+        return takesSnapshots(node)
+          ? { ...started, state: withRestoredBank(components, started.state as SnapshottingMember) }
+          : started;
+      }
       const request = input.kind === 'message' ? (input.message as AuditTrailMessage) : null;
       if (request?.kind !== 'TrailRequest') return server.step(state, input);
       const { position } = request;
@@ -40,6 +46,18 @@ export function memberProgram(components: BankComponents, node: NodeId): AnyServ
       return { state, effects };
     },
   };
+}
+
+/** The state of a member that takes snapshots. */
+export type SnapshottingMember = Server<BankSnapshot, string>;
+
+function withRestoredBank({ restoreBank }: BankComponents, member: SnapshottingMember): SnapshottingMember {
+  if (!restoreBank || !member.snapshot) return member;
+  return withErrorContext('restoreBank', 'after a restart', () => {
+    const bank = createBank();
+    restoreBank(bank, fromSnapshot(member.machine));
+    return { ...member, machine: toSnapshot(bank) };
+  });
 }
 
 export const takesSnapshots = (node: NodeId): boolean => /^s\d$/.test(node);

@@ -11,29 +11,30 @@ import { checkNextRelease } from './release-check.ts';
  * Shrinks a failure with delta debugging (ddmin, Zeller and Hildebrandt 2002). Most bugs in a bank or a
  * statement also occur without faults, so this removes all faults and then minimizes the customers' commands.
  * It applies them directly to the bank, which is fast, or to a fault-free cluster if only the statement is
- * wrong.
+ * wrong. A bug in recovery needs one fault, so there a member restarts after the last command.
  *
  * @param received the commands that the bank had received when the property was violated
- * @returns null if the violation needs faults
+ * @returns null if the violation needs other faults
  */
-export function* shrinkWithoutFaults(
+export function* shrinkCommands(
   components: BankComponents,
   property: BankProperty,
   received: readonly SubmittedCommand[],
   { seed, script }: Scenario,
 ): Steps<ShrinkResult | null> {
   const system = bankSystem(components, property);
-  const runWithoutFaults = (lines: readonly SubmittedCommand[]) =>
-    runScenario(system, faultFreeScenario(lines, seed)).failure;
-  const isViolated =
-    property === 'statement'
-      ? (lines: readonly SubmittedCommand[]) => runWithoutFaults(lines) !== null
-      : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(components, lines) === property;
+  const scenarioOf = property === 'recovery' ? restartScenario : faultFreeScenario;
+  const needsCluster = property === 'statement' || property === 'recovery';
+  const runOnCluster = (lines: readonly SubmittedCommand[]) =>
+    runScenario(system, scenarioOf(lines, seed)).failure;
+  const isViolated = needsCluster
+    ? (lines: readonly SubmittedCommand[]) => runOnCluster(lines) !== null
+    : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(components, lines) === property;
   let runs = 0;
   function* stillFails(lines: readonly SubmittedCommand[]): Steps<boolean> {
     runs += 1;
     // Without a cluster, a run takes less than a millisecond, so yield less often.
-    if (property === 'statement' || runs % 10 === 0) yield;
+    if (needsCluster || runs % 10 === 0) yield;
     return isViolated(lines);
   }
   // A request from a day that hasn't started is valid, but in a report it looks like the cause.
@@ -44,8 +45,8 @@ export function* shrinkWithoutFaults(
   const isReproduced = yield* stillFails(inDayOrder);
   if (!isReproduced && !(yield* stillFails(received))) return null;
   const lines = yield* isReproduced ? ddmin(inDayOrder, failsInDayOrder) : ddmin(received, stillFails);
-  const failure = runWithoutFaults(lines);
-  return failure && { scenario: faultFreeScenario(lines, seed), failure, lines: script.length, runs };
+  const failure = runOnCluster(lines);
+  return failure && { scenario: scenarioOf(lines, seed), failure, lines: script.length, runs };
 }
 
 function withoutFutureRequests(lines: readonly SubmittedCommand[]): readonly SubmittedCommand[] {
@@ -61,17 +62,34 @@ function withoutFutureRequests(lines: readonly SubmittedCommand[]): readonly Sub
 const firstRequestMs = 600;
 const requestIntervalMs = 60;
 
-const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number): Scenario => ({
+const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number, to = 'n1'): Scenario => ({
   title: '',
   system: '',
   seed,
   nodes: [],
   script: lines.map(({ client, text: command }, index) => ({
     at: firstRequestMs + index * requestIntervalMs,
-    intervention: { kind: 'request', client, to: 'n1', command },
+    intervention: { kind: 'request', client, to, command },
   })),
   until: firstRequestMs + lines.length * requestIntervalMs + 1_600,
 });
+
+/** The same commands on members that take snapshots, followed by a crash and a restart. */
+function restartScenario(lines: readonly SubmittedCommand[], seed: number): Scenario {
+  const node = 's1';
+  const scenario = faultFreeScenario(lines, seed, node);
+  const at = firstRequestMs + lines.length * requestIntervalMs + 200;
+  return {
+    ...scenario,
+    nodes: [node, 's2', 's3'],
+    script: [
+      ...scenario.script,
+      { at, intervention: { kind: 'crash', node } },
+      { at: at + 100, intervention: { kind: 'restart', node } },
+    ],
+    until: at + 200,
+  };
+}
 
 function propertyViolatedBy(
   components: BankComponents,

@@ -77,6 +77,18 @@ export function entriesAfter(bank: Bank, position: number): Entry[] {
   // END SOLUTION
 }
 
+/** Fills the new, empty bank of a server that restarts from a snapshot. */
+export function restoreBank(bank: Bank, snapshot: Bank): void {
+  // BEGIN SOLUTION: restore the state from the snapshot
+  bank.accounts = snapshot.accounts;
+  bank.records = snapshot.records;
+  bank.today = snapshot.today;
+  // The snapshot replaces the log entry that chose the rule.
+  bank.feeRule = snapshot.feeRule;
+  bank.trail = snapshot.trail;
+  // END SOLUTION
+}
+
 function balancesOf({ accounts }: Bank): Map<string, number> {
   return new Map([...accounts].map(([id, { balance }]) => [id, balance]));
 }

@@ -19,10 +19,11 @@ import {
   seeds,
 } from '#suite';
 import { assert, it, type TestContext } from 'vitest';
-import { applyCommand, components, entriesAfter } from '#exercise/capstone/fault-injection';
+import * as exported from '#exercise/capstone/fault-injection';
 
 const exercise = 'capstone/fault-injection';
-const solution = { ...components, applyCommand, entriesAfter } as unknown as BankComponents;
+// A solution from version 1.0 has no `restoreBank`, so that can't be imported by name.
+const solution = { ...exported.components, ...exported } as unknown as BankComponents;
 
 const euros = (cents: number) => `${cents < 0 ? '−' : ''}€${(Math.abs(cents) / 100).toFixed(2)}`;
 
@@ -177,6 +178,20 @@ it(
 );
 
 it(
+  'recovers the whole bank after a crash',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Shrinking couldn’t remove the crash. Which of your functions runs only after one?',
+        'A server doesn’t replay the entries that its snapshot covers, so `restoreBank` must restore every field of the bank.',
+      ],
+    },
+  },
+  checkProperties('recovery'),
+);
+
+it(
   'gets the same result on every server',
   {
     meta: {
@@ -220,7 +235,7 @@ dependentTest(
     // A response can have more entries than needed, or only the next few.
     for (const position of [0, 500, longHistory])
       assert(
-        entriesAfter(bank, position).some((entry) => entry.position === position + 1),
+        solution.entriesAfter(bank, position).some((entry) => entry.position === position + 1),
         `A read model at position ${position} is stuck for good, because the bank doesn’t send it entry ${position + 1}.`,
       );
   },

@@ -65,7 +65,7 @@ until 4s`,
       report(name);
       return fallback();
     }
-    const { applyCommand, entriesAfter } = solution;
+    const { applyCommand, entriesAfter, restoreBank } = solution;
     return bankSystem({
       ...referenceBank,
       ...(own['components'] as Partial<BankComponents> | undefined),
@@ -76,6 +76,7 @@ until 4s`,
           referenceBank.applyCommand(Object.assign(bank, before), command, rules),
         );
       },
+      restoreBank,
       entriesAfter: (bank, position) =>
         withFallback('entriesAfter', entriesAfter && (() => entriesAfter(bank, position)), () =>
           referenceBank.entriesAfter(bank, position),
