@@ -17,6 +17,7 @@ import type { CourseHours } from '../features/course/catalogue-types-and-paths.t
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import type { SuggestedCourseStep } from '../features/course/progress-overview.ts';
 import { formatCount } from '../lib/text/format-count.ts';
+import { courseFinishPath } from '../features/course/catalogue-types-and-paths.ts';
 import styles from './index.module.css';
 
 const hours = data as CourseHours;
@@ -99,7 +100,7 @@ function Resume({ step }: { readonly step: SuggestedCourseStep }) {
     case 'begin':
       return <span>An interactive course on replicated state machines and distributed consensus</span>;
     case 'done':
-      return <Link to="/progress/">You’ve solved every exercise in the course.</Link>;
+      return <Link to={courseFinishPath}>You’ve solved every exercise in the course.</Link>;
     default:
       return <ContinueLink step={step} />;
   }

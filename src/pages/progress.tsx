@@ -12,6 +12,7 @@ import { TeamResultsPanel } from '../components/progress/TeamResultsPanel.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
+import { courseFinishPath } from '../features/course/catalogue-types-and-paths.ts';
 import styles from '../components/progress/Progress.module.css';
 
 /** Loaded lazily, because it imports the review scheduler. */
@@ -66,7 +67,8 @@ function Overview() {
       <div className={styles.goOn} data-not-core>
         {step.kind === 'done' ? (
           <p>
-            You’ve solved every exercise in the course. <Link to="/">Back to the home page</Link>
+            You’ve solved every exercise in the course.{' '}
+            <Link to={courseFinishPath}>Where to go from here</Link>
           </p>
         ) : (
           <ContinueLink step={step} />

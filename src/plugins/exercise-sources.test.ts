@@ -19,7 +19,7 @@ describe('the Next link of an exercise', () => {
       ({ lesson, place: [position, count] }) => position === count && lessons.includes(lesson.to),
     );
     for (const { id, lesson, next } of lastInLesson)
-      expect(next?.to, id).toBe(lessons[lessons.indexOf(lesson.to) + 1]);
+      expect(next?.to, id).toBe(lessons[lessons.indexOf(lesson.to) + 1] ?? '/finish/');
     const chapterOf = (path: string) => path.split('/')[1];
     expect(lastInLesson.some(({ lesson, next }) => next && chapterOf(next.to) !== chapterOf(lesson.to))).toBe(
       true,

@@ -25,7 +25,12 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
 import { findStubBlanks } from '../features/course/stub-blanks.ts';
-import { exerciseAnchor, exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import {
+  courseFinishPath,
+  exerciseAnchor,
+  exercisePath,
+  lessonPath,
+} from '../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
@@ -48,11 +53,12 @@ export function readExerciseCard(id: ExerciseId): ExerciseCardData {
   };
 }
 
-/** The full course: every lesson, followed by its exercises. */
+/** The full course: every lesson, followed by its exercises, and then the closing page. */
 function readCourseSteps(): readonly PathStep[] {
   const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   return enabledLessonFiles(repoRoot)
     .filter(isChapterLesson)
+    .concat(`docs${courseFinishPath}index.mdx`)
     .flatMap((file) => [
       pageStep(file),
       ...exercises

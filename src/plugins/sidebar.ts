@@ -32,15 +32,19 @@ export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGe
     const { source, title, frontMatter } = docOf(page.id);
     return { ...item, label: `${sectionNumberOf(source)} ${frontMatter.sidebar_label ?? title}`.trim() };
   };
-  const items = await defaultSidebarItemsGenerator(options);
+  // That page is for the course's owner, who finds it in the README and the guide.
+  const docs = options.docs.filter(({ id }) => id !== 'adapting/index');
+  const items = await defaultSidebarItemsGenerator({ ...options, docs });
   const chapterPageOf = (item: Item) => {
     const page = item.type === 'category' && item.link?.type === 'doc' ? docOf(item.link.id) : undefined;
     return page && sectionNumberOf(page.source) !== '' ? page : undefined;
   };
-  const lastChapter = items.findLast(chapterPageOf);
+  const isClosingPage = (item: Item) =>
+    item.type === 'category' && item.link?.type === 'doc' && item.link.id === 'finish/index';
   let currentPart: string | undefined;
   return items.flatMap((item): Item[] => {
     const page = chapterPageOf(item);
+    if (isClosingPage(item)) return [item, heading('Reference')];
     if (!page || item.type !== 'category') return [item];
     const { part = currentPart } = page.frontMatter as Partial<FrontMatter>;
     const above = part === currentPart ? [] : [heading(part!)];
@@ -48,7 +52,6 @@ export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGe
     return [
       ...above,
       { ...item, label: `${sectionNumberOf(page.source)}. ${item.label}`, items: item.items.map(lesson) },
-      ...(item === lastChapter ? [heading('Reference')] : []),
     ];
   });
 };

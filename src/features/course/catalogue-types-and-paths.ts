@@ -46,3 +46,12 @@ export const exercisePath = (id: ExerciseId): string => `/exercises/${id}/`;
 
 /** The anchor of an exercise's card in its lesson, without the `#`. */
 export const exerciseAnchor = (id: ExerciseId): string => `exercise-${id.split('/')[1]}`;
+
+/** The ID of the place in a lesson right after an exercise's card. */
+export const afterExerciseAnchor = (id: ExerciseId): string => `after-${exerciseAnchor(id)}`;
+
+/** The ID of a live diagram. A link to it turns on “Run with my solution”. */
+export const solutionDiagramAnchor = (name: string): string => `run-${name}`;
+
+/** The full course's closing page, relative to the base URL. */
+export const courseFinishPath = '/finish/';

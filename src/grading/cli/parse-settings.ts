@@ -45,6 +45,10 @@ const corePart = object({
 /** No field has a default value, because the browser imports the file as it is. */
 const schema = object({
   title: text,
+  /** The web page of the repository that learners clone. */
+  repository: v.optional(
+    v.pipe(text, v.regex(/^https?:\/\/\S+$/, 'must be a URL that begins with https:// or http://.')),
+  ),
   /** Without this field, every chapter is enabled. */
   chapters: v.optional(nonEmptyList(text, 'chapter')),
   corePath: nonEmptyList(corePart, 'part'),

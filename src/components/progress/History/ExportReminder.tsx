@@ -26,8 +26,8 @@ export function ExportReminder() {
   return (
     <aside className={styles.reminder} aria-label="Back up your progress">
       <p>
-        Your solutions are stored only in this browser, and Safari deletes them after seven days without a
-        visit. Export your progress to keep a backup.
+        Your solutions are stored only in this browser, which can delete them if you stay away for a week or
+        clear its data. Export your progress to keep a backup.
       </p>
       <ButtonRow>
         <Button onClick={() => void save().catch(() => {})}>Export progress</Button>
