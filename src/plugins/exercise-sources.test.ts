@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
-import { readExercisePageData, whereToResume } from './exercise-sources.ts';
+import { readExercisePageData, continuesAfter } from './exercise-sources.ts';
 
 describe('the Next link of an exercise', () => {
   const pages = readExercisePageData();
@@ -27,9 +27,7 @@ describe('the Next link of an exercise', () => {
   });
 });
 
-it('resumes a lesson without skipping the text below an exercise', () => {
-  const tag = '<Exercise id="raft/vote" />';
-  const readOn = (after: string) => whereToResume(`## Votes\n\n${tag}\n\n${after}`, 'raft/vote').readOn;
-  expect(readOn('More text.\n\n## Terms')?.anchor).toBe(exerciseAnchor('raft/vote'));
-  expect(readOn('## Terms')?.anchor).toBe('terms');
+it('returns to a lesson unless only its sources are left', () => {
+  const continues = (after: string) => continuesAfter(`<Exercise id="raft/vote" />\n\n${after}`, 'raft/vote');
+  expect(['More text.', '<Recap>', '<Sources>', ''].map(continues)).toEqual([true, true, false, false]);
 });

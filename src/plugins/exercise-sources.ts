@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import GithubSlugger from 'github-slugger';
 import {
   exerciseFilePaths,
   allowedImportsOf,
@@ -25,12 +24,7 @@ import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { huntNamed } from '../systems/raft/hunts/index.ts';
 import { compileSuite } from '../grading/sandbox/compile-job.ts';
 import { findStubBlanks } from '../features/course/stub-blanks.ts';
-import {
-  courseFinishPath,
-  exerciseAnchor,
-  exercisePath,
-  lessonPath,
-} from '../features/course/catalogue-types-and-paths.ts';
+import { courseFinishPath, exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../features/exercise/load-exercise.ts';
 import type { ExerciseCardData, ExercisePageData, PageLink } from '../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../features/course/task-requirements.ts';
@@ -108,24 +102,16 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
-      ...whereToResume(readText(`${repoRoot}/${lesson}`), id),
+      lessonContinues: continuesAfter(readText(`${repoRoot}/${lesson}`), id),
       ...(next && { next: { title: next.title, to: next.path } }),
     };
   });
 }
 
-/** Where the reader resumes the lesson: at the next heading, or at the exercise if its section continues below it. */
-export function whereToResume(page: string, id: ExerciseId): Pick<ExercisePageData, 'readOn'> {
-  const [before, after = ''] = page.split(new RegExp(`<Exercise\\s+id=["']${id}["']\\s*/>`));
-  const headings = (text: string) => [...text.matchAll(/^#{2,3} (.+)$/gm)].map(([, heading]) => heading!);
-  const current = headings(before!).at(-1);
-  if (current !== undefined && !/^\s*(#|<Recap>|<Sources>|$)/.test(after))
-    return { readOn: { title: current, anchor: exerciseAnchor(id) } };
-  const [title] = headings(after);
-  if (title === undefined) return {};
-  const slugger = new GithubSlugger();
-  for (const heading of headings(before!)) slugger.slug(heading);
-  return { readOn: { title, anchor: slugger.slug(title) } };
+/** Whether a lesson has more than its sources after an exercise. */
+export function continuesAfter(page: string, id: ExerciseId): boolean {
+  const [, after = ''] = page.split(new RegExp(`<Exercise\\s+id=["']${id}["']\\s*/>`));
+  return !/^\s*(<Sources>|$)/.test(after);
 }
 
 function suiteFingerprint(id: ExerciseId): string {

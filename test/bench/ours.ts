@@ -84,6 +84,7 @@ const exercise: ExercisePageData = {
   rules: [],
   hasSystem: false,
   hasOrders: false,
+  lessonContinues: false,
   dependencies: [],
   tests: 20,
   minutes: 5,

@@ -3,7 +3,11 @@ import Link from '@docusaurus/Link';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import { learnerSolutionPath, isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
+import {
+  afterExerciseAnchor,
+  exerciseAnchor,
+  exercisePath,
+} from '../../features/course/catalogue-types-and-paths.ts';
 import { coreExercises } from '../../features/course/core-module.ts';
 import type { ExerciseCardData } from '../../features/exercise/page-data-types.ts';
 import { ExerciseStatusLabel } from '../progress/ChapterProgressBar.tsx';
@@ -68,6 +72,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
           To work in your own editor, open <code>exercises/{learnerSolutionPath(id)}</code>.
         </p>
       </details>
+      <div id={afterExerciseAnchor(id)} className={styles.end} />
     </section>
   );
 }

@@ -1,8 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import { useColorMode } from '@docusaurus/theme-common';
 import { readActivePath } from '../../features/course/active-path.ts';
+import { lessonKeyFromPath, progressReader } from '../../features/progress/read-progress.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './ExerciseWorkspace.module.css';
+
+const runsScripts = process.env.NODE_ENV !== 'production';
 
 interface LessonIframeProps {
   readonly url: string;
@@ -11,11 +14,6 @@ interface LessonIframeProps {
    * outer page too.
    */
   readonly anchor: string;
-  /**
-   * Whether the anchor goes at the top. By default it's near the bottom, because the text before an exercise
-   * has the rules that it needs.
-   */
-  readonly alignsTop?: boolean;
   readonly hidden: boolean;
 }
 
@@ -24,7 +22,7 @@ interface LessonIframeProps {
  * loads quickly, and live examples become links. The dev server's pages are empty without scripts, so there
  * they're enabled.
  */
-export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonIframeProps) {
+export function LessonIframe({ url, anchor, hidden }: LessonIframeProps) {
   const frame = useRef<HTMLIFrameElement>(null);
   const [ready, setReady] = useState(false);
   const [isBlocked, setIsBlocked] = useState(false);
@@ -42,6 +40,7 @@ export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonI
       link.textContent = 'Run it in the lesson';
       fallback.replaceWith(link);
     }
+    if (!runsScripts) foldAnswers(lesson);
     // Only links within the lesson open inside the frame.
     for (const link of lesson.querySelectorAll('a')) {
       if (!link.getAttribute('href')?.startsWith('#')) link.target = '_top';
@@ -54,7 +53,8 @@ export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonI
     const wait = requestAnimationFrame(() => {
       const { innerHeight, scrollTo } = lesson.defaultView!;
       const { top } = lesson.getElementById(anchor)?.getBoundingClientRect() ?? { top: 0 };
-      const from = alignsTop ? 24 : 0.8 * innerHeight;
+      // The anchor goes near the bottom, because the text before an exercise has the rules that it needs.
+      const from = 0.8 * innerHeight;
       scrollTo({ top: lesson.documentElement.scrollTop + top - from, behavior: 'instant' });
     });
     return () => cancelAnimationFrame(wait);
@@ -83,9 +83,23 @@ export function LessonIframe({ url, anchor, alignsTop = false, hidden }: LessonI
       hidden={hidden}
       data-ready={ready || undefined}
       onLoad={prepare}
-      {...(process.env.NODE_ENV === 'production' && {
+      {...(!runsScripts && {
         sandbox: 'allow-same-origin allow-top-navigation-by-user-activation',
       })}
     />
   );
+}
+
+/** A page without scripts shows the answers to all predictions. This folds those that the learner hasn't made yet. */
+function foldAnswers(lesson: Document): void {
+  const page = lessonKeyFromPath(lesson.location.pathname);
+  for (const answer of lesson.querySelectorAll<HTMLElement>('[data-answer]')) {
+    const [, prediction] = answer.dataset['answer']!.split('#');
+    if (progressReader().readPrediction(page, prediction!) !== undefined) continue;
+    const details = lesson.createElement('details');
+    const summary = lesson.createElement('summary');
+    summary.textContent = 'Show the answer';
+    details.append(summary, ...answer.childNodes);
+    answer.append(details);
+  }
 }

@@ -64,12 +64,6 @@ export function Choice({ id, answer, correct = false, children }: ChoiceProps) {
         <p className={styles.checkResult}>{correct ? '✓ Correct.' : '✗ Not quite.'}</p>
         {children}
       </div>
-      <noscript>
-        <details className={styles.explanation}>
-          <summary>{correct ? 'Correct' : 'Incorrect'}</summary>
-          {children}
-        </details>
-      </noscript>
     </div>
   );
 }

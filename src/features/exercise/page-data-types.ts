@@ -51,9 +51,9 @@ export interface ExercisePageData extends ExerciseCardData {
   readonly lesson: PageLink;
   /** The exercise's number within the lesson, from 1, and how many there are. */
   readonly place: readonly [nth: number, of: number];
-  /** The lesson's section after the exercise, if there is one. */
-  readonly readOn?: { readonly title: string; readonly anchor: string };
-  /** In the full course, the lesson's next exercise or the next lesson. Absent at the end of the course. */
+  /** Whether the lesson has more to read after the exercise. */
+  readonly lessonContinues: boolean;
+  /** In the full course, the lesson's next exercise, the next lesson or the closing page. */
   readonly next?: PageLink;
 }
 

@@ -215,7 +215,7 @@ function PrintedDemo({ demo, width }: Required<Pick<DemoProps, 'demo' | 'width'>
   const fixed = precomputed.code === '' ? undefined : demo.play({ ...initialInput(demo), isFixed: true });
   const frameWidth = Math.min(width, printWidth);
   return (
-    <div className={styles.paper}>
+    <div className={styles.paper} data-answer={prediction && `#${prediction.id}`}>
       {correct && (
         <p>
           <b>{prediction!.question}</b> {withFinalPeriod(correct.answer)} {correct.reason}

@@ -1,5 +1,8 @@
 import Link from '@docusaurus/Link';
-import Paginator from '@theme-original/DocItem/Paginator';
+import { useDoc } from '@docusaurus/plugin-content-docs/client';
+import DocPaginator from '@theme/DocPaginator';
+import { useExercises } from '../../../components/progress/useCourseOverview.ts';
+import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { PartEnd } from '../../../components/lessons/Core/PartEnd.tsx';
 import { ContinueLink } from '../../../components/progress/ContinueLink.tsx';
 import { useNextCoreStep, usePagePath } from '../../../components/progress/usePath.ts';
@@ -17,16 +20,31 @@ export default function DocItemPaginator() {
   const page = usePagePath();
   const next = useNextCoreStep();
   // The review and the completion page have their own buttons.
-  if (!next || page === coreReviewPath || page === coreFinishPath) return <Paginator />;
+  if (!next || page === coreReviewPath || page === coreFinishPath) return <FullCoursePaginator page={page} />;
   return (
     <>
       {page !== coreModulePath && (
         <div data-not-core>
-          <Paginator />
+          <FullCoursePaginator page={page} />
         </div>
       )}
       <CorePaginator page={page} next={next} />
     </>
+  );
+}
+
+/** Follows the sidebar. But once one of a lesson's exercises is solved, Next leads to the others first. */
+function FullCoursePaginator({ page }: { readonly page: string }) {
+  const { previous, next } = useDoc().metadata;
+  const exercises = useExercises().filter(({ lesson }) => lesson === page);
+  const unsolved = exercises.filter(({ status }) => status.kind !== 'solved');
+  const exercise = unsolved.length < exercises.length ? unsolved[0] : undefined;
+  return (
+    <DocPaginator
+      className="docusaurus-mt-lg"
+      previous={previous}
+      next={exercise ? { title: `Exercise: ${exercise.title}`, permalink: exercisePath(exercise.id) } : next}
+    />
   );
 }
 
