@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { micromark } from 'micromark';
 import {
   exerciseFilePaths,
   allowedImportsOf,
@@ -86,7 +87,13 @@ export function readExercisePageData(): readonly ExercisePageData[] {
     const siblings = exercises.filter((each) => each.lesson === lesson);
     const at = siblings.findIndex((each) => each.id === id);
     const stub = readStub(id, repoRoot);
-    const { dependencies = [], try: example, runsOnRequest } = readExerciseMetadata(id, repoRoot);
+    const {
+      dependencies = [],
+      try: example,
+      runsOnRequest,
+      diagram,
+      lab,
+    } = readExerciseMetadata(id, repoRoot);
     const next = nextStep(steps, exercisePath(id));
     return {
       ...readExerciseCard(id),
@@ -99,6 +106,8 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
+      diagram,
+      lab,
       dependencies,
       lesson: linkTo(lesson),
       place: [at + 1, siblings.length] as const,
@@ -128,9 +137,11 @@ function suiteFingerprint(id: ExerciseId): string {
 export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
   const { fallsBackToReference } = readExerciseMetadata(id, course);
   const solution = withoutStubMarkers(readReferenceSolution(id, course));
+  const { debrief } = exerciseFilePaths(id, course);
   return {
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
+    ...(existsSync(debrief) && { debrief: micromark(readText(debrief)) }),
     others: readAlternativeSolutions(id, course),
     reference: solution,
     stub: readStub(id, course),

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { figureFile } from '../../src/plugins/figure-files.ts';
+import { readExerciseMetadata } from '../../src/grading/cli/catalogue.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importDiagrams } from './figure-definitions.ts';
 import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';
 import {
@@ -25,6 +27,15 @@ import { runScenario, type Trace } from '../../src/sim/index.ts';
 import { sampleOf } from './cached.ts';
 
 const diagrams = await importDiagrams();
+
+it('an exercise offers the diagram that can run its solution', () => {
+  for (const [name, { solution }] of Object.entries(diagrams))
+    if (solution)
+      expect(
+        readExerciseMetadata(solution.exercise, repoRoot).diagram,
+        `"diagram" in the about.json of ${solution.exercise}`,
+      ).toBe(name);
+});
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {

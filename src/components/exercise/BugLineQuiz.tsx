@@ -1,13 +1,15 @@
-import { useId, useState } from 'react';
+import { useId, useState, type ReactNode } from 'react';
 import type { BugLineOption } from '../../features/exercise/load-exercise.ts';
-import { Button } from '../ui/Button.tsx';
+import { Button, ButtonRow } from '../ui/Button.tsx';
 import { BugExplanation, type BugExplanationProps } from './BugExplanation.tsx';
 import styles from './BugLineQuiz.module.css';
 
 /**
  * After a bug hunt is solved, asks which line contains the bug. The correct choice reveals the explanation.
+ *
+ * @param children goes beside the Submit button
  */
-export function BugLineQuiz(hunt: BugExplanationProps) {
+export function BugLineQuiz({ children, ...hunt }: BugExplanationProps & { readonly children: ReactNode }) {
   const group = useId();
   const [chosen, setChosen] = useState<BugLineOption>();
   // Arrow keys change a radio selection, so a choice counts only when it's submitted.
@@ -36,7 +38,10 @@ export function BugLineQuiz(hunt: BugExplanationProps) {
           </label>
         ))}
       </fieldset>
-      <Button type="submit">Submit</Button>
+      <ButtonRow>
+        <Button type="submit">Submit</Button>
+        {children}
+      </ButtonRow>
       <p role="status">
         {isFound ? (
           <>

@@ -7,6 +7,7 @@ import { Button } from '../ui/Button.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { DifferenceTable } from './DifferenceTable.tsx';
+import { useFoldedRun } from './useFoldedRun.ts';
 import styles from './FailureDetails.module.css';
 
 /** Lazy, because replaying a cluster needs the cluster lab's code. */
@@ -95,12 +96,12 @@ function Value({ name, text, unfolded, separator }: PrintedValue & { readonly se
 
 /** A link to the failing run. A cluster's run can also be replayed in place. */
 function RunLink({ label, to }: NonNullable<FailureExplanation['link']>) {
-  const [isOpen, setIsOpen] = useState(false);
+  const { isOpen, toggle } = useFoldedRun('test');
   return (
     <>
       <p className={styles.actions}>
         {to.startsWith('/lab/') && (
-          <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+          <Button look="link" aria-expanded={isOpen} data-run-open={isOpen || undefined} onClick={toggle}>
             {isOpen ? 'Hide this test’s run' : 'Show this test’s run'}
           </Button>
         )}

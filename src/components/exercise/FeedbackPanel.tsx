@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import type { ExerciseFeedback, RunViolation } from '../../features/exercise/feedback.ts';
 import type { StubBlank } from '../../features/course/stub-blanks.ts';
 import { Button } from '../ui/Button.tsx';
@@ -6,6 +6,7 @@ import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { FailureDetails } from './FailureDetails.tsx';
 import { OtherFailures } from './OtherFailures.tsx';
 import { useFitPaneToContent } from './useFitPaneToContent.ts';
+import { useFoldedRun } from './useFoldedRun.ts';
 import type { ShownHints } from './useHintsAndSolution.ts';
 import styles from './FeedbackPanel.module.css';
 
@@ -14,8 +15,12 @@ interface FeedbackPanelProps {
   readonly feedback: ExerciseFeedback;
   /** What the same code breaks in the simulation. */
   readonly violation: RunViolation | undefined;
-  /** Whether the page's URL links to a run, which then isn't folded. */
-  readonly hasRunLink: boolean;
+  /** Whether `children` is a simulation that stays behind a link even if no test fails. */
+  readonly foldsRun: boolean;
+  /** Whether that simulation has a run to show even if it finds no violation. */
+  readonly hasPassingRun: boolean;
+  /** What the learner gets for solving the exercise. */
+  readonly reward: ReactNode;
   /** Whether the code has changed since this feedback. The panel is then grayed out. */
   readonly isStale: boolean;
   /** A one-sentence summary of the verdict. */
@@ -42,8 +47,9 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   const { onHint, onSelect, onStop, onGoToBlank } = props;
   const { status, title, detail, test, failure, explanation, blank } = feedback;
   const pane = useRef<HTMLElement>(null);
-  const content = useFitPaneToContent(status === 'holds');
-  useEffect(() => void content.current!.parentElement!.scrollTo(0, 0), [content, test]);
+  const isSolved = status === 'holds';
+  const content = useFitPaneToContent(isSolved);
+  useEffect(() => void content.current!.parentElement!.scrollTo(0, 0), [content, test, isSolved]);
   return (
     <section
       ref={pane}
@@ -89,7 +95,12 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
             />
           )}
           {explanation && <FailureDetails key={test} explanation={explanation} />}
-          <Run violation={violation} isFoldable={failure !== undefined} startsOpen={props.hasRunLink}>
+          {props.reward}
+          <Run
+            violation={violation}
+            isFoldable={props.foldsRun || failure !== undefined}
+            isOffered={violation !== undefined || (props.hasPassingRun && status === 'holds')}
+          >
             {children}
           </Run>
           {printed.length > 0 && (
@@ -116,29 +127,28 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
 
 interface RunProps {
   readonly violation: RunViolation | undefined;
-  /** Whether a failure is shown above the run. */
   readonly isFoldable: boolean;
-  readonly startsOpen: boolean;
+  /** Whether a folded run has a link that opens it. */
+  readonly isOffered: boolean;
   readonly children: ReactNode;
 }
 
 /**
  * The simulation, and the guarantee that it violates. It has other names than a failed test, and can show another bug,
- * so below a failure it's folded. An open run stays open while the learner edits.
+ * so below a failure it's always folded. An open run stays open while the learner edits.
  */
-function Run({ violation, isFoldable, startsOpen, children }: RunProps) {
-  const [isOpen, setIsOpen] = useState(false);
-  useEffect(() => setIsOpen(startsOpen), [startsOpen]);
+function Run({ violation, isFoldable, isOffered, children }: RunProps) {
+  const { isOpen, toggle } = useFoldedRun('simulation');
   const section = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (isOpen) section.current!.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   const isFolded = isFoldable && !isOpen;
   return (
-    <div ref={section} hidden={isFolded && !violation}>
+    <div ref={section} hidden={isFolded && !isOffered} data-run-open={(isFoldable && isOpen) || undefined}>
       {isFoldable && (
         <p className={styles.violation} data-fit>
-          <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+          <Button look="link" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? 'Hide the simulation' : 'Show a separate simulation of your code'}
           </Button>
         </p>

@@ -1,8 +1,9 @@
-import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useEffect, useId, useMemo, useRef, useState, type RefObject } from 'react';
 import { formatPassCount } from '../../grading/verdict/format-pass-count.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { splitTaskAtRequirements } from '../../features/course/task-requirements.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
 import styles from './TaskRequirements.module.css';
@@ -60,6 +61,7 @@ export function TaskRequirements({
           />
         )}
       </ul>
+      <RequirementsBelow list={list} total={points.length} />
       <div className={styles.prose} dangerouslySetInnerHTML={{ __html: after }} />
       {isHunt && (
         <div className={styles.prose}>
@@ -68,6 +70,45 @@ export function TaskRequirements({
         </div>
       )}
     </>
+  );
+}
+
+/** The height of `RequirementsBelow`, which covers the bottom of the pane, in pixels. */
+const noticeHeight = 28;
+
+/** Says how many requirements the pane cuts off, because the list would otherwise look complete. */
+function RequirementsBelow({
+  list,
+  total,
+}: {
+  readonly list: RefObject<HTMLElement | null>;
+  readonly total: number;
+}) {
+  const [count, setCount] = useState(0);
+  useEffect(() => {
+    const element = list.current!;
+    const pane = element.closest('[data-scrolls-apart]')!;
+    const rows = [...element.children].slice(0, total);
+    const countBelow = (y: number) => rows.filter((row) => row.getBoundingClientRect().bottom > y).length;
+    function measure() {
+      const { bottom } = pane.getBoundingClientRect();
+      setCount(countBelow(bottom + 1) === 0 ? 0 : countBelow(bottom + 1 - noticeHeight));
+    }
+    const observer = new ResizeObserver(measure);
+    observer.observe(pane);
+    observer.observe(element.parentElement!);
+    pane.addEventListener('scroll', measure);
+    return () => {
+      observer.disconnect();
+      pane.removeEventListener('scroll', measure);
+    };
+  }, [list, total]);
+  if (count === 0) return null;
+  // Screen readers read the whole list anyway.
+  return (
+    <div className={styles.below} aria-hidden="true">
+      <p style={{ height: noticeHeight }}>↓ {formatCount(count, 'more requirement')} below</p>
+    </div>
   );
 }
 
@@ -81,7 +122,10 @@ function useScrollToFailure(test: string | undefined) {
     // This runs once now, and again if the result pane grows to fit the failure.
     const observer = new ResizeObserver(() => {
       const [inner, outer] = [requirement.getBoundingClientRect(), pane.getBoundingClientRect()];
-      pane.scrollTop += Math.min(inner.top - outer.top, Math.max(0, inner.bottom - outer.bottom));
+      pane.scrollTop += Math.min(
+        inner.top - outer.top,
+        Math.max(0, inner.bottom + noticeHeight - outer.bottom),
+      );
     });
     observer.observe(pane);
     return () => observer.disconnect();

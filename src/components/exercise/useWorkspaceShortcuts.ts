@@ -13,6 +13,7 @@ export const workspaceTabs: readonly { readonly id: WorkspaceColumn; readonly na
 
 interface ShortcutTargets {
   readonly onHistory: () => void;
+  readonly onCloseRun: () => void;
   readonly onHint: () => void;
   /** Shows the next or the previous failure. */
   readonly onFailure: (step: 1 | -1) => void;
@@ -29,16 +30,20 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
   const history = useHistory();
   const home = useBaseUrl('/');
 
+  const latest = useRef(targets);
+  useEffect(() => void (latest.current = targets));
+
   const focus = useCallback(
     (column: 'task' | 'code', selector: string) => {
       flushSync(() => show(column));
-      (column === 'code' ? code : area).current?.querySelector<HTMLElement>(selector)?.focus();
+      const target = (column === 'code' ? code : area).current?.querySelector<HTMLElement>(selector);
+      // An open run covers the task and, in a narrow window, the editor.
+      if (target?.offsetParent === null) flushSync(() => latest.current.onCloseRun());
+      target?.focus();
     },
     [show],
   );
 
-  const latest = useRef(targets);
-  useEffect(() => void (latest.current = targets));
   useEffect(() => {
     const go = (to: string | undefined) => to !== undefined && history.push(home + to.slice(1));
     return registerShortcutActions({

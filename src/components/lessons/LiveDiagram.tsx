@@ -1,6 +1,8 @@
 import Link from '@docusaurus/Link';
+import { useLocation } from '@docusaurus/router';
 import { diagrams } from '@generated/lockstep-figures/default/loaders';
 import { useLayoutEffect, useMemo, useRef } from 'react';
+import { solutionDiagramAnchor } from '../../features/course/catalogue-types-and-paths.ts';
 import styles from '../figures/LiveDiagram/DiagramView.module.css';
 import type { DiagramHostServices } from '../figures/LiveDiagram/useSolutionRun.ts';
 import { useLazyLoad } from '../ui/useLazyLoad.ts';
@@ -13,7 +15,7 @@ const load = (names: readonly string[]) =>
     ...names.map((name) => diagrams[name]!()),
   ]).then(([{ SideBySideDiagrams }, ...diagrams]) => ({ SideBySideDiagrams, diagrams }));
 
-const site: DiagramHostServices = {
+const services: DiagramHostServices = {
   Link,
   loadRunner: () =>
     import(
@@ -32,6 +34,9 @@ export function LiveDiagram({ name }: { readonly name: string }) {
   const container = useRef<HTMLDivElement>(null);
   const focused = useRef(-1);
   const names = useMemo(() => name.trim().split(/\s+/), [name]);
+  const anchor = solutionDiagramAnchor(names.join('-'));
+  const startsWithSolution = useLocation().hash === `#${anchor}`;
+  const site = useMemo(() => ({ ...services, startsWithSolution }), [startsWithSolution]);
   const loadParts = useMemo(
     () => () =>
       load(names).finally(() => {
@@ -48,7 +53,7 @@ export function LiveDiagram({ name }: { readonly name: string }) {
     [loaded],
   );
   return (
-    <div ref={container} data-live-diagram={name}>
+    <div ref={container} id={anchor} className={styles.anchor} data-live-diagram={name}>
       {loaded ? (
         <loaded.SideBySideDiagrams diagrams={loaded.diagrams} site={site} />
       ) : (

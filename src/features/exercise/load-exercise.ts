@@ -20,6 +20,8 @@ export interface LazyExerciseData {
   /** The whole reference solution. */
   readonly reference: string;
   readonly stub: string;
+  /** What to read after solving, as HTML. */
+  readonly debrief?: string;
   /** Hints by full test name. */
   readonly hints: Readonly<Record<string, Hint>>;
 }

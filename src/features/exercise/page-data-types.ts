@@ -42,8 +42,12 @@ export interface ExercisePageData extends ExerciseCardData {
   readonly hasSystem: boolean;
   /** Whether the model checker runs on the solution. */
   readonly hasOrders: boolean;
-  /** Whether the page shows the simulation only after the learner asks for it. */
+  /** Whether the page shows the simulation only when the learner injects faults. */
   readonly runsOnRequest?: boolean;
+  /** The name of the live diagram in the lesson that can run the solution. */
+  readonly diagram?: string | undefined;
+  /** The command that runs the solution on real processes. */
+  readonly lab?: string | undefined;
   /** The initial call in the call playground. */
   readonly example?: string;
   /** The exercises whose solutions this one can import. */

@@ -38,6 +38,7 @@ export function exerciseFilePaths(exercise: ExerciseId, root: string) {
     solution: `${folder}/${referenceSolutionFile(exercise)}`,
     system: `${folder}/system.ts`,
     modelCheck: `${folder}/model-check.ts`,
+    debrief: `${folder}/debrief.md`,
     mistakes: `${folder}/mistakes.diff`,
   };
 }

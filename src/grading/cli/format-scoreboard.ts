@@ -26,6 +26,8 @@ export interface ScoreboardChapter {
     /** The path of its lesson, relative to the repository's root. */
     readonly lesson?: string;
     readonly help?: RevealedHints;
+    /** Lines about what a solved exercise offers. */
+    readonly reward?: readonly string[];
     /** A link to a simulated run of the solution, from `runLink`. */
     readonly run?: string;
     /** Whether to explain every failed test, with its values unfolded. */
@@ -95,6 +97,7 @@ export function formatScoreboard(
       const { mark, paint: tone } = outcomeStyles[verdict.outcome];
       const name = verdict.exercise.split('/')[1]!.padEnd(24);
       out.push(`  ${style[tone](mark)} ${name} ${style[tone](formatStatus(verdict, total))}`);
+      for (const line of exercise.reward ?? []) out.push(`      ${line}`);
       if (exercise.lesson && ['failed', 'in-progress'].includes(verdict.outcome))
         out.push(style.quiet(`      Lesson: ${exercise.lesson}`));
       for (const fallback of verdict.fallbacks ?? [])

@@ -27,8 +27,12 @@ const aboutSchema = v.partial(
     start: text,
     /** Whether an unsolved dependency falls back to its reference solution. */
     fallsBackToReference: flag,
-    /** Whether the page shows the simulation only after the learner asks for it. By default it runs immediately. */
+    /** Whether the page shows the simulation only when the learner injects faults. By default, a check runs it. */
     runsOnRequest: flag,
+    /** The name of the live diagram in its lesson that can run the solution. Offered once it's solved. */
+    diagram: text,
+    /** The command that runs the solution on real processes. Offered once it's solved. */
+    lab: text,
     /** Marks one of the course's own exercises. See test/course/house-style.ts. */
     houseStyle: flag,
   }),

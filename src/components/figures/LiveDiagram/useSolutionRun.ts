@@ -7,6 +7,8 @@ import type { DiagramRunResult, DiagramSolutionRun } from '../../../features/exe
 /** What a diagram needs from Docusaurus and the sandbox. It's passed in, so that a diagram also renders without them. */
 export interface DiagramHostServices {
   readonly Link: ComponentType<{ readonly to: string; readonly children: string }>;
+  /** Whether the reader followed a link that runs their solution in this diagram. */
+  readonly startsWithSolution?: boolean;
   loadRunner(): Promise<typeof Runner>;
 }
 
@@ -23,6 +25,8 @@ export function useSolutionRun(
   restart: () => void,
 ) {
   const [isWanted, setWanted] = useState(false);
+  // Not the initial state, because the diagram needs a frame to show while the sandbox runs.
+  useEffect(() => void (site?.startsWithSolution && setWanted(true)), [site]);
   const [problem, setProblem] = useState<string>();
   const [last, setLast] = useState<{
     of: DiagramCase;

@@ -12,6 +12,7 @@ import type { Verdict } from '../../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../../lib/text/word-wrap.ts';
 import { exercisesOnPath } from '../../course/course-path.ts';
 import { describeExerciseInCore, finalReviewStep, formatLessonsToReadFirst } from '../core-path-status.ts';
+import { formatReward } from '../format-reward.ts';
 import { progressBar } from '../progress-bar.ts';
 import type { ScreenFrame, TerminalSize } from './full-screen.ts';
 import {
@@ -103,6 +104,7 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
   const isSolved = verdict.outcome === 'solved';
   const sections = [
     isSolved ? solvedMessage(state) : [],
+    isSolved ? formatReward(current.id, options.root) : [],
     verdict.outcome === 'not-started'
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
       : [],

@@ -1,0 +1,13 @@
+import { existsSync } from 'node:fs';
+import { exerciseFilePaths, readExerciseMetadata } from '../../grading/cli/catalogue.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+
+/** The lines that the terminal prints for a solved exercise: its lab and its debrief, if it has them. */
+export function formatReward(id: ExerciseId, root: string): string[] {
+  const { about, debrief } = exerciseFilePaths(id, root);
+  const lab = existsSync(about) ? readExerciseMetadata(id, root).lab : undefined;
+  return [
+    ...(lab === undefined ? [] : [`Run it on real processes: ${lab}`]),
+    ...(existsSync(debrief) ? [`Read the debrief: ${debrief.slice(root.length + 1)}`] : []),
+  ];
+}
