@@ -3,9 +3,10 @@ import { coreExercises, coreLessons, coreParts } from '../../src/features/course
 import { coreReviewCards } from '../../src/features/course/core-review.ts';
 import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { boxOf, holdRequests, hydrate, open, solve } from './support/actions.ts';
+import { afterExerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
+import { boxOf, holdRequests, hydrate, loadEditor, open, replaceCode, solve } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { button } from './support/locators.ts';
+import { button, consoleOutput, continueReading } from './support/locators.ts';
 import { basePath, exercisePath } from './support/paths.ts';
 
 const pathBar = (page: Page) => page.getByRole('navigation', { name: 'Your path' });
@@ -44,6 +45,23 @@ async function follow(link: Locator): Promise<void> {
   await heading!.waitForElementState('hidden');
 }
 
+/** Answers the first prediction after an exercise's card, and edits the first example after it. */
+async function predictAndEdit(page: Page, exercise: string): Promise<void> {
+  const after = (label: string) =>
+    page
+      .locator(`#${afterExerciseAnchor(exercise)}`)
+      .locator(`xpath=following::*[starts-with(@aria-label, "${label}")]`)
+      .first();
+  const prediction = after('Predict: ');
+  await expect(prediction).not.toContainText(/Correct|Not quite/, rendered);
+  await prediction.getByRole('radio').first().check();
+  await expect(prediction).toContainText(/Correct|Not quite/, rendered);
+  const example = after('Live example: ');
+  await replaceCode(await loadEditor(example), "console.log('Edited:', 6 * 7);");
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(consoleOutput(example)).toContainText('Edited: 42');
+}
+
 test('the primary buttons lead from the home page through the core module to its completion page', async ({
   page,
 }) => {
@@ -57,7 +75,10 @@ test('the primary buttons lead from the home page through the core module to its
     'core-module/',
     ...coreParts
       .flatMap(({ lessons }) => lessons)
-      .flatMap(({ id, exercises }) => [`${id}/`, ...exercises.map(exercisePath)]),
+      .flatMap(({ id, exercises }) => [
+        `${id}/`,
+        ...exercises.flatMap((each) => [exercisePath(each), `${id}/`]),
+      ]),
     'core-module/review/',
     'core-module/finish/',
   ];
@@ -69,11 +90,14 @@ test('the primary buttons lead from the home page through the core module to its
     if (exercise) {
       await expect(pathBar(page)).toContainText(`exercise ${coreExercises.indexOf(exercise) + 1} of`);
       await solve(page, readReferenceSolution(exercise, repoRoot));
-      const readOn = button(page, /^Continue reading/);
-      await readOn.or(nextLink(page)).waitFor();
-      breaks += await page.getByText('a good place to take a break').filter({ visible: true }).count();
-      if (await readOn.isVisible()) await readOn.click();
+      await expect(continueReading(page)).toBeVisible();
     }
+    const solved = coreExercises.find((id) => exercisePath(id) === expected[index - 1]);
+    if (solved) {
+      await expect(page.locator(`#${afterExerciseAnchor(solved)}`)).toBeInViewport();
+      if (solved === 'events/event-sourced-order') await predictAndEdit(page, solved);
+    }
+    breaks += await page.getByText('a good place to take a break').filter({ visible: true }).count();
     if (path === 'core-module/review/') {
       await button(page, 'Start the review').click();
       for (const _ of coreReviewCards) {

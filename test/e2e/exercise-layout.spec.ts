@@ -7,6 +7,7 @@ import { horizontalOverflow } from './support/accessibility.ts';
 import { boxOf, hydrate, loadEditor, open, openExercise, replaceCode, submit } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';
 import {
+  button,
   checkButton,
   taskPane,
   testResult,
@@ -22,7 +23,6 @@ const bottomOf = async (element: Locator) => boxOf(element).then(({ y, height })
 test.describe('at 1280 × 720', () => {
   test.use({ viewport: { width: 1280, height: 720 } });
 
-  const withRun = ['raft/request-vote', 'raft/replicate-log', 'aeron-cluster/first-service'];
   const withFailure = ['state-machines/bank-account', 'total-ordering/sequencer', 'raft/append-entries'];
 
   async function expectRunInView(page: Page, start: Locator) {
@@ -51,7 +51,7 @@ test.describe('at 1280 × 720', () => {
       '[data-scrolls-apart] li[aria-labelledby] > div',
     );
     const hasCode = [...document.querySelectorAll('.cm-line')].some(({ textContent }) =>
-      /^(import|export) /.test(textContent),
+      /^(import|export|system) /.test(textContent),
     );
     return [
       ...[...requirements].filter(isTruncated).map(({ textContent }) => textContent),
@@ -59,19 +59,64 @@ test.describe('at 1280 × 720', () => {
     ];
   }
 
-  const ids = readEnabledCatalogue(repoRoot)
-    .flatMap(({ exercises }) => exercises.map(({ id }) => id))
-    .filter((id) => !id.startsWith('hunts/'));
+  /** Runs in the page. Returns the parts of the task whose top or bottom edge is clipped or covered. */
+  function clippedParts(): string[] {
+    const parts = document.querySelectorAll(
+      '[data-task-start], [data-scrolls-apart] li[aria-labelledby] > div',
+    );
+    return [...parts]
+      .filter((part) => {
+        const { left, top, bottom } = part.getBoundingClientRect();
+        return [top + 3, bottom - 3].some((y) => !part.contains(document.elementFromPoint(left + 20, y)));
+      })
+      .map(({ textContent }) => textContent);
+  }
+
+  const ids = readEnabledCatalogue(repoRoot).flatMap(({ exercises }) => exercises.map(({ id }) => id));
   for (const chapter of new Set(ids.map((id) => id.split('/')[0]!)))
     test(`the exercises in ${chapter} show their requirements, code and result`, async ({ page }) => {
+      // The bar of the core path takes some of the task's room.
+      await open(page, 'core-module/');
       for (const id of ids.filter((id) => id.startsWith(`${chapter}/`)))
         await test.step(id, async () => {
           await openExercise(page, id);
           await expect.poll(() => page.evaluate(hiddenParts)).toEqual([]);
-          if (withRun.includes(id)) await expectRunInView(page, sequenceDiagram(testResult(page)));
+          await page.evaluate(() => document.fonts.ready);
+          expect.soft(await page.evaluate(clippedParts), id).toEqual([]);
+          await expect(testResultHeading(page)).toBeInViewport({ ratio: 1 });
+          if (chapter !== 'hunts') await expect(sequenceDiagram(testResult(page))).toHaveCount(0);
           if (withFailure.includes(id)) await expectFailureInView(page, id);
         });
     });
+
+  test('a task that can’t fit says how many requirements are below', async ({ page }) => {
+    await openExercise(page, 'raft/request-vote');
+    const notice = page.getByText(/more requirements? below/);
+    await expect(notice).toBeHidden();
+    await page.setViewportSize({ width: 1280, height: 480 });
+    await expect(notice).toBeInViewport({ ratio: 1 });
+    expect(await page.evaluate(clippedParts)).not.toEqual([]);
+    await taskPane(page).evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
+    await expect(notice).toBeHidden();
+  });
+
+  test('the task keeps its room until a check, and an opened run gets the whole column', async ({ page }) => {
+    const id = 'raft/request-vote';
+    const { text } = readBuggySolutions(id, repoRoot).find(
+      ({ name }) => name === 'forgets-for-whom-it-voted',
+    )!;
+    await replaceCode(await openExercise(page, id), text);
+    await expect(testResult(page)).toHaveAttribute('data-mood', 'broken');
+    expect(await page.evaluate(clippedParts)).toEqual([]);
+    await checkButton(page).click();
+    for (const closer of ['Hide the simulation', 'Task']) {
+      await button(page, 'Show a separate simulation of your code').click();
+      await expect(taskPane(page)).toBeHidden();
+      expect((await boxOf(testResult(page))).height).toBe((await boxOf(workspace(page))).height);
+      await button(page, closer).click();
+      await expect(taskPane(page)).toBeVisible();
+    }
+  });
 
   test('a bug hunt shows its cluster', async ({ page }) => {
     await open(page, exercisePath('hunts/ferry'));

@@ -50,3 +50,43 @@ test('an exercise page shows its lesson in a pane, and links back to the exercis
   await expect(exerciseCard(page, title)).toBeInViewport();
   await expect.poll(async () => (await boxOf(exerciseCard(page, title))).y).toBeLessThan(400);
 });
+
+test('the Lesson tab shows the answers only to predictions that the learner has made', async ({ page }) => {
+  const lesson = page.frameLocator('iframe[title="Lesson"]');
+  async function openTab(id: string) {
+    await open(page, exercisePath(id));
+    await button(page, 'Lesson').click();
+    await expect(page.locator('iframe[title="Lesson"]')).toBeVisible();
+  }
+  await openTab('total-ordering/quorum-commit');
+  const demoOutcome = lesson.getByText('With this fix:');
+  await expect(demoOutcome.first()).toBeAttached();
+  await expect(demoOutcome.filter({ visible: true })).toHaveCount(0);
+
+  await openTab('events/wallet-service');
+  const prediction = lesson.getByRole('group', { name: /^Predict/ });
+  const answer = lesson.getByText(/^A timeout isn.t a rejection/);
+  await expect(prediction).not.toContainText(/correct|Not quite/i, rendered);
+  await expect(answer).toBeHidden();
+  await prediction.getByRole('radio').first().check();
+  await expect(prediction).toContainText('Not quite', rendered);
+  await lesson.locator('summary', { hasText: 'Show the answer' }).click();
+  await expect(answer).toBeVisible();
+
+  await open(page, 'events/putting-it-together/');
+  await page.getByRole('radio').first().check();
+  await expect(page.getByText(/^A timeout isn.t a rejection/)).toBeVisible();
+  await openTab('events/wallet-service');
+  await expect(answer).toBeVisible();
+});
+
+test('the full course ends on its closing page, and the sidebar omits the owner’s page', async ({ page }) => {
+  await open(page, lessonPath(exercises.at(-1)!.lesson!));
+  const next = page.locator('.pagination-nav__link--next');
+  await next.click();
+  await expect(page).toHaveURL('finish/');
+  await expect(next).toHaveCount(0);
+  const sidebar = page.getByRole('navigation', { name: 'Docs sidebar' });
+  await expect(sidebar).toContainText(/Where to go from here\s*Reference/);
+  await expect(sidebar).not.toContainText('Adapting');
+});

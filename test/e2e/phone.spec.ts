@@ -43,8 +43,8 @@ test(
     await expect(verdict(page)).toBeInViewport();
     expect(await page.evaluate(() => document.documentElement.scrollHeight - innerHeight)).toBe(0);
     expect(await touchProblems(page)).toEqual([]);
-    await page.getByRole('button', { name: /^Continue reading: / }).tap();
-    await page.getByRole('link', { name: /^Next: / }).tap();
+    await page.getByRole('link', { name: 'Continue reading' }).tap();
+    await page.getByRole('link', { name: /^Next Exercise: / }).tap();
     await expect(page).toHaveURL(exercisePath('raft/run-election'));
   },
 );

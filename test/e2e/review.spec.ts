@@ -3,8 +3,9 @@ import { cardUrlHash } from '../../src/features/review/card.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
-import { waitForIdle } from './support/actions.ts';
+import { open, storeBeforeLoad, waitForIdle } from './support/actions.ts';
 import { expect, phone, test } from './support/fixtures.ts';
+import { storedItem } from './support/saved-work.ts';
 
 /** A bug that also shows in a simulated run. */
 const card = readDecks(repoRoot)
@@ -38,4 +39,17 @@ test('a review card fits a phone, in the dark theme', async ({ newSession }) => 
   await expect(page.getByText('Not quite.')).toBeVisible();
   expect(await horizontalOverflow(page)).toBe(0);
   expect(await axeViolations(page)).toEqual([]);
+});
+
+test('a retired card isn’t counted as due', async ({ page }) => {
+  const missedAt = Date.now() - 5 * 86_400_000;
+  for (const id of [
+    card.id,
+    'raft/request-vote#?vote',
+    'raft/request-vote#retired',
+    'raft/request-vote#?retired',
+  ])
+    await storeBeforeLoad(page, storedItem(`review:${id}`, missedAt, { right: false }));
+  await open(page, '');
+  await expect(page.getByRole('link', { name: /review cards? .* due/ })).toHaveText('2 review cards are due');
 });

@@ -5,6 +5,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,
   downloadFrom,
+  flushTimers,
   loadEditor,
   open,
   openExercise,
@@ -12,7 +13,7 @@ import {
   setHash,
 } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { button, testResult, sequenceDiagram, workspace } from './support/locators.ts';
+import { button, testResult, workspace } from './support/locators.ts';
 import { exercisePath } from './support/paths.ts';
 
 const id = 'total-ordering/quorum-commit';
@@ -66,7 +67,7 @@ test('a forged trace is rejected, and doesn’t break later visits if the learne
   await button(workspace(page), 'Close').click();
   await clickToolbar(workspace(page), 'Reset');
   await expect(editor).toContainText('unfinished');
-  await expect(sequenceDiagram(testResult(page))).toBeVisible();
+  await expect(testResult(page)).toContainText('Start with');
 });
 
 /** A solution that posts a forged result with these fields. */
@@ -119,11 +120,13 @@ test('code doesn’t run automatically after a visit whose run never finished', 
   await page.close();
 
   const next = await newSession({ storageState });
+  await next.clock.install();
   await next.goto(exercisePath(id));
   await next.reload();
   await expect(button(next, 'Run the code')).toBeVisible();
-  await loadEditor(workspace(next));
-  await expect(sequenceDiagram(testResult(next))).toHaveCount(0);
+  await replaceCode(await loadEditor(workspace(next)), readReferenceSolution(id, repoRoot));
+  await flushTimers(next);
+  await expect(testResult(next)).not.toContainText('tests pass');
   await button(next, 'Run the code').click();
-  await expect(sequenceDiagram(testResult(next))).toBeVisible();
+  await expect(testResult(next)).toContainText('tests pass');
 });

@@ -24,6 +24,7 @@ export const exerciseCard = (page: Page, title: string) =>
 export const workspace = (page: Page) => page.getByRole('main');
 export const taskPane = (page: Page) => page.locator('[data-scrolls-apart]');
 export const checkButton = (page: Page) => page.getByRole('button', { name: /^Check/ });
+export const continueReading = (page: Page) => page.getByRole('link', { name: 'Continue reading' });
 export const results = (page: Page) => page.getByRole('region', { name: 'Results' });
 export const verdict = (page: Page) => workspace(page).getByRole('status').first();
 /** The pane that explains one test or run. */
