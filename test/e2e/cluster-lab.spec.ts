@@ -419,7 +419,7 @@ test('a bug hunt is solved in the lab, and the run becomes the solution', smoke,
   await expect(linearizability).toContainText('holds');
   await hunt.getByRole('button', { name: 'With the bug' }).click();
   await expect(linearizability).toContainText('violated');
-  await hunt.getByRole('button', { name: 'Use as my solution' }).click();
+  await button(lab.getByRole('status').filter({ hasText: 'is violated at' }), 'Use as my solution').click();
 
   await expect(page.getByText('The scenario from the lab is now your solution.')).toBeVisible();
   await expect(await loadEditor(workspace(page))).toContainText('client c1 sends set x 1 to n1');

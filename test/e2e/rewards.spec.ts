@@ -43,6 +43,12 @@ for (const [id, text] of [
 test('a solved hunt shows the failure that it promised, its score and its bug', async ({ page }) => {
   const id = 'hunts/lighthouse';
   await openExercise(page, id);
+  const withoutSecondLeader = readReferenceSolution(id, repoRoot).replace(
+    'until 1s',
+    'at 16ms crash n3\nuntil 1s',
+  );
+  await submit(page, withoutSecondLeader);
+  await expect(testResult(page)).toContainText(/Solved\. n2 voted twice.*make both candidates win/);
   await submit(page, readReferenceSolution(id, repoRoot));
   await expect(testResultHeading(page)).toHaveText('Solved. n1 and n3 are both leaders of term 1.');
   await expect(page.getByText(/^Your scenario has 4 actions/)).toBeInViewport();

@@ -33,12 +33,6 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
   const { hunt, isRepaired } = hunted;
   const exercise = huntExerciseId(hunt);
   const title = useExerciseTitle(exercise);
-  const path = useBaseUrl(exercisePath(exercise));
-  const history = useHistory();
-  const submitAsSolution = () =>
-    history.push(path, {
-      answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
-    } satisfies HuntAnswerRouterState);
   const { retry, rewrite } = controller;
   const choose = (repaired: boolean) => rewrite({ ...scenario, system: huntSystemName(hunt, repaired) });
   return (
@@ -46,9 +40,8 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
       <p className={styles.title}>Bug hunt: {title}</p>
       <p className={styles.aside}>{hunt.promise} Find a run in which these servers violate this guarantee.</p>
       <ButtonRow>
-        <Button look="primary" onClick={submitAsSolution}>
-          Use as my solution
-        </Button>
+        {/* After a violation, the button is beside it. */}
+        {brokenAt === undefined && <SubmitRunButton {...{ hunted, scenario, brokenAt }} />}
         <Link to={exercisePath(exercise)}>Back to the bug hunt</Link>
       </ButtonRow>
       <p className={styles.aside}>
@@ -66,5 +59,24 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
         <SeedField seed={scenario.seed} retry={retry} />
       </div>
     </Panel>
+  );
+}
+
+/** Opens the bug hunt with this run as its solution. */
+export function SubmitRunButton({
+  hunted: { hunt, isRepaired },
+  scenario,
+  brokenAt,
+}: Omit<HuntPanelProps, 'controller'>) {
+  const path = useBaseUrl(exercisePath(huntExerciseId(hunt)));
+  const history = useHistory();
+  const submit = () =>
+    history.push(path, {
+      answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
+    } satisfies HuntAnswerRouterState);
+  return (
+    <Button look="primary" onClick={submit}>
+      Use as my solution
+    </Button>
   );
 }

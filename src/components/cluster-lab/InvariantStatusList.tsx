@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import type { Trace } from '../../sim/index.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import type { EngineRunProgress } from '../../features/cluster-lab/simulation-engine.ts';
@@ -10,6 +11,8 @@ interface InvariantStatusListProps {
   readonly judged: readonly InvariantStatus[];
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
+  /** Shown beside the first violation. */
+  readonly violationAction: ReactNode;
   readonly run: EngineRunProgress | undefined;
   /** Why the test that linked to this run failed, if it wasn't for an invariant. */
   readonly testFailure: string | undefined;
@@ -26,6 +29,7 @@ export function InvariantStatusList({
   judged: statuses,
   trace,
   goTo,
+  violationAction,
   run,
   testFailure,
 }: InvariantStatusListProps) {
@@ -56,12 +60,13 @@ export function InvariantStatusList({
               : 'Invariants are checked after every event.'}
           </p>
         )}
-        {violationsIn(statuses).map(({ invariant, sentence, after }) => (
+        {violationsIn(statuses).map(({ invariant, sentence, after }, index) => (
           <p key={invariant}>
             <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {sentence}{' '}
             <Button look="link" onClick={() => goTo(after)}>
               Go to the violation
-            </Button>
+            </Button>{' '}
+            {index === 0 && violationAction}
           </p>
         ))}
         {[...reasons].map((why) => (

@@ -10,7 +10,7 @@ import { OtherActions, SelectionActions } from './ActionsPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
 import { InvariantStatusList } from './InvariantStatusList.tsx';
-import { HuntPanel } from './HuntPanel.tsx';
+import { HuntPanel, SubmitRunButton } from './HuntPanel.tsx';
 import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
 import { ServerCodeNote } from './ServerCodeSwitcher.tsx';
 import { useLabViewState } from './useLabViewState.ts';
@@ -96,6 +96,10 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
             {controller.problem === undefined && (
               <InvariantStatusList
                 {...{ judged, goTo }}
+                violationAction={
+                  hunted &&
+                  findEnabledHunt(scenario) && <SubmitRunButton {...{ hunted, scenario, brokenAt }} />
+                }
                 trace={indexedTrace.trace}
                 run={controller.isCurrent ? run : undefined}
                 testFailure={

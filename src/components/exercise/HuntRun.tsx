@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { huntNamed, runHunt } from '../../systems/raft/hunts/index.ts';
-import type { HuntRuns } from '../../systems/raft/hunts/judge.ts';
+import { runUntilTwoLeaders, type HuntRuns } from '../../systems/raft/hunts/judge.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFeedback, RunFeedback } from '../../features/exercise/feedback.ts';
 import { playheadAt } from '../../figures/playhead.ts';
@@ -20,9 +20,20 @@ interface HuntRunProps {
 
 /** Runs the learner's scenario on the buggy cluster, or reports why it can't run. */
 export default function HuntRun({ id, text, onFeedback }: HuntRunProps) {
-  const result = useMemo(() => runHunt(huntNamed(id.split('/')[1]!), text), [id, text]);
+  const result = useMemo(() => runToShow(id, text), [id, text]);
   useEffect(() => onFeedback({ isPrimary: true, headline: headlineOf(result) }), [result, onFeedback]);
   return 'hunted' in result ? <Playback {...result.hunted} /> : null;
+}
+
+const endsAtDoubleVote = ({ hunted: { checkResult } }: HuntRuns) =>
+  checkResult.kind === 'broken' && checkResult.promise === 'One vote per term';
+
+/** A double vote solves a hunt, but its task promises two leaders, so the run continues if it leads to them. */
+function runToShow(id: ExerciseId, text: string): ReturnType<typeof runHunt> {
+  const hunt = huntNamed(id.split('/')[1]!);
+  const result = runHunt(hunt, text);
+  if ('sentence' in result || !endsAtDoubleVote(result)) return result;
+  return { ...result, hunted: runUntilTwoLeaders(hunt, result.hunted.scenario) ?? result.hunted };
 }
 
 function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
@@ -38,6 +49,9 @@ function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
   return {
     status: 'open',
     title: checkResult.kind === 'kept' ? 'No guarantee is violated in this run yet.' : checkResult.sentence,
+    ...(endsAtDoubleVote(result) && {
+      detail: 'That counts, but no term has two leaders yet. Can you make both candidates win?',
+    }),
   };
 }
 

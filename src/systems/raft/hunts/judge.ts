@@ -6,7 +6,7 @@ import {
   type Scenario,
   type ScenarioRun,
 } from '../../../sim/index.ts';
-import { findViolation, labHash } from '../index.ts';
+import { findViolation, labHash, watchInvariants } from '../index.ts';
 import { labPath } from '../lab-link.ts';
 import type { Hunt } from './hunt.ts';
 import { huntSystemName, maxHuntClients, buildHuntSystem } from './hunts.ts';
@@ -58,6 +58,27 @@ function runOnCluster(hunt: Hunt, solution: Scenario, isRepaired: boolean): Hunt
   const scenario = { ...solution, system: huntSystemName(hunt, isRepaired) };
   const run = runScenario(buildHuntSystem(hunt, isRepaired), scenario, { budget: huntLimits.events });
   return { scenario, run, checkResult: checkResultOf(run) };
+}
+
+/**
+ * A run stops at its first violation, so a double vote ends it before it can elect a second leader. This repeats such a
+ * run without stopping there. It doesn't affect the verdict.
+ *
+ * @returns the run up to the second leader of a term, or undefined if none is elected
+ */
+export function runUntilTwoLeaders(hunt: Hunt, scenario: Scenario): HuntRun | undefined {
+  const promise = 'Election Safety';
+  let check: ReturnType<typeof watchInvariants> | undefined;
+  const { inTheEnd: _, ...system } = buildHuntSystem(hunt);
+  system.always = (world) => {
+    const violation = (check ??= watchInvariants(world))();
+    return violation?.invariant === promise ? violation.sentence : undefined;
+  };
+  const run = runScenario(system, scenario, { budget: huntLimits.events });
+  const { checkResult } = run;
+  return checkResult.kind === 'broken' && checkResult.of === 'always'
+    ? { scenario, run, checkResult: { ...checkResult, promise } }
+    : undefined;
 }
 
 function checkResultOf({ checkResult, trace }: ScenarioRun): HuntRun['checkResult'] {
