@@ -708,7 +708,7 @@ dependentTest(
     meta: {
       requirement: 1,
       hint: [
-        'How does one instance learn what the other has done since it started? See the lesson “State machine replication”.',
+        'How does one instance learn what the other has done since it started? See the example “Two claims to one username” in the lesson “Putting it together”.',
         'Apply all entries in the log’s order, including the other instance’s, before you respond and before you update the read model.',
       ],
     },
@@ -736,7 +736,7 @@ dependentTest(
     meta: {
       requirement: 4,
       hint: [
-        'Compare the log’s order with the order in which the commands first took effect. Which one does a replay follow? See the lesson “State machine replication”.',
+        'Compare the log’s order with the order in which the commands first took effect. Which one does a replay follow? See the example “Two claims to one username” in the lesson “Putting it together”.',
         'An entry counts once it’s in the log, even if the instance that appended it crashes. Apply all earlier entries before you respond, and let nothing take effect that isn’t in the log.',
       ],
     },
@@ -786,7 +786,7 @@ dependentTest(
     meta: {
       requirement: 1,
       hint: [
-        'Find PAUSES in the list. Is what that instance had read still true when it resumes? See the lesson “State machine replication”.',
+        'Find PAUSES in the list. Is what that instance had read still true when it resumes? See the example “Two claims to one username” in the lesson “Putting it together”.',
         'A check before `append` can be out of date when the entry is committed. That goes for the balance, and for the `id`.',
         'Either append the command first, and decide when you apply it in log order. Or decide first, use `appendAt`, and start over if that returns false.',
         'If only a query is wrong, look at your writes to the store: the instance that resumes must not repeat or overwrite the other’s.',
