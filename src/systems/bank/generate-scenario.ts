@@ -39,6 +39,12 @@ export function generateBankScenario(seed: number): Scenario {
   ];
   const nodes = [...members, statementNodeId];
   const faults = [...generatedFaults, ...healAll(nodes, generatedFaults)].map(afterSetup);
+  // Few random crashes come late enough for the snapshot to have a new day and a new fee rule.
+  if (letter === 's')
+    faults.push(
+      scriptLine(faultsEndAt + 10, { kind: 'crash', node: 's1' }),
+      scriptLine(faultsEndAt + 20, { kind: 'restart', node: 's1' }),
+    );
   const dayEnds = randomDayEnds(random);
   const requests = customers.flatMap((name) => requestsOf(random, name, members, dayEnds));
   const last = Math.max(...requests.map(({ at }) => at));
