@@ -64,7 +64,7 @@ describe.each(ownExercises)('%s', (id) => {
 
   it('has only the files that the course reads', () => {
     const known =
-      /^(solution\.(ts|scenario)|(suite\.test|system|model-check)\.ts|(about|system|decisions)\.json|(mistakes|variants)\.diff|\..*)$/;
+      /^(solution\.(ts|scenario)|(suite\.test|system|model-check)\.ts|(about|system|decisions)\.json|(mistakes|variants)\.diff|debrief\.md|\..*)$/;
     expect(readdirSync(`${repoRoot}/${folder}`).filter((name) => !known.test(name))).toEqual([]);
   });
 });
