@@ -65,7 +65,10 @@ describe('an error names the file and the field', () => {
   const parse = (json: string) => () => parseSettings(json, 'course.json', repoRoot);
 
   it.each([
-    [{ titel: 'Ours' }, 'titel isn’t a setting. Remove it, or use one of the fields title, repository, chapters'],
+    [
+      { titel: 'Ours' },
+      'titel isn’t a setting. Remove it, or use one of the fields title, repository, chapters',
+    ],
     [{ title: undefined }, 'title is missing'],
     [{ title: ' ' }, 'title is empty'],
     [{ chapters: [] }, 'chapters is empty'],

@@ -58,7 +58,7 @@ test('the Lesson tab shows the answers only to predictions that the learner has 
     await button(page, 'Lesson').click();
     await expect(page.locator('iframe[title="Lesson"]')).toBeVisible();
   }
-  await openTab('total-ordering/quorum-commit');
+  await openTab('events/ship-paid-order');
   const demoOutcome = lesson.getByText('With this fix:');
   await expect(demoOutcome.first()).toBeAttached();
   await expect(demoOutcome.filter({ visible: true })).toHaveCount(0);

@@ -88,7 +88,7 @@ function RequirementsBelow({
   useEffect(() => {
     const element = list.current!;
     const pane = element.closest('[data-scrolls-apart]')!;
-    const rows = [...element.children].slice(0, total);
+    const rows = [...element.children].slice(0, total).map((row) => row.querySelector('div')!);
     const countBelow = (y: number) => rows.filter((row) => row.getBoundingClientRect().bottom > y).length;
     function measure() {
       const { bottom } = pane.getBoundingClientRect();
