@@ -59,7 +59,7 @@ test('the Lesson tab shows the answers only to predictions that the learner has 
     await expect(page.locator('iframe[title="Lesson"]')).toBeVisible();
   }
   await openTab('events/ship-paid-order');
-  const demoOutcome = lesson.getByText('With this fix:');
+  const demoOutcome = lesson.locator('[data-answer="#producer-is-down"] p');
   await expect(demoOutcome.first()).toBeAttached();
   await expect(demoOutcome.filter({ visible: true })).toHaveCount(0);
 
