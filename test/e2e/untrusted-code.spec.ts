@@ -52,12 +52,15 @@ test('a forged trace is rejected, and doesn’t break later visits if the learne
   await button(preview, 'Replace my code and fix this').click();
   await expect(editor).toContainText('reads');
   // Leaving during the run would trigger the crash protection that the last test covers.
-  await expect(testResult(page)).toContainText('The file modifies something', rendered);
+  await expect(testResult(page)).toContainText('tests pass', rendered);
 
   await open(page, 'progress/');
   const download = await downloadFrom(page, () => button(page, 'Export progress').click());
   expect(download.suggestedFilename()).toMatch(/-progress-.*\.json$/);
   await page.goBack();
+  await loadEditor(workspace(page));
+  // Only the simulation posts a trace to the page, and a check starts it.
+  await button(page, /^Check/).click();
   await expect(testResult(page)).toContainText(error, rendered);
   await expect(await loadEditor(workspace(page))).toContainText('reads');
   await clickToolbar(workspace(page), 'History');
