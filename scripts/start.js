@@ -5,7 +5,7 @@
  * This is JavaScript, so that starting doesn't wait for a TypeScript loader.
  */
 import { spawn } from 'node:child_process';
-import { watchFile } from 'node:fs';
+import { existsSync, watch, watchFile } from 'node:fs';
 import { restoreNpmOptions } from './npm-options.js';
 
 /** Relative to the repository's root, where npm runs its scripts. */
@@ -29,18 +29,32 @@ try {
   process.exit(2);
 }
 
+/** Undefined while a mistake keeps it from starting. */
 let server;
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => server.kill(signal));
+let contentWatchers = [];
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+  process.on(signal, () => (server ? server.kill(signal) : process.exit(1)));
 
 // Docusaurus reads the settings only once.
 let haveSettingsChanged = false;
 watchFile(process.env.LOCKSTEP_SETTINGS ?? 'docs/course.json', { interval: 500 }, (now, before) => {
   if (now.mtimeMs === before.mtimeMs) return;
+  if (!server) return start(0);
   haveSettingsChanged = true;
   server.kill();
 });
 
+function startAfterCorrection() {
+  server = undefined;
+  console.error('\nCorrect the mistake above, and the dev server will start again. To stop, press Ctrl+C.\n');
+  const retry = () => server ?? start(0);
+  contentWatchers = ['docs', 'test/exercises', 'docusaurus.config.ts']
+    .filter(existsSync)
+    .map((path) => watch(path, { recursive: true }, retry).on('error', () => {}));
+}
+
 function start(restarts, isFirst = false) {
+  for (const watcher of contentWatchers.splice(0)) watcher.close();
   // After a restart, the open page reconnects by itself.
   const options = [...args, ...(isFirst ? [] : ['--no-open'])];
   server = spawn(process.execPath, [docusaurus, 'start', ...options], { stdio: 'inherit' });
@@ -50,6 +64,8 @@ function start(restarts, isFirst = false) {
       console.error('\nThe settings have changed, so the dev server is starting again.\n');
       return start(restarts);
     }
+    // Invalid settings exit with 2. On the first start, 1 can also mean a wrong option or a missing package.
+    if (code === 2 || (code === 1 && !isFirst)) return startAfterCorrection();
     if (!isNativeCrash(code, signal)) process.exit(code ?? 1);
     if (restarts < maxRestarts) {
       console.error('\nThe dev server crashed, and is starting again. Your solutions aren’t affected.\n');

@@ -80,3 +80,7 @@ declare module 'lockstep:library' {
   const library: DeclarationLibrary;
   export default library;
 }
+
+declare module '@generated/lockstep-code-languages/default/load' {
+  export function loadLanguages(): void;
+}

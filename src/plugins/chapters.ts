@@ -1,26 +1,25 @@
-import { existsSync } from 'node:fs';
 import type { SyllabusChapter } from '../features/course/catalogue-types-and-paths.ts';
 import { coreLessons } from '../features/course/core-module.ts';
-import { chapterFolders, readFrontMatter, withoutNumber } from '../grading/cli/catalogue.ts';
+import { readChapterFrontMatter, chapterFolders, withoutNumber } from '../grading/cli/catalogue.ts';
 import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
-import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 
 /**
  * The enabled chapters, in order. A chapter keeps its number if an earlier one is disabled, because lessons refer to it.
- *
- * @throws ContentError if a chapter has no page
  */
 export const readChapters = (): readonly SyllabusChapter[] =>
   chapterFolders(repoRoot)
     .filter((folder) => !isInDisabledChapter(folder))
     .map((folder) => {
-      const page = `docs/${folder}/index.mdx`;
-      if (!existsSync(`${repoRoot}/${page}`))
-        throw new ContentError(`${page} doesn’t exist. Every chapter needs this page, with a title.`);
-      const { title, description, goal = description, topics } = readFrontMatter(`${repoRoot}/${page}`);
-      return { id: withoutNumber(folder), number: parseInt(folder), title, goal, topics };
+      const {
+        title,
+        description,
+        goal = description,
+        topics,
+        chapter_number,
+      } = readChapterFrontMatter(folder, repoRoot);
+      return { id: withoutNumber(folder), number: chapter_number ?? parseInt(folder), title, goal, topics };
     });
 
 /** Replaces `<OtherCoreLessons />` in the overview with a section for each chapter on the core path that has none yet. */

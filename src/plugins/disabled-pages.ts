@@ -3,10 +3,10 @@ import { dirname, relative, resolve } from 'node:path';
 import type { Definition, Link, LinkReference } from 'mdast';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
-import { exercisePath, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { exercisePath } from '../features/course/catalogue-types-and-paths.ts';
 import { coreReviewPath } from '../features/course/core-module-constants.ts';
 import { coreReviewCards } from '../features/course/core-review.ts';
-import { chapterFolders, exerciseIds, lessonFiles } from '../grading/cli/catalogue.ts';
+import { pageUrl, chapterFolders, exerciseIds, lessonFiles } from '../grading/cli/catalogue.ts';
 import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
@@ -45,7 +45,7 @@ interface JsxElement extends Parent {
 export function remarkDisabledLinks() {
   const files = lessonFiles(repoRoot).filter(isDisabledPage);
   const paths = [
-    ...files.map(lessonPath),
+    ...files.map((file) => pageUrl(file, repoRoot)),
     ...exerciseIds(repoRoot).filter(isInDisabledChapter).map(exercisePath),
   ];
   return (tree: Node, file: { readonly path: string }) => {
@@ -58,7 +58,7 @@ export function remarkDisabledLinks() {
         return [dirname(file.path), `${repoRoot}/docs`, repoRoot].some((folder) =>
           files.includes(fromRoot(resolve(folder, `./${target}`))),
         );
-      const { pathname } = new URL(target, `https://site${lessonPath(fromRoot(file.path))}`);
+      const { pathname } = new URL(target, `https://site${pageUrl(fromRoot(file.path), repoRoot)}`);
       return paths.includes(pathname.replace(/\/?$/, '/'));
     }
     const definitions = new Map<string, string>();

@@ -4,11 +4,7 @@ import { describeExercisesWithoutLesson, findBrokenExercises } from '../grading/
 import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { printWarning } from '../lib/node/terminal.ts';
-import {
-  exercisePath,
-  lessonPath,
-  type ChapterSummary,
-} from '../features/course/catalogue-types-and-paths.ts';
+import { exercisePath, type ChapterSummary } from '../features/course/catalogue-types-and-paths.ts';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
 import { readChapters } from './chapters.ts';
 import { modificationStamp } from './modification-stamp.ts';
@@ -16,6 +12,8 @@ import { readCourseHours } from './course-time-estimates.ts';
 import { coreModuleMinutesByItem } from './reading-time.ts';
 import { lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 import { readCoreSteps, readExerciseGradingData, readExercisePageData } from './exercise-sources.ts';
+import { pageUrl } from '../grading/cli/catalogue.ts';
+import { checkPages } from './front-matter.ts';
 
 /**
  * Creates a page for each exercise. Suites, hints and solutions are in a separate chunk for each exercise, which
@@ -52,13 +50,17 @@ export default function exercisesPlugin({ baseUrl }: LoadContext): Plugin<Exerci
       await actions.createData('core-minutes.json', JSON.stringify(content.coreMinutes));
       actions.setGlobalData({ chapters: content.chapters, coreSteps: content.coreSteps });
     },
-    getPathsToWatch: () => [`${repoRoot}/test/exercises/**/*`],
+    getPathsToWatch: () => [
+      `${repoRoot}/test/exercises/**/*`,
+      `${repoRoot}/docs/**/*.{md,mdx,json,yml,yaml}`,
+    ],
   };
 }
 
 type ExercisesContent = ReturnType<typeof readContent>;
 
 function readContent() {
+  checkPages();
   const problems = [...findBrokenExercises(repoRoot, { thorough: true }).values()];
   if (problems.length > 0) throw new ContentError(problems.join('\n'));
   for (const problem of describeExercisesWithoutLesson(repoRoot)) printWarning(problem);
@@ -99,7 +101,7 @@ const summaries = (): readonly ChapterSummary[] =>
       exercises: exercises.flatMap(({ id, title, hints, lesson }) =>
         lesson === undefined
           ? []
-          : [{ id, title, tests: Object.keys(hints).length, lesson: lessonPath(lesson) }],
+          : [{ id, title, tests: Object.keys(hints).length, lesson: pageUrl(lesson, repoRoot) }],
       ),
     }))
     .filter(({ exercises }) => exercises.length > 0);

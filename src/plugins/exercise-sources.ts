@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { micromark } from 'micromark';
 import {
+  pageUrl,
   exerciseFilePaths,
   allowedImportsOf,
   isChapterLesson,
@@ -71,7 +72,7 @@ export function readCoreSteps(): readonly PathStep[] {
 
 const pageStep = (file: string): PathStep => ({
   title: `${sectionNumberOf(file)} ${readPageTitle(`${repoRoot}/${file}`)}`.trim(),
-  path: lessonPath(file),
+  path: pageUrl(file, repoRoot),
 });
 
 /** The content of every exercise's page, for all exercises that a lesson contains. */
@@ -80,7 +81,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
   const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   const linkTo = (lesson: string): PageLink => ({
     title: readPageTitle(`${repoRoot}/${lesson}`),
-    to: lessonPath(lesson),
+    to: pageUrl(lesson, repoRoot),
   });
   return exercises.flatMap(({ id, lesson }) => {
     if (lesson === undefined) return [];

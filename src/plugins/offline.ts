@@ -7,9 +7,10 @@ import { filesUnder } from '../grading/cli/catalogue.ts';
 import type { CacheManifest } from '../offline/cache-manifest.ts';
 import { movedPageRedirects } from '../features/course/renamed-lessons.ts';
 import { searchIndexFileName } from '../features/course/search.ts';
-import { isDevServer, generateOnFirstRequestConfig } from './lazy-assets.ts';
+import { prependMiddleware, isDevServer } from './lazy-assets.ts';
 import { writeSearchIndex } from './search-index.ts';
 import { generatedStaticFolder } from './static-folder.ts';
+import { modificationStamp } from './modification-stamp.ts';
 
 const source = (file: string) => fileURLToPath(new URL(`../offline/${file}`, import.meta.url));
 
@@ -88,7 +89,7 @@ const reloadNotice = `<aside data-reload aria-labelledby="reload" hidden><p id="
 /**
  * One plugin handles both search and offline support, because Docusaurus runs all `postBuild` hooks
  * concurrently and the worker's manifest must include the search index. The dev server writes the index on
- * the first request.
+ * the first request after a change.
  */
 export default function offlinePlugin(context: LoadContext): Plugin {
   const link = (rel: string, href: string) => ({
@@ -105,6 +106,8 @@ export default function offlinePlugin(context: LoadContext): Plugin {
     themeColor('light', '#faf8f3'),
     themeColor('dark', '#15171b'),
   ];
+  const searched = ['docs', 'test/exercises'];
+  let indexed: string | undefined;
   return {
     name: 'lockstep-offline',
     loadContent: () =>
@@ -114,9 +117,18 @@ export default function offlinePlugin(context: LoadContext): Plugin {
       ),
     configureWebpack: () =>
       isDevServer
-        ? generateOnFirstRequestConfig(context.baseUrl + searchIndexFileName, async () =>
-            writeSearchIndex(generatedStaticFolder),
-          )
+        ? ({
+            devServer: prependMiddleware((request, _response, next) => {
+              if (
+                request.url?.startsWith(context.baseUrl + searchIndexFileName) &&
+                indexed !== modificationStamp(searched)
+              ) {
+                writeSearchIndex(generatedStaticFolder);
+                indexed = modificationStamp(searched);
+              }
+              next();
+            }),
+          } as object)
         : {},
     getClientModules: () => [source('register.ts')],
     injectHtmlTags: () => ({ headTags, postBodyTags: reloadNotice }),

@@ -1,6 +1,8 @@
-import GithubSlugger from 'github-slugger';
+import { existsSync } from 'node:fs';
+import { posix } from 'node:path';
 import {
-  exercisesInPage,
+  isHiddenPage,
+  pageUrl,
   lessonFiles,
   readExerciseMetadata,
   type ExerciseMetadata,
@@ -8,12 +10,19 @@ import {
 import { parseFrontMatter, type FrontMatter } from '../grading/cli/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { exerciseAnchor, lessonPath } from '../features/course/catalogue-types-and-paths.ts';
+import { exerciseAnchor } from '../features/course/catalogue-types-and-paths.ts';
 import { isDisabledPage, omitDisabledLines } from './disabled-pages.ts';
 import { expandFactTags } from './engine-facts.ts';
 import { expandGlossaryTag } from './glossary.ts';
+import {
+  attributeOf,
+  createHeadingReader,
+  parseMarkdown,
+  textOf,
+  type MarkdownNode,
+} from '../lib/node/parse-markdown.ts';
 
-/** A lesson as plain text, without its code, figures and answers. Used for search and for reading times. */
+/** A lesson as plain text, without its code, figures and answers. Used for search. */
 export interface PlainLesson extends FrontMatter {
   /** The text before the first heading, then one part for each heading and exercise. */
   readonly parts: readonly LessonSection[];
@@ -29,9 +38,9 @@ export interface LessonSection {
 /** Converts every enabled page in `docs` to plain text. `path` is relative to the site's base path. */
 export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
   lessonFiles(repoRoot)
-    .filter((file) => !isDisabledPage(file))
+    .filter((file) => !isDisabledPage(file) && !isHiddenPage(file, repoRoot))
     .map((file) => ({
-      path: lessonPath(file),
+      path: pageUrl(file, repoRoot),
       ...toPlainLesson(
         expandFactTags(expandGlossaryTag(omitDisabledLines(readText(`${repoRoot}/${file}`)))),
         (exercise) => readExerciseMetadata(exercise, repoRoot),
@@ -39,54 +48,58 @@ export const readPlainLessons = (): readonly (PlainLesson & { readonly path: str
       ),
     }));
 
-const inTag = String.raw`(?:"[^"]*"|[^">])*`;
-
 export function toPlainLesson(
   mdx: string,
   metadataOf: (exercise: string) => Pick<ExerciseMetadata, 'title' | 'summary'>,
   file = 'The page',
 ): PlainLesson {
   const frontMatter = parseFrontMatter(mdx, file);
-  const slugger = new GithubSlugger();
   const parts = [{ anchor: '', title: frontMatter.title, text: '' }];
   const exercises: LessonSection[] = [];
-  const startSection = (title: string, anchor = slugger.slug(title)) =>
-    void parts.push({ anchor: `#${anchor}`, title, text: '' });
-  const blocks = mdx
-    .replace(/^---[\s\S]*?\n---\n/, '')
-    .replace(/^(import|#) .*$/gm, '')
-    .replace(/^```[\s\S]*?^```/gm, '')
-    // The explanation of a choice would reveal the answer.
-    .replace(new RegExp(`(<Choice${inTag}>)[\\s\\S]*?</Choice>`, 'g'), '$1')
-    .split(/\n\s*\n/)
-    .map((block) => block.trim());
-  for (const block of blocks) {
-    const [, heading] = /^##+ (.+)$/.exec(block) ?? [];
-    const [exercise] = exercisesInPage(block);
-    if (heading !== undefined) startSection(stripMarkup(heading));
-    else if (exercise !== undefined) {
-      const { title, summary } = metadataOf(exercise);
-      exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary.replaceAll('`', '') });
-    } else if (block === '<Recap>') startSection('Recap', 'recap');
-    else if (block === '<Sources>') startSection('Sources', 'sources');
-    else {
-      const text = stripMarkup(block);
-      if (text) parts.at(-1)!.text += `${text}\n`;
+  const startSection = ({ title, id }: { title: string; id: string }) =>
+    void parts.push({ anchor: `#${id}`, title, text: '' });
+  const addLine = (text = '') => void (parts.at(-1)!.text += text.trim() && `${text.trim()}\n`);
+  function addFile(tree: MarkdownNode, path: string): void {
+    const readHeading = createHeadingReader();
+    const partials = importedPartials(tree, path);
+    function add(node: MarkdownNode): void {
+      const { type, name, children = [] } = node;
+      if (type === 'heading') {
+        const heading = readHeading(node);
+        // Docusaurus gives a main heading no anchor.
+        return node.depth === 1
+          ? addLine(heading.title === frontMatter.title ? '' : heading.title)
+          : startSection(heading);
+      }
+      if (
+        /^(paragraph|tableRow|text|inlineCode)$/.test(type) &&
+        !children.some(({ name }) => name === 'Choice' || name === 'Exercise')
+      )
+        return addLine(textOf(node));
+      const exercise = name === 'Exercise' && attributeOf(node, 'id');
+      if (exercise) {
+        const { title, summary } = metadataOf(exercise);
+        exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary.replaceAll('`', '') });
+      }
+      if (name === 'Recap' || name === 'Sources') startSection({ title: name, id: name.toLowerCase() });
+      const partial = partials.get(name ?? '');
+      if (partial) addFile(parseMarkdown(readText(`${repoRoot}/${partial}`)), partial);
+      for (const shown of ['question', 'answer', 'title', 'summary']) addLine(attributeOf(node, shown));
+      // The explanation of a choice would reveal the answer.
+      if (name !== 'Choice') children.forEach(add);
     }
+    add(tree);
   }
+  addFile(parseMarkdown(mdx, frontMatter.mdx?.format), file);
   return { ...frontMatter, parts: [...parts, ...exercises] };
 }
 
-/** Text without Markdown syntax; for an element, the text that it shows. */
-const stripMarkup = (markdown: string) =>
-  markdown
-    .replace(new RegExp(`<[A-Z]\\w*(${inTag})>`, 'g'), (_, attributes: string) =>
-      [...attributes.matchAll(/\b(?:question|answer|title)="([^"]*)"/g)].map(([, words]) => words).join(' '),
-    )
-    .replace(/<\/[A-Z]\w*>/g, '')
-    .replace(/<\/?[a-z]+\b[^>]*>/g, ' ')
-    .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
-    .replace(/^\s*(?:[-*]|\d+\.) /gm, '')
-    .replace(/^\|[-| :]+\|$/gm, '')
-    .replace(/[*`|]/g, '')
-    .trim();
+/** The Markdown files that a page imports, by the names of their components. Paths are relative to the root. */
+export const importedPartials = (tree: MarkdownNode, file: string): ReadonlyMap<string, string> =>
+  new Map(
+    tree
+      .children!.filter(({ type }) => type === 'mdxjsEsm')
+      .flatMap(({ value }) => [...value!.matchAll(/import\s+(\w+)[^'"]*['"](@site\/)?([^'"]+\.mdx?)['"]/g)])
+      .map(([, name, site, path]) => [name!, posix.join(site ? '' : posix.dirname(file), path!)] as const)
+      .filter(([, path]) => existsSync(`${repoRoot}/${path}`)),
+  );

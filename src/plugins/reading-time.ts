@@ -1,7 +1,13 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
-import { exercisesInPage, lessonFiles, readExerciseMetadata } from '../grading/cli/catalogue.ts';
+import {
+  pageFields,
+  pageUrl,
+  exercisesInPage,
+  lessonFiles,
+  readExerciseMetadata,
+} from '../grading/cli/catalogue.ts';
 import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
@@ -10,7 +16,6 @@ import { coreExercises, coreLessons } from '../features/course/core-module.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import { visibleLineCount } from '../features/course/example-folding.ts';
 import { expandListingTags } from './listings.ts';
-import { toPlainLesson } from './plain-text-lessons.ts';
 
 interface Work {
   readonly words?: number;
@@ -22,6 +27,26 @@ interface Work {
 /** Estimates the time that a careful reader needs. */
 const minutes = ({ words = 0, linesToRead = 0, questions = 0 }: Work) =>
   Math.ceil(words / 200 + linesToRead / 15 + questions / 2);
+
+const inTag = String.raw`(?:"[^"]*"|[^">])*`;
+
+/** Close enough for counting words. Parsing every lesson would delay `npm start` by seconds. */
+const approximateProse = (mdx: string) =>
+  mdx
+    .replace(/^---[\s\S]*?\n---\n/, '')
+    .replace(/^import .*$|^```[\s\S]*?^```|^#+ /gm, '')
+    .replace(new RegExp(`(<Choice${inTag}>)[\\s\\S]*?</Choice>`, 'g'), '$1')
+    .replace(/<(Recap|Sources)>/g, '$1')
+    .replace(new RegExp(`<[A-Z]\\w*(${inTag})>`, 'g'), (_, attributes: string) =>
+      [...attributes.matchAll(/\b(?:question|answer|title)="([^"]*)"/g)].map(([, words]) => words).join(' '),
+    )
+    .replace(/<\/[A-Z]\w*>/g, '')
+    .replace(/<\/?[a-z]+\b[^>]*>/g, ' ')
+    .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')
+    .replace(/^\s*(?:[-*]|\d+\.) /gm, '')
+    .replace(/^\|[-| :]+\|$/gm, '')
+    .replace(/[*`|]/g, '')
+    .trim();
 
 const countWords = (text: string) => text.match(/\S+/g)?.length ?? 0;
 
@@ -43,9 +68,8 @@ export function readingMinutesOfLesson(file: string): number {
     .map(([, entry]) => `${repoRoot}/${dirname(file)}/${entry}`)
     .filter(existsSync)
     .map(readText);
-  const { parts } = toPlainLesson(text, (id) => readExerciseMetadata(id, repoRoot), file);
   return minutes({
-    words: countWords(parts.map(({ title, text }) => `${title} ${text}`).join(' ')),
+    words: countWords(`${pageFields(file, repoRoot).title ?? ''} ${approximateProse(text)}`),
     linesToRead: [...fences, ...programs].reduce((lines, code) => lines + visibleLineCount(code), 0),
     questions: text.match(/<(Predict|Demo|Scene|LiveExample|details)\b/g)?.length ?? 0,
   });
@@ -69,7 +93,9 @@ export const chapterMinutesByItem = (chapter: string): Readonly<Record<string, n
       .flatMap((file) => {
         const exercises = exercisesInPage(readText(`${repoRoot}/${file}`));
         // A bug hunt's page is only the briefing for its exercise.
-        const own = exercises.some(isScenarioExercise) ? [] : [[lessonPath(file), minutesOfLesson(file)]];
+        const own = exercises.some(isScenarioExercise)
+          ? []
+          : [[pageUrl(file, repoRoot), minutesOfLesson(file)]];
         return [...own, ...exercises.map((id) => [id, minutesOfExercise(id)])];
       }),
   );
@@ -79,8 +105,9 @@ export const coreModuleMinutesByItem = (): Readonly<Record<string, number>> =>
   Object.fromEntries([
     ...lessonFiles(repoRoot)
       .filter(
-        (file) => lessonPath(file) === coreModulePath || coreLessons.includes(lessonPath(file).slice(1, -1)),
+        (file) =>
+          lessonPath(file) === coreModulePath || coreLessons.includes(pageUrl(file, repoRoot).slice(1, -1)),
       )
-      .map((file) => [lessonPath(file), minutesOfLesson(file)]),
+      .map((file) => [pageUrl(file, repoRoot), minutesOfLesson(file)]),
     ...coreExercises.map((id) => [id, minutesOfExercise(id)]),
   ]);

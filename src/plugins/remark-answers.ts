@@ -5,7 +5,6 @@ import { figureFile } from './figure-files.ts';
 
 interface Element extends Parent {
   readonly name?: string | null;
-  readonly lang?: string;
   readonly attributes?: { readonly type?: string; readonly name?: string; readonly value?: unknown }[];
 }
 
@@ -47,7 +46,7 @@ export default function remarkAnswers() {
       const end = after.findIndex(({ type, name }) => type === 'heading' || taskTags.includes(name));
       const text = end < 0 ? after : after.slice(0, end);
       const answer =
-        text.find(({ name, lang }) => figureTags.includes(name) || lang === 'mermaid') ??
+        text.find(({ name, type }) => figureTags.includes(name) || type === 'mermaidCodeBlock') ??
         text.find(({ type, name }) => type === 'paragraph' || name === 'Answer') ??
         text.find(({ type }) => type === 'table');
       if (!answer)

@@ -1,10 +1,10 @@
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
-import { exerciseIds } from '../grading/cli/catalogue.ts';
+import { pageFields, pageUrl, exerciseIds } from '../grading/cli/catalogue.ts';
 import { isInDisabledChapter, settingsFile } from '../grading/cli/course-settings.ts';
-import type { FrontMatter } from '../grading/cli/metadata.ts';
+import type { WorkerPool } from '../grading/sandbox/process/worker-pool.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { runRegisteredScenario, errorMessages } from '../systems/registry.ts';
@@ -21,6 +21,7 @@ import { scenarioFolders, scenarioPath } from './scenario-files.ts';
 import { sectionNumberOf } from './sidebar.ts';
 import { readClusterLabPreset } from './cluster-lab-presets.ts';
 import { describedSystems } from '../systems/described-systems.ts';
+import { formatConsoleOutput } from '../grading/sandbox/format-console-output.ts';
 
 interface Element extends Parent {
   name: string | null;
@@ -29,7 +30,6 @@ interface Element extends Parent {
 
 interface MdxFile {
   readonly path: string;
-  readonly data: { readonly frontMatter?: FrontMatter };
   fail(message: string, node: Node): never;
 }
 
@@ -39,13 +39,14 @@ interface MdxFile {
  * id="…">`.
  */
 export default function remarkLessonFiles() {
-  return (tree: Node, file: MdxFile) => {
+  return async (tree: Node, file: MdxFile) => {
+    const addOutputs: (() => Promise<void>)[] = [];
     const titles = new Set<string>();
     const entries = new Set<string>();
     const page = relative(repoRoot, file.path).replaceAll('\\', '/');
     const exercises: { id: string; minutes: number }[] = [];
-    const { term } = file.data.frontMatter ?? {};
-    let { task } = file.data.frontMatter ?? {};
+    const { term } = pageFields(page, repoRoot);
+    let { task } = pageFields(page, repoRoot);
     visit(tree, ['mdxJsxFlowElement', 'mdxJsxTextElement'], (node) => {
       const element = node as Element;
       const valueOf = (name: string) =>
@@ -77,12 +78,19 @@ export default function remarkLessonFiles() {
             `Two live examples run ${entry}. A reader's code is stored under that name: give each example its own file.`,
           );
         entries.add(entry);
+        const setExample = (source: object) =>
+          void addOutputs.push(async () =>
+            setSource({
+              ...source,
+              expected: (await outputOf(example, dirname(file.path))).trimEnd().split('\n'),
+            }),
+          );
         const text = task && example.files[`/${task.file}`];
-        if (!task || text === undefined) return setSource(example);
+        if (!task || text === undefined) return setExample(example);
         const { file: name, change, goal, prints } = task;
         if (text.split(change).length !== 2 || change.includes('\n'))
           fail(`task: “${change}” must appear on exactly one line of ${name}.`);
-        setSource({ ...example, task: { file: name, change, goal, prints } });
+        setExample({ ...example, task: { file: name, change, goal, prints } });
         task = undefined;
       }
       if (element.name === 'ScenarioFigure') {
@@ -117,12 +125,36 @@ export default function remarkLessonFiles() {
       }
       if (element.name === 'Lessons') setSource(chapterMinutesByItem(lessonPath(page).slice(1)));
     });
+    for (const addOutput of addOutputs) await addOutput();
     if (term) (tree as Parent).children.unshift(lessonByline(page, exercises));
     if (task) file.fail(`task: no live example shows ${task.file}.`, tree);
   };
 }
 
-function readLiveExample(folder: string, files: string, fail: (message: string) => never): LiveExampleSource {
+let workers: Promise<WorkerPool> | undefined;
+
+/** A checkout writes an example and its recorded output at slightly different times. */
+const checkoutToleranceMs = 2_000;
+
+/** What an example prints. It's run if it has no recorded output, or was edited after that was recorded. */
+async function outputOf(
+  { files, entry }: Pick<LiveExampleSource, 'files' | 'entry'>,
+  folder: string,
+): Promise<string> {
+  const modified = (name: string) => statSync(folder + name, { throwIfNoEntry: false })?.mtimeMs ?? -Infinity;
+  if (Object.keys(files).every((name) => modified(name) <= modified(`${entry}.out`) + checkoutToleranceMs))
+    return readText(`${folder}${entry}.out`);
+  workers ??= import('../grading/sandbox/process/worker-pool.ts').then(({ openWorkerPool }) =>
+    openWorkerPool(),
+  );
+  return formatConsoleOutput(await (await workers).run(files, entry));
+}
+
+function readLiveExample(
+  folder: string,
+  files: string,
+  fail: (message: string) => never,
+): Omit<LiveExampleSource, 'expected'> {
   const names = files.split(/[\s,]+/).filter(Boolean);
   const text = (name: string, advice: string) => {
     const path = join(folder, name);
@@ -136,7 +168,6 @@ function readLiveExample(folder: string, files: string, fail: (message: string) 
     entry,
     files: sources,
     program: compileProgram(sources, entry),
-    expected: text(`${names[0]}.out`, 'Write it with: npm run maintain -- examples').trimEnd().split('\n'),
   };
 }
 
@@ -173,7 +204,7 @@ function lessonByline(page: string, exercises: readonly { id: string; minutes: n
       ? ''
       : `, plus ${counted.reduce((sum, { minutes }) => sum + minutes, 0)} for the ${noun}${counted.length > 1 ? 's' : ''}`;
   const required = exercisesOnPath('core', exercises);
-  const inCore = isOptionalPage(lessonPath(page))
+  const inCore = isOptionalPage(pageUrl(page, repoRoot))
     ? `${timeFor(exercises, 'exercise')} · Optional`
     : timeFor(required, required.length < exercises.length ? 'required exercise' : 'exercise');
   return element('p', 'data-about', [

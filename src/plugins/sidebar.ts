@@ -2,6 +2,8 @@ import type { PluginOptions } from '@docusaurus/plugin-content-docs';
 import type { FrontMatter } from '../grading/cli/metadata.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
+import { pageFields, readChapterFrontMatter } from '../grading/cli/catalogue.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];
 type Item = Awaited<ReturnType<Generator>>[number];
@@ -15,11 +17,16 @@ const heading = (text: string): Item => ({
 
 /** `docs/03-raft/04-log-replication/index.mdx` → `3.4`, and `docs/03-raft/index.mdx` → `3`. Empty for a page without a number. */
 export function sectionNumberOf(file: string): string {
-  const names = withoutPageFileName(file)
-    .replace(/^.*?docs\//, '')
-    .split('/');
-  const numbers = names.map((name) => numberPrefix.exec(name)?.[1]);
-  return numbers.includes(undefined) ? '' : numbers.map(Number).join('.');
+  const page = file.replace(/^.*?docs\//, 'docs/');
+  const names = withoutPageFileName(page).split('/').slice(1);
+  const numbers = names.map((name) => Number(numberPrefix.exec(name)?.[1]));
+  if (numbers.includes(NaN) || !/^docs\/.*\//.test(page)) return '';
+  const { sidebar_position = numbers.at(-1) } = pageFields(page, repoRoot);
+  // The number would be out of order.
+  if (numbers.length > 1 && sidebar_position !== numbers.at(-1)) return '';
+  return [readChapterFrontMatter(names[0]!, repoRoot).chapter_number ?? numbers[0], ...numbers.slice(1)].join(
+    '.',
+  );
 }
 
 /** The sidebar that Docusaurus generates from the folders, with numbers and with a heading above each part of the course. */

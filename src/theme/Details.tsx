@@ -4,7 +4,7 @@ import type { Props } from '@theme/Details';
 export default function Details({ summary, children, ...props }: Props) {
   return (
     <details {...props}>
-      {summary}
+      {typeof summary === 'string' ? <summary>{summary}</summary> : summary}
       {children}
     </details>
   );

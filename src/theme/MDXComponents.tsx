@@ -1,5 +1,6 @@
 import type { ComponentProps } from 'react';
 import MDXComponents from '@theme-original/MDXComponents';
+import Details from '@theme/Details';
 import { StartChapter } from '../components/lessons/Chapter/StartChapter.tsx';
 import { Lessons } from '../components/lessons/Chapter/Lessons.tsx';
 import { ClusterLab } from '../components/cluster-lab/ClusterLab.tsx';
@@ -41,6 +42,7 @@ export default {
   Choice,
   ClusterLab,
   Demo,
+  Details,
   Exercise,
   Figure,
   Hook,

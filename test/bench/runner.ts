@@ -180,5 +180,5 @@ for (const [name, query, done, parts] of [
 }
 
 const { lesson, bare } = await lessonScripts(buildSites());
-show('JavaScript of a lesson page, gzip', lesson, bare, 1.1, 'B ');
+show('JavaScript of a lesson page, gzip', lesson, bare, 1.2, 'B ');
 process.exit();

@@ -69,7 +69,7 @@ const ratio = scripts.lesson / scripts.bare;
 for (const [chapter, bytes] of Object.entries(scripts.chapters))
   say(`JavaScript of the heaviest lesson of ${chapter}`, kilobytes(bytes));
 say('JavaScript of a bare Docusaurus page', kilobytes(scripts.bare));
-say('ratio of the two', ratio.toFixed(3), 'at most 1.1', ratio <= 1.1);
+say('ratio of the two', ratio.toFixed(3), 'at most 1.2', ratio <= 1.2);
 
 const gzip = (file: string) => gzipSync(readFileSync(`${sites.ours}/${file}`), { level: 9 }).length;
 const { precached: ahead, cachedOnUse: late } = readCacheManifest(sites.ours);

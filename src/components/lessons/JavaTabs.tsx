@@ -5,10 +5,7 @@ import { TabList } from '../ui/Tabs.tsx';
 
 const names = ['TypeScript', 'Java'];
 
-/**
- * Two listings of the same code: first the course's TypeScript, then Java. Docusaurus's own tabs would lose a
- * click that comes before the lesson's scripts have loaded.
- */
+/** Two listings of the same code: first the course's TypeScript, then Java. */
 export function JavaTabs({ children }: { readonly children: ReactNode }) {
   const [open, setOpen] = useState(0);
   const id = useId();

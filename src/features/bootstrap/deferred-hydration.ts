@@ -30,7 +30,7 @@ function replayEarlyEvents(): void {
     if (event instanceof KeyboardEvent)
       missed.set(event.key, () => target.dispatchEvent(new KeyboardEvent(event.type, event)));
     // Replay only the last click: a user who gets no response often clicks again.
-    const button = target instanceof Element && target.closest('button');
+    const button = target instanceof Element && target.closest<HTMLElement>('button, [role="tab"]');
     if (button) missed.set('a button', () => button.click());
   };
   addEventListener('keydown', record, true);

@@ -1,7 +1,7 @@
 /** What `npm test`, watch mode and `npm run progress` say about the core path. */
-import { lessonFiles } from '../../grading/cli/catalogue.ts';
+import { pageUrl, lessonFiles } from '../../grading/cli/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { exercisePath, lessonPath } from '../course/catalogue-types-and-paths.ts';
+import { exercisePath } from '../course/catalogue-types-and-paths.ts';
 import { coreExercises } from '../course/core-module.ts';
 import { coreReviewCards } from '../course/core-review.ts';
 import { describeCorePosition, lessonsLeadingTo } from '../course/course-path.ts';
@@ -22,7 +22,7 @@ export const describeExerciseInCore = (id: ExerciseId): string =>
 export const formatLessonsToReadFirst = (id: ExerciseId, root: string): string[] =>
   lessonsLeadingTo(id)
     .slice(0, -1)
-    .map((path) => `Read first: ${lessonFiles(root).find((file) => lessonPath(file) === path)}`);
+    .map((path) => `Read first: ${lessonFiles(root).find((file) => pageUrl(file, root) === path)}`);
 
 /** @param next the core exercise to work on, or undefined if all are solved */
 export const formatCoreStatus = (next: ExerciseId | undefined, root: string): string[] =>

@@ -143,7 +143,7 @@ function parseName(fullName: string, root: string): { chapterFolder: string; nam
   );
 }
 
-const nameOfLesson = (file: string) => lessonPath(file).split('/')[2]!;
+const nameOfLesson = (file: string) => lessonPath(file).split('/').at(-2)!;
 
 const lessonsIn = (chapterFolder: string, root: string) =>
   lessonFiles(root).filter((file) => file.startsWith(`docs/${chapterFolder}/`) && isChapterLesson(file));

@@ -1,6 +1,8 @@
 /** Reads the list of chapters and exercises, and each exercise's files, from disk. */
 import { createHash } from 'node:crypto';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { posix } from 'node:path';
+import { load } from 'js-yaml';
 import { learnerSolutionPath, isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
 import type { Hint } from '../verdict/hint.ts';
 import {
@@ -16,7 +18,13 @@ import {
 } from '../verdict/generate-stub.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { DeclaredTest } from '../verdict/test-meta.ts';
-import { parseAboutFile, parseFrontMatter, type AboutFile, type FrontMatter } from './metadata.ts';
+import {
+  parsePageFields,
+  parseAboutFile,
+  parseFrontMatter,
+  type AboutFile,
+  type FrontMatter,
+} from './metadata.ts';
 import { parseTests } from './parse-tests.ts';
 import { readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
@@ -65,6 +73,7 @@ export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string
   for (const lesson of lessonFiles(root))
     for (const id of exercisesInPage(readText(`${root}/${lesson}`)))
       if (!found.has(id)) found.set(id, lesson);
+  lessonCache.set(root, found);
   return found;
 }
 
@@ -72,16 +81,14 @@ export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string
 export const exercisesInPage = (page: string): ExerciseId[] =>
   [
     ...page.matchAll(
-      /```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<Exercise\s[^>]*?\bid\s*=\s*["']([^"']+)/g,
+      /```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<!--[\s\S]*?-->|<Exercise\s[^>]*?\bid\s*=\s*["']([^"']+)/g,
     ),
   ].flatMap(([, id]) => id ?? []);
 
 /** Cached per root directory, because `npm test` looks up the lesson of every stub. */
 const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
 function lessonOf(exercise: ExerciseId, root: string): string | undefined {
-  const lessons = lessonCache.get(root) ?? lessonsOfExercises(root);
-  lessonCache.set(root, lessons);
-  return lessons.get(exercise);
+  return (lessonCache.get(root) ?? lessonsOfExercises(root)).get(exercise);
 }
 
 /**
@@ -306,26 +313,86 @@ ${specs.items}];
 }
 
 /**
- * The paths of all pages relative to the root, in the sidebar's order: by number prefix, and then those without one
+ * The paths of all pages relative to the root, in the sidebar's order: by position or number prefix, and then those without one
  * by name. As in Docusaurus, a name that begins with `_` or `.` isn't a page.
  */
 export function lessonFiles(root: string): string[] {
-  const sortKey = (file: string) =>
-    withoutPageFileName(file)
-      .split('/')
-      .map((name) => `${numberPrefix.exec(name)?.[1]!.padStart(9, '0') ?? 'last'} ${name}`)
-      .join('\0');
-  return filesUnder(`${root}/docs`, '')
+  const files = filesUnder(`${root}/docs`, '')
     .map((path) => `docs/${path}`)
-    .filter((file) => /\.mdx?$/.test(file) && !/\/[_.]/.test(file))
-    .map((file) => ({ file, key: sortKey(file) }))
-    .sort((a, b) => (a.key < b.key ? -1 : 1))
-    .map(({ file }) => file);
+    .filter((file) => /\.mdx?$/.test(file) && !/\/[_.]/.test(file));
+  const pages = new Map(files.map((file) => [withoutPageFileName(file), file]));
+  const positions = new Map<string, number>();
+  function positionOf(path: string): number {
+    if (!positions.has(path)) {
+      const page = pages.get(path);
+      // A chapter's place is always its folder's number.
+      const chosen = isChapterLesson(path)
+        ? (readCategory(path, root).position ??
+          (page === undefined ? undefined : pageFields(page, root).sidebar_position))
+        : undefined;
+      positions.set(path, chosen ?? Number(numberPrefix.exec(posix.basename(path))?.[1] ?? Infinity));
+    }
+    return positions.get(path)!;
+  }
+  return files.sort((...pair) => {
+    const [a, b] = pair.map((file) => withoutPageFileName(file).split('/')) as [string[], string[]];
+    const depth = a.findIndex((name, index) => name !== b[index]);
+    if (depth < 0 || depth === b.length) return a.length - b.length;
+    const [first, second] = [a, b].map((names) => names.slice(0, depth + 1).join('/')) as [string, string];
+    return positionOf(first) - positionOf(second) || (first < second ? -1 : 1);
+  });
 }
 
-/** Whether a page is a file or a folder in a numbered chapter, as opposed to a chapter's own page or one outside the chapters. */
+const fieldsCache = new Map<string, { readonly stamp: string; readonly fields: Partial<FrontMatter> }>();
+
+/** A page's front matter, or no fields if it's missing or invalid. `readFrontMatter` reports that. */
+export function pageFields(file: string, root: string): Partial<FrontMatter> {
+  const path = `${root}/${file}`;
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile()) return {};
+  const stamp = `${stats.ino} ${stats.size} ${stats.mtimeMs}`;
+  try {
+    if (fieldsCache.get(path)?.stamp !== stamp)
+      fieldsCache.set(path, { stamp, fields: parsePageFields(readText(path), file) });
+    return fieldsCache.get(path)!.fields;
+  } catch (error) {
+    if (error instanceof ContentError) return {};
+    throw error;
+  }
+}
+
+/** A folder's `_category_` file, or no fields if it's missing or invalid. Docusaurus reports that. */
+function readCategory(folder: string, root: string): { label?: string; position?: number } {
+  const path = ['json', 'yml', 'yaml'].map((type) => `${root}/${folder}/_category_.${type}`).find(existsSync);
+  try {
+    return (path && load(readText(path))) || {};
+  } catch {
+    return {};
+  }
+}
+
+/** A page's URL below the base URL, with a slash at both ends. Unlike `lessonPath`, it follows `slug` and `id`. */
+export function pageUrl(file: string, root: string): string {
+  const { slug, id, parse_number_prefixes = true } = pageFields(file, root);
+  const urlOf = (path: string) =>
+    path
+      .slice('docs'.length)
+      .replace(/[^/]+/g, (name) => (parse_number_prefixes ? withoutNumber(name) : name));
+  const [path, folder] = [withoutPageFileName(file), posix.dirname(file)];
+  return posix
+    .resolve('/', urlOf(folder), slug ?? (path === folder ? '.' : (id ?? urlOf(path))))
+    .replace(/\/?$/, '/');
+}
+
+/** Whether a page is left out of the course's lists and its search. */
+export function isHiddenPage(file: string, root: string): boolean {
+  const { draft, unlisted } = pageFields(file, root);
+  return Boolean(draft || unlisted);
+}
+
+/** Whether a page is in a numbered chapter, as opposed to a chapter's own page or one outside the chapters. */
 export const isChapterLesson = (file: string): boolean =>
-  /^docs\/\d+-[^/]+\/[^/]+$/.test(withoutPageFileName(file));
+  /^docs\/\d+-[^/]+\/./.test(withoutPageFileName(file));
 
 /** Paths below `directory`, sorted, that end in `ending`. */
 export function filesUnder(directory: string, ending: string): string[] {
@@ -347,8 +414,16 @@ export const withoutNumber = (folder: string): string => folder.replace(numberPr
 
 function chapterTitle(root: string, chapter: string): string {
   const folder = chapterFolders(root).find((name) => withoutNumber(name) === chapter);
-  const page = folder && `${root}/docs/${folder}/index.mdx`;
-  return page && existsSync(page) ? readPageTitle(page) : chapter;
+  return folder === undefined ? chapter : readChapterFrontMatter(folder, root).title;
+}
+
+/** The front matter of a chapter's page. Without a page, it has only a title. @param folder such as `03-raft` */
+export function readChapterFrontMatter(folder: string, root: string): FrontMatter {
+  const path = `docs/${folder}`;
+  const page = readdirSync(`${root}/${path}`).find((name) => withoutPageFileName(`${path}/${name}`) === path);
+  return page
+    ? readFrontMatter(`${root}/${path}/${page}`)
+    : { title: readCategory(path, root).label ?? withoutNumber(folder) };
 }
 
 /**

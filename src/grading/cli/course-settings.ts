@@ -9,6 +9,7 @@ import { repoRoot } from '../../lib/node/repo-root.ts';
 import { printWarning } from '../../lib/node/terminal.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import {
+  isHiddenPage,
   exerciseIds,
   lessonFiles,
   readCatalogue,
@@ -47,7 +48,7 @@ export const enabledExerciseIds = (root: string): ExerciseId[] =>
   exerciseIds(root).filter((id) => !isInDisabledChapter(id));
 
 export const enabledLessonFiles = (root: string): string[] =>
-  lessonFiles(root).filter((file) => !isInDisabledChapter(file));
+  lessonFiles(root).filter((file) => !isInDisabledChapter(file) && !isHiddenPage(file, root));
 
 /** Like `readCatalogue`, without the disabled chapters. */
 export const readEnabledCatalogue = (

@@ -3,6 +3,8 @@ import { load } from 'js-yaml';
 import * as v from 'valibot';
 import { ContentError } from '../../lib/node/content-error.ts';
 import { courseModules } from '../compiler/course-modules.ts';
+import { createHeadingReader, nodesIn, parseMarkdown } from '../../lib/node/parse-markdown.ts';
+import { numberPrefix, withoutPageFileName } from '../../lib/text/page-file-names.ts';
 
 // Each message completes the sentence “"field" must be …”.
 const text = v.pipe(v.string('text'), v.regex(/\S/, 'text that isn’t empty'));
@@ -59,14 +61,18 @@ const taskSchema = v.strictObject(
   'a group of fields',
 );
 
+/** Docusaurus accepts a number or a date as text. */
+const scalar = v.pipe(v.union([v.string(), v.number(), v.date()], 'text'), v.transform(String));
+
+/** The fields that the course reads. Docusaurus gets all fields, including unknown ones. */
 const frontMatterSchema = v.partial(
-  v.strictObject({
-    title: text,
-    description: text,
+  v.object({
+    title: scalar,
+    description: scalar,
     /** The standard terms for the lesson's subject, separated by commas. Used by the search and the checks. */
     term: text,
     /** Additional search terms. */
-    keywords: texts,
+    keywords: v.array(scalar, 'a list, such as ["one", "two"]'),
     task: taskSchema,
     /** On a chapter's page: the sidebar heading that it's under. The default is the previous chapter's. */
     part: text,
@@ -74,17 +80,17 @@ const frontMatterSchema = v.partial(
     goal: text,
     /** On a chapter's page: the topics that the home page lists. */
     topics: text,
+    /** On a chapter's page: the number that readers see. The default is its folder's. */
+    chapter_number: v.number('a number, such as 6'),
     /** Marks one of the course's own pages. See test/course/house-style.ts. */
     houseStyle: flag,
-    // Docusaurus reads and validates these. Its `id`, `slug` and `draft` would break the links that we derive from a path.
-    sidebar_label: v.unknown(),
-    sidebar_position: v.unknown(),
-    pagination_prev: v.unknown(),
-    pagination_next: v.unknown(),
-    hide_table_of_contents: v.unknown(),
-    toc_max_heading_level: v.unknown(),
-    image: v.unknown(),
-    tags: v.unknown(),
+    id: scalar,
+    slug: scalar,
+    sidebar_position: v.pipe(v.unknown(), v.transform(Number), v.number('a number, such as 2')),
+    parse_number_prefixes: flag,
+    draft: flag,
+    unlisted: flag,
+    mdx: v.object({ format: v.optional(text) }, 'a group of fields'),
   }),
 );
 
@@ -108,12 +114,31 @@ export function parseAboutFile(json: string, file: string): AboutFile {
 }
 
 /**
- * The title is the `title` field, or else the `# heading` with which the page begins.
+ * The title is the `title` field, or else the page's `# heading`, or else its name.
  *
  * @throws ContentError with the file and the field
  */
 export function parseFrontMatter(page: string, file: string): FrontMatter {
-  const [, yaml = '', heading] = /^(?:--- *\n([\s\S]*?)^--- *$)?\s*(?:# (.+))?/m.exec(page)!;
+  const fields = parsePageFields(page, file);
+  const name = withoutPageFileName(file).split('/').at(-1)!.replace(numberPrefix, '');
+  return { ...fields, title: fields.title || mainHeading(page, fields.mdx?.format) || fields.id || name };
+}
+
+function mainHeading(page: string, format: string | undefined): string | undefined {
+  let tree;
+  try {
+    tree = parseMarkdown(page, format);
+  } catch {
+    // Compiling the page reports its syntax error, with the line.
+    tree = parseMarkdown(page, 'md');
+  }
+  const first = nodesIn(tree).find(({ type }) => type === 'heading' || type === 'thematicBreak');
+  return first?.depth === 1 ? createHeadingReader()(first).title : undefined;
+}
+
+/** Like `parseFrontMatter`, but without a default title, for which the whole page has to be parsed. */
+export function parsePageFields(page: string, file: string): Partial<FrontMatter> {
+  const yaml = /^--- *\n((?:.*\n)*?)--- *(?:\n|$)/.exec(page)?.[1] ?? '';
   let value: unknown;
   try {
     value = load(yaml) ?? {};
@@ -123,14 +148,14 @@ export function parseFrontMatter(page: string, file: string): FrontMatter {
       `${file}:${(mark?.line ?? 0) + 2}: the front matter isn’t valid YAML: ${reason}. Put text that contains a colon in quotes.`,
     );
   }
-  const { title = heading?.trim(), ...fields } = validate(frontMatterSchema, value, file);
-  if (title === undefined)
-    throw new ContentError(`${file}: "title" is missing. Begin the file with:\n---\ntitle: Your title\n---`);
-  if (fields.sidebar_position !== undefined && /^docs\/\d/.test(file))
-    throw new ContentError(
-      `${file}: "sidebar_position" would change only the sidebar. Remove it, and begin the page’s name with a number, such as 03-.`,
-    );
-  return { title, ...fields };
+  // A page from another site can have a custom field with one of our names, such as a list of `topics`.
+  const fields = value as Record<string, unknown>;
+  if (!fields['houseStyle']) {
+    for (const name of ['term', 'part', 'goal', 'topics'])
+      if (typeof fields[name] !== 'string') delete fields[name];
+    if (typeof fields['task'] !== 'object') delete fields['task'];
+  }
+  return validate(frontMatterSchema, value, file);
 }
 
 function validate<Schema extends typeof aboutSchema | typeof frontMatterSchema>(

@@ -3,6 +3,8 @@ import * as v from 'valibot';
 import { ContentError } from '../../lib/node/content-error.ts';
 import { withoutPageFileName } from '../../lib/text/page-file-names.ts';
 import {
+  isHiddenPage,
+  pageUrl,
   chapterFolders,
   exerciseIds,
   isChapterLesson,
@@ -121,8 +123,16 @@ const idOf = (file: string) => withoutPageFileName(file).split('/').slice(1).map
 
 function corePathProblems(settings: CourseSettings, root: string): string[] {
   const disabled = disabledChaptersOf(settings, root);
-  const lessons = lessonFiles(root).filter(isChapterLesson).map(idOf);
-  const lessonOf = new Map([...lessonsOfExercises(root)].map(([id, file]) => [id, idOf(file)]));
+  const urlOf = (file: string) => pageUrl(file, root).slice(1, -1);
+  const lessons = lessonFiles(root)
+    .filter(
+      (file) =>
+        isChapterLesson(file) &&
+        !isHiddenPage(file, root) &&
+        chapterOf(urlOf(file)) === chapterOf(idOf(file)),
+    )
+    .map(urlOf);
+  const lessonOf = new Map([...lessonsOfExercises(root)].map(([id, file]) => [id, urlOf(file)]));
   const exercises = exerciseIds(root);
   const listed = { lesson: [] as string[], exercise: [] as string[] };
 
@@ -141,7 +151,7 @@ function corePathProblems(settings: CourseSettings, root: string): string[] {
   const lessonProblem = (id: string) =>
     lessons.includes(id)
       ? problemWith('lesson', id, lessons)
-      : 'which isn’t a lesson. Write chapter/lesson, as in its folders in docs but without their numbers.';
+      : 'which isn’t a lesson. Write chapter/lesson, as in its URL. It can’t be a draft, be unlisted, or have a slug outside its chapter.';
 
   function exerciseProblem(id: string, lesson: string) {
     if (!exercises.includes(id))

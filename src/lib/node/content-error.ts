@@ -6,3 +6,9 @@ export class ContentError extends Error {
   // Docusaurus prints the stack of whatever a plugin throws.
   override stack = this.message;
 }
+
+/** The messages of an error and its causes, one per line. Docusaurus wraps an error several times. */
+export const describeCauses = (error: unknown): string =>
+  error instanceof Error
+    ? error.message + (error.cause ? `\n${describeCauses(error.cause)}` : '')
+    : String(error);

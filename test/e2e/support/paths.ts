@@ -1,12 +1,13 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import * as catalogue from '../../../src/features/course/catalogue-types-and-paths.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
+import { pageUrl } from '../../../src/grading/cli/catalogue.ts';
 
 export const buildFolder = `${repoRoot}/build`;
 export const basePath = process.env['LOCKSTEP_BASE_URL'] ?? '/';
 
 /** The URL of a lesson, relative to the base path. @param file the lesson's MDX file, relative to the repository */
-export const lessonPath = (file: string) => catalogue.lessonPath(file).slice(1);
+export const lessonPath = (file: string) => pageUrl(file, repoRoot).slice(1);
 /** The URL of an exercise, relative to the base path. */
 export const exercisePath = (id: string) => catalogue.exercisePath(id).slice(1);
 

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import Link from '@docusaurus/Link';
-import type { PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
+import type { PropSidebarItem, PropSidebarItemLink } from '@docusaurus/plugin-content-docs';
 import { useCurrentSidebarCategory, useDocById } from '@docusaurus/plugin-content-docs/client';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { isOptionalPage } from '../../../features/course/course-path.ts';
@@ -21,14 +21,14 @@ export function Lessons({ source }: { source: string }) {
   const { items, href: chapterHref } = useCurrentSidebarCategory();
   const exercises = useExercises();
   const chapter = useChapterOnPath(chapterHref);
-  const lessons = items.flatMap((item) => (item.type === 'link' && item.docId ? [item] : []));
+  const lessons = items.flatMap(pagesIn);
   return (
     <>
       {chapter && <ChapterProgressBar chapter={chapter} />}
       <ol className={`clean-list ${styles.lessons}`}>
         {lessons.map((item) => (
           <Lesson
-            key={item.docId}
+            key={item.href}
             item={item}
             exercises={exercises.filter(({ lesson }) => item.href.endsWith(lesson))}
             minutes={minutes}
@@ -37,6 +37,16 @@ export function Lessons({ source }: { source: string }) {
       </ol>
     </>
   );
+}
+
+/** A page, or a nested folder's own page followed by those in it. */
+function pagesIn(item: PropSidebarItem): PropSidebarItemLink[] {
+  if (item.type !== 'category') return item.type === 'link' && !item.unlisted ? [item] : [];
+  const { href, label, description, linkUnlisted, items } = item;
+  return [
+    ...(href && !linkUnlisted ? [{ type: 'link' as const, href, label, description }] : []),
+    ...items.flatMap(pagesIn),
+  ];
 }
 
 function Lesson({
@@ -48,7 +58,7 @@ function Lesson({
   exercises: readonly ExerciseOverview[];
   minutes: Readonly<Record<string, number>>;
 }) {
-  const { description } = useDocById(item.docId!);
+  const description = useDocById(item.docId)?.description ?? item.description;
   const lessonPath = Object.keys(minutes).find((path) => item.href.endsWith(path));
   return (
     <li className={styles.lesson}>
