@@ -1,5 +1,5 @@
 /**
- * `npm run maintain -- cards`: updates the selection of cards for `/review/`. With `--why`, it explains each
+ * `npm run maintain -- generate cards`: updates the selection of cards for `/review/`. With `--why`, it explains each
  * exclusion.
  */
 import { writeFileSync } from 'node:fs';
@@ -21,7 +21,10 @@ import { parseCommandLine } from './command-line.ts';
 const cardCount = 160;
 const usage = {
   usage: [
-    ['npm run maintain -- cards', 'replaces cards that are obsolete or no longer valid, and keeps the rest'],
+    [
+      'npm run maintain -- generate cards',
+      'replaces cards that are obsolete or no longer valid, and keeps the rest',
+    ],
   ],
   options: { why: { type: 'boolean', about: 'explains why each other change was excluded' } },
 } as const;

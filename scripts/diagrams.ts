@@ -1,5 +1,5 @@
 /**
- * `npm run maintain -- diagrams`: renders the lessons' Mermaid code blocks in Chromium, and writes each SVG
+ * `npm run maintain -- generate diagrams`: renders our own Mermaid code blocks in Chromium, and writes each SVG
  * next to its lesson. The SVG contains only geometry. Its colors come from src/css/figures.css and vocabulary.css.
  */
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,10 +14,11 @@ import {
   maxDiagramWidthPx,
 } from '../src/plugins/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
+import { isRenamed, ownPages } from '../test/course/house-style.ts';
 
-const all = readMermaidDiagrams();
+const all = readMermaidDiagrams(ownPages);
 const outdated = all.filter(({ file, hash }) => readRenderedSvg(file, hash) === undefined);
-for (const file of findUnusedRenderedSvgs(all)) {
+for (const file of isRenamed ? [] : findUnusedRenderedSvgs(all)) {
   rmSync(`${repoRoot}/${file}`);
   console.log(`${file} was deleted because no figure uses it.`);
 }

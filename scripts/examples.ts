@@ -1,6 +1,6 @@
 /**
- * `npm run maintain -- examples`: runs every demo, live example and scenario, and writes the results to the
- * files that the site and the tests read. Review the diff before you commit it. `npm run maintain -- examples
+ * `npm run maintain -- generate examples`: runs every demo, live example and scenario, and writes the results to the
+ * files that the site and the tests read. Review the diff before you commit it. `npm run maintain -- generate examples
  * cqrs write-skew` runs only those whose path contains one of the arguments.
  */
 import { existsSync, writeFileSync } from 'node:fs';

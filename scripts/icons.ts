@@ -1,7 +1,8 @@
 /**
- * `npm run maintain -- icons`: renders static/img/mark.svg in Chromium as the icons for the web app manifest.
+ * `npm run maintain -- generate icons`: renders static/img/mark.svg in Chromium as the icons for the web app manifest.
  */
-import { readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 
@@ -13,6 +14,10 @@ const icons = [
 ];
 
 const mark = readFileSync(`${repoRoot}/static/img/mark.svg`).toString('base64');
+// Rendering needs a browser, and its bytes differ between versions, so an unchanged logo isn't rendered again.
+const hashFile = `${repoRoot}/scripts/icons.sha256`;
+const hash = createHash('sha256').update(mark).digest('hex');
+if (readFileSync(hashFile, 'utf8').trim() === hash) process.exit(0);
 const browser = await launchChromium();
 for (const { file, size, corner, mark: logoScale } of icons) {
   const page = await browser.newPage({ viewport: { width: size, height: size }, colorScheme: 'light' });
@@ -23,3 +28,4 @@ for (const { file, size, corner, mark: logoScale } of icons) {
   await page.close();
 }
 await browser.close();
+writeFileSync(hashFile, `${hash}\n`);

@@ -1,4 +1,4 @@
-/** `npm run reset`: restores the starter code of exercises. `npm run maintain -- stubs` runs it with `--all`. */
+/** `npm run reset`: restores the starter code of exercises. `npm run maintain -- generate stubs` runs it with `--all`. */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { exerciseFolders, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
 import { isInDisabledChapter } from '../src/grading/cli/course-settings.ts';

@@ -23,7 +23,7 @@ export interface Demo {
   readonly fault?: DraggableFault;
   /** What varies in the 100 other runs: "In those runs, the event takes 20 to 100 ms." */
   readonly seedVariation?: string;
-  /** The JSON file of the same name, which `npm run maintain -- examples` writes. */
+  /** The JSON file of the same name, which `npm run maintain -- generate examples` writes. */
   readonly precomputed: PrecomputedDemoData;
   /** Runs the demo. Must be pure: the same input gives the same run. */
   play(input: DemoInput): DemoResult;

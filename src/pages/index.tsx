@@ -19,8 +19,10 @@ import type { SuggestedCourseStep } from '../features/course/progress-overview.t
 import { formatCount } from '../lib/text/format-count.ts';
 import { courseFinishPath } from '../features/course/catalogue-types-and-paths.ts';
 import styles from './index.module.css';
+import { isOptionalPage } from '../features/course/course-path.ts';
 
 const hours = data as CourseHours;
+const teachesConsensus = !isOptionalPage('/raft/');
 
 export default function Home() {
   const { siteConfig } = useDocusaurusContext();
@@ -43,7 +45,10 @@ export default function Home() {
         <InteractiveIntro />
         <section className={styles.core}>
           <div>
-            <h2>Replicated state machines and distributed consensus in {hours.core}</h2>
+            <h2>
+              {teachesConsensus ? 'Replicated state machines and distributed consensus' : 'The core module'}{' '}
+              in {hours.core}
+            </h2>
             <p>
               The core module’s overview explains deterministic state machines, total ordering, Raft, Aeron
               Cluster, event notification, event sourcing, command sourcing and CQRS on one page. Its lessons
@@ -96,9 +101,10 @@ export default function Home() {
 
 /** The first line: the course's subject for a new reader, and where to continue for a returning one. */
 function Resume({ step }: { readonly step: SuggestedCourseStep }) {
+  const { siteConfig } = useDocusaurusContext();
   switch (step.kind) {
     case 'begin':
-      return <span>An interactive course on replicated state machines and distributed consensus</span>;
+      return <span>{siteConfig.tagline}</span>;
     case 'done':
       return <Link to={courseFinishPath}>You’ve solved every exercise in the course.</Link>;
     default:

@@ -17,7 +17,7 @@ export const languagesIn = (text: string): string[] =>
 /** The Prism grammars that Docusaurus lacks for these languages, each after those that it extends. */
 export function grammarsFor(languages: readonly string[]): string[] {
   const grammars = (load('prismjs/components.json') as { languages: Grammars }).languages;
-  const { Prism } = load('prism-react-renderer') as typeof import('prism-react-renderer');
+  const { Prism } = load('prism-react-renderer') as { Prism: { languages: object } };
   const withRequired = (name: string): string[] => {
     const id = Object.keys(grammars).find((id) => [id, grammars[id]!.alias].flat().includes(name));
     if (id === undefined || id === 'meta' || id === 'mermaid' || id in Prism.languages) return [];

@@ -36,7 +36,10 @@ export function createReloadQueue<Site>(
       if (waiting.size === 0) onSettled([...new Set(errors.values())]);
       return latest ?? site;
     }
-    if (!waiting.has(name)) waiting.set(name, (queue = queue.then(run)));
+    if (!waiting.has(name)) {
+      waiting.set(name, queue.then(run));
+      queue = waiting.get(name)!;
+    }
     return waiting.get(name)!;
   };
 }

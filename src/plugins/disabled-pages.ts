@@ -25,13 +25,22 @@ export const excludedDocs = ['**/_*', '**/_*/**', ...disabledFolders.map((folder
 export const isDisabledPage = (file: string): boolean =>
   disabledFolders.some((folder) => file.startsWith(`docs/${folder}/`));
 
-/** Removes each line that has a comment of the form `needs: raft`, if that chapter or `final-review` is disabled. */
+const isMissing = (needed: string) =>
+  needed === 'final-review' ? !hasFinalReview : isInDisabledChapter(needed);
+
+/**
+ * Removes each line that has a comment of the form `needs: raft`, if that chapter or `final-review` is disabled. A
+ * `##` heading takes its section with it.
+ */
 export const omitDisabledLines = (mdx: string): string =>
-  mdx.replace(
-    /^(.*) \{\/\* needs: ([\w-]+) \*\/\}(.*\n?)/gm,
-    (_, before: string, needed: string, after: string) =>
-      (needed === 'final-review' ? !hasFinalReview : isInDisabledChapter(needed)) ? '' : before + after,
-  );
+  mdx
+    .replace(/^## .* \{\/\* needs: ([\w-]+) \*\/\}\n(?:(?!## ).*\n)*/gm, (section, needed: string) =>
+      isMissing(needed) ? '' : section,
+    )
+    .replace(
+      /^(.*) \{\/\* needs: ([\w-]+) \*\/\}(.*\n?)/gm,
+      (_, before: string, needed: string, after: string) => (isMissing(needed) ? '' : before + after),
+    );
 
 interface JsxElement extends Parent {
   readonly name: string | null;

@@ -62,3 +62,15 @@ it('leaves no MDX syntax in any lesson of the course', () => {
   for (const { path, parts } of readPlainLessons().filter(({ path }) => own.includes(path)))
     for (const { text } of parts) expect(text, path).not.toMatch(/<\/?[A-Z]|\*\*|className|^import /m);
 });
+
+it('finds the sections that Docusaurus renders', () => {
+  const text =
+    '# T\n## One\nAt host:port.\n~~~\n## Code\n~~~\n<!--\n## Hidden\n-->\n\nOne\n---\n## A {#x}\n## B {/* #y */}\n';
+  expect(toPlainLesson(text, about).parts.map((part) => Object.values(part).join('|'))).toEqual([
+    '|T|',
+    '#one|One|At host:port.\n',
+    '#one-1|One|',
+    '#x|A|',
+    '#y|B|',
+  ]);
+});

@@ -2,7 +2,12 @@ import type { PluginOptions } from '@docusaurus/plugin-content-docs';
 import type { FrontMatter } from '../grading/cli/metadata.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
-import { pageFields, readChapterFrontMatter } from '../grading/cli/catalogue.ts';
+import {
+  chapterFolders,
+  withoutNumber,
+  pageFields,
+  readChapterFrontMatter,
+} from '../grading/cli/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];
@@ -29,15 +34,41 @@ export function sectionNumberOf(file: string): string {
   );
 }
 
+/** Keeps each chapter at the place and the URL that its folder gives it. One without a page gets a generated one. */
+function withChapters({
+  categoriesMetadata,
+  docs,
+}: Pick<Parameters<Generator>[0], 'categoriesMetadata' | 'docs'>) {
+  const categories = { ...categoriesMetadata };
+  for (const folder of chapterFolders(repoRoot)) {
+    const { link, ...category } = { ...categories[folder], position: parseInt(folder) };
+    const { title } = readChapterFrontMatter(folder, repoRoot);
+    categories[folder] = docs.some(({ source }) => withoutPageFileName(source) === `@site/docs/${folder}`)
+      ? category
+      : {
+          ...category,
+          label: `${category.position}. ${title}`,
+          link: {
+            title,
+            ...(link?.type === 'generated-index' && link),
+            type: 'generated-index',
+            slug: `/${withoutNumber(folder)}/`,
+          },
+        };
+  }
+  return categories;
+}
+
 /** The sidebar that Docusaurus generates from the folders, with numbers and with a heading above each part of the course. */
 export const generateNumberedSidebar: Generator = async ({ defaultSidebarItemsGenerator, ...options }) => {
+  options.categoriesMetadata = withChapters(options);
   const docOf = (id: string) => options.docs.find((doc) => doc.id === id)!;
   // A lesson's folder is still a category here. Docusaurus later turns it into a link with the same label.
   const lesson = (item: Item): Item => {
     const page = item.type === 'category' ? item.link : item;
     if (page?.type !== 'doc' || (item.type !== 'category' && item.type !== 'doc')) return item;
-    const { source, title, frontMatter } = docOf(page.id);
-    return { ...item, label: `${sectionNumberOf(source)} ${frontMatter.sidebar_label ?? title}`.trim() };
+    const { source, title } = docOf(page.id);
+    return { ...item, label: `${sectionNumberOf(source)} ${item.label ?? title}`.trim() };
   };
   // That page is for the course's owner, who finds it in the README and the guide.
   const docs = options.docs.filter(({ id }) => id !== 'adapting/index');

@@ -10,6 +10,7 @@ import { exportProgressFromDisk } from '../../src/features/cli/disk-progress.ts'
 import { replaceFilesAtomically } from '../../src/features/cli/replace-files-atomically.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import {
+  pageUrl,
   filesUnder,
   isChapterLesson,
   lessonFiles,
@@ -28,6 +29,7 @@ import { parseSettings } from '../../src/grading/cli/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { escapeMarkup } from '../../src/lib/text/escape-markup.ts';
 import { sectionNumberOf } from '../../src/plugins/sidebar.ts';
+import { checkPages } from '../../src/plugins/front-matter.ts';
 
 let root: string;
 const write = (path: string, text: string) => replaceFilesAtomically([{ path: `${root}/${path}`, text }]);
@@ -43,6 +45,27 @@ beforeEach(() => {
 });
 
 describe('a page', () => {
+  it('follows sidebar_position, slug and id', () => {
+    write('docs/03-raft/a.md', page('A\nsidebar_position: 3\nslug: /first'));
+    write('docs/03-raft/b.md', page('B\nsidebar_position: 0.5\nid: second'));
+    write('docs/03-raft/c/d.md', page('D\nslug: ../third'));
+    write('docs/03-raft/c/_category_.yml', 'position: 2');
+    expect(lessonFiles(root).map((file) => pageUrl(file, root))).toEqual([
+      '/raft/',
+      '/raft/second/',
+      '/raft/basics/',
+      '/raft/third/',
+      '/first/',
+    ]);
+  });
+
+  it('is reported together with all others that have an unsupported field', () => {
+    write('docs/03-raft/index.mdx', page('Raft\nslug: /other'));
+    write('docs/03-raft/a.md', page('A\ndraft: true', '<Exercise id="raft/a" />'));
+    write('docs/03-raft/b.md', page('B\nslug: basics'));
+    expect(() => checkPages(root)).toThrow(/index.mdx: "slug".*\n.*a.md: "draft".*\n.*b.md: its URL/);
+  });
+
   it('can be a file or a folder, with or without a number', () => {
     const names = [
       'a.md',
@@ -63,6 +86,9 @@ describe('a page', () => {
 
   it.each([
     '# Our ledger\n\nText.\n',
+    'import A from "a";\n\n<!-- Note -->\n\n# Our *ledger* {#top}\n',
+    'Our `ledger`\n===\n',
+    page('Our ledger\nteam: a\ntopics: [a]\ntask: PAY-1'),
     '---\nterm: ledger\n---\n\n# Our ledger\n',
     '---\ntitle: Our ledger\n---',
     '\uFEFF--- \r\ntitle: Our ledger\r\n--- \r\n',
@@ -72,14 +98,10 @@ describe('a page', () => {
   });
 
   it.each([
-    ['Only text.\n', ': "title" is missing'],
-    [page('2024'), ': "title" must be text, not 2024.'],
     [page('Raft: the basics'), ':2: the front matter isn’t valid YAML'],
     [page('A\n...\nterm: b'), ':2: the front matter isn’t valid YAML'],
     [page('A\nkeywords: raft'), ': "keywords" must be a list'],
-    [page('A\nslug: /b'), ': there is no field "slug"'],
     [page('A\ntask:\n  file: a.ts'), ': "task.change" is missing'],
-    [page('A\nsidebar_position: 2'), ': "sidebar_position" would change only the sidebar'],
   ])('is rejected for %j', (text, message) => {
     write(lesson, text);
     expect(() => readFrontMatter(`${root}/${lesson}`)).toThrow(lesson + message);

@@ -1,24 +1,14 @@
 /** What every page and exercise needs, including a company's. */
 import { expect, it } from 'vitest';
-import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { lessonFiles, readFrontMatter } from '../../src/grading/cli/catalogue.ts';
 import {
   describeExercisesWithoutLesson,
   findBrokenExercises,
 } from '../../src/grading/cli/exercise-problems.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readChapters } from '../../src/plugins/chapters.ts';
 import { isRenamed, otherContent } from './house-style.ts';
+import { checkPages } from '../../src/plugins/front-matter.ts';
 
-const pages = lessonFiles(repoRoot);
-
-it.each(pages)('%s has valid front matter, and its own URL', (file) => {
-  expect(readFrontMatter(`${repoRoot}/${file}`).title).toBeTruthy();
-  const sharing = pages.filter((other) => lessonPath(other) === lessonPath(file));
-  expect(sharing, `These pages have the URL ${lessonPath(file)}. Rename one`).toEqual([file]);
-});
-
-it('every chapter has a page', () => expect(readChapters).not.toThrow());
+it('every page has valid front matter, and its own URL', () => expect(() => checkPages()).not.toThrow());
 
 it('every exercise has valid files, and is in a lesson', () => {
   const problems = [

@@ -88,7 +88,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
   it.runIf(seedVariation !== undefined)('never shows 100 passing runs while the bug is in place', () => {
     expect(
       positions.filter((at) => failsAt(at) === 0),
-      'No other run fails at these handle positions. Vary more between runs, then run npm run maintain -- examples',
+      'No other run fails at these handle positions. Vary more between runs, then run npm run maintain -- generate examples',
     ).toEqual([]);
   });
 
@@ -124,7 +124,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
           },
         };
         const stored = JSON.parse(read(json)) as PrecomputedDemoData;
-        const advice = 'Run npm run maintain -- examples, and read the difference';
+        const advice = 'Run npm run maintain -- generate examples, and read the difference';
         expect(stored, advice).toEqual({
           ...extractDisplayedCode(read(source)),
           failingSeeds: { ...stored.failingSeeds, ...findFailingSeeds(recording, false, sample) },
@@ -211,7 +211,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
   it('has the recorded captions', () => {
     expect(
       recordCaptions({ ...demo, play }),
-      'Run npm run maintain -- examples, and read the difference',
+      'Run npm run maintain -- generate examples, and read the difference',
     ).toBe(read(captions));
   });
 

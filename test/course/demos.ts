@@ -3,7 +3,7 @@ import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
 import { figureFiles } from '../../src/plugins/figure-files.ts';
 
 /**
- * Each demo's name, source file, and the two files that `npm run maintain -- examples` generates. Paths are
+ * Each demo's name, source file, and the two files that `npm run maintain -- generate examples` generates. Paths are
  * relative to the repository root.
  */
 export const demoFiles = () =>

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
-import { parseFrontMatter, type FrontMatter } from '../../src/grading/cli/metadata.ts';
+import { parsePageFields, type FrontMatter } from '../../src/grading/cli/metadata.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -27,28 +27,30 @@ export interface LessonExample {
 export function readExamples(lessons: readonly string[] = lessonFiles(repoRoot)): LessonExample[] {
   return lessons.flatMap((lesson) => {
     const text = readText(`${repoRoot}/${lesson}`);
-    const { task } = parseFrontMatter(text, lesson);
-    return [...text.replace(/```[\s\S]*?```|`<[^`\n]*`/g, '').matchAll(/<LiveExample\s([\s\S]*?)\/>/g)].map(
-      ([, attributes]) => {
-        const attribute = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes!)?.[1] ?? '';
-        const names = attribute('files')
-          .split(/[\s,]+/)
-          .filter(Boolean);
-        const directory = `${repoRoot}/${dirname(lesson)}`;
-        for (const name of names) {
-          if (!existsSync(`${directory}/${name}`))
-            throw new Error(`${lesson} shows ${name}, but there is no such file beside the lesson.`);
-        }
-        return {
-          lesson,
-          title: attribute('title'),
-          files: Object.fromEntries(names.map((name) => [`/${name}`, readText(`${directory}/${name}`)])),
-          sources: names.map((name) => `${dirname(lesson)}/${name}`),
-          entry: `/${names[0]}`,
-          expectation: `${directory}/${names[0]}.out`,
-          ...(task && names.includes(task.file) && { task }),
-        };
-      },
-    );
+    const { task } = parsePageFields(text, lesson);
+    return [
+      ...text
+        .replace(/```[\s\S]*?```|`<[^`\n]*`|<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g, '')
+        .matchAll(/<LiveExample\s([\s\S]*?)\/>/g),
+    ].map(([, attributes]) => {
+      const attribute = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes!)?.[1] ?? '';
+      const names = attribute('files')
+        .split(/[\s,]+/)
+        .filter(Boolean);
+      const directory = `${repoRoot}/${dirname(lesson)}`;
+      for (const name of names) {
+        if (!existsSync(`${directory}/${name}`))
+          throw new Error(`${lesson} shows ${name}, but there is no such file beside the lesson.`);
+      }
+      return {
+        lesson,
+        title: attribute('title'),
+        files: Object.fromEntries(names.map((name) => [`/${name}`, readText(`${directory}/${name}`)])),
+        sources: names.map((name) => `${dirname(lesson)}/${name}`),
+        entry: `/${names[0]}`,
+        expectation: `${directory}/${names[0]}.out`,
+        ...(task && names.includes(task.file) && { task }),
+      };
+    });
   });
 }

@@ -144,7 +144,7 @@ describe.each(sampleOf(systems).map((system) => [system.exercise, system] as con
 
 it('the generated registry lists every system.ts and model-check.ts', () => {
   const { path, text } = generateExerciseRegistry(repoRoot);
-  expect(readText(path), 'Write it with: npm run maintain -- stubs').toBe(text);
+  expect(readText(path), 'Write it with: npm run maintain -- generate stubs').toBe(text);
 });
 
 it('the auction house shows a service that ignores its timers', async () => {

@@ -185,7 +185,7 @@ describe('internal links', () => {
     return pages.find((page) => lessonPath(page) === url) ?? url;
   }
 
-  it.each(pages)('of %s lead somewhere', (file) => {
+  it.each(ownPages)('of %s lead somewhere', (file) => {
     for (const [, target] of withoutCode(read(file)).matchAll(/\]\(([^)\s:?]+)\)/g)) {
       const [path, anchor] = target!.split('#') as [string, string | undefined];
       const destination = fileOfLink(path, file);
@@ -196,12 +196,7 @@ describe('internal links', () => {
       ).toBe(true);
       // Components and the glossary add anchors, so the build checks those of a URL. It also checks those of a
       // company's page, whose headings can have Markdown that `anchorsOf` doesn't parse.
-      if (
-        anchor !== undefined &&
-        ownPages.includes(file) &&
-        ownPages.includes(destination) &&
-        /^$|\.mdx?$/.test(path)
-      )
+      if (anchor !== undefined && ownPages.includes(destination) && /^$|\.mdx?$/.test(path))
         expect([...anchorsOf(destination)], `${target} in ${file}`).toContain(anchor);
     }
   });

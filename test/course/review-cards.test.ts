@@ -20,6 +20,6 @@ it('lists exactly the review cards whose buggy code has a counterexample', () =>
       const found: string[] = [];
       for (const answer of Object.entries(readSimulatableBuggySolutions(repoRoot, chosen)))
         if (await hasCounterexample(answer)) found.push(answer[0]);
-      expect(found, 'Run npm run maintain -- cards').toEqual(brokenByRun);
+      expect(found, 'Run npm run maintain -- generate cards').toEqual(brokenByRun);
     },
   ));

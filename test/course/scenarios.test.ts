@@ -6,11 +6,11 @@ import { readText } from '../../src/lib/node/read-text.ts';
 
 describe.each(readScenarios())('$path', (file) => {
   it('matches its .out transcript', async () => {
-    expect(existsSync(file.transcript), 'Run: npm run maintain -- examples').toBe(true);
+    expect(existsSync(file.transcript), 'Run: npm run maintain -- generate examples').toBe(true);
     const system = await loadSystem(file);
     expect(
       formatRun(runScenario(system, parseScenario(file.text, system))),
-      'If you intended this change, run npm run maintain -- examples, and read the difference',
+      'If you intended this change, run npm run maintain -- generate examples, and read the difference',
     ).toBe(readText(file.transcript));
   });
 

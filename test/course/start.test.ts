@@ -50,3 +50,13 @@ it.skipIf(process.platform === 'win32')('stops the server when it is stopped its
   const code = `process.on('SIGTERM', () => process.exit(7)); setInterval(() => {}, 1000); process.kill(process.ppid);`;
   expect(start(code)).toMatchObject({ status: 7, starts: ['start --port 4000'] });
 });
+
+// Windows can't delete the folder while the editing process is in it.
+it.skipIf(process.platform === 'win32')('waits for invalid settings to be corrected', () => {
+  const edit = `const pid = \${process.ppid}; setInterval(() => { process.kill(pid, 0); fs.writeFileSync('settings.json', ''); }, 2000)`;
+  const code = `if (!process.argv.includes('--no-open')) { (await import('node:child_process')).spawn(process.execPath, ['-e', \`${edit}\`], { stdio: 'ignore', detached: true }); process.exit(2); }`;
+  expect(start(code)).toMatchObject({
+    status: 0,
+    starts: expect.arrayContaining(['start --port 4000 --no-open']),
+  });
+});

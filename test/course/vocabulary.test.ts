@@ -37,12 +37,10 @@ it('a Mermaid node has a role’s color only if its label names the role', () =>
     follower: /follower|standby/i,
     candidate: /candidate/i,
   };
-  const miscolored = readMermaidDiagrams()
-    .filter(({ lesson }) => ownPages.includes(lesson))
-    .flatMap(({ title, source }) =>
-      [...source.matchAll(/(\[[^[\]]*\]\)?)?:::(\w+)|^\s*(class|classDef|style) .*/gm)]
-        .filter(([, label = '', role = '']) => !roleWords[role]?.test(label))
-        .map(([text]) => `${title}: ${text}`),
-    );
+  const miscolored = readMermaidDiagrams(ownPages).flatMap(({ title, source }) =>
+    [...source.matchAll(/(\[[^[\]]*\]\)?)?:::(\w+)|^\s*(class|classDef|style) .*/gm)]
+      .filter(([, label = '', role = '']) => !roleWords[role]?.test(label))
+      .map(([text]) => `${title}: ${text}`),
+  );
   expect(miscolored).toEqual([]);
 });

@@ -143,7 +143,9 @@ for (const exercise of ids) {
       const texts = [
         stub,
         readReferenceSolution(exercise, repoRoot),
-        readBuggySolutions(exercise, repoRoot)[0]!.text,
+        ...readBuggySolutions(exercise, repoRoot)
+          .slice(0, 1)
+          .map(({ text }) => text),
       ];
       // determinism.spec.ts compares whole runs with many seeds.
       const seed = /\bseeds\b/.test(readText(exerciseFilePaths(exercise, repoRoot).suite)) ? 1 : undefined;

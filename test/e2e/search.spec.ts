@@ -5,7 +5,6 @@ import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts'
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
-  boxOf,
   holdRequests,
   hydrate,
   loadEditor,
@@ -57,7 +56,7 @@ test(
       await pressKeys(page, 'ArrowDown');
     await pressKeys(page, 'Enter');
     await expect(page).toHaveURL(({ hash }) => hash === `#${exerciseAnchor(exercise.id)}`);
-    await expect.poll(async () => (await boxOf(exerciseCard(page, exercise.title))).y).toBeLessThan(400);
+    await expect(exerciseCard(page, exercise.title).getByRole('heading').first()).toBeInViewport();
   },
 );
 

@@ -15,8 +15,10 @@ const decks = readDecks(repoRoot);
 const cards = decks.flatMap((deck) => deck.cards);
 
 describe('the cards', () => {
-  it('are those that npm run maintain -- cards has chosen, and all of them are still fair', () => {
-    expect(cards.map(({ id }) => id).toSorted(), 'Run npm run maintain -- cards').toEqual(chosen.toSorted());
+  it('are those that npm run maintain -- generate cards has chosen, and all of them are still fair', () => {
+    expect(cards.map(({ id }) => id).toSorted(), 'Run npm run maintain -- generate cards').toEqual(
+      chosen.toSorted(),
+    );
     expect(cards).toHaveLength(160);
   });
 

@@ -30,7 +30,7 @@ export function readCandidateCards(root: string): CardCandidates {
 /**
  * The cards of the enabled chapters by exercise, in lesson order.
  *
- * @param cardIds by default, those that `npm run maintain -- cards` selected
+ * @param cardIds by default, those that `npm run maintain -- generate cards` selected
  */
 export function readDecks(root: string, cardIds: readonly string[] = chosen): readonly ReviewDeck[] {
   const ids = new Set(cardIds);

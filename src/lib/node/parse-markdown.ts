@@ -1,8 +1,9 @@
 /** Parses a page with Docusaurus's syntax. The parser loads on first use, because most commands never need it. */
 import { createRequire } from 'node:module';
+import type * as DocusaurusUtils from '@docusaurus/utils';
 
 const load = createRequire(import.meta.url);
-const docusaurus = () => load('@docusaurus/utils') as typeof import('@docusaurus/utils');
+const docusaurus = () => load('@docusaurus/utils') as typeof DocusaurusUtils;
 
 /** A node of Markdown or JSX, with the fields that we read. */
 export interface MarkdownNode {
@@ -19,17 +20,19 @@ export interface MarkdownNode {
 
 /** @throws Error with a `line`, if the page isn't valid MDX */
 export function parseMarkdown(page: string, format?: string): MarkdownNode {
-  const { createProcessor } = load('@mdx-js/mdx') as typeof import('@mdx-js/mdx');
   const { admonitionTitleToDirectiveLabel, escapeMarkdownHeadingIds, unwrapMdxCodeBlocks } = docusaurus();
-  const remarkPlugins = [
+  const plugins = [
+    'remark-parse',
+    ...(format === 'md' ? [] : ['remark-mdx']),
     'remark-frontmatter',
     'remark-directive',
     'remark-gfm',
     '@slorber/remark-comment',
   ].map((name) => load(name).default);
-  return createProcessor({ format: format === 'md' ? 'md' : 'mdx', remarkPlugins }).parse(
-    admonitionTitleToDirectiveLabel(escapeMarkdownHeadingIds(unwrapMdxCodeBlocks(page)), ['[a-z]+']),
-  );
+  return load('unified')
+    .unified()
+    .use(plugins)
+    .parse(admonitionTitleToDirectiveLabel(escapeMarkdownHeadingIds(unwrapMdxCodeBlocks(page)), ['[a-z]+']));
 }
 
 /** A node and everything in it, in document order. */

@@ -8,7 +8,7 @@ import { recordClusterMetrics } from './record-metrics.ts';
 it('the recorded metrics match the simulation', () =>
   cachedTest('nights', ['src/systems/alert-data'], () => {
     const stored = readFileSync(new URL('recorded.json', import.meta.url), 'utf8');
-    expect(JSON.parse(recordClusterMetrics()), 'Run: npm run maintain -- examples').toEqual(
+    expect(JSON.parse(recordClusterMetrics()), 'Run: npm run maintain -- generate examples').toEqual(
       JSON.parse(stored),
     );
   }));

@@ -4,7 +4,7 @@ import recorded from './recorded.json' with { type: 'json' };
 
 export type MetricRunName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-room';
 
-/** The metrics of one simulated run of a cluster. `npm run maintain -- examples` records them. */
+/** The metrics of one simulated run of a cluster. `npm run maintain -- generate examples` records them. */
 export interface MetricRun {
   readonly name: MetricRunName;
   /** The second from which the alert should fire, or null if it never should. */

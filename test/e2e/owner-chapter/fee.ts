@@ -1,0 +1,1 @@
+console.log(`The fee is ${6 * 7} cents.`);
