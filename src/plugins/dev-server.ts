@@ -58,7 +58,11 @@ export default function devServerPlugin(): Plugin {
       },
       devServer: {
         compress: false,
-        client: { progress: false },
+        client: {
+          progress: false,
+          // A page that doesn't compile also throws its error. That second report would stay open after the correction.
+          overlay: { runtimeErrors: (error?: Error) => !error?.message.includes('Module build failed') },
+        },
         ...prependMiddleware((...request) => compileOnRequest(...request)),
       },
     }),

@@ -88,7 +88,7 @@ export const exercisesInPage = (page: string): ExerciseId[] =>
 /** Cached per root directory, because `npm test` looks up the lesson of every stub. */
 const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
 function lessonOf(exercise: ExerciseId, root: string): string | undefined {
-  return (lessonCache.get(root) ?? lessonsOfExercises(root)).get(exercise);
+  return lessonCache.get(root)?.get(exercise) ?? lessonsOfExercises(root).get(exercise);
 }
 
 /**
