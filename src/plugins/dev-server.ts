@@ -63,7 +63,11 @@ export default function devServerPlugin(): Plugin {
           // A page that doesn't compile also throws its error. That second report would stay open after the correction.
           overlay: { runtimeErrors: (error?: Error) => !error?.message.includes('Module build failed') },
         },
-        ...prependMiddleware((...request) => compileOnRequest(...request)),
+        ...prependMiddleware((request, response, next) => {
+          // After a restart, an open page reloads if its update isn't found. Docusaurus would answer with the home page.
+          if (request.url?.endsWith('.hot-update.json')) request.headers.accept = 'application/json';
+          return compileOnRequest(request, response, next);
+        }),
       },
     }),
   };
