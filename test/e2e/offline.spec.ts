@@ -152,6 +152,8 @@ test(
     site.stop();
     await solve(page, readReferenceSolution(firstExercise.id, repoRoot));
     await page.goto(lessonPath(lastExercise.lesson!));
+    // In `.ci/adapted`, this lesson has diagrams that the browser renders.
+    await expect(page.locator('[data-mermaid]:not(:has(svg))')).toHaveCount(0);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(titleOf(lastExercise.lesson!));
     await searchBox(page).fill(firstExercise.title);
     await expect(searchResults(page).first()).toBeVisible();

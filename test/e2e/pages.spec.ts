@@ -8,13 +8,21 @@ import { recordRequests, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
 import { layoutShifts, recordLayoutShifts } from './support/layout-shift.ts';
 import { buildFolder, filesIn, lessonPath } from './support/paths.ts';
+import { lessonFiles, pageFields } from '../../src/grading/cli/catalogue.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const files = filesIn(buildFolder);
 const redirected = new Set(movedPageRedirects().map(({ from }) => from));
+// A company's pages can have what these checks reject, such as a diagram that moves the text when it's rendered.
+const companyPages = lessonFiles(repoRoot)
+  .filter((file) => !pageFields(file, repoRoot).houseStyle)
+  .map(lessonPath);
 const pages = files
   .filter((file) => file.endsWith('.html'))
   .map((file) => file.replace(/index\.html$/, ''))
-  .filter((path) => !redirected.has(`/${path}`));
+  .filter(
+    (path) => !redirected.has(`/${path}`) && !companyPages.includes(path) && !/^(category|tags)\//.test(path),
+  );
 const chapterOf = (path: string) => path.split('/')[0]!;
 const lessons = pages.filter((path) => path.split('/').length === 3 && chapterOf(path) !== 'core-module');
 const chapters = [...new Set(lessons.map(chapterOf))];
