@@ -66,7 +66,7 @@ async function findExerciseProblems(): Promise<string[]> {
     const { failure, tests } = solutions[index]!.verdict;
     const failed = tests.find(({ state }) => state !== 'passed');
     if (failure) report(`the solution can’t run. ${failure.message}`);
-    else if (failed) report(`the solution doesn’t pass “${failed.name}”. ${failed.failure?.message ?? ''}`);
+    else if (failed) report(`the solution doesn’t pass “${failed.name}”. Correct the solution or the test.`);
     if (stubs[index]!.verdict.outcome === 'solved')
       report('the starter code passes. Test the code between the SOLUTION markers.');
     if (!isUntouchedStub(id, repoRoot))

@@ -32,7 +32,10 @@ export async function findSiteProblems(): Promise<string[]> {
   let diagrams: MarkdownNode[];
   const keepDiagrams = () => (root: MarkdownNode) => {
     tree = root;
-    diagrams = nodesIn(root).filter(({ lang, name }) => lang === 'mermaid' || name === 'Mermaid');
+    // Copies, because Docusaurus replaces a code block's fields.
+    diagrams = nodesIn(root)
+      .filter(({ lang, name }) => lang === 'mermaid' || name === 'Mermaid')
+      .map((node) => ({ ...node }));
   };
   const options = {
     ...loader.options,

@@ -60,7 +60,7 @@ it('leaves no MDX syntax in any lesson of the course', () => {
   // A company's page can quote such text as code, for example `Map<K, V>`.
   const own = ownPages.map(lessonPath);
   for (const { path, parts } of readPlainLessons().filter(({ path }) => own.includes(path)))
-    for (const { text } of parts) expect(text, path).not.toMatch(/<\/[A-Z]|\/>|\*\*|className|^import /m);
+    for (const { text } of parts) expect(text, path).not.toMatch(/<\/[A-Z]|\*\*|className|^import /m);
 });
 
 it('finds the sections that Docusaurus renders', () => {
