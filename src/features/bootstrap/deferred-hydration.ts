@@ -30,8 +30,12 @@ function replayEarlyEvents(): void {
     if (event instanceof KeyboardEvent)
       missed.set(event.key, () => target.dispatchEvent(new KeyboardEvent(event.type, event)));
     // Replay only the last click: a user who gets no response often clicks again.
-    const button = target instanceof Element && target.closest<HTMLElement>('button, [role="tab"]');
+    const button = target instanceof Element && target.closest('button');
     if (button) missed.set('a button', () => button.click());
+    // Docusaurus replaces its tabs when it hydrates, so a tab is found again by its position.
+    const tabs = () => [...document.querySelectorAll<HTMLElement>('.tabs__item')];
+    const tab = event.type === 'click' ? tabs().findIndex((each) => each === target) : -1;
+    if (tab >= 0) missed.set('a tab', () => tabs()[tab]?.click());
   };
   addEventListener('keydown', record, true);
   addEventListener('click', record, true);
