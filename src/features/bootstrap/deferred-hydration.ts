@@ -26,16 +26,16 @@ function replayEarlyEvents(): void {
   const missed = new Map<string, () => void>();
   const record = (event: Event) => {
     const { target } = event;
+    // Docusaurus replaces its tabs at the end of hydration, which also undoes a click during it.
+    const tabs = () => [...document.querySelectorAll<HTMLElement>('.tabs__item')];
+    const tab = event.type === 'click' ? tabs().findIndex((each) => each === target) : -1;
+    if (tab >= 0) missed.set('a tab', () => tabs()[tab]?.click());
     if (window.docusaurusRoot || !target) return;
     if (event instanceof KeyboardEvent)
       missed.set(event.key, () => target.dispatchEvent(new KeyboardEvent(event.type, event)));
     // Replay only the last click: a user who gets no response often clicks again.
     const button = target instanceof Element && target.closest('button');
     if (button) missed.set('a button', () => button.click());
-    // Docusaurus replaces its tabs when it hydrates, so a tab is found again by its position.
-    const tabs = () => [...document.querySelectorAll<HTMLElement>('.tabs__item')];
-    const tab = event.type === 'click' ? tabs().findIndex((each) => each === target) : -1;
-    if (tab >= 0) missed.set('a tab', () => tabs()[tab]?.click());
   };
   addEventListener('keydown', record, true);
   addEventListener('click', record, true);
