@@ -39,7 +39,7 @@ it('runs an import as it’s written, once it’s started', async () => {
 
   writeFileSync(
     exerciseFilePaths(imports[0]!, course).answer,
-    'export const handleRequestVote = (voter) => ({ voter, reply: { term: voter.currentTerm, voteGranted: true } });',
+    readReferenceSolution(imports[0]!, repoRoot).replace('(votedFor === null || votedFor === from)', 'false'),
   );
   expect(await findCounterexampleOnDisk(stage, course)).toBeDefined();
 });

@@ -52,7 +52,7 @@ export interface Log {
   readAfter(position: number): Promise<{ position: number; entry: Entry }[]>;
 }
 
-/** Keeps a copy of `any` value, even a map, but without `#private` members. */
+/** Keeps a copy of `any` value, even a map, but no members named with `#`. */
 export interface Store {
   get(key: string): Promise<any>; // `undefined` for a missing key
   put(key: string, value: any): Promise<void>;
