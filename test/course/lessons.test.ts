@@ -12,6 +12,7 @@ import {
 } from '../../src/grading/cli/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
+import { omitDisabledLines } from '../../src/plugins/disabled-pages.ts';
 import { readingMinutesOfLesson } from '../../src/plugins/reading-time.ts';
 import { ownPages } from './house-style.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -156,7 +157,7 @@ describe('internal links', () => {
   const headings = new Map<string, Set<string>>();
   const anchorsOf = (file: string) => {
     const slugger = new GithubSlugger();
-    const texts = read(file).matchAll(/^#{1,6} (.+?)(?:\s*\{#([\w-]+)\})?$/gm);
+    const texts = omitDisabledLines(read(file)).matchAll(/^#{1,6} (.+?)(?:\s*\{#([\w-]+)\})?$/gm);
     return (
       headings.get(file) ??
       headings

@@ -120,7 +120,7 @@ describe('npx vitest run', () => {
     expect(code).toBe(1);
     expect(ran).toEqual([dependent, hunt, vote]);
     expect(statuses(vote)).toEqual(['failed', 'skipped']);
-    expect(firstFailure(vote)).toMatch(/Last call: majoritySize\([^]*Your solution: \S+majority-vote\.ts\n/);
+    expect(firstFailure(vote)).toMatch(/Last call: majoritySize\([^]*Your solution: .+majority-vote\.ts\n/);
     expect(firstFailure(hunt)).toContain(`ferry.scenario:${lineOf(files[hunt]!, 'not a command')}`);
     expect(statuses(dependent)).toEqual(['passed']);
     expect(output).toContain(`Using the reference solution for ${dependency}`);
