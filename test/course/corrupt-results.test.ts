@@ -87,7 +87,7 @@ it('an infinite loop in a solution is stopped in the worker and reported with it
     runScenarioInSandbox(exercise, answers, scenarioOf(exerciseSystemOf(exercise), []), run, resolve),
   );
   expect(formatCheckResult((result as ScenarioRunResult).run.checkResult)).toMatch(
-    /^Broken: sequencer threw .* The loop on line 2 ran for more than 1 second without finishing\.$/,
+    /^Broken: sequencer threw .* The loop on line 2 ran for more than 1 second without finishing\. \(sequencer\.ts, line 2\)$/,
   );
 });
 

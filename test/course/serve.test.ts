@@ -141,5 +141,5 @@ it('gives write permissions only to the CI job that publishes the site', () => {
       )
       .map(([name]) => `${file}: ${name}`);
   });
-  expect(writers).toEqual(['ci.yml: publish']);
+  expect(writers).toEqual(['publish.yml: publish']);
 });
