@@ -48,7 +48,10 @@ export function ScenarioDiagram({
       }),
     [trace, scenario, checkResult, hide, show],
   );
-  const initialRow = rowIndexAt(sequence, Number(from ?? 0));
+  // A dropped message moves to the time at which it was sent, so the page starts there until the fault is undone.
+  const [fault, setFault] = useState<{ at: Time; scriptLength: number }>();
+  const faultAt = fault?.scriptLength === scenario.script.length ? fault.at : Infinity;
+  const initialRow = rowIndexAt(sequence, Math.min(Number(from ?? 0), faultAt));
   const excerptRows = until === undefined ? 0 : rowIndexAt(sequence, Number(until) + 1) - initialRow;
   // The page keeps its size when the reader changes the run.
   const [pageSize] = useState(excerptRows >= 3 && excerptRows <= 16 ? excerptRows : undefined);
@@ -63,6 +66,7 @@ export function ScenarioDiagram({
 
   function inject(interventions: readonly Intervention[], at: Time) {
     const lines = [...scenario.script, ...interventions.map((intervention) => ({ at, intervention }))];
+    setFault({ at, scriptLength: lines.length });
     onText?.(printScenario({ ...scenario, script: lines.toSorted((one, other) => one.at - other.at) }));
   }
 
