@@ -13,7 +13,9 @@ export const withErrorLocations = (
     try {
       return step(state, input);
     } catch (error) {
-      const [, file, line] = solutionFrame.exec(error instanceof Error ? String(error.stack) : '') ?? [];
+      // If a solution throws a string, the stack of our error around it leads to a line that didn't throw.
+      const thrown = error instanceof WorldError ? (error.cause ?? error) : error;
+      const [, file, line] = solutionFrame.exec(thrown instanceof Error ? String(thrown.stack) : '') ?? [];
       if (file === undefined) throw error;
       throw new WorldError(
         `${stepThrewError(node, input, error).message} (${file}, line ${line})`,
