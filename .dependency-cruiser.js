@@ -19,6 +19,7 @@ const layers = [
   ['figures'],
   ['labs'],
   ['grading'],
+  ['catalogue'],
   ['grading/typecheck'],
   ['grading/verdict'],
   ['grading/compiler'],
@@ -72,14 +73,14 @@ export default {
       comment:
         'The runtime must not import a model. Enter the module in src/grading/compiler/course-modules.ts: a program that imports it will get it.',
       severity: 'error',
-      from: { path: within(['grading']) },
+      from: { path: within(['grading', 'catalogue']) },
       to: { path: within(models) },
     },
     {
       name: 'react-below',
       comment: 'Only the components may import React. Move what needs it to src/components.',
       severity: 'error',
-      from: { path: within(['features', 'demos', 'figures', 'grading']) },
+      from: { path: within(['features', 'demos', 'figures', 'grading', 'catalogue']) },
       to: { path: react },
     },
     {
@@ -107,7 +108,7 @@ export default {
       from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos']) },
       to: {
         pathNot: [
-          '^src/(?!(grading/(cli|sandbox)|lib/node)/)',
+          '^src/(?!(catalogue|grading/(cli|sandbox)|lib/node)/)',
           '^test/exercises/.+/(solution|system|model-check)\\.ts$',
           '/diff/',
         ],

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { disabledChapters } from './src/grading/cli/course-settings.ts';
+import { disabledChapters } from './src/catalogue/course-settings.ts';
 import { exercisesPlugin } from './src/grading/vitest/plugin.ts';
 
 /** The learner's files. The course's tests point this at a copy. */

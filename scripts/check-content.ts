@@ -5,14 +5,14 @@ import {
   readReferenceSolution,
   readStub,
   isUntouchedStub,
-} from '../src/grading/cli/catalogue.ts';
+} from '../src/catalogue/catalogue.ts';
 import {
   disabledChapters,
   enabledExerciseIds,
   enabledLessonFiles,
   settingsFile,
-} from '../src/grading/cli/course-settings.ts';
-import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
+} from '../src/catalogue/course-settings.ts';
+import { findBrokenExercises } from '../src/catalogue/exercise-problems.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
@@ -21,7 +21,7 @@ import { readText } from '../src/lib/node/read-text.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
 import { findSiteProblems } from '../src/plugins/check-site.ts';
-import { readExamples } from '../test/course/examples.ts';
+import { readExamples } from '../src/features/cli/lesson-examples.ts';
 
 // Leave out drafts, as a build does, and leave the files of a running dev server alone.
 Object.assign(process.env, {

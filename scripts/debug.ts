@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { url as inspectorUrl } from 'node:inspector';
-import { exerciseFilePaths } from '../src/grading/cli/catalogue.ts';
+import { exerciseFilePaths } from '../src/catalogue/catalogue.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { vitestRoot } from '../src/lib/node/repo-root.ts';

@@ -1,6 +1,6 @@
 /** Runs a live example of a lesson in the terminal: `npm run example -- --help`. */
 import { repoRoot } from '../src/lib/node/repo-root.ts';
-import { enabledLessonFiles } from '../src/grading/cli/course-settings.ts';
+import { enabledLessonFiles } from '../src/catalogue/course-settings.ts';
 import { describeEvent } from '../src/figures/describe-run.ts';
 import { indexTrace } from '../src/figures/trace-index.ts';
 import type { Trace } from '../src/sim/index.ts';
@@ -10,7 +10,7 @@ import { terminalWidth } from '../src/lib/node/terminal.ts';
 import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
 import { formatColumns } from '../src/lib/text/word-wrap.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
-import { readExamples, type LessonExample } from '../test/course/examples.ts';
+import { readExamples, type LessonExample } from '../src/features/cli/lesson-examples.ts';
 import { parseCommandLine } from './command-line.ts';
 import { literalDescription } from '../src/sim/trace/description.ts';
 

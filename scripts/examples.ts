@@ -9,11 +9,11 @@ import { precomputeDemoJson } from '../src/demos/failing-seeds.ts';
 import { recordClusterMetrics } from '../src/systems/alert-data/record-metrics.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { demoFiles, recordCaptions } from '../test/course/demos.ts';
-import { readExamples } from '../test/course/examples.ts';
+import { readExamples } from '../src/features/cli/lesson-examples.ts';
 import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
 import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
-import { lessonFiles } from '../src/grading/cli/catalogue.ts';
+import { lessonFiles } from '../src/catalogue/catalogue.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 

@@ -4,11 +4,11 @@
  * mutant. An equivalent mutant belongs in the exercise's `variants.diff`, with the reason.
  */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { readDependencySources } from '../src/grading/cli/catalogue.ts';
+import { readDependencySources } from '../src/catalogue/catalogue.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
-import { readVariants, isSameCode } from '../src/grading/cli/solution-patches.ts';
+import { readVariants, isSameCode } from '../src/catalogue/solution-patches.ts';
 import { mutantsOf, codeExercises } from '../test/course/mutants.ts';
 import { parseCommandLine } from './command-line.ts';
 

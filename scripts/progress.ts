@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { readEnabledCatalogue } from '../src/grading/cli/course-settings.ts';
-import { findBrokenExercises } from '../src/grading/cli/exercise-problems.ts';
+import { readEnabledCatalogue } from '../src/catalogue/course-settings.ts';
+import { findBrokenExercises } from '../src/catalogue/exercise-problems.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';

@@ -1,8 +1,8 @@
 /** `npm run reset`: restores the starter code of exercises. `npm run maintain -- generate stubs` runs it with `--all`. */
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { exerciseFolders, generateExerciseRegistry } from '../src/grading/cli/catalogue.ts';
-import { isInDisabledChapter } from '../src/grading/cli/course-settings.ts';
-import { checkExercise } from '../src/grading/cli/exercise-problems.ts';
+import { exerciseFolders, generateExerciseRegistry } from '../src/catalogue/catalogue.ts';
+import { isInDisabledChapter } from '../src/catalogue/course-settings.ts';
+import { checkExercise } from '../src/catalogue/exercise-problems.ts';
 import { findUnambiguousExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';

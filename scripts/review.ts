@@ -13,8 +13,8 @@ import { questionGenerators } from '../src/features/review/question-generators.t
 import { readDecks } from '../src/features/review/read-cards.ts';
 import { pickSessionCards } from '../src/features/review/schedule.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { readDependencySources } from '../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../src/grading/cli/solution-patches.ts';
+import { readDependencySources } from '../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../src/catalogue/solution-patches.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { terminalWidth, printLine } from '../src/lib/node/terminal.ts';

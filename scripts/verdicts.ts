@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { readReferenceSolution, readDependencySources } from '../src/grading/cli/catalogue.ts';
-import { readBuggySolutions, readVariants } from '../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readDependencySources } from '../src/catalogue/catalogue.ts';
+import { readBuggySolutions, readVariants } from '../src/catalogue/solution-patches.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';

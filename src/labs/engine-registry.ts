@@ -1,4 +1,4 @@
-import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
+import { isInDisabledChapter } from '../catalogue/course-settings.ts';
 import { formatColumns, wordWrap } from '../lib/text/word-wrap.ts';
 import {
   aeronJar,

@@ -3,7 +3,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { readReferenceSolution, readDependencySources } from '../grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../catalogue/catalogue.ts';
 import { readSourcesAsWritten } from '../grading/cli/read-sources-as-written.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { accountCommands } from './account-commands.ts';

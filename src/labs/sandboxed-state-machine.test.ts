@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest';
-import { exerciseFilePaths, readStub } from '../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { withSandboxedSolution } from './sandboxed-solution.ts';

@@ -1,5 +1,5 @@
-import { readReferenceSolution, readStub } from '../grading/cli/catalogue.ts';
-import { isTrivialSolutionVariant, readVariants } from '../grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../catalogue/catalogue.ts';
+import { isTrivialSolutionVariant, readVariants } from '../catalogue/solution-patches.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';
 import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { countTaskLines } from '../features/course/stub-blanks.ts';

@@ -1,4 +1,4 @@
-import { filesUnder } from '../grading/cli/catalogue.ts';
+import { filesUnder } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { isDisabledPage } from './disabled-pages.ts';
 

@@ -1,7 +1,7 @@
 import type { SyllabusChapter } from '../features/course/catalogue-types-and-paths.ts';
 import { coreLessons } from '../features/course/core-module.ts';
-import { readChapterFrontMatter, chapterFolders, withoutNumber } from '../grading/cli/catalogue.ts';
-import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
+import { readChapterFrontMatter, chapterFolders, withoutNumber } from '../catalogue/catalogue.ts';
+import { isInDisabledChapter } from '../catalogue/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 

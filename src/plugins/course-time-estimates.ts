@@ -1,5 +1,5 @@
-import { exercisesInPage, isChapterLesson } from '../grading/cli/catalogue.ts';
-import { enabledLessonFiles } from '../grading/cli/course-settings.ts';
+import { exercisesInPage, isChapterLesson } from '../catalogue/catalogue.ts';
+import { enabledLessonFiles } from '../catalogue/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { lessonPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';

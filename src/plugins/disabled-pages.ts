@@ -6,8 +6,8 @@ import { visit } from 'unist-util-visit';
 import { exercisePath } from '../features/course/catalogue-types-and-paths.ts';
 import { coreReviewPath } from '../features/course/core-module-constants.ts';
 import { coreReviewCards } from '../features/course/core-review.ts';
-import { pageUrl, chapterFolders, exerciseIds, lessonFiles } from '../grading/cli/catalogue.ts';
-import { isInDisabledChapter } from '../grading/cli/course-settings.ts';
+import { pageUrl, chapterFolders, exerciseIds, lessonFiles } from '../catalogue/catalogue.ts';
+import { isInDisabledChapter } from '../catalogue/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
 const hasFinalReview = coreReviewCards.length > 0;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { facts } from '../../docs/engines/facts.ts';
 import { isRenamed, ownPages } from '../../test/course/house-style.ts';
-import { lessonFiles } from '../grading/cli/catalogue.ts';
+import { lessonFiles } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { expandFactTags } from './engine-facts.ts';

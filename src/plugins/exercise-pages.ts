@@ -1,6 +1,6 @@
 import type { LoadContext, Plugin } from '@docusaurus/types';
-import settings, { readEnabledCatalogue } from '../grading/cli/course-settings.ts';
-import { describeExercisesWithoutLesson, findBrokenExercises } from '../grading/cli/exercise-problems.ts';
+import settings, { readEnabledCatalogue } from '../catalogue/course-settings.ts';
+import { describeExercisesWithoutLesson, findBrokenExercises } from '../catalogue/exercise-problems.ts';
 import { ContentError } from '../lib/node/content-error.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { printWarning } from '../lib/node/terminal.ts';
@@ -12,7 +12,7 @@ import { readCourseHours } from './course-time-estimates.ts';
 import { coreModuleMinutesByItem } from './reading-time.ts';
 import { lazyJsonPluginHooks, lazyDataPlaceholder } from './lazy-assets.ts';
 import { readCoreSteps, readExerciseGradingData, readExercisePageData } from './exercise-sources.ts';
-import { pageUrl } from '../grading/cli/catalogue.ts';
+import { pageUrl } from '../catalogue/catalogue.ts';
 import { checkPages } from './front-matter.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';
-import { isChapterLesson, lessonFiles } from '../grading/cli/catalogue.ts';
+import { isChapterLesson, lessonFiles } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readExercisePageData, continuesAfter } from './exercise-sources.ts';
 

@@ -13,12 +13,12 @@ import {
   readStub,
   readPageTitle,
   readDependencySources,
-} from '../grading/cli/catalogue.ts';
-import { enabledLessonFiles, readEnabledCatalogue } from '../grading/cli/course-settings.ts';
+} from '../catalogue/catalogue.ts';
+import { enabledLessonFiles, readEnabledCatalogue } from '../catalogue/course-settings.ts';
 import { hashSources } from '../grading/cli/hash-sources.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readSuite } from '../grading/cli/read-suite.ts';
-import { renderTaskHtml } from '../grading/cli/render-task.ts';
+import { renderTaskHtml } from '../catalogue/render-task.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { withoutStubMarkers } from '../grading/verdict/generate-stub.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Plugin } from '@docusaurus/types';
-import { filesUnder } from '../grading/cli/catalogue.ts';
+import { filesUnder } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
 /** The kind of definition that each tag shows. `<Demo name="x">` shows the default export of `x.demo.ts`. */

@@ -7,8 +7,8 @@ import {
   lessonFiles,
   pageUrl,
   readPageTitle,
-} from '../grading/cli/catalogue.ts';
-import { parsePageFields } from '../grading/cli/metadata.ts';
+} from '../catalogue/catalogue.ts';
+import { parsePageFields } from '../catalogue/metadata.ts';
 import { ContentError } from '../lib/node/content-error.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';

@@ -1,6 +1,6 @@
 import { glossary, type Term } from '../../docs/glossary/terms.ts';
-import { isChapterLesson, readFrontMatter } from '../grading/cli/catalogue.ts';
-import { enabledLessonFiles, isInDisabledChapter } from '../grading/cli/course-settings.ts';
+import { isChapterLesson, readFrontMatter } from '../catalogue/catalogue.ts';
+import { enabledLessonFiles, isInDisabledChapter } from '../catalogue/course-settings.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { lessonPath } from '../features/course/catalogue-types-and-paths.ts';

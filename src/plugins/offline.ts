@@ -3,7 +3,7 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { HtmlTags, LoadContext, Plugin } from '@docusaurus/types';
 import { build } from 'esbuild';
-import { filesUnder } from '../grading/cli/catalogue.ts';
+import { filesUnder } from '../catalogue/catalogue.ts';
 import type { CacheManifest } from '../offline/cache-manifest.ts';
 import { movedPageRedirects } from '../features/course/renamed-lessons.ts';
 import { searchIndexFileName } from '../features/course/search.ts';

@@ -6,8 +6,8 @@ import {
   lessonFiles,
   readExerciseMetadata,
   type ExerciseMetadata,
-} from '../grading/cli/catalogue.ts';
-import { parseFrontMatter, type FrontMatter } from '../grading/cli/metadata.ts';
+} from '../catalogue/catalogue.ts';
+import { parseFrontMatter, type FrontMatter } from '../catalogue/metadata.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { exerciseAnchor } from '../features/course/catalogue-types-and-paths.ts';

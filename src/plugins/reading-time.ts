@@ -7,7 +7,7 @@ import {
   exercisesInPage,
   lessonFiles,
   readExerciseMetadata,
-} from '../grading/cli/catalogue.ts';
+} from '../catalogue/catalogue.ts';
 import { isScenarioExercise } from '../grading/verdict/solution-paths.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';

@@ -1,13 +1,8 @@
 import type { PluginOptions } from '@docusaurus/plugin-content-docs';
-import type { FrontMatter } from '../grading/cli/metadata.ts';
+import type { FrontMatter } from '../catalogue/metadata.ts';
 import { escapeMarkup } from '../lib/text/escape-markup.ts';
 import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
-import {
-  chapterFolders,
-  withoutNumber,
-  pageFields,
-  readChapterFrontMatter,
-} from '../grading/cli/catalogue.ts';
+import { chapterFolders, withoutNumber, pageFields, readChapterFrontMatter } from '../catalogue/catalogue.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
 
 type Generator = PluginOptions['sidebarItemsGenerator'];

@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { launchChromium } from '../e2e/support/chromium.ts';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { loadEditor } from '../e2e/support/actions.ts';
 import { liveExample, typeErrorSelector } from '../e2e/support/locators.ts';
 import { basePath, buildFolder, lessonPath } from '../e2e/support/paths.ts';

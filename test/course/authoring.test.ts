@@ -19,13 +19,13 @@ import {
   readFrontMatter,
   readReferenceSolution,
   readStub,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import {
   describeExercisesWithoutLesson,
   findBrokenExercises,
-} from '../../src/grading/cli/exercise-problems.ts';
+} from '../../src/catalogue/exercise-problems.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { parseSettings } from '../../src/grading/cli/parse-settings.ts';
+import { parseSettings } from '../../src/catalogue/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { escapeMarkup } from '../../src/lib/text/escape-markup.ts';
 import { sectionNumberOf } from '../../src/plugins/sidebar.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readReferenceSolution, readDependencySources } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readDependencySources } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { collectSolutions, type SolutionSources } from '../../src/features/exercise/run-in-sandbox.ts';
 import { parseScenario, watchScenario, type Scenario } from '../../src/sim/index.ts';

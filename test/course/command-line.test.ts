@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { describe, expect, it } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
 import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.ts';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, toProgressFile } from '../../src/features/progress/progress-file.ts';
 import { sampleTests } from './cached.ts';

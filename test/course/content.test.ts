@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import {
   describeExercisesWithoutLesson,
   findBrokenExercises,
-} from '../../src/grading/cli/exercise-problems.ts';
+} from '../../src/catalogue/exercise-problems.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isRenamed, otherContent } from './house-style.ts';
 import { checkPages } from '../../src/plugins/front-matter.ts';

@@ -4,7 +4,7 @@ import { coreExercises, coreLessons } from '../../src/features/course/core-modul
 import { coreFinishPath, coreReviewPath } from '../../src/features/course/core-module-constants.ts';
 import { isOptionalPage, nextStep, nextUnsolved } from '../../src/features/course/course-path.ts';
 import { buildProgressOverview, suggestCoreStep } from '../../src/features/course/progress-overview.ts';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readCoreSteps } from '../../src/plugins/exercise-sources.ts';
 

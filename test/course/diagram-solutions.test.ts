@@ -7,8 +7,8 @@ import {
   type InjectedFault,
 } from '../../src/figures/diagram/fault-injection.ts';
 import { buildDiagramSteps, faultsAfterAction } from '../../src/figures/diagram/steps.ts';
-import { readReferenceSolution, readBlankStub } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readBlankStub } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { runInDiagram } from '../../src/systems/harness/diagrams.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';

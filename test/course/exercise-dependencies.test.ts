@@ -3,8 +3,8 @@ import {
   transitiveExerciseDependencies,
   readReferenceSolution,
   readStub,
-} from '../../src/grading/cli/catalogue.ts';
-import { readVariants } from '../../src/grading/cli/solution-patches.ts';
+} from '../../src/catalogue/catalogue.ts';
+import { readVariants } from '../../src/catalogue/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';

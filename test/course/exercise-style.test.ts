@@ -8,11 +8,11 @@ import {
   readExerciseMetadata,
   readStub,
   readTests,
-} from '../../src/grading/cli/catalogue.ts';
-import { renderTaskHtml } from '../../src/grading/cli/render-task.ts';
+} from '../../src/catalogue/catalogue.ts';
+import { renderTaskHtml } from '../../src/catalogue/render-task.ts';
 import { childNodes } from '../../src/grading/compiler/ast.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { hintLevelsOf } from '../../src/grading/verdict/hint.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';

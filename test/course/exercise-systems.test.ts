@@ -12,11 +12,11 @@ import {
   generateExerciseRegistry,
   readReferenceSolution,
   readBlankStub,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { runToCompletion } from '../../src/sim/index.ts';
-import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import {
   faultCombinationsOf,
   evaluateSolution,

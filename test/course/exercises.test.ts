@@ -13,8 +13,8 @@ import {
   readStub,
   readTests,
   readDependencySources,
-} from '../../src/grading/cli/catalogue.ts';
-import { findBrokenExercises } from '../../src/grading/cli/exercise-problems.ts';
+} from '../../src/catalogue/catalogue.ts';
+import { findBrokenExercises } from '../../src/catalogue/exercise-problems.ts';
 import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
@@ -24,10 +24,10 @@ import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verd
 import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
-import { renderTaskHtml } from '../../src/grading/cli/render-task.ts';
+import { renderTaskHtml } from '../../src/catalogue/render-task.ts';
 import { splitTaskAtRequirements } from '../../src/features/course/task-requirements.ts';
 import packageJson from '../../package.json' with { type: 'json' };
-import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import { clusterTestCases } from '../../src/systems/raft/index.ts';
 import { sampleOf } from './cached.ts';
 import { ownExercises } from './house-style.ts';

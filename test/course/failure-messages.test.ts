@@ -4,8 +4,8 @@ import {
   transitiveExerciseDependencies,
   readTests,
   readDependencySources,
-} from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+} from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';

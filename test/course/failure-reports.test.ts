@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { formatTestFailure } from '../../src/grading/cli/format-failure.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 async function grade(exercise: string, text: string, course = repoRoot) {

@@ -8,7 +8,7 @@ import {
   lessonFiles,
   readExerciseMetadata,
   readFrontMatter,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import settings from '../../docs/course.json' with { type: 'json' };
 import { ContentError } from '../../src/lib/node/content-error.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

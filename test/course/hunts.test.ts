@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { minServers, serverIdsForCount } from '../../src/systems/raft/variant.ts';
 import { readHuntBug } from '../../src/plugins/exercise-sources.ts';
-import { exerciseIds } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importPatchedHunts, countInRaftSource } from './patched-hunts.ts';
 import { hardHunts, solutionOf, countChanceSolutions, solves } from './hunts.ts';

@@ -1,6 +1,6 @@
 import { hunts, isSolved, runHunt, type Hunt } from '../../src/systems/raft/hunts/index.ts';
 import { minServers, serverIdsForCount } from '../../src/systems/raft/variant.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, seededRandom, type Random } from '../../src/sim/index.ts';
 

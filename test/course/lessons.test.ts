@@ -9,7 +9,7 @@ import {
   lessonFiles,
   readExerciseMetadata,
   readStub,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { omitDisabledLines } from '../../src/plugins/disabled-pages.ts';

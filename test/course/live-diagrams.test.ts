@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { figureFile } from '../../src/plugins/figure-files.ts';
-import { readExerciseMetadata } from '../../src/grading/cli/catalogue.ts';
+import { readExerciseMetadata } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importDiagrams } from './figure-definitions.ts';
 import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { modelCheckSpecs, stateSpaceOf, modelCheck } from '../../src/systems/harness/model-check.ts';
 import { replayStateSpacePath } from '../../src/systems/harness/replay-counterexample.ts';
-import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
-import { readReferenceSolution, readBlankStub } from '../../src/grading/cli/catalogue.ts';
+import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
+import { readReferenceSolution, readBlankStub } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/node-states.ts';

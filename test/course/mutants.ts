@@ -3,7 +3,7 @@
  * exercise's tests.
  */
 import ts from 'typescript';
-import { exerciseIds, exerciseFilePaths } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, exerciseFilePaths } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { learnerCompilerOptions } from '../../src/grading/typecheck/compiler-options.ts';

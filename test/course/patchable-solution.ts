@@ -1,5 +1,5 @@
 import type { LearnerExports, RegisteredSystem } from '../../src/systems/harness/exercise-system.ts';
-import { readReferenceSolution, readBlankStub } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readBlankStub } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { WorldError } from '../../src/sim/index.ts';
 import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';

@@ -1,6 +1,6 @@
 import { build } from 'esbuild';
 import type * as Hunts from '../../src/systems/raft/hunts/index.ts';
-import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { filesUnder } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import type { BugLineOption } from '../../src/features/exercise/load-exercise.ts';

@@ -4,7 +4,7 @@ import { runInNewContext } from 'node:vm';
 import redirectsPlugin from '@docusaurus/plugin-client-redirects';
 import type { LoadContext } from '@docusaurus/types';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { exerciseIds, lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, lessonFiles } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { exercisePath, lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
 import {

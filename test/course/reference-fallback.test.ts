@@ -4,7 +4,7 @@ import {
   transitiveExerciseDependencies,
   readExerciseMetadata,
   readReferenceSolution,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';

@@ -4,8 +4,8 @@ import { huntExerciseId } from '../../src/features/cluster-lab/bug-hunt-scenario
 import { buildSequence } from '../../src/figures/sequence/build-sequence.ts';
 import { excerptOf } from '../../src/figures/sequence/excerpt.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { stateOf, type Trace } from '../../src/sim/index.ts';

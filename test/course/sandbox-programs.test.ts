@@ -3,8 +3,8 @@ import { createNodeProgramRunner } from '../../src/features/cli/node-program-run
 import { evaluateCall } from '../../src/features/exercise/evaluate-call.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features/exercise/run-scenario.ts';
-import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   defaultScenarioOf,

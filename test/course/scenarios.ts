@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { filesUnder } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { parseScenario, type System } from '../../src/sim/index.ts';
 import { systemFromModule, type SystemModule } from './system-from-module.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readReferenceSolution, readDependencySources } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readDependencySources } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { sampleTests } from './cached.ts';
 
 sampleTests();

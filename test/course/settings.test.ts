@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { compile } from '@mdx-js/mdx';
 import { afterAll, describe, expect, it, vi } from 'vitest';
-import { chapterFolders, withoutNumber } from '../../src/grading/cli/catalogue.ts';
-import { parseSettings, type CourseSettings } from '../../src/grading/cli/parse-settings.ts';
+import { chapterFolders, withoutNumber } from '../../src/catalogue/catalogue.ts';
+import { parseSettings, type CourseSettings } from '../../src/catalogue/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { sampleTests } from './cached.ts';
@@ -201,7 +201,7 @@ describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
 
   it('has no link to them, and no search result or review card from them', async () => {
     loadSettings(reducedFile);
-    const { enabledLessonFiles } = await import('../../src/grading/cli/course-settings.ts');
+    const { enabledLessonFiles } = await import('../../src/catalogue/course-settings.ts');
     const { preprocessMarkdown } = await import('../../src/plugins/index.ts');
     const { readSearchEntries } = await import('../../src/plugins/search-index.ts');
     const { readDecks } = await import('../../src/features/review/read-cards.ts');

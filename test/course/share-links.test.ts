@@ -6,7 +6,7 @@ import {
   decodeExampleHash,
   encodeExampleHash,
 } from '../../src/features/progress/share-example-link.ts';
-import { readExamples } from './examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 
 /**

@@ -5,7 +5,7 @@ import type {
   FaultToggle,
   RegisteredSystem,
 } from '../../src/systems/harness/exercise-system.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { systemWith } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { grade } from '../../scripts/grade.ts';
-import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExerciseGradingData } from '../../src/plugins/exercise-sources.ts';
 

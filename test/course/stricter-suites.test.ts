@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { readHints, readStub } from '../../src/grading/cli/catalogue.ts';
+import { readHints, readStub } from '../../src/catalogue/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.ts';

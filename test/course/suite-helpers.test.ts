@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { formatTestFailure } from '../../src/grading/cli/format-failure.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
-import { readBuggySolutions, readVariants } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const wallet = 'events/wallet-service';

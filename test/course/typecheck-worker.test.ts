@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { exerciseIds, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import type { LanguageClient } from '../../src/grading/typecheck/language-client.ts';
@@ -16,7 +16,7 @@ import type { SourceFiles } from '../../src/grading/sandbox/runner-types.ts';
 import { typeScriptLibExportNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { badSubmissions } from './bad-submissions.ts';
-import { readExamples } from './examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { openLanguageHost } from './typecheck-worker-host.ts';
 import { cachedTest, sampleOf } from './cached.ts';
 

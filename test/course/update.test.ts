@@ -14,7 +14,7 @@ import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import packageJson from '../../package.json' with { type: 'json' };
-import { exerciseFilePaths, readStub } from '../../src/grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../../src/catalogue/catalogue.ts';
 import { generateScenarioStub, generateStub } from '../../src/grading/verdict/generate-stub.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

@@ -1,7 +1,7 @@
 /** Keeps the figures in one visual vocabulary. See “Figures” in STYLE.md. */
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
-import { filesUnder } from '../../src/grading/cli/catalogue.ts';
+import { filesUnder } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readMermaidDiagrams } from '../../src/plugins/mermaid-diagrams.ts';

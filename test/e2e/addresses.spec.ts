@@ -1,7 +1,7 @@
 /** A host can serve a page under several addresses. The page must behave as it does at its route. */
 import type { Page } from '@playwright/test';
 import { serveFolder } from '../../scripts/serve-folder.ts';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   hydrate,

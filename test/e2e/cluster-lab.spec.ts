@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLabHash, readLabHash } from '../../src/features/cluster-lab/lab-hash-codec.ts';
-import { readReferenceSolution, readStub } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { expectAccessibleLayout, horizontalOverflow, widths } from './support/accessibility.ts';

@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 import { importDiagrams } from '../course/figure-definitions.ts';
 import { raftNodeExerciseId } from '../../src/grading/verdict/sources-as-written.ts';
-import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { runnerProblems } from '../../src/grading/verdict/runner-problems.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { coreExercises, coreLessons, coreParts } from '../../src/features/course/core-module.ts';
 import { coreReviewCards } from '../../src/features/course/core-review.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { afterExerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
 import { boxOf, holdRequests, hydrate, loadEditor, open, replaceCode, solve } from './support/actions.ts';

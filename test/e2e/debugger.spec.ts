@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { loadEditor, replaceCode } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';
 import { consoleOutput, liveExample } from './support/locators.ts';

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import {
   holdRequests,
   loadEditor,

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readEnabledCatalogue } from '../../src/catalogue/course-settings.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { horizontalOverflow } from './support/accessibility.ts';
 import { boxOf, hydrate, loadEditor, open, openExercise, replaceCode, submit } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';

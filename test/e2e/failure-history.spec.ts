@@ -1,4 +1,4 @@
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { openExercise, submit } from './support/actions.ts';
 import { expect, test } from './support/fixtures.ts';

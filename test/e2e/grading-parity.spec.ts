@@ -14,7 +14,7 @@ import {
   transitiveExerciseDependencies,
   readReferenceSolution,
   readStub,
-} from '../../src/grading/cli/catalogue.ts';
+} from '../../src/catalogue/catalogue.ts';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readSuite } from '../../src/grading/cli/read-suite.ts';
@@ -28,7 +28,7 @@ import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
 import { bundleCourseModuleForSandbox, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
 import { badSubmissions } from '../course/bad-submissions.ts';
 import { fallbackExercise, fallbackCases } from '../course/reference-fallback.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { test as base, expect, smoke } from './support/fixtures.ts';
 import { openWebKit, type ScriptablePage } from './support/webkit.ts';
 

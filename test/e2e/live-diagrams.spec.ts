@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { importDiagrams } from '../course/figure-definitions.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import { holdRequests, recordRequests, storeBeforeLoad } from './support/actions.ts';

@@ -1,4 +1,4 @@
-import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
+import { readEnabledCatalogue } from '../../src/catalogue/course-settings.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { widths } from './support/accessibility.ts';
 import { boxOf, open } from './support/actions.ts';

@@ -3,8 +3,8 @@ import { appendFileSync, cpSync, mkdtempSync, renameSync, rmSync, writeFileSync 
 import { tmpdir } from 'node:os';
 import type { Page } from '@playwright/test';
 import { serveFolder, type ServeOptions } from '../../scripts/serve-folder.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import settings, { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
+import settings, { readEnabledCatalogue } from '../../src/catalogue/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

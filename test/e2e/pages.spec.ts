@@ -8,7 +8,7 @@ import { recordRequests, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
 import { layoutShifts, recordLayoutShifts } from './support/layout-shift.ts';
 import { buildFolder, filesIn, lessonPath } from './support/paths.ts';
-import { lessonFiles, pageFields } from '../../src/grading/cli/catalogue.ts';
+import { lessonFiles, pageFields } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const files = filesIn(buildFolder);

@@ -1,6 +1,6 @@
 /** Touch interactions. pages.spec.ts checks each page's layout on a phone. */
 import type { Page } from '@playwright/test';
-import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, touchProblems } from './support/accessibility.ts';
 import { boxOf, clickToolbar, holdRequests, loadEditor, open, openExercise } from './support/actions.ts';

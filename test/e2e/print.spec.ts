@@ -1,4 +1,4 @@
-import { readCatalogue } from '../../src/grading/cli/catalogue.ts';
+import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { open, openExercise, replaceCode } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';

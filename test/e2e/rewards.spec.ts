@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { exerciseIds, readExerciseMetadata, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { exerciseIds, readExerciseMetadata, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import { openExercise, solve, submit } from './support/actions.ts';

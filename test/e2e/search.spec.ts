@@ -1,6 +1,6 @@
 import { exerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
 import type { SearchEntry } from '../../src/features/course/search.ts';
-import { readEnabledCatalogue } from '../../src/grading/cli/course-settings.ts';
+import { readEnabledCatalogue } from '../../src/catalogue/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
   clickToolbar,

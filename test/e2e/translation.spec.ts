@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { build } from 'esbuild';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import {
   holdRequests,
   hydrate,

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
-import { readCatalogue, readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
-import { readBuggySolutions } from '../../src/grading/cli/solution-patches.ts';
+import { readCatalogue, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readExamples } from '../course/examples.ts';
+import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import {
   clickToolbar,

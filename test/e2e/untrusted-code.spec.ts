@@ -1,6 +1,6 @@
 /** A link can contain hostile code. Whatever it sends to the page, the learner can read it, dismiss it and keep their work. */
 import { writeRunHash } from '../../src/features/exercise/run-link.ts';
-import { readReferenceSolution } from '../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import {
   clickToolbar,

@@ -1,4 +1,4 @@
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
+import { lessonFiles } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expandListingTags } from '../../src/plugins/listings.ts';

@@ -1,5 +1,5 @@
 /** What `npm test`, watch mode and `npm run progress` say about the core path. */
-import { pageUrl, lessonFiles } from '../../grading/cli/catalogue.ts';
+import { pageUrl, lessonFiles } from '../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../course/catalogue-types-and-paths.ts';
 import { coreExercises } from '../course/core-module.ts';

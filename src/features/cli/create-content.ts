@@ -8,8 +8,8 @@ import {
   lessonsOfExercises,
   titleFromName,
   withoutNumber,
-} from '../../grading/cli/catalogue.ts';
-import { isInDisabledChapter } from '../../grading/cli/course-settings.ts';
+} from '../../catalogue/catalogue.ts';
+import { isInDisabledChapter } from '../../catalogue/course-settings.ts';
 import { addLessonCommentToStub, generateStub } from '../../grading/verdict/generate-stub.ts';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';

@@ -3,7 +3,7 @@ import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { exerciseFilePaths, readStub, readReferenceSolution } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub, readReferenceSolution } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { findCounterexampleOnDisk } from './find-counterexample.ts';
 

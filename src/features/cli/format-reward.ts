@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { exerciseFilePaths, readExerciseMetadata } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readExerciseMetadata } from '../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 
 /** The lines that the terminal prints for a solved exercise: its lab and its debrief, if it has them. */

@@ -4,7 +4,7 @@ import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { expect, it, onTestFinished } from 'vitest';
 import { grade } from '../../../scripts/grade.ts';
-import { readStub } from '../../grading/cli/catalogue.ts';
+import { readStub } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { describeLeftoverFiles, rejectLeftoverNames } from './leftover-files.ts';
 import { hasGit } from '../../../test/machine-probes.ts';

@@ -1,7 +1,7 @@
 /** An update keeps the solution to an exercise that was renamed or removed. Nothing grades it, so the commands say so. */
 import { spawnSync } from 'node:child_process';
-import { exerciseIds, filesUnder } from '../../grading/cli/catalogue.ts';
-import { enabledExerciseIds, settingsFile } from '../../grading/cli/course-settings.ts';
+import { exerciseIds, filesUnder } from '../../catalogue/catalogue.ts';
+import { enabledExerciseIds, settingsFile } from '../../catalogue/course-settings.ts';
 import { matchesOf } from '../../grading/cli/match-exercise-names.ts';
 import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 

@@ -1,4 +1,4 @@
-import type { CatalogueChapter } from '../../grading/cli/catalogue.ts';
+import type { CatalogueChapter } from '../../catalogue/catalogue.ts';
 import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';

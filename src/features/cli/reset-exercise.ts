@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { exerciseFilePaths, readStub } from '../../grading/cli/catalogue.ts';
+import { exerciseFilePaths, readStub } from '../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { isUtf16File, readText } from '../../lib/node/read-text.ts';
 import { writeExerciseBackup } from './backup.ts';

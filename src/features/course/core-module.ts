@@ -1,5 +1,5 @@
 import settings from '#settings';
-import type { CorePart } from '../../grading/cli/parse-settings.ts';
+import type { CorePart } from '../../catalogue/parse-settings.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 
 /** The core module, in the order of the course. Its overview comes before these, and its review and results after. */

@@ -1,5 +1,5 @@
 /** The order of the two paths through the course, and what comes next on them, for the site and the command line. */
-import type { CorePart } from '../../grading/cli/parse-settings.ts';
+import type { CorePart } from '../../catalogue/parse-settings.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from './catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons, coreParts } from './core-module.ts';

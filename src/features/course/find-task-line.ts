@@ -1,4 +1,4 @@
-import type { LiveExampleTask } from '../../grading/cli/metadata.ts';
+import type { LiveExampleTask } from '../../catalogue/metadata.ts';
 
 /**
  * Returns a function that finds the 1-based line that a live example's task asks to change, even after it was

@@ -1,5 +1,5 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import type { LiveExampleTask } from '../../grading/cli/metadata.ts';
+import type { LiveExampleTask } from '../../catalogue/metadata.ts';
 import type { CompiledProgram } from '../../grading/compiler/compile-program.ts';
 import type { StubBlank } from '../course/stub-blanks.ts';
 

@@ -1,10 +1,10 @@
-import { readReferenceSolution, readTests } from '../../grading/cli/catalogue.ts';
+import { readReferenceSolution, readTests } from '../../catalogue/catalogue.ts';
 import {
   isTrivialSolutionVariant,
   readBuggySolutions,
   readVariants,
   type SolutionVariant,
-} from '../../grading/cli/solution-patches.ts';
+} from '../../catalogue/solution-patches.ts';
 import { hintLevelsOf } from '../../grading/verdict/hint.ts';
 import { withoutStubMarkers } from '../../grading/verdict/generate-stub.ts';
 import type { DeclaredTest } from '../../grading/verdict/test-meta.ts';

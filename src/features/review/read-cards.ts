@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
-import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../grading/cli/catalogue.ts';
-import { isInDisabledChapter } from '../../grading/cli/course-settings.ts';
-import { findBrokenExercises } from '../../grading/cli/exercise-problems.ts';
-import { readBuggySolutions } from '../../grading/cli/solution-patches.ts';
-import { renderTaskHtml } from '../../grading/cli/render-task.ts';
+import { exerciseFilePaths, readCatalogue, readStub, readPageTitle } from '../../catalogue/catalogue.ts';
+import { isInDisabledChapter } from '../../catalogue/course-settings.ts';
+import { findBrokenExercises } from '../../catalogue/exercise-problems.ts';
+import { readBuggySolutions } from '../../catalogue/solution-patches.ts';
+import { renderTaskHtml } from '../../catalogue/render-task.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
 import { splitTaskAtRequirements } from '../course/task-requirements.ts';
 import { buildCandidateCards, type CardCandidates } from './candidate-cards.ts';

@@ -4,7 +4,12 @@ import { buildVerdict } from '../verdict/build-verdict.ts';
 import type { TestEvent } from '../verdict/test-events.ts';
 import { solutionPathInEditor, isScenarioExercise } from '../verdict/solution-paths.ts';
 import { loadTypeChecker } from './load-type-checker.ts';
-import { allowedImportsOf, readExerciseMetadata, readStub, readDependencySources } from './catalogue.ts';
+import {
+  allowedImportsOf,
+  readExerciseMetadata,
+  readStub,
+  readDependencySources,
+} from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { isUtf16File, notUtf8Message, readText } from '../../lib/node/read-text.ts';
 import {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { filesUnder } from './catalogue.ts';
+import { filesUnder } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 

@@ -2,7 +2,12 @@ import { existsSync } from 'node:fs';
 import { readText } from '../../lib/node/read-text.ts';
 import { chooseSourcesAsWritten, type SourcesAsWritten } from '../verdict/sources-as-written.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
-import { exerciseFilePaths, readDependencySources, readReferenceSolution, readStub } from './catalogue.ts';
+import {
+  exerciseFilePaths,
+  readDependencySources,
+  readReferenceSolution,
+  readStub,
+} from '../../catalogue/catalogue.ts';
 
 /** A missing file is empty. */
 export function readLearnerFile(exercise: ExerciseId, course: string): string {

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { isScenarioExercise } from '../verdict/solution-paths.ts';
 import type { ExerciseId } from '../verdict/verdict.ts';
 import type { SuiteFiles } from '../sandbox/compile-job.ts';
-import { exerciseFilePaths, readReferenceSolution } from './catalogue.ts';
+import { exerciseFilePaths, readReferenceSolution } from '../../catalogue/catalogue.ts';
 import { readText } from '../../lib/node/read-text.ts';
 
 /** Reads an exercise's suite and reference solution. */

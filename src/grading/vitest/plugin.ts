@@ -13,7 +13,7 @@ import {
   readReferenceSolution,
   readStarterBug,
   readStub,
-} from '../cli/catalogue.ts';
+} from '../../catalogue/catalogue.ts';
 import { fieldNamesIn } from '../verdict/instances-to-plain-data.ts';
 import { readSuite } from '../cli/read-suite.ts';
 import { exportedNames } from '../compiler/ast.ts';

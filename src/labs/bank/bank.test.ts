@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { transitiveExerciseDependencies, readReferenceSolution } from '../../grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies, readReferenceSolution } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { withSandboxedSolution, type CompiledSolution } from '../sandboxed-solution.ts';
 import { auditInSandbox } from '../choose-workload.ts';

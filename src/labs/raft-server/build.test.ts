@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { readStub } from '../../grading/cli/catalogue.ts';
+import { readStub } from '../../catalogue/catalogue.ts';
 import { readSourcesAsWritten } from '../../grading/cli/read-sources-as-written.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { compileAndSmokeTestRaft } from './build.ts';

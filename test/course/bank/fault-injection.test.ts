@@ -1,5 +1,5 @@
 import { it } from 'vitest';
-import { transitiveExerciseDependencies } from '../../../src/grading/cli/catalogue.ts';
+import { transitiveExerciseDependencies } from '../../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { cachedSeedTest } from '../cached.ts';
 import { checkSeed, describeFailure } from './fault-injection.ts';

@@ -5,7 +5,7 @@ import {
   generateBankScenario,
   type BankComponents,
 } from '../../../src/systems/bank/index.ts';
-import { readReferenceSolution } from '../../../src/grading/cli/catalogue.ts';
+import { readReferenceSolution } from '../../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import {
   runToCompletion,

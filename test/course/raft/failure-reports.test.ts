@@ -7,7 +7,7 @@ import {
   type AnyServer,
   type ClusterTestCase,
 } from '../../../src/systems/raft/index.ts';
-import { readBuggySolutions } from '../../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions } from '../../../src/catalogue/solution-patches.ts';
 import { maxClusterTestEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 import { withLaterStages } from '../../../src/systems/harness/raft/staged-server.ts';
 import type { Handlers } from '../../../src/systems/raft/staged-server/index.ts';

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { readDependencySources, readReferenceSolution } from '../../../src/grading/cli/catalogue.ts';
+import { readDependencySources, readReferenceSolution } from '../../../src/catalogue/catalogue.ts';
 import { formatTestFailure } from '../../../src/grading/cli/format-failure.ts';
 import { gradeSubmissions } from '../../../src/grading/cli/grade.ts';
-import { readBuggySolutions, readVariants } from '../../../src/grading/cli/solution-patches.ts';
+import { readBuggySolutions, readVariants } from '../../../src/catalogue/solution-patches.ts';
 import { explainFailure } from '../../../src/grading/verdict/explain-failure.ts';
 import { readLabHash } from '../../../src/features/cluster-lab/lab-hash-codec.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';

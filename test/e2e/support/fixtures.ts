@@ -5,7 +5,7 @@ import {
   type BrowserContextOptions,
   type Page,
 } from '@playwright/test';
-import { isInDisabledChapter } from '../../../src/grading/cli/course-settings.ts';
+import { isInDisabledChapter } from '../../../src/catalogue/course-settings.ts';
 import { basePath } from './paths.ts';
 
 export { expect };

@@ -1,5 +1,5 @@
-import { isChapterLesson, readPageTitle } from '../../../src/grading/cli/catalogue.ts';
-import { enabledLessonFiles } from '../../../src/grading/cli/course-settings.ts';
+import { isChapterLesson, readPageTitle } from '../../../src/catalogue/catalogue.ts';
+import { enabledLessonFiles } from '../../../src/catalogue/course-settings.ts';
 import { readText } from '../../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { lessonPath } from './paths.ts';

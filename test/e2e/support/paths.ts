@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import * as catalogue from '../../../src/features/course/catalogue-types-and-paths.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
-import { pageUrl } from '../../../src/grading/cli/catalogue.ts';
+import { pageUrl } from '../../../src/catalogue/catalogue.ts';
 
 export const buildFolder = `${repoRoot}/build`;
 export const basePath = process.env['LOCKSTEP_BASE_URL'] ?? '/';

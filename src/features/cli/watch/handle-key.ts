@@ -1,4 +1,4 @@
-import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import type { CatalogueExercise } from '../../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
 import {
   hasSolvedVerdict,

@@ -4,7 +4,7 @@ import {
   exerciseFilePaths,
   transitiveExerciseDependencies,
   type CatalogueExercise,
-} from '../../../grading/cli/catalogue.ts';
+} from '../../../catalogue/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 import { describeFsError } from '../../../lib/node/fs-error.ts';
 import { loadRevealedHints } from '../revealed-hints.ts';

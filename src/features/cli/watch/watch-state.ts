@@ -1,4 +1,4 @@
-import type { CatalogueExercise } from '../../../grading/cli/catalogue.ts';
+import type { CatalogueExercise } from '../../../catalogue/catalogue.ts';
 import type { RevealedHints } from '../../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
 import { nextUnsolved, type PathName } from '../../course/course-path.ts';

@@ -1,4 +1,4 @@
-import type { ExerciseId } from '../verdict/verdict.ts';
+import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import { readReferenceSolution } from './catalogue.ts';
 import { nonCommentLines, readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 

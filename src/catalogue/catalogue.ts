@@ -3,21 +3,25 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { posix } from 'node:path';
 import { load } from 'js-yaml';
-import { learnerSolutionPath, isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
-import type { Hint } from '../verdict/hint.ts';
+import {
+  learnerSolutionPath,
+  isScenarioExercise,
+  referenceSolutionFile,
+} from '../grading/verdict/solution-paths.ts';
+import type { Hint } from '../grading/verdict/hint.ts';
 import {
   dependencySpecifier,
   type AllowedImports,
   type DependencySources,
-} from '../verdict/exercise-dependencies.ts';
+} from '../grading/verdict/exercise-dependencies.ts';
 import {
   generateBuggyStub,
   generateScenarioStub,
   generateStub,
   addLessonCommentToStub,
-} from '../verdict/generate-stub.ts';
-import type { ExerciseId } from '../verdict/verdict.ts';
-import type { DeclaredTest } from '../verdict/test-meta.ts';
+} from '../grading/verdict/generate-stub.ts';
+import type { ExerciseId } from '../grading/verdict/verdict.ts';
+import type { DeclaredTest } from '../grading/verdict/test-meta.ts';
 import {
   parsePageFields,
   parseAboutFile,
@@ -27,11 +31,11 @@ import {
 } from './metadata.ts';
 import { parseTests } from './parse-tests.ts';
 import { readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
-import { readCached, writeCached } from '../../lib/node/cache-file.ts';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { numberPrefix, withoutPageFileName } from '../../lib/text/page-file-names.ts';
-import { readText } from '../../lib/node/read-text.ts';
-import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readCached, writeCached } from '../lib/node/cache-file.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
+import { readText } from '../lib/node/read-text.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
 
 /**
  * The absolute paths of an exercise's files. `answer` is the learner's file, and the others are in the
@@ -183,7 +187,7 @@ function firstParagraphOfTask(solution: string): string {
 }
 
 /** The code that a cached list of tests depends on. */
-const testParserFiles = ['src/grading/cli/parse-tests.ts', 'src/grading/verdict/test-meta.ts'];
+const testParserFiles = ['src/catalogue/parse-tests.ts', 'src/grading/verdict/test-meta.ts'];
 
 /**
  * Lists an exercise's tests with their hints and requirements, without running the suite. The result is cached,
@@ -291,7 +295,7 @@ export function generateExerciseRegistry(root: string): { readonly path: string;
       imports: entries
         .map(
           ({ path, alias }) =>
-            `import { ${exportName} as ${alias} } from '../../..${path.slice(root.length)}';\n`,
+            `import { ${exportName} as ${alias} } from '../..${path.slice(root.length)}';\n`,
         )
         .join(''),
       items: entries.map(({ id, alias }) => `  { exercise: '${id}', ...${alias} },\n`).join(''),

@@ -1,15 +1,15 @@
 /** Finds a suite's tests in its source. Running it instead would load the learner's solution and the simulator. */
 import { format } from 'node:util';
 import { getLineInfo, type AnyNode, type CallExpression } from 'acorn';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { childNodes } from '../compiler/ast.ts';
-import { CompileError, parseModule, stripTypes } from '../compiler/compile.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { childNodes } from '../grading/compiler/ast.ts';
+import { CompileError, parseModule, stripTypes } from '../grading/compiler/compile.ts';
 import {
   buggyClusterTest,
   correctClusterTest,
   type DeclaredTest,
   type ExerciseTestMeta,
-} from '../verdict/test-meta.ts';
+} from '../grading/verdict/test-meta.ts';
 
 const dependentTests = new Set(['edgeCase', 'dependentTest']);
 const testFunctions = new Set(['describe', 'it', 'test', ...dependentTests]);

@@ -1,10 +1,10 @@
 /** Parses and validates what authors write about their content: `about.json` and a page's front matter. */
 import { load } from 'js-yaml';
 import * as v from 'valibot';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { courseModules } from '../compiler/course-modules.ts';
-import { createHeadingReader, nodesIn, parseMarkdown } from '../../lib/node/parse-markdown.ts';
-import { numberPrefix, withoutPageFileName } from '../../lib/text/page-file-names.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { courseModules } from '../grading/compiler/course-modules.ts';
+import { createHeadingReader, nodesIn, parseMarkdown } from '../lib/node/parse-markdown.ts';
+import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
 
 // Each message completes the sentence “"field" must be …”.
 const text = v.pipe(v.string('text'), v.regex(/\S/, 'text that isn’t empty'));

@@ -3,9 +3,9 @@
  * numbers.
  */
 import { existsSync } from 'node:fs';
-import type { ExerciseId } from '../verdict/verdict.ts';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { readText } from '../../lib/node/read-text.ts';
+import type { ExerciseId } from '../grading/verdict/verdict.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { readText } from '../lib/node/read-text.ts';
 
 /** A solution that is stored as a patch to the reference solution. */
 export interface PatchedSolution {

@@ -1,9 +1,9 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { lessonFiles } from '../../src/grading/cli/catalogue.ts';
-import { parsePageFields, type FrontMatter } from '../../src/grading/cli/metadata.ts';
-import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readText } from '../../src/lib/node/read-text.ts';
+import { lessonFiles } from '../../catalogue/catalogue.ts';
+import { parsePageFields, type FrontMatter } from '../../catalogue/metadata.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
 
 export interface LessonExample {
   readonly lesson: string;

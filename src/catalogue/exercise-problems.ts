@@ -1,11 +1,11 @@
 /** Finds an author's mistakes in the exercises, so that a command can report them and continue with the others. */
 import { existsSync } from 'node:fs';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { readText } from '../../lib/node/read-text.ts';
-import { courseModules } from '../compiler/course-modules.ts';
-import { isScenarioExercise, referenceSolutionFile } from '../verdict/solution-paths.ts';
-import { allowedModules } from '../verdict/static-checks.ts';
-import type { ExerciseId } from '../verdict/verdict.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { readText } from '../lib/node/read-text.ts';
+import { courseModules } from '../grading/compiler/course-modules.ts';
+import { isScenarioExercise, referenceSolutionFile } from '../grading/verdict/solution-paths.ts';
+import { allowedModules } from '../grading/verdict/static-checks.ts';
+import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import {
   allowedImportsOf,
   exerciseFilePaths,

@@ -3,11 +3,11 @@
  * where that is the JSON file itself. Importing it validates the file, and ends the process if it's invalid.
  */
 import { resolve } from 'node:path';
-import { describeFsError } from '../../lib/node/fs-error.ts';
-import { isUtf16File, notUtf8Message, readText } from '../../lib/node/read-text.ts';
-import { repoRoot } from '../../lib/node/repo-root.ts';
-import { printWarning } from '../../lib/node/terminal.ts';
-import type { ExerciseId } from '../verdict/verdict.ts';
+import { describeFsError } from '../lib/node/fs-error.ts';
+import { isUtf16File, notUtf8Message, readText } from '../lib/node/read-text.ts';
+import { repoRoot } from '../lib/node/repo-root.ts';
+import { printWarning } from '../lib/node/terminal.ts';
+import type { ExerciseId } from '../grading/verdict/verdict.ts';
 import {
   isHiddenPage,
   exerciseIds,

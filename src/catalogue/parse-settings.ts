@@ -1,7 +1,7 @@
 /** The format of docs/course.json, and its validation. docs/adapting/index.mdx describes it for a course's owner. */
 import * as v from 'valibot';
-import { ContentError } from '../../lib/node/content-error.ts';
-import { withoutPageFileName } from '../../lib/text/page-file-names.ts';
+import { ContentError } from '../lib/node/content-error.ts';
+import { withoutPageFileName } from '../lib/text/page-file-names.ts';
 import {
   isHiddenPage,
   pageUrl,
