@@ -15,7 +15,7 @@ const layers = [
   ['components/ui', 'offline'],
   ['features/review'],
   ['features'],
-  ['demos'],
+  ['figures/demos'],
   ['figures'],
   ['labs'],
   ['grading'],
@@ -23,7 +23,6 @@ const layers = [
   ['grading/typecheck'],
   ['grading/verdict'],
   ['grading/compiler'],
-  ['puzzles', 'scenes'],
   ['systems'],
   ['systems/bank'],
   ['systems/shop'],
@@ -34,7 +33,6 @@ const layers = [
   ['lib/node'],
   ['lib/text', 'lib/data'],
 ];
-const models = ['systems', 'puzzles', 'scenes'];
 
 const within = (folders) => `^src/(${folders.join('|')})(/|$)`;
 const server = '^src/systems/raft/[^/]+$';
@@ -74,13 +72,13 @@ export default {
         'The runtime must not import a model. Enter the module in src/grading/compiler/course-modules.ts: a program that imports it will get it.',
       severity: 'error',
       from: { path: within(['grading', 'catalogue']) },
-      to: { path: within(models) },
+      to: { path: within(['systems']) },
     },
     {
       name: 'react-below',
       comment: 'Only the components may import React. Move what needs it to src/components.',
       severity: 'error',
-      from: { path: within(['features', 'demos', 'figures', 'grading', 'catalogue']) },
+      from: { path: within(['features', 'figures', 'grading', 'catalogue']) },
       to: { path: react },
     },
     {
@@ -105,7 +103,7 @@ export default {
       comment:
         'The simulator, the simulated systems and the figure models may import only each other, the diff package, and the solution.ts, system.ts and model-check.ts of exercises. Let the caller pass in anything else.',
       severity: 'error',
-      from: { path: within(['lib/text', 'lib/data', 'sim', ...models, 'figures', 'demos']) },
+      from: { path: within(['lib/text', 'lib/data', 'sim', 'systems', 'figures']) },
       to: {
         pathNot: [
           '^src/(?!(catalogue|grading/(cli|sandbox)|lib/node)/)',

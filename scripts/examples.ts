@@ -4,8 +4,8 @@
  * cqrs write-skew` runs only those whose path contains one of the arguments.
  */
 import { existsSync, writeFileSync } from 'node:fs';
-import type { Demo } from '../src/demos/demo.ts';
-import { precomputeDemoJson } from '../src/demos/failing-seeds.ts';
+import type { Demo } from '../src/figures/demos/demo.ts';
+import { precomputeDemoJson } from '../src/figures/demos/failing-seeds.ts';
 import { recordClusterMetrics } from '../src/systems/alert-data/record-metrics.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { demoFiles, recordCaptions } from '../test/course/demos.ts';

@@ -22,10 +22,10 @@ declare module '@generated/lockstep-exercises/default/*.json' {
 }
 
 declare module '@generated/lockstep-figures/default/all' {
-  import type { Demo } from '@site/src/demos/demo.ts';
+  import type { Demo } from '@site/src/figures/demos/demo.ts';
   import type { Diagram } from '@site/src/figures/diagram/diagram.ts';
-  import type { Scene } from '@site/src/scenes/scene.ts';
-  import type { Puzzle } from '@site/src/puzzles/puzzle.ts';
+  import type { Scene } from '@site/src/figures/scenes/scene.ts';
+  import type { Puzzle } from '@site/src/figures/puzzles/puzzle.ts';
   export const demos: Record<string, Demo>;
   export const diagrams: Record<string, Diagram>;
   export const scenes: Record<string, Scene>;

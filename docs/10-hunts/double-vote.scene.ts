@@ -1,4 +1,4 @@
-import { defineScene } from '../../src/scenes/scene.ts';
+import { defineScene } from '../../src/figures/scenes/scene.ts';
 
 const firstVote = 6;
 /** The bug (which none of the hunts uses): a server discards its vote after this much time. */

@@ -1,6 +1,6 @@
 /** Checks of a demo's captions against its runs. What they can't know is covered by the recorded captions. */
 import { expect } from 'vitest';
-import type { Demo, DemoInput, DemoResult } from '../../src/demos/demo.ts';
+import type { Demo, DemoInput, DemoResult } from '../../src/figures/demos/demo.ts';
 import type { Lanes } from '../../src/figures/lanes/lanes.ts';
 import type { Sequence, SequenceRow } from '../../src/figures/sequence/types.ts';
 import { cellChanges } from '../../src/figures/sequence/visible-state.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Demo, DemoInput, DemoResult, PrecomputedDemoData } from '../../src/demos/demo.ts';
+import type { Demo, DemoInput, DemoResult, PrecomputedDemoData } from '../../src/figures/demos/demo.ts';
 import { importDemos } from './figure-definitions.ts';
 import {
   extractDisplayedCode,
@@ -7,7 +7,7 @@ import {
   seedFailureFlagsAt,
   faultHandlePositions,
   findFailingSeeds,
-} from '../../src/demos/failing-seeds.ts';
+} from '../../src/figures/demos/failing-seeds.ts';
 import { placeLabels, boxesOverlap } from '../../src/figures/lanes/label-placement.ts';
 import {
   splitComparedScenarios,
@@ -110,7 +110,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
   it('has up-to-date stored runs, all of which pass with the fix', async () => {
     await cachedTest(
       `seeds-of-${name}`,
-      [source, json, 'src/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
+      [source, json, 'src/figures/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
         const sample = replayed.includes(name) ? sampleOf(positions) : [];
         // These runs are played anyway, so their captions cost nothing to check.

@@ -1,5 +1,5 @@
-import type { Demo, DemoInput, DemoResult } from '../../src/demos/demo.ts';
-import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
+import type { Demo, DemoInput, DemoResult } from '../../src/figures/demos/demo.ts';
+import { faultHandlePositions } from '../../src/figures/demos/failing-seeds.ts';
 import { figureFiles } from '../../src/plugins/figure-files.ts';
 
 /**

@@ -1,9 +1,9 @@
 /** Every figure that a lesson defines, by name. */
-import type { Demo } from '../../src/demos/demo.ts';
+import type { Demo } from '../../src/figures/demos/demo.ts';
 import type { Diagram } from '../../src/figures/diagram/diagram.ts';
 import { figureFiles, type FigureKind } from '../../src/plugins/figure-files.ts';
-import type { Puzzle } from '../../src/puzzles/puzzle.ts';
-import type { Scene } from '../../src/scenes/scene.ts';
+import type { Puzzle } from '../../src/figures/puzzles/puzzle.ts';
+import type { Scene } from '../../src/figures/scenes/scene.ts';
 
 async function importAll<Definition>(kind: FigureKind): Promise<Readonly<Record<string, Definition>>> {
   const definitions: Record<string, Definition> = {};

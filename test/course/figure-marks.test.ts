@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import cqrs from '../../docs/05-events/08-cqrs/cqrs.diagram.ts';
 import divergence from '../../docs/07-operations/04-replica-divergence/divergence-digest.demo.ts';
 import retryStorm from '../../docs/07-operations/06-retry-storms/retry-storm.demo.ts';
-import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
+import { faultHandlePositions } from '../../src/figures/demos/failing-seeds.ts';
 import { buildDiagramFrame } from '../../src/figures/diagram/frame.ts';
 import { layOutFrame } from '../../src/figures/diagram/layout.ts';
 import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';

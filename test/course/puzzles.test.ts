@@ -4,7 +4,7 @@ import type { ModelAction, GlobalState } from '../../src/sim/model-check/global-
 import { createStateSpace, type StateSpace } from '../../src/sim/model-check/state-space.ts';
 import { isTerminalState, createPathCounter } from '../../src/sim/model-check/count-paths.ts';
 import { importPuzzles } from './figure-definitions.ts';
-import type { Puzzle } from '../../src/puzzles/puzzle.ts';
+import type { Puzzle } from '../../src/figures/puzzles/puzzle.ts';
 
 const puzzles = await importPuzzles();
 

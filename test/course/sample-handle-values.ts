@@ -1,4 +1,4 @@
-import type { SceneHandle, Scene } from '../../src/scenes/scene.ts';
+import type { SceneHandle, Scene } from '../../src/figures/scenes/scene.ts';
 
 type Values = Readonly<Record<string, number>>;
 

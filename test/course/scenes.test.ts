@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { importScenes } from './figure-definitions.ts';
-import { initialHandleValues, type SceneDiagram } from '../../src/scenes/scene.ts';
-import { handlePositions, layOutScene, overlap } from '../../src/scenes/layout.ts';
+import { initialHandleValues, type SceneDiagram } from '../../src/figures/scenes/scene.ts';
+import { handlePositions, layOutScene, overlap } from '../../src/figures/scenes/layout.ts';
 import { sampleValuesOfOneHandle, sampleHandleValues } from './sample-handle-values.ts';
 
 const scenes = await importScenes();

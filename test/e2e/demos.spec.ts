@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { importDemos } from '../course/figure-definitions.ts';
-import { faultHandlePositions } from '../../src/demos/failing-seeds.ts';
+import { faultHandlePositions } from '../../src/figures/demos/failing-seeds.ts';
 import { lessonFiles } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';

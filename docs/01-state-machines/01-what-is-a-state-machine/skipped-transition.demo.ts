@@ -1,4 +1,4 @@
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import { apply, type Command } from './account.ts';
 import precomputed from './skipped-transition.demo.json' with { type: 'json' };

@@ -2,8 +2,8 @@ import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lan
 import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
-import { weekdayFormatter } from '../../../src/demos/describe-run.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
+import { weekdayFormatter } from '../../../src/figures/demos/describe-run.ts';
 import precomputed from './delayed-duplicate-request.demo.json' with { type: 'json' };
 
 const days = ['Monday', 'Tuesday', 'Wednesday'];

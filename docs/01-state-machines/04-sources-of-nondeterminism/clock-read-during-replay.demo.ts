@@ -2,7 +2,7 @@ import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lan
 import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './clock-read-during-replay.demo.json' with { type: 'json' };
 
 /** In minutes after 20:00. */

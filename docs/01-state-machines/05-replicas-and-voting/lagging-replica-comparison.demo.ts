@@ -2,7 +2,7 @@ import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts'
 import type { Lane, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './lagging-replica-comparison.demo.json' with { type: 'json' };
 
 /** In minutes. */

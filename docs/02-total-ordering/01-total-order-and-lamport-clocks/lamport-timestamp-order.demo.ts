@@ -7,7 +7,7 @@ import {
   isStable as isStampStable,
   type Timestamp,
 } from '../../../src/systems/ordering/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './lamport-timestamp-order.demo.json' with { type: 'json' };
 
 const [startAt, end] = [500, 6_750];

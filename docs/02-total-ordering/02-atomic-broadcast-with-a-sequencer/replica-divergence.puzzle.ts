@@ -8,7 +8,7 @@ import { run, type StateMachine } from '../../../src/systems/voting/index.ts';
 import { send, type Program } from '../../../src/sim/index.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import type { ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
-import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
+import type { Puzzle } from '../../../src/figures/puzzles/puzzle.ts';
 
 /** What a replica does when a message arrives. */
 type Receive = typeof onMessage;

@@ -1,4 +1,4 @@
-import { defineScene, type SceneEvent } from '../../../src/scenes/scene.ts';
+import { defineScene, type SceneEvent } from '../../../src/figures/scenes/scene.ts';
 
 const deposit = {
   text: '+100',

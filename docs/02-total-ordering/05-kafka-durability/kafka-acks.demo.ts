@@ -7,7 +7,7 @@ import { subjectOf } from '../../../src/lib/text/subject.ts';
 import { parseScenario, startScenario, type Trace } from '../../../src/sim/index.ts';
 import { kafkaSystem, type Acks, type BrokerState } from '../../../src/systems/ordering/index.ts';
 import type { KafkaMessage } from '../../../src/systems/ordering/kafka/messages.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import type { SystemDescription } from '../../../src/sim/trace/description.ts';
 import precomputed from './kafka-acks.demo.json' with { type: 'json' };
 

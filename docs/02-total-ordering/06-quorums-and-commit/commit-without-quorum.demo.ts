@@ -1,7 +1,7 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { quorumSolution, quorumSystem, type QuorumMemberState } from '../../../src/systems/ordering/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { quorumDescription } from '../../../src/systems/ordering/quorum/description.ts';
 import precomputed from './commit-without-quorum.demo.json' with { type: 'json' };
 

@@ -1,4 +1,4 @@
-import { defineScene } from '../../../src/scenes/scene.ts';
+import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** One-way latencies, in milliseconds. */
 const near = 10;

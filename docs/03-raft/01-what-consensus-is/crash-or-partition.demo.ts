@@ -9,7 +9,7 @@ import {
   type Program,
 } from '../../../src/sim/index.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './crash-or-partition.demo.json' with { type: 'json' };
 
 const servers = ['A', 'B', 'C'];

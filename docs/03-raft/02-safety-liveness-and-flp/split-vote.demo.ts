@@ -2,7 +2,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import type { LaneCell, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './split-vote.demo.json' with { type: 'json' };
 
 const time = [80, 500] as const;

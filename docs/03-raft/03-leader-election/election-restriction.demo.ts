@@ -5,7 +5,7 @@ import { subjectOf } from '../../../src/lib/text/subject.ts';
 import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { isUpToDate } from '../../../src/systems/raft/election.ts';
 import { raftSystem, type Candidacy, type Message, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './election-restriction.demo.json' with { type: 'json' };
 

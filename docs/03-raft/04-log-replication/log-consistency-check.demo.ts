@@ -8,7 +8,7 @@ import {
   type Entry,
   type Server,
 } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './log-consistency-check.demo.json' with { type: 'json' };
 

@@ -7,7 +7,7 @@ import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
 import { subjectOf } from '../../../src/lib/text/subject.ts';
 import type { NodeStep, Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
 import { lastTerm } from '../../../src/systems/raft/log.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import type { VisibleState } from '../../../src/sim/trace/description.ts';
 import precomputed from './commit-from-earlier-term.demo.json' with { type: 'json' };

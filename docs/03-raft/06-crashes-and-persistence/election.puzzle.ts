@@ -6,7 +6,7 @@ import {
   type Server,
 } from '../../../src/systems/raft/index.ts';
 import type { Packet, ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
-import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
+import type { Puzzle } from '../../../src/figures/puzzles/puzzle.ts';
 
 type Name = 'n1' | 'n2' | 'n3';
 type PuzzleMessage = Message<readonly string[], string>;

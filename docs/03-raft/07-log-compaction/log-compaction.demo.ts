@@ -3,7 +3,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem, type KeyValues, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './log-compaction.demo.json' with { type: 'json' };
 

@@ -3,7 +3,7 @@ import type { Lane, LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './client-sessions.demo.json' with { type: 'json' };
 
 const phone = 'Ana’s phone';

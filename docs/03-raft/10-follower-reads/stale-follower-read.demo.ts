@@ -1,7 +1,7 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, reply, startScenario, type Request } from '../../../src/sim/index.ts';
 import { raftSystem, type Cluster } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './stale-follower-read.demo.json' with { type: 'json' };
 

@@ -1,7 +1,7 @@
 import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
 import { parseScenario, startScenario, type NodeId, type Time } from '../../../src/sim/index.ts';
 import { keyValueStore, raftServer, raftSystem, type Reply } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './membership-change.demo.json' with { type: 'json' };
 
 const time = [0, 60_000] as const;

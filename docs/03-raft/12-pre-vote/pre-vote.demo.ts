@@ -9,7 +9,7 @@ import {
   raftServer,
   raftSystem,
 } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './pre-vote.demo.json' with { type: 'json' };
 
 type Member = Parameters<typeof withPreVote.step>[0];

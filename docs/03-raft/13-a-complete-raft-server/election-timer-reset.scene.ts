@@ -1,4 +1,4 @@
-import { defineScene, type SceneArrow, type SceneEvent } from '../../../src/scenes/scene.ts';
+import { defineScene, type SceneArrow, type SceneEvent } from '../../../src/figures/scenes/scene.ts';
 
 const electionTimeout = 200;
 const delay = 10;

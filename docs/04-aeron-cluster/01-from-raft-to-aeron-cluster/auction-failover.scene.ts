@@ -1,4 +1,4 @@
-import { defineScene } from '../../../src/scenes/scene.ts';
+import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** When Ana’s bid arrives, and when the standby gets its next copy. */
 const bidAt = 10;

@@ -11,7 +11,7 @@ import {
   type ClusterMessage,
 } from '../../../src/systems/aeron/index.ts';
 import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { aeronDescription } from '../../../src/systems/aeron/description.ts';
 import precomputed from './retry-after-failover.demo.json' with { type: 'json' };
 

@@ -4,7 +4,7 @@ import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import { BACK_PRESSURED, CLOSED } from '../../../src/systems/aeron/index.ts';
 import { createPublication } from '../../../src/systems/aeron/publication.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './back-pressure-retry.demo.json' with { type: 'json' };
 
 const end = 200;

@@ -5,7 +5,7 @@ import { seededRandom } from '../../../src/sim/random.ts';
 import { clusterSystem, type Application, type ClusterMessage } from '../../../src/systems/aeron/index.ts';
 import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
 import { timedAuction } from '../../../src/systems/aeron/services/timed-auction.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './local-clock-deadline.demo.json' with { type: 'json' };
 
 const startAt = 960;

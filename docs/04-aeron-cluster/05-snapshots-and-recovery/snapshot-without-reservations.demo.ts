@@ -8,7 +8,7 @@ import type { AeronMemberState } from '../../../src/systems/aeron/consensus/stat
 import { clusterSystem, quick, type Application } from '../../../src/systems/aeron/index.ts';
 import { nameOf } from '../../../src/systems/aeron/services/bid-protocol.ts';
 import { boxOfficeProtocol, type Reservation } from '../../../src/systems/aeron/services/box-office.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './snapshot-without-reservations.demo.json' with { type: 'json' };
 
 const time = [750, 6_200] as const;

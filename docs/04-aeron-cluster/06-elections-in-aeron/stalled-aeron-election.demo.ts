@@ -5,7 +5,7 @@ import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import { quick } from '../../../src/systems/aeron/timings.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './stalled-aeron-election.demo.json' with { type: 'json' };
 
 const crashAt = 700;

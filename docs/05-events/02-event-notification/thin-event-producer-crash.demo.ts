@@ -2,7 +2,7 @@ import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, runScenario } from '../../../src/sim/index.ts';
 import { notification } from '../../../src/systems/shop/notification.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './thin-event-producer-crash.demo.json' with { type: 'json' };
 
 const shop = notification.system();

@@ -1,7 +1,7 @@
 import { bandsFrom, eventsFrom, stackRows } from '../../../src/figures/lanes/bands.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './stale-local-copy.demo.json' with { type: 'json' };
 
 const time = [70, 280] as const;

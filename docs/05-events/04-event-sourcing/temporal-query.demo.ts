@@ -1,6 +1,6 @@
 import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './temporal-query.demo.json' with { type: 'json' };
 
 /** A day of March. Those of February are 0 and below. */

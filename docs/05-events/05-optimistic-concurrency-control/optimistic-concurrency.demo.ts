@@ -15,7 +15,7 @@ import {
   type ExpectedVersion,
   type NewEvent,
 } from '../../../src/systems/events/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './optimistic-concurrency.demo.json' with { type: 'json' };
 
 const time = [0, 160] as const;

@@ -17,7 +17,7 @@ import {
   type CommandJournal,
   type RuleVersions,
 } from '../../../src/systems/events/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './side-effect-on-replay.demo.json' with { type: 'json' };
 
 const restartAt = 3_300;

@@ -4,7 +4,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario } from '../../../src/sim/index.ts';
 import { cqrs } from '../../../src/systems/shop/cqrs.ts';
 import type { ShopReply } from '../../../src/systems/shop/protocol.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import type { ReaderState } from '../../../src/systems/shop/cqrs/reader.ts';
 import type { WriteSideState } from '../../../src/systems/shop/cqrs/write-side.ts';
 import type { Rows, UserRow } from '../../../src/systems/shop/domain/tables.ts';

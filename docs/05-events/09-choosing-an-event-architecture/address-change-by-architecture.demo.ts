@@ -2,7 +2,7 @@ import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { allShops, runShop, parseWorkload } from '../../../src/systems/shop/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './address-change-by-architecture.demo.json' with { type: 'json' };
 
 const paidAt = 450;

@@ -9,7 +9,7 @@ import {
 } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { isRead, keyValueStore, retryingClients, raftServer } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './duplicate-email-after-failover.demo.json' with { type: 'json' };
 

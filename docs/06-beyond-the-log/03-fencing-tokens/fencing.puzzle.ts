@@ -1,6 +1,6 @@
 import { send, type Program } from '../../../src/sim/index.ts';
 import type { ModelSpec, GlobalState } from '../../../src/sim/model-check/global-state.ts';
-import type { Puzzle } from '../../../src/puzzles/puzzle.ts';
+import type { Puzzle } from '../../../src/figures/puzzles/puzzle.ts';
 
 type Term = number;
 type Message = { readonly kind: 'write'; readonly token: Term } | { readonly kind: 'elected' };

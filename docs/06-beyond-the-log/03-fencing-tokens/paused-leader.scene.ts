@@ -1,4 +1,4 @@
-import { defineScene } from '../../../src/scenes/scene.ts';
+import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** When the price that n2 writes arrives. */
 const corrected = 27;

@@ -10,7 +10,7 @@ import {
   type Program,
   type System,
 } from '../../../src/sim/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './saga-coordinator-crash.demo.json' with { type: 'json' };
 
 interface Step {

@@ -20,7 +20,7 @@ import {
   raftServer,
   readCommand,
 } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './unsynced-writes.demo.json' with { type: 'json' };
 
 const servers = ['n1', 'n2', 'n3'];

@@ -3,7 +3,7 @@ import type { Lane, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type NodeId, type System } from '../../../src/sim/index.ts';
 import { retryingClients, raftServer, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './rolling-upgrade.demo.json' with { type: 'json' };
 
 type Release = 1 | 2;

@@ -2,7 +2,7 @@ import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lane
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { hash32 } from '../../../src/lib/data/fnv1a.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './divergence-digest.demo.json' with { type: 'json' };
 
 /** The last entry of the day, which frees all seats. */

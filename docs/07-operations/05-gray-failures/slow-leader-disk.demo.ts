@@ -2,7 +2,7 @@ import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lane
 import type { Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { historyOf, parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './slow-leader-disk.demo.json' with { type: 'json' };
 
 const second = 1_000;

@@ -3,7 +3,7 @@ import type { Lane, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { sampleExponential } from '../../../src/sim/latency.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './retry-storm.demo.json' with { type: 'json' };
 
 const pauseAt = 1_000;

@@ -4,7 +4,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type System, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem } from '../../../src/systems/raft/index.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './forced-reconfiguration.demo.json' with { type: 'json' };
 
 const raft = raftSystem({ heartbeatEvery: 100, electionTimeout: [250, 400] });

@@ -1,4 +1,4 @@
-import { defineScene } from '../../../src/scenes/scene.ts';
+import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** When the primary sends the sale to the standby. */
 const replicateAt = 22;

@@ -2,7 +2,7 @@ import { bandsFrom, stackRows, type LaneChange } from '../../../src/figures/lane
 import type { Lane, LaneMessage, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './write-skew.demo.json' with { type: 'json' };
 
 /** Account → euros. */

@@ -1,7 +1,7 @@
 import { bandsFrom, eventsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './authorization-hold.demo.json' with { type: 'json' };
 
 /** In days. */

@@ -1,7 +1,7 @@
 import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './crypto-shredding.demo.json' with { type: 'json' };
 
 const time = [0, 30] as const;

@@ -5,7 +5,7 @@ import { feeRules } from '../../../src/systems/bank/fees.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { Time } from '../../../src/sim/time.ts';
 import type { BankSnapshot as Bank } from '../../../src/systems/bank/types.ts';
-import type { Demo } from '../../../src/demos/demo.ts';
+import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './idempotency-key-expiry.demo.json' with { type: 'json' };
 
 const time = [0, 165] as const;

@@ -6,21 +6,21 @@ import {
   withoutLastToken,
   type ConditionSandboxOutput,
   type DuplicateCheckEvaluation,
-} from '../../puzzles/evaluate-condition.ts';
+} from '../../figures/puzzles/evaluate-condition.ts';
 import {
   modelCheckCondition,
   type PaymentCounterexample,
   type ConditionModelCheckResult,
-} from '../../puzzles/model-check-condition.ts';
-import { paymentModelBounds } from '../../puzzles/payment-puzzle.ts';
+} from '../../figures/puzzles/model-check-condition.ts';
+import { paymentModelBounds } from '../../figures/puzzles/payment-puzzle.ts';
 import {
   paymentModel,
   noDuplicateCheck,
   duplicateCheckById,
   type DuplicateCheck,
   type PaymentMessage,
-} from '../../puzzles/payment-model.ts';
-import { formatWithThousandsSeparators } from '../../puzzles/describe-moves.ts';
+} from '../../figures/puzzles/payment-model.ts';
+import { formatWithThousandsSeparators } from '../../figures/puzzles/describe-moves.ts';
 import { run } from '../../grading/sandbox/lazy-client.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { createStateSpace } from '../../sim/model-check/state-space.ts';

@@ -1,10 +1,10 @@
 import { useMemo, useRef, useState } from 'react';
-import type { DuplicateCheck, PaymentMessage } from '../../puzzles/payment-model.ts';
+import type { DuplicateCheck, PaymentMessage } from '../../figures/puzzles/payment-model.ts';
 import {
   paymentPuzzleWithDuplicateCheck,
   paymentPuzzleWithBankCrash,
   paymentPuzzle,
-} from '../../puzzles/payment-puzzle.ts';
+} from '../../figures/puzzles/payment-puzzle.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { ShareablePuzzle } from '../lessons/Puzzle/ShareablePuzzle.tsx';
 import { PuzzleView } from '../lessons/Puzzle/PuzzleView.tsx';

@@ -1,4 +1,4 @@
-import type { OutcomeDescription } from '../../demos/describe-run.ts';
+import type { OutcomeDescription } from '../../figures/demos/describe-run.ts';
 import styles from './OutcomeCaption.module.css';
 
 /** The outcome, its cause and the next step, shown above a figure. */

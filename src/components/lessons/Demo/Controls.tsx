@@ -1,6 +1,6 @@
 import { useRef, type PointerEvent } from 'react';
-import type { PrecomputedDemoData, DraggableFault } from '../../../demos/demo.ts';
-import { fixAsDiff } from '../../../demos/describe-run.ts';
+import type { PrecomputedDemoData, DraggableFault } from '../../../figures/demos/demo.ts';
+import { fixAsDiff } from '../../../figures/demos/describe-run.ts';
 import type { LanesLayout } from '../../../figures/lanes/layout.ts';
 import { estimateTextWidthPx } from '../../../figures/text-metrics.ts';
 import type { Time } from '../../../sim/index.ts';

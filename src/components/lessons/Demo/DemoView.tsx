@@ -1,8 +1,8 @@
 import { useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Demo, DemoResult, DemoInput } from '../../../demos/demo.ts';
-import { seedFailureFlagsAt } from '../../../demos/failing-seeds.ts';
-import { withFinalPeriod, describeRun } from '../../../demos/describe-run.ts';
+import type { Demo, DemoResult, DemoInput } from '../../../figures/demos/demo.ts';
+import { seedFailureFlagsAt } from '../../../figures/demos/failing-seeds.ts';
+import { withFinalPeriod, describeRun } from '../../../figures/demos/describe-run.ts';
 import { Announcer } from '../../figures/inspector/Announcer.tsx';
 import { useElementWidth } from '../../ui/useElementWidth.ts';
 import { Button } from '../../ui/Button.tsx';

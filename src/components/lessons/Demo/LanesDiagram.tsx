@@ -1,4 +1,4 @@
-import type { DemoLegendLabels, DraggableFault } from '../../../demos/demo.ts';
+import type { DemoLegendLabels, DraggableFault } from '../../../figures/demos/demo.ts';
 import { placeLabels, axisTicks, type LaneLabel } from '../../../figures/lanes/label-placement.ts';
 import { truncateLanes, type LaneStateBand, type Lane, type Lanes } from '../../../figures/lanes/lanes.ts';
 import type { Point } from '../../../figures/geometry.ts';

@@ -1,5 +1,5 @@
 import { Fragment, type ComponentProps, type ReactNode } from 'react';
-import type { Demo } from '../../../demos/demo.ts';
+import type { Demo } from '../../../figures/demos/demo.ts';
 import {
   describeLane,
   splitComparedScenarios,

@@ -1,6 +1,6 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { formatWithThousandsSeparators, describeMoves } from '../../../puzzles/describe-moves.ts';
+import type { Puzzle } from '../../../figures/puzzles/puzzle.ts';
+import { formatWithThousandsSeparators, describeMoves } from '../../../figures/puzzles/describe-moves.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
 import { createPathCounter } from '../../../sim/model-check/count-paths.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';

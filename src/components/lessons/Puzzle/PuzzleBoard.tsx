@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, type MouseEvent, type ReactNode } from 'react';
-import type { NodeDisplay, Puzzle } from '../../../puzzles/puzzle.ts';
+import type { NodeDisplay, Puzzle } from '../../../figures/puzzles/puzzle.ts';
 import type { ModelAction, Packet, GlobalState } from '../../../sim/model-check/global-state.ts';
 import { Button } from '../../ui/Button.tsx';
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';

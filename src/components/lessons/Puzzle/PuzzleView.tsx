@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import type { Puzzle } from '../../../puzzles/puzzle.ts';
-import { encodeGame } from '../../../puzzles/encode-game.ts';
-import { formatWithThousandsSeparators, describeMoves } from '../../../puzzles/describe-moves.ts';
+import type { Puzzle } from '../../../figures/puzzles/puzzle.ts';
+import { encodeGame } from '../../../figures/puzzles/encode-game.ts';
+import { formatWithThousandsSeparators, describeMoves } from '../../../figures/puzzles/describe-moves.ts';
 import type { ModelAction } from '../../../sim/model-check/global-state.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';

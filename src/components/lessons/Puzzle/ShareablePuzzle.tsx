@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { decodeGame } from '../../../puzzles/encode-game.ts';
+import { decodeGame } from '../../../figures/puzzles/encode-game.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
 import { gameHashPrefix, encodedGameInHash } from './game-link.ts';
 import { PuzzleView, type PuzzleViewProps } from './PuzzleView.tsx';

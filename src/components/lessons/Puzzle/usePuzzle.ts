@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { Puzzle } from '../../../puzzles/puzzle.ts';
+import type { Puzzle } from '../../../figures/puzzles/puzzle.ts';
 import type { ModelAction, GlobalState } from '../../../sim/model-check/global-state.ts';
 import { createStateSpace } from '../../../sim/model-check/state-space.ts';
 import { isTerminalState, createPathCounter } from '../../../sim/model-check/count-paths.ts';

@@ -1,5 +1,10 @@
-import { layOutScene, sceneHeightPx, sceneScales, type HandlePosition } from '../../../scenes/layout.ts';
-import type { SceneDiagram } from '../../../scenes/scene.ts';
+import {
+  layOutScene,
+  sceneHeightPx,
+  sceneScales,
+  type HandlePosition,
+} from '../../../figures/scenes/layout.ts';
+import type { SceneDiagram } from '../../../figures/scenes/scene.ts';
 import styles from './Scene.module.css';
 
 interface SceneDrawingProps {

@@ -4,8 +4,8 @@ import {
   type SceneHandle,
   type SceneDiagram,
   type Scene,
-} from '../../../scenes/scene.ts';
-import { handlePositions, sceneScales } from '../../../scenes/layout.ts';
+} from '../../../figures/scenes/scene.ts';
+import { handlePositions, sceneScales } from '../../../figures/scenes/layout.ts';
 import { useElementWidth } from '../../ui/useElementWidth.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { SceneDrawing } from './SceneDrawing.tsx';

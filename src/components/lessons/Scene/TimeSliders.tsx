@@ -1,6 +1,6 @@
 import type { PointerEvent } from 'react';
-import type { SceneHandle, TimeHandle, SceneDiagram } from '../../../scenes/scene.ts';
-import { sceneScales } from '../../../scenes/layout.ts';
+import type { SceneHandle, TimeHandle, SceneDiagram } from '../../../figures/scenes/scene.ts';
+import { sceneScales } from '../../../figures/scenes/layout.ts';
 import { isDragging, timeAfterKey } from '../../ui/slider-input.ts';
 import styles from './Scene.module.css';
 

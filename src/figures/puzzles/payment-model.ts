@@ -1,5 +1,5 @@
-import { cancelTimer, persist, send, setTimer, type Program, type StepResult } from '../sim/index.ts';
-import type { ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
+import { cancelTimer, persist, send, setTimer, type Program, type StepResult } from '../../sim/index.ts';
+import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 
 export interface PaymentRequest {
   readonly id: number;

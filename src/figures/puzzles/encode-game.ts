@@ -1,5 +1,5 @@
-import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
-import type { StateSpace } from '../sim/model-check/state-space.ts';
+import type { ModelAction, GlobalState } from '../../sim/model-check/global-state.ts';
+import type { StateSpace } from '../../sim/model-check/state-space.ts';
 
 /** Encodes a game for a link: one base-36 digit per move, which is its index among the enabled moves. */
 export function encodeGame(space: StateSpace, moves: readonly ModelAction[]): string {

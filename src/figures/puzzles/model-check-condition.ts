@@ -1,7 +1,7 @@
-import { findCounterexample } from '../sim/model-check/bfs.ts';
-import type { ModelAction } from '../sim/model-check/global-state.ts';
-import { createStateSpace, type StateSpace } from '../sim/model-check/state-space.ts';
-import { createPathCounter } from '../sim/model-check/count-paths.ts';
+import { findCounterexample } from '../../sim/model-check/bfs.ts';
+import type { ModelAction } from '../../sim/model-check/global-state.ts';
+import { createStateSpace, type StateSpace } from '../../sim/model-check/state-space.ts';
+import { createPathCounter } from '../../sim/model-check/count-paths.ts';
 import { paymentModelBounds } from './payment-puzzle.ts';
 import {
   paymentAmountEuros,

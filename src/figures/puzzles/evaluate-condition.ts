@@ -1,6 +1,6 @@
-import { normalizeErrorMessage, isFrozenMutationMessage } from '../lib/text/normalize-js-errors.ts';
-import { formatList } from '../lib/text/format-list.ts';
-import type { ConditionTable, ConditionValue } from '../systems/harness/evaluate.ts';
+import { normalizeErrorMessage, isFrozenMutationMessage } from '../../lib/text/normalize-js-errors.ts';
+import { formatList } from '../../lib/text/format-list.ts';
+import type { ConditionTable, ConditionValue } from '../../systems/harness/evaluate.ts';
 import { paymentAmountEuros, paymentIds, type DuplicateCheck, type PaymentRequest } from './payment-model.ts';
 
 /** The result of evaluating the condition that the reader typed. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { findCounterexample } from '../sim/model-check/bfs.ts';
-import { createStateSpace } from '../sim/model-check/state-space.ts';
-import { tabulateCondition } from '../systems/harness/evaluate.ts';
+import { findCounterexample } from '../../sim/model-check/bfs.ts';
+import { createStateSpace } from '../../sim/model-check/state-space.ts';
+import { tabulateCondition } from '../../systems/harness/evaluate.ts';
 import {
   conditionAutocompletions,
   evaluateDuplicateCheckSource,

@@ -1,4 +1,4 @@
-import type { Time } from '../sim/index.ts';
+import type { Time } from '../../sim/index.ts';
 import type { Demo, PrecomputedDemoData, DemoResult } from './demo.ts';
 
 /** The text around a figure: the outcome, its cause, and a suggested next step. */

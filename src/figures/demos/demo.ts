@@ -1,6 +1,6 @@
-import type { Lanes, TimeRange } from '../figures/lanes/lanes.ts';
-import type { Sequence } from '../figures/sequence/types.ts';
-import type { Time } from '../sim/index.ts';
+import type { Lanes, TimeRange } from '../lanes/lanes.ts';
+import type { Sequence } from '../sequence/types.ts';
+import type { Time } from '../../sim/index.ts';
 
 /**
  * An interactive failure. The reader predicts the outcome, watches the run fail, and drags the fault until this run passes. Other runs with

@@ -1,5 +1,5 @@
-import type { NodeId } from '../sim/index.ts';
-import type { ModelAction, Packet, ModelSpec, GlobalState } from '../sim/model-check/global-state.ts';
+import type { NodeId } from '../../sim/index.ts';
+import type { ModelAction, Packet, ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 
 /** A small model in which the reader controls the network, and tries to violate an invariant. */
 export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = unknown> {

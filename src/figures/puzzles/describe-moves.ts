@@ -1,4 +1,4 @@
-import type { ModelAction, GlobalState } from '../sim/model-check/global-state.ts';
+import type { ModelAction, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Puzzle } from './puzzle.ts';
 
 const verbs = { deliver: 'delivered', lose: 'lost', copy: 'copied' } as const;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { findCounterexample } from '../sim/model-check/bfs.ts';
-import { createStateSpace } from '../sim/model-check/state-space.ts';
-import { createPathCounter } from '../sim/model-check/count-paths.ts';
+import { findCounterexample } from '../../sim/model-check/bfs.ts';
+import { createStateSpace } from '../../sim/model-check/state-space.ts';
+import { createPathCounter } from '../../sim/model-check/count-paths.ts';
 import { paymentModel, noDuplicateCheck, duplicateCheckById } from './payment-model.ts';
 
 const twice = { months: 2, copies: 1 };
