@@ -20,7 +20,7 @@ import { describeCauses } from '../src/lib/node/content-error.ts';
 import { readText } from '../src/lib/node/read-text.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';
-import { findSiteProblems } from '../src/plugins/check-site.ts';
+import { findSiteProblems } from '../src/plugins/site/check-site.ts';
 import { readExamples } from '../src/features/cli/lesson-examples.ts';
 
 // Leave out drafts, as a build does, and leave the files of a running dev server alone.

@@ -12,7 +12,7 @@ import {
   readMermaidDiagrams,
   readRenderedSvg,
   maxDiagramWidthPx,
-} from '../src/plugins/mermaid-diagrams.ts';
+} from '../src/plugins/figures/mermaid-diagrams.ts';
 import { launchChromium } from '../test/e2e/support/chromium.ts';
 import { isRenamed, ownPages } from '../test/course/house-style.ts';
 

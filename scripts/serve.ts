@@ -1,7 +1,7 @@
 /** Serves the output of `npm run build`, under the same LOCKSTEP_BASE_URL: `npm run serve -- --help`. */
 import { existsSync } from 'node:fs';
 import settings from '#settings';
-import { redirectToLocalhost } from '../src/plugins/canonical-origin.ts';
+import { redirectToLocalhost } from '../src/plugins/dev-server/canonical-origin.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine } from '../src/lib/node/terminal.ts';

@@ -1,6 +1,6 @@
 /**
  * Facts about third-party software that can change between releases: defaults, versions and known failures. Lessons print
- * them with `<Fact>` and `<Facts>` (src/plugins/engine-facts.ts), so a new release needs only one edit, here.
+ * them with `<Fact>` and `<Facts>` (src/plugins/markdown/engine-facts.ts), so a new release needs only one edit, here.
  */
 export interface Fact {
   /** Markdown that fits into a table cell or a sentence. It can contain another `<Fact>`. */

@@ -1,5 +1,5 @@
 /**
- * The files of one build of the site. src/plugins/offline.ts lists them, and the service worker caches them.
+ * The files of one build of the site. src/plugins/site/offline.ts lists them, and the service worker caches them.
  */
 export interface CacheManifest {
   /** Files that are cached on installation: pages, scripts, styles, fonts and the search index. */

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { repoRoot } from '../lib/node/repo-root.ts';
 import { readText } from '../lib/node/read-text.ts';
-import { scenarioPaths } from '../plugins/scenario-files.ts';
+import { scenarioPaths } from '../plugins/figures/scenario-files.ts';
 import { runRegisteredScenario } from './registry.ts';
 
 const paths = scenarioPaths();

@@ -1,5 +1,5 @@
 /**
- * A client module for `npm start` only, where code is compiled on first use (src/plugins/dev-server.ts). While the
+ * A client module for `npm start` only, where code is compiled on first use (src/plugins/dev-server/dev-server.ts). While the
  * learner reads a lesson, it requests everything that the lesson's exercise needs, so the editor opens without a wait.
  */
 import type { ClientModule } from '@docusaurus/types';

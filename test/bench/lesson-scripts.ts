@@ -68,7 +68,7 @@ export async function lessonScripts({ ours, bare }: Sites) {
 
 /**
  * The compressed size of what a page loads before the first interaction, by file extension. That includes its own
- * bundles, which it fetches ahead (src/plugins/page-template.ts), but not those of linked pages, nor what is cached for
+ * bundles, which it fetches ahead (src/plugins/site/page-template.ts), but not those of linked pages, nor what is cached for
  * reading offline.
  */
 export async function loadedBy(folder: string, path: string): Promise<Readonly<Record<string, number>>> {

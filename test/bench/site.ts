@@ -9,7 +9,7 @@ import type { Page } from '@playwright/test';
 import { hydrate } from '../e2e/support/actions.ts';
 import { findChromium, launchChromium } from '../e2e/support/chromium.ts';
 import { searchBox, searchResults } from '../e2e/support/locators.ts';
-import { readCacheManifest } from '../../src/plugins/offline.ts';
+import { readCacheManifest } from '../../src/plugins/site/offline.ts';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { checkTarget } from './exit-code.ts';
 import { median } from './frames.ts';

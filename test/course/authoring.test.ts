@@ -28,8 +28,8 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { parseSettings } from '../../src/catalogue/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { escapeMarkup } from '../../src/lib/text/escape-markup.ts';
-import { sectionNumberOf } from '../../src/plugins/sidebar.ts';
-import { checkPages } from '../../src/plugins/front-matter.ts';
+import { sectionNumberOf } from '../../src/plugins/navigation/sidebar.ts';
+import { checkPages } from '../../src/plugins/markdown/front-matter.ts';
 
 let root: string;
 const write = (path: string, text: string) => replaceFilesAtomically([{ path: `${root}/${path}`, text }]);

@@ -6,7 +6,7 @@ import {
 } from '../../src/catalogue/exercise-problems.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isRenamed, otherContent } from './house-style.ts';
-import { checkPages } from '../../src/plugins/front-matter.ts';
+import { checkPages } from '../../src/plugins/markdown/front-matter.ts';
 
 it('every page has valid front matter, and its own URL', () => expect(() => checkPages()).not.toThrow());
 

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { corePartMinutes, minutesPerHalfDay } from '../../src/plugins/course-time-estimates.ts';
+import { corePartMinutes, minutesPerHalfDay } from '../../src/plugins/navigation/course-time-estimates.ts';
 import { coreExercises, coreLessons, coreSubjects } from '../../src/features/course/core-module.ts';
 import { isRenamed, isUnadapted } from './house-style.ts';
 

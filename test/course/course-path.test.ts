@@ -6,7 +6,7 @@ import { isOptionalPage, nextStep, nextUnsolved } from '../../src/features/cours
 import { buildProgressOverview, suggestCoreStep } from '../../src/features/course/progress-overview.ts';
 import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readCoreSteps } from '../../src/plugins/exercise-sources.ts';
+import { readCoreSteps } from '../../src/plugins/exercises/exercise-sources.ts';
 
 const steps = readCoreSteps();
 const [account, payments] = coreExercises as [string, string];

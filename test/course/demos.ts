@@ -1,6 +1,6 @@
 import type { Demo, DemoInput, DemoResult } from '../../src/figures/demos/demo.ts';
 import { faultHandlePositions } from '../../src/figures/demos/failing-seeds.ts';
-import { figureFiles } from '../../src/plugins/figure-files.ts';
+import { figureFiles } from '../../src/plugins/figures/figure-files.ts';
 
 /**
  * Each demo's name, source file, and the two files that `npm run maintain -- generate examples` generates. Paths are

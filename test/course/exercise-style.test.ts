@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { getLineInfo, type AnyNode } from 'acorn';
 import { describe, expect, it } from 'vitest';
-import { splitTaskAtRequirements } from '../../src/features/course/task-requirements.ts';
+import { splitTaskAtRequirements } from '../../src/features/exercise/task-requirements.ts';
 import {
   exerciseFilePaths,
   readExerciseMetadata,

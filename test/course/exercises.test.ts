@@ -25,7 +25,7 @@ import type { Verdict } from '../../src/grading/verdict/verdict.ts';
 import { loadTypeChecker } from '../../src/grading/cli/load-type-checker.ts';
 import { parseModule, stripTypes } from '../../src/grading/compiler/compile.ts';
 import { renderTaskHtml } from '../../src/catalogue/render-task.ts';
-import { splitTaskAtRequirements } from '../../src/features/course/task-requirements.ts';
+import { splitTaskAtRequirements } from '../../src/features/exercise/task-requirements.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import { clusterTestCases } from '../../src/systems/raft/index.ts';

@@ -1,7 +1,7 @@
 /** Every figure that a lesson defines, by name. */
 import type { Demo } from '../../src/figures/demos/demo.ts';
 import type { Diagram } from '../../src/figures/diagram/diagram.ts';
-import { figureFiles, type FigureKind } from '../../src/plugins/figure-files.ts';
+import { figureFiles, type FigureKind } from '../../src/plugins/figures/figure-files.ts';
 import type { Puzzle } from '../../src/figures/puzzles/puzzle.ts';
 import type { Scene } from '../../src/figures/scenes/scene.ts';
 

@@ -7,7 +7,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 it('lists docs again only for a definition that is new, has moved or is gone', async () => {
   vi.doMock('../../src/lib/node/repo-root.ts', () => ({ repoRoot: root }));
-  const { figureFile } = await import('../../src/plugins/figure-files.ts');
+  const { figureFile } = await import('../../src/plugins/figures/figure-files.ts');
   mkdirSync(`${root}/docs/other`, { recursive: true });
   writeFileSync(`${root}/docs/a.demo.ts`, '');
   expect(figureFile('demo', 'a')).toBe('docs/a.demo.ts');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { readLessonFiles, createTermFinder, expandGlossaryTag } from '../../src/plugins/glossary.ts';
+import { readLessonFiles, createTermFinder, expandGlossaryTag } from '../../src/plugins/markdown/glossary.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { isRenamed, ownPages } from './house-style.ts';

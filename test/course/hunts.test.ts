@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { minServers, serverIdsForCount } from '../../src/systems/raft/variant.ts';
-import { readHuntBug } from '../../src/plugins/exercise-sources.ts';
+import { readHuntBug } from '../../src/plugins/exercises/exercise-sources.ts';
 import { exerciseIds } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importPatchedHunts, countInRaftSource } from './patched-hunts.ts';

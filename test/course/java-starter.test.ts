@@ -6,7 +6,7 @@ import { facts } from '../../docs/engines/facts.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { starterProject } from '../../src/lib/node/starter-project.ts';
-import { zipStarterProject } from '../../src/plugins/starter-download.ts';
+import { zipStarterProject } from '../../src/plugins/site/starter-download.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pom = readText(`${starterProject.folder}/pom.xml`);

@@ -12,8 +12,8 @@ import {
 } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { lessonPath } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { omitDisabledLines } from '../../src/plugins/disabled-pages.ts';
-import { readingMinutesOfLesson } from '../../src/plugins/reading-time.ts';
+import { omitDisabledLines } from '../../src/plugins/navigation/disabled-pages.ts';
+import { readingMinutesOfLesson } from '../../src/plugins/navigation/reading-time.ts';
 import { ownPages } from './house-style.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 

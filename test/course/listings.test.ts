@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 import { lessonFiles } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { expandListingTags } from '../../src/plugins/listings.ts';
+import { expandListingTags } from '../../src/plugins/markdown/listings.ts';
 import { ownPages } from './house-style.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);

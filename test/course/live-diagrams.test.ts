@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { figureFile } from '../../src/plugins/figure-files.ts';
+import { figureFile } from '../../src/plugins/figures/figure-files.ts';
 import { readExerciseMetadata } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importDiagrams } from './figure-definitions.ts';

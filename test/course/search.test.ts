@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
-import { readLessonFiles } from '../../src/plugins/glossary.ts';
-import { readSearchEntries } from '../../src/plugins/search-index.ts';
-import { createSearch } from '../../src/features/course/search.ts';
+import { readLessonFiles } from '../../src/plugins/markdown/glossary.ts';
+import { readSearchEntries } from '../../src/plugins/search/search-index.ts';
+import { createSearch } from '../../src/features/search/search.ts';
 import { isUnadapted, ownPages } from './house-style.ts';
 import searches from './searches.json' with { type: 'json' };
 

@@ -166,7 +166,7 @@ function loadSettings(file: string): void {
 
 describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
   async function compilePage(text: string, file: string): Promise<string> {
-    const { remarkDisabledLinks } = await import('../../src/plugins/disabled-pages.ts');
+    const { remarkDisabledLinks } = await import('../../src/plugins/navigation/disabled-pages.ts');
     const value = text.replace(/^---\n[\s\S]*?\n---\n/, '');
     return String(
       await compile({ value, path: `${repoRoot}/${file}` }, { remarkPlugins: [remarkDisabledLinks] }),
@@ -203,7 +203,7 @@ describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
     loadSettings(reducedFile);
     const { enabledLessonFiles } = await import('../../src/catalogue/course-settings.ts');
     const { preprocessMarkdown } = await import('../../src/plugins/index.ts');
-    const { readSearchEntries } = await import('../../src/plugins/search-index.ts');
+    const { readSearchEntries } = await import('../../src/plugins/search/search-index.ts');
     const { readDecks } = await import('../../src/features/review/read-cards.ts');
     const { coreReviewCards } = await import('../../src/features/course/core-review.ts');
     const links: string[] = [];
@@ -240,8 +240,8 @@ describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
 
   it('keeps the numbers of the other chapters, and omits the lines that need a disabled one', async () => {
     loadSettings(reducedFile);
-    const { readChapters } = await import('../../src/plugins/chapters.ts');
-    const { omitDisabledLines } = await import('../../src/plugins/disabled-pages.ts');
+    const { readChapters } = await import('../../src/plugins/navigation/chapters.ts');
+    const { omitDisabledLines } = await import('../../src/plugins/navigation/disabled-pages.ts');
     expect(readChapters().map(({ number }) => number)).toEqual([1, 2, 3, 5]);
     expect(omitDisabledLines('| a {/* needs: hunts */} |\n| b {/* needs: raft */} |\n')).toBe('| b |\n');
   });
@@ -250,7 +250,7 @@ describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
 it('a core path without any review card has no final review', async () => {
   loadSettings(save('short', { title: 'Short', corePath: pathOf(account) }));
   const { corePages } = await import('../../src/features/course/course-path.ts');
-  const { excludedDocs, omitDisabledLines } = await import('../../src/plugins/disabled-pages.ts');
+  const { excludedDocs, omitDisabledLines } = await import('../../src/plugins/navigation/disabled-pages.ts');
   expect(corePages.slice(-2)).toEqual(['/exercises/state-machines/bank-account/', '/core-module/finish/']);
   expect(excludedDocs).toContain('core-module/review/**');
   expect(omitDisabledLines(readText(`${repoRoot}/docs/core-module/index.mdx`))).not.toContain(

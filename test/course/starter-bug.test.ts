@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { grade } from '../../scripts/grade.ts';
 import { readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readExerciseGradingData } from '../../src/plugins/exercise-sources.ts';
+import { readExerciseGradingData } from '../../src/plugins/exercises/exercise-sources.ts';
 
 const fixture = `${repoRoot}/test/course/fixture`;
 const id = 'fixture/ship';

@@ -5,7 +5,7 @@ import {
   type LanguageWorker,
 } from '../../src/grading/typecheck/language-client.ts';
 import type { LanguageWorkerMessage } from '../../src/grading/typecheck/protocol.ts';
-import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
+import { buildTypecheckWorker } from '../../src/plugins/editor/typecheck-worker.ts';
 
 /**
  * Starts the site's type-checking worker, from the same bundle that the site serves, in a Node worker thread.

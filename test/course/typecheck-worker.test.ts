@@ -13,7 +13,7 @@ import {
   type LanguageRequestParams,
 } from '../../src/grading/typecheck/protocol.ts';
 import type { SourceFiles } from '../../src/grading/sandbox/runner-types.ts';
-import { typeScriptLibExportNames, trimTypeScript } from '../../src/plugins/trim-typescript.ts';
+import { typeScriptLibExportNames, trimTypeScript } from '../../src/plugins/editor/trim-typescript.ts';
 import packageJson from '../../package.json' with { type: 'json' };
 import { badSubmissions } from './bad-submissions.ts';
 import { readExamples } from '../../src/features/cli/lesson-examples.ts';
@@ -43,7 +43,7 @@ const expectSameResponse = async <K extends LanguageRequestKind>(
 /** The worker's sources, apart from npm packages. */
 const workerSources = [
   'src/grading/typecheck',
-  'src/plugins/typecheck-worker.ts',
+  'src/plugins/editor/typecheck-worker.ts',
   'test/course/typecheck-worker.test.ts',
   ...Object.keys(packageJson.imports).filter((name) => name.startsWith('#course/')),
 ];

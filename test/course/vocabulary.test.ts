@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { filesUnder } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readMermaidDiagrams } from '../../src/plugins/mermaid-diagrams.ts';
+import { readMermaidDiagrams } from '../../src/plugins/figures/mermaid-diagrams.ts';
 import { ownPages } from './house-style.ts';
 
 const filesIn = (folder: string, ending: string) =>

@@ -22,10 +22,13 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, Verdict } from '../../src/grading/verdict/verdict.ts';
 import { compileSuite } from '../../src/grading/sandbox/compile-job.ts';
-import { readExerciseGradingData } from '../../src/plugins/exercise-sources.ts';
+import { readExerciseGradingData } from '../../src/plugins/exercises/exercise-sources.ts';
 import type { LazyExerciseData } from '../../src/features/exercise/load-exercise.ts';
-import { buildTypecheckWorker } from '../../src/plugins/typecheck-worker.ts';
-import { bundleCourseModuleForSandbox, buildSandboxScript } from '../../src/plugins/sandbox-bundles.ts';
+import { buildTypecheckWorker } from '../../src/plugins/editor/typecheck-worker.ts';
+import {
+  bundleCourseModuleForSandbox,
+  buildSandboxScript,
+} from '../../src/plugins/editor/sandbox-bundles.ts';
 import { badSubmissions } from '../course/bad-submissions.ts';
 import { fallbackExercise, fallbackCases } from '../course/reference-fallback.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';

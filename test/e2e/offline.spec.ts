@@ -8,7 +8,7 @@ import settings, { readEnabledCatalogue } from '../../src/catalogue/course-setti
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { writeServiceWorker } from '../../src/plugins/offline.ts';
+import { writeServiceWorker } from '../../src/plugins/site/offline.ts';
 import {
   flushTimers,
   hydrate,

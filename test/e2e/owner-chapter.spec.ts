@@ -1,6 +1,6 @@
 /** Standard Docusaurus content. `.ci/adapted` adds the folder `owner-chapter` to the course, and runs these tests. */
 import { existsSync } from 'node:fs';
-import type { SearchEntry } from '../../src/features/course/search.ts';
+import type { SearchEntry } from '../../src/features/search/search.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
 import { buildFolder } from './support/paths.ts';

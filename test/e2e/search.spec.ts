@@ -1,5 +1,5 @@
 import { exerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
-import type { SearchEntry } from '../../src/features/course/search.ts';
+import type { SearchEntry } from '../../src/features/search/search.ts';
 import { readEnabledCatalogue } from '../../src/catalogue/course-settings.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { readText } from '../../src/lib/node/read-text.ts';

@@ -1,7 +1,7 @@
 import { lessonFiles } from '../../src/catalogue/catalogue.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { expandListingTags } from '../../src/plugins/listings.ts';
+import { expandListingTags } from '../../src/plugins/markdown/listings.ts';
 
 const pages = lessonFiles(repoRoot);
 

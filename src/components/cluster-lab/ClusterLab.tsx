@@ -12,7 +12,7 @@ const PresetLab = lazyComponent(
 interface ClusterLabProps {
   /** A file of src/systems/raft/scenarios that is one of the presets (src/features/cluster-lab/presets.ts). */
   readonly preset: string;
-  /** JSON with the preset's `title` and what to `watch`, added by src/plugins/remark-lesson-files.ts. */
+  /** JSON with the preset's `title` and what to `watch`, added by src/plugins/markdown/remark-lesson-files.ts. */
   readonly about: string;
 }
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, type KeyboardEvent as ReactKeyboardEvent } from 'react';
-import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/shortcuts/normalize-shortcut-key.ts';
 import {
   serverFaultActions,
   messageFaultActions,

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode } from 'react';
 import type { ExerciseFeedback, RunViolation } from '../../features/exercise/feedback.ts';
-import type { StubBlank } from '../../features/course/stub-blanks.ts';
+import type { StubBlank } from '../../features/exercise/stub-blanks.ts';
 import { Button } from '../ui/Button.tsx';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { FailureDetails } from './FailureDetails.tsx';

@@ -2,7 +2,7 @@ import { useEffect, useId, useMemo, useRef, useState, type RefObject } from 'rea
 import { formatPassCount } from '../../grading/verdict/format-pass-count.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
-import { splitTaskAtRequirements } from '../../features/course/task-requirements.ts';
+import { splitTaskAtRequirements } from '../../features/exercise/task-requirements.ts';
 import { formatCount } from '../../lib/text/format-count.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';

@@ -66,7 +66,7 @@ export function AnswerCover({ answer, revealLabel, onReveal = answer.open, child
 }
 
 /**
- * A figure or a paragraph that answers a prediction. src/plugins/remark-answers.ts sets `answers` to the
+ * A figure or a paragraph that answers a prediction. src/plugins/markdown/remark-answers.ts sets `answers` to the
  * prediction's ID.
  */
 export function Answer({ answers, children }: { answers: string; children: ReactNode }) {

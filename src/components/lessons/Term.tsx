@@ -12,7 +12,7 @@ interface TermProps {
 
 /**
  * A glossary term with its definition in a native popover, which works without JavaScript.
- * src/plugins/remark-terms.ts inserts it at the term's first use.
+ * src/plugins/markdown/remark-terms.ts inserts it at the term's first use.
  */
 export function Term({ word, before, after, children }: TermProps) {
   const meaning = useId();

@@ -1,7 +1,7 @@
 import { useEffect, useState, type ReactNode, type RefObject } from 'react';
 import Link from '@docusaurus/Link';
 import useBaseUrl from '@docusaurus/useBaseUrl';
-import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/shortcuts/normalize-shortcut-key.ts';
 import type { ReviewDeck } from '../../features/review/card.ts';
 import { areSingleKeyShortcutsEnabled } from '../ui/Shortcuts/useSiteShortcuts.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';

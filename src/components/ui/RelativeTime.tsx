@@ -1,5 +1,5 @@
 import { maxTimestamp } from '../../features/progress/progress-file.ts';
-import { formatTimeAgo } from '../../features/course/relative-time.ts';
+import { formatTimeAgo } from '../../lib/text/relative-time.ts';
 
 interface RelativeTimeProps {
   /** Both in milliseconds since the epoch. `at` can exceed the range of `Date`: see `clampTimes`. */

@@ -1,7 +1,7 @@
 import { requiresTrustedTypes } from './trusted-types.ts';
 
 /**
- * An inline script that directly follows the notice that the host blocks the page (src/plugins/sandbox-bundles.ts). If
+ * An inline script that directly follows the notice that the host blocks the page (src/plugins/editor/sandbox-bundles.ts). If
  * a Content Security Policy blocks inline scripts, no code can show a notice. So the notice is in the HTML, and this
  * script removes it unless something else is blocked.
  */

@@ -2,7 +2,7 @@ import { onFirstInteraction } from './first-interaction.ts';
 import { suspendTranslationForHydration } from './translation-before-hydration.ts';
 
 /**
- * Starts the Docusaurus and React bundles, which src/plugins/page-template.ts emits as links instead of
+ * Starts the Docusaurus and React bundles, which src/plugins/site/page-template.ts emits as links instead of
  * scripts. Hydrating a long page blocks a phone for up to a second.
  *
  * @param isDeferred whether to prefetch the bundles after the page has loaded, and run them on the first

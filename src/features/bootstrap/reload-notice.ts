@@ -1,5 +1,5 @@
 /**
- * Shows a notice with a button to reload. Its markup is already in the page's HTML (src/plugins/offline.ts),
+ * Shows a notice with a button to reload. Its markup is already in the page's HTML (src/plugins/site/offline.ts),
  * because a chunk that renders it could be missing too. The notice doesn't take the focus, and can be
  * dismissed.
  */

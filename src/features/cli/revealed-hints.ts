@@ -2,7 +2,7 @@ import { didSolutionRun, type Hint } from '../../grading/verdict/hint.ts';
 import type { RevealedHints } from '../../grading/cli/format-scoreboard.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
-import { revealedHintsForTest, testNameForNextHint } from '../course/hints.ts';
+import { revealedHintsForTest, testNameForNextHint } from '../exercise/hints.ts';
 
 /**
  * The hints revealed in the terminal so far, for the tests that fail or are still to do. They're stored in

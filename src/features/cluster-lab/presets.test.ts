@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { playheadAt } from '../../figures/playhead.ts';
 import { describeLatestStep } from '../../figures/testing.ts';
 import { indexTrace } from '../../figures/trace-index.ts';
-import { readClusterLabPreset } from '../../plugins/cluster-lab-presets.ts';
+import { readClusterLabPreset } from '../../plugins/figures/cluster-lab-presets.ts';
 import { lastIndex, observe } from '../../systems/raft/index.ts';
 import { parseVariantName, systemName, type RaftVariant } from '../../systems/raft/variant.ts';
 import { systemFor } from '../../systems/raft/systems.ts';

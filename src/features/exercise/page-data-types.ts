@@ -1,9 +1,9 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { LiveExampleTask } from '../../catalogue/metadata.ts';
 import type { CompiledProgram } from '../../grading/compiler/compile-program.ts';
-import type { StubBlank } from '../course/stub-blanks.ts';
+import type { StubBlank } from './stub-blanks.ts';
 
-/** What the build adds to a lesson's page about the code it shows (src/plugins/remark-lesson-files.ts). */
+/** What the build adds to a lesson's page about the code it shows (src/plugins/markdown/remark-lesson-files.ts). */
 export interface LiveExampleSource {
   /** Virtual path of the file that runs, for example `/example.ts`. */
   readonly entry: string;
@@ -28,7 +28,7 @@ export interface ExerciseCardData {
   readonly minutes: number;
 }
 
-/** What the page of an exercise contains from the start (src/plugins/exercise-pages.ts). */
+/** What the page of an exercise contains from the start (src/plugins/exercises/exercise-pages.ts). */
 export interface ExercisePageData extends ExerciseCardData {
   readonly id: ExerciseId;
   /** For each requirement in the task, the 0-based indexes of the tests that cover it. */

@@ -11,7 +11,7 @@ import {
 } from '../course/progress-overview.ts';
 import { createProgressStore } from './progress-store.ts';
 import { maxTimestamp, parseProgressFile } from './progress-file.ts';
-import { formatTimeAgo } from '../course/relative-time.ts';
+import { formatTimeAgo } from '../../lib/text/relative-time.ts';
 import { memoryStorage, type KeyValueStorage } from './storage.ts';
 import { storageContents } from './testing.ts';
 

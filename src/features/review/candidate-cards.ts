@@ -9,7 +9,7 @@ import { hintLevelsOf } from '../../grading/verdict/hint.ts';
 import { withoutStubMarkers } from '../../grading/verdict/generate-stub.ts';
 import type { DeclaredTest } from '../../grading/verdict/test-meta.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { functionNames, extractFunctionSource, findFunctionLine } from '../course/stub-blanks.ts';
+import { functionNames, extractFunctionSource, findFunctionLine } from '../exercise/stub-blanks.ts';
 import { unifiedDiff } from '../progress/unified-diff.ts';
 import { countSharedWords } from './guessing-baselines.ts';
 import { bugIdOf, type ReviewCard, type CardDiffLine } from './card.ts';

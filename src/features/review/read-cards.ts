@@ -6,7 +6,7 @@ import { findBrokenExercises } from '../../catalogue/exercise-problems.ts';
 import { readBuggySolutions } from '../../catalogue/solution-patches.ts';
 import { renderTaskHtml } from '../../catalogue/render-task.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
-import { splitTaskAtRequirements } from '../course/task-requirements.ts';
+import { splitTaskAtRequirements } from '../exercise/task-requirements.ts';
 import { buildCandidateCards, type CardCandidates } from './candidate-cards.ts';
 import { exerciseIdOfCard, bugIdOf, type ReviewDeck } from './card.ts';
 import brokenByRun from './broken-by-run.json' with { type: 'json' };

@@ -4,8 +4,8 @@ import { markPageAsRunningCode } from './crash-marker.ts';
 import type { ProgramModule } from '../compiler/compile-program.ts';
 
 /**
- * The page's API for running and grading code. src/plugins/sandbox-bundles.ts builds the scripts, which load
- * lazily. Their chunk names keep them out of the pages' initial bundles (src/plugins/bundler-config.ts).
+ * The page's API for running and grading code. src/plugins/editor/sandbox-bundles.ts builds the scripts, which load
+ * lazily. Their chunk names keep them out of the pages' initial bundles (src/plugins/bundler/bundler-config.ts).
  */
 const scriptLoaders = {
   frame: async () => ({ default: frame }),

@@ -21,7 +21,7 @@ import { startWatchdog } from './watchdog.ts';
 import { parseSandboxMessage, malformedMessageFailure } from './parse-message.ts';
 
 /**
- * Lazily loads the scripts that the page sends to the sandbox frame. src/plugins/sandbox-bundles.ts builds
+ * Lazily loads the scripts that the page sends to the sandbox frame. src/plugins/editor/sandbox-bundles.ts builds
  * them.
  */
 export interface SandboxLoader {

@@ -2,7 +2,7 @@ import library from 'lockstep:library';
 import { createInMemoryLanguageService } from './language-service.ts';
 import { handleLanguageRequest, type LanguageRequest, type LanguageWorkerMessage } from './protocol.ts';
 
-/** The page's language worker, shared by all editors. Built by src/plugins/typecheck-worker.ts. */
+/** The page's language worker, shared by all editors. Built by src/plugins/editor/typecheck-worker.ts. */
 const send = (message: LanguageWorkerMessage) => postMessage(message);
 
 const checker = createInMemoryLanguageService(library);

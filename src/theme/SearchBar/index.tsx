@@ -1,5 +1,5 @@
 import { Suspense, useEffect, useId, useRef, useState } from 'react';
-import { normalizeShortcutKey } from '../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../features/shortcuts/normalize-shortcut-key.ts';
 import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
 import { lazyComponent } from '../../components/ui/lazyComponent.ts';
 import styles from './styles.module.css';

@@ -1,6 +1,6 @@
 import { Fragment, Suspense, useCallback, useEffect, useRef, useState, type KeyboardEvent } from 'react';
 import { flushSync } from 'react-dom';
-import { normalizeShortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
+import { normalizeShortcutKey } from '../../../features/shortcuts/normalize-shortcut-key.ts';
 import type { EditorProps } from '../Editor.tsx';
 import { lazyComponent } from '../../ui/lazyComponent.ts';
 import { onPrint } from './onPrint.ts';

@@ -14,7 +14,7 @@ import styles from './Lessons.module.css';
 /**
  * The lessons of the chapter that this page introduces, in order, each with its exercises and their status.
  *
- * @param source JSON that maps lesson paths and exercise IDs to minutes, from src/plugins/reading-time.ts
+ * @param source JSON that maps lesson paths and exercise IDs to minutes, from src/plugins/navigation/reading-time.ts
  */
 export function Lessons({ source }: { source: string }) {
   const minutes = useMemo(() => JSON.parse(source) as Readonly<Record<string, number>>, [source]);

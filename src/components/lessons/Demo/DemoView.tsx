@@ -30,7 +30,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const otherRuns = useRef<HTMLDivElement>(null);
   const width = useElementWidth(frame) ?? assumedWidth;
   // The first chosen action is also stored, under the ID 'fork', because choosing it reveals the lesson's
-  // <Answer> (src/plugins/remark-answers.ts).
+  // <Answer> (src/plugins/markdown/remark-answers.ts).
   const { chosen, choose, storageWarning } = usePrediction(lesson, prediction?.id ?? (choice && 'fork'));
   const answer = prediction?.answers.find(({ id }) => id === chosen);
   const correct = prediction?.answers.find(({ isRight }) => isRight);

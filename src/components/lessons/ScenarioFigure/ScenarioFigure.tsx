@@ -19,7 +19,7 @@ export interface ScenarioFigureProps extends ScenarioExcerpt {
   readonly alt: string;
   /** Shown under the diagram. It says why the run goes as it does. */
   readonly caption?: string;
-  /** The scenario. From src/plugins/remark-lesson-files.ts. */
+  /** The scenario. From src/plugins/markdown/remark-lesson-files.ts. */
   readonly source: string;
 }
 

@@ -3,7 +3,7 @@ import { formatPassCount } from '../../../grading/verdict/format-pass-count.ts';
 import type { Draft } from '../../../features/progress/editor-draft.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
 import type { CodeVersion } from '../../../features/progress/code-versions.ts';
-import { formatTimeAgo } from '../../../features/course/relative-time.ts';
+import { formatTimeAgo } from '../../../lib/text/relative-time.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { RelativeTime } from '../../ui/RelativeTime.tsx';

@@ -1,8 +1,8 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
-import { excerptAroundMatch, highlightMatches } from '../../../features/course/search-excerpt.ts';
-import type { SearchResult, SearchHit } from '../../../features/course/search.ts';
+import { excerptAroundMatch, highlightMatches } from '../../../features/search/search-excerpt.ts';
+import type { SearchResult, SearchHit } from '../../../features/search/search.ts';
 import { loadSearch } from './loadSearch.ts';
 import styles from './SearchResults.module.css';
 

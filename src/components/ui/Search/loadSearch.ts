@@ -1,4 +1,4 @@
-import { createSearch, searchIndexFileName, type SearchResult } from '../../../features/course/search.ts';
+import { createSearch, searchIndexFileName, type SearchResult } from '../../../features/search/search.ts';
 
 type Find = (query: string) => SearchResult;
 

@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { exerciseShortcuts, keyLabel, lessonShortcuts } from '../../../features/course/shortcuts.ts';
+import { exerciseShortcuts, keyLabel, lessonShortcuts } from '../../../features/shortcuts/shortcuts.ts';
 import { registeredShortcutActions } from './shortcut-target-registry.ts';
 import { areSingleKeyShortcutsEnabled, setSingleKeyShortcutsEnabled } from './useSiteShortcuts.ts';
 import { Button } from '../Button.tsx';

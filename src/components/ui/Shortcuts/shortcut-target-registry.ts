@@ -1,5 +1,5 @@
 import type { SidebarLesson } from '../../../features/course/sidebar-lessons.ts';
-import type { ShortcutId } from '../../../features/course/shortcuts.ts';
+import type { ShortcutId } from '../../../features/shortcuts/shortcuts.ts';
 
 let lessons: readonly SidebarLesson[] = [];
 let nextOnPath: string | undefined;

@@ -7,9 +7,9 @@ import {
   createShortcutMatcher,
   exerciseShortcuts,
   lessonShortcuts,
-} from '../../../features/course/shortcuts.ts';
-import { normalizeShortcutKey } from '../../../features/course/normalize-shortcut-key.ts';
-import { createTypingGuard } from '../../../features/course/shortcut-typing-guard.ts';
+} from '../../../features/shortcuts/shortcuts.ts';
+import { normalizeShortcutKey } from '../../../features/shortcuts/normalize-shortcut-key.ts';
+import { createTypingGuard } from '../../../features/shortcuts/shortcut-typing-guard.ts';
 import {
   registeredShortcutActions,
   lessonsForShortcuts,

@@ -1,0 +1,79 @@
+import type { Plugin } from '@docusaurus/types';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import {
+  isDevServer,
+  prependMiddleware,
+  sourceTransformLoaderRule,
+  type Middleware,
+} from '../bundler/lazy-assets.ts';
+
+interface LazyCompiler {
+  readonly webpack: { lazyCompilationMiddleware(compiler: unknown): Middleware };
+}
+
+/**
+ * Matches all modules except those of the home page, which `npm start` opens: compiling them lazily would only add
+ * round trips. Keep this a regular expression. With a function, which receives Rspack's native module objects, the dev
+ * server once aborted with an invalid memory allocation.
+ */
+const notHomePage =
+  /^(?!.*[\\/](src[\\/]pages[\\/]index\.tsx|docusaurus\.config\.mjs|docusaurus-plugin-content-pages[\\/]default[\\/]__plugin\.json)$)/;
+
+/**
+ * Makes `npm start` show its first page sooner (test/bench/start.ts measures it). Rspack compiles a page or an
+ * `import()` only when the browser requests it, and skips the work that only a published site needs.
+ */
+export default function devServerPlugin(): Plugin {
+  const name = 'lockstep-dev-server';
+  if (!isDevServer) return { name };
+  let compileOnRequest: Middleware;
+  const lazyCompilation = {
+    apply(compiler: LazyCompiler) {
+      compileOnRequest = compiler.webpack.lazyCompilationMiddleware(compiler);
+    },
+  };
+  return {
+    name,
+    getClientModules: () => [`${repoRoot}/src/theme/warmUpExercise.ts`],
+    // Current browsers don't need prefixes or polyfills, and the project has no PostCSS configuration to search for.
+    configurePostCss: (options) => Object.assign(options, { plugins: [], config: false }),
+    configureWebpack: (config) => ({
+      lazyCompilation: {
+        entries: false,
+        imports: true,
+        test: notHomePage,
+      },
+      // The dev server reads static files from the disk. Copying them too would recompile whenever one is generated.
+      mergeStrategy: { plugins: 'replace' },
+      plugins: [
+        ...config.plugins!.filter((plugin) => plugin?.constructor.name !== 'CopyRspackPlugin'),
+        lazyCompilation as never,
+      ],
+      // Generating source maps would slow down every start.
+      devtool: 'eval',
+      // Docusaurus puts all styles into one file, which an open page wouldn't reload for a lazily compiled module.
+      optimization: { splitChunks: { cacheGroups: { styles: false } } },
+      module: {
+        rules: [
+          // The route registry calls `require.resolveWeak` for every page, which would compile them all.
+          sourceTransformLoaderRule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
+            transform: (source) => source.replaceAll('require.resolveWeak', ''),
+          }),
+        ],
+      },
+      devServer: {
+        compress: false,
+        client: {
+          progress: false,
+          // A page that doesn't compile also throws its error. That second report would stay open after the correction.
+          overlay: { runtimeErrors: (error?: Error) => !error?.message.includes('Module build failed') },
+        },
+        ...prependMiddleware((request, response, next) => {
+          // After a restart, an open page reloads if its update isn't found. Docusaurus would answer with the home page.
+          if (request.url?.endsWith('.hot-update.json')) request.headers.accept = 'application/json';
+          return compileOnRequest(request, response, next);
+        }),
+      },
+    }),
+  };
+}

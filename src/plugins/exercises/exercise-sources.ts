@@ -1,0 +1,174 @@
+import { existsSync } from 'node:fs';
+import { micromark } from 'micromark';
+import {
+  pageUrl,
+  exerciseFilePaths,
+  allowedImportsOf,
+  isChapterLesson,
+  readExerciseMetadata,
+  readHints,
+  readTests,
+  readReferenceSolution,
+  readBlankStub,
+  readStub,
+  readPageTitle,
+  readDependencySources,
+} from '../../catalogue/catalogue.ts';
+import { enabledLessonFiles, readEnabledCatalogue } from '../../catalogue/course-settings.ts';
+import { hashSources } from '../../grading/cli/hash-sources.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readSuite } from '../../grading/cli/read-suite.ts';
+import { renderTaskHtml } from '../../catalogue/render-task.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
+import { withoutStubMarkers } from '../../grading/verdict/generate-stub.ts';
+import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import { huntNamed } from '../../systems/raft/hunts/index.ts';
+import { compileSuite } from '../../grading/sandbox/compile-job.ts';
+import { findStubBlanks } from '../../features/exercise/stub-blanks.ts';
+import {
+  courseFinishPath,
+  exercisePath,
+  lessonPath,
+} from '../../features/course/catalogue-types-and-paths.ts';
+import type { HuntBug, BugLineOption, LazyExerciseData } from '../../features/exercise/load-exercise.ts';
+import type {
+  ExerciseCardData,
+  ExercisePageData,
+  PageLink,
+} from '../../features/exercise/page-data-types.ts';
+import { testsByRequirement } from '../../features/exercise/task-requirements.ts';
+import { coreModulePath } from '../../features/course/core-module-constants.ts';
+import { corePages, nextStep, type PathStep } from '../../features/course/course-path.ts';
+import { sectionNumberOf } from '../navigation/sidebar.ts';
+import { minutesOfExercise } from '../navigation/reading-time.ts';
+import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
+import { extractMarkedLines } from '../figures/extract-marked-lines.ts';
+
+/** Reads the data for an exercise's card in a lesson. */
+export function readExerciseCard(id: ExerciseId): ExerciseCardData {
+  const { title, summary } = readExerciseMetadata(id, repoRoot);
+  return {
+    title,
+    summary,
+    task: renderTaskHtml(readStub(id, repoRoot)),
+    tests: readTests(id, repoRoot).length,
+    minutes: minutesOfExercise(id),
+  };
+}
+
+/** The full course: every lesson, followed by its exercises, and then the closing page. */
+function readCourseSteps(): readonly PathStep[] {
+  const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+  return enabledLessonFiles(repoRoot)
+    .filter(isChapterLesson)
+    .concat(`docs${courseFinishPath}index.mdx`)
+    .flatMap((file) => [
+      pageStep(file),
+      ...exercises
+        .filter(({ lesson }) => lesson === file)
+        .map(({ id, title }) => ({ title, path: exercisePath(id), exercise: id })),
+    ]);
+}
+
+/** The core module's pages with their titles. */
+export function readCoreSteps(): readonly PathStep[] {
+  const ownPages = enabledLessonFiles(repoRoot).filter((file) => lessonPath(file).startsWith(coreModulePath));
+  const steps = [...ownPages.map(pageStep), ...readCourseSteps()];
+  return corePages.map((path) => steps.find((step) => step.path === path)!);
+}
+
+const pageStep = (file: string): PathStep => ({
+  title: `${sectionNumberOf(file)} ${readPageTitle(`${repoRoot}/${file}`)}`.trim(),
+  path: pageUrl(file, repoRoot),
+});
+
+/** The content of every exercise's page, for all exercises that a lesson contains. */
+export function readExercisePageData(): readonly ExercisePageData[] {
+  const steps = readCourseSteps();
+  const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
+  const linkTo = (lesson: string): PageLink => ({
+    title: readPageTitle(`${repoRoot}/${lesson}`),
+    to: pageUrl(lesson, repoRoot),
+  });
+  return exercises.flatMap(({ id, lesson }) => {
+    if (lesson === undefined) return [];
+    const siblings = exercises.filter((each) => each.lesson === lesson);
+    const at = siblings.findIndex((each) => each.id === id);
+    const stub = readStub(id, repoRoot);
+    const {
+      dependencies = [],
+      try: example,
+      runsOnRequest,
+      diagram,
+      lab,
+    } = readExerciseMetadata(id, repoRoot);
+    const next = nextStep(steps, exercisePath(id));
+    return {
+      ...readExerciseCard(id),
+      id,
+      rules: testsByRequirement(readTests(id, repoRoot)),
+      suite: suiteFingerprint(id),
+      stub,
+      blanks: findStubBlanks(readBlankStub(id, repoRoot)),
+      hasSystem: existsSync(exerciseFilePaths(id, repoRoot).system),
+      hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
+      ...(runsOnRequest && { runsOnRequest }),
+      ...(example !== undefined && { example }),
+      diagram,
+      lab,
+      dependencies,
+      lesson: linkTo(lesson),
+      place: [at + 1, siblings.length] as const,
+      lessonContinues: continuesAfter(readText(`${repoRoot}/${lesson}`), id),
+      ...(next && { next: { title: next.title, to: next.path } }),
+    };
+  });
+}
+
+/** Whether a lesson has more than its sources after an exercise. */
+export function continuesAfter(page: string, id: ExerciseId): boolean {
+  const [, after = ''] = page.split(new RegExp(`<Exercise\\s+id=["']${id}["']\\s*/>`));
+  return !/^\s*(<Sources>|$)/.test(after);
+}
+
+function suiteFingerprint(id: ExerciseId): string {
+  const { suite, solution } = exerciseFilePaths(id, '.');
+  const files = [suite, solution].filter((file) => existsSync(`${repoRoot}/${file}`));
+  return hashSources(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
+}
+
+/**
+ * Reads the data that an exercise page loads for its first check.
+ *
+ * @param course the root folder of the course
+ */
+export function readExerciseGradingData(id: ExerciseId, course: string): LazyExerciseData {
+  const { fallsBackToReference } = readExerciseMetadata(id, course);
+  const solution = withoutStubMarkers(readReferenceSolution(id, course));
+  const { debrief } = exerciseFilePaths(id, course);
+  return {
+    suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
+    solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
+    ...(existsSync(debrief) && { debrief: micromark(readText(debrief)) }),
+    others: readAlternativeSolutions(id, course),
+    reference: solution,
+    stub: readStub(id, course),
+    ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
+    dependencies: readDependencySources(id, course, readStub),
+    ...(fallsBackToReference && { references: readDependencySources(id, course) }),
+    hints: readHints(id, course),
+  };
+}
+
+/** Reads a bug hunt's faulty lines, and the candidate lines from which the learner picks the bug. */
+export function readHuntBug(id: ExerciseId): HuntBug {
+  const { name, bug } = huntNamed(id.split('/')[1]!);
+  return {
+    does: bug.name,
+    code: extractMarkedLines(readText(`${repoRoot}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
+    decisions: JSON.parse(
+      readText(`${repoRoot}/test/exercises/${id}/decisions.json`),
+    ) as readonly BugLineOption[],
+  };
+}

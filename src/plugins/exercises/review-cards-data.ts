@@ -1,0 +1,28 @@
+import type { Plugin } from '@docusaurus/types';
+import { coreReviewCards } from '../../features/course/core-review.ts';
+import { questionGenerators } from '../../features/review/question-generators.ts';
+import { readDecks, readSimulatableBuggySolutions } from '../../features/review/read-cards.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { lazyJsonPluginHooks, lazyDataPlaceholder } from '../bundler/lazy-assets.ts';
+
+const data = {
+  decks: readDecks,
+  'card-ids': (root: string) =>
+    [...readDecks(root).flatMap(({ cards }) => cards), ...questionGenerators].map(({ id }) => id),
+  'core-decks': (root: string) => readDecks(root, coreReviewCards),
+  'wrong-answers': (root: string) => readSimulatableBuggySolutions(root),
+} as const;
+
+/** Generates the review cards, which only `/review/` and the core module's final review load, and the list of their IDs. */
+export default function reviewPlugin(): Plugin {
+  return {
+    name: 'lockstep-review',
+    ...lazyJsonPluginHooks('lockstep-review', 'test/exercises', (id) =>
+      JSON.stringify(data[id as keyof typeof data](repoRoot)),
+    ),
+    async contentLoaded({ actions }) {
+      for (const id of Object.keys(data))
+        await actions.createData(`${id}.lazy.json`, lazyDataPlaceholder(id));
+    },
+  };
+}

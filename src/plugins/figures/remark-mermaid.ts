@@ -1,0 +1,33 @@
+import { dirname, relative } from 'node:path';
+import type { Code, Parent } from 'mdast';
+import { visit } from 'unist-util-visit';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { hashMermaidSource, parseMermaidTitleAndAlt, readRenderedSvg, slugify } from './mermaid-diagrams.ts';
+
+/**
+ * Puts a Mermaid code block that has a title or alt text in a `<Figure>`. If it's one of ours with a current SVG, that
+ * replaces it, so that the page doesn't load Mermaid. Docusaurus renders all others, and must run after this.
+ */
+export default function remarkMermaid() {
+  return (tree: Parent, file: { path: string }) => {
+    visit(tree, 'code', (node: Code, index, parent: Parent | undefined) => {
+      if (node.lang !== 'mermaid' || !parent || index === undefined) return;
+      const { title, alt } = parseMermaidTitleAndAlt(node.meta ?? '');
+      if (!title && !alt) return;
+      const svg = readRenderedSvg(
+        `${relative(repoRoot, dirname(file.path))}/figures/${slugify(title)}.svg`,
+        hashMermaidSource(node.value),
+      );
+      parent.children[index] = {
+        type: 'mdxJsxFlowElement',
+        name: 'Figure',
+        attributes: Object.entries({ title, alt, ...(svg && { svg }) }).map(([name, value]) => ({
+          type: 'mdxJsxAttribute',
+          name,
+          value,
+        })),
+        children: svg ? [] : [node],
+      } as unknown as Code;
+    });
+  };
+}

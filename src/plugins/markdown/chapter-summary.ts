@@ -1,0 +1,28 @@
+import { basename, dirname } from 'node:path';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { escapeMarkup } from '../../lib/text/escape-markup.ts';
+import { readLessonFiles } from './glossary.ts';
+
+/**
+ * Replaces `<ChapterSummary />` on a chapter's page with the recaps of its lessons, as Markdown.
+ *
+ * @param path the page's file, such as `docs/03-raft/index.mdx`
+ */
+export function expandChapterSummaryTag(text: string, path: string): string {
+  return text.replace('<ChapterSummary />', () => {
+    const recaps = readLessonFiles()
+      .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
+      .flatMap(({ file, title }) => {
+        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${repoRoot}/${file}`))?.[1];
+        return recap
+          ? [`### [${escapeMarkup(title)}](./${encodeURI(file.split('/').slice(2).join('/'))})`, recap.trim()]
+          : [];
+      });
+    return [
+      '## Chapter summary',
+      'These are the recaps of all lessons in this chapter. Print this page to keep them for review.',
+      ...recaps,
+    ].join('\n\n');
+  });
+}

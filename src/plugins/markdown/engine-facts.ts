@@ -1,0 +1,47 @@
+import { facts, type Fact } from '../../../docs/engines/facts.ts';
+
+/**
+ * Expands tags with the sourced facts in docs/engines/facts.ts. `<Facts about="topic | another topic" />`
+ * becomes a table with a row for each engine, and `<Fact engine="etcd" about="topic" />` becomes an inline
+ * link to the source.
+ *
+ * @throws Error if a fact is missing
+ */
+export const expandFactTags = (text: string): string =>
+  text
+    .replace(/<Facts about="(.+?)" \/>/g, (_, topics: string) => tableOf(topics.split(' | ')))
+    .replace(/<Fact engine="(.+?)" about="(.+?)" \/>/g, (_, engine: string, about: string) => {
+      const fact = factOf(engine, about);
+      return `[${fact.says}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
+    });
+
+function tableOf(topics: readonly string[]): string {
+  const engines = Object.keys(facts[topics[0]!] ?? {});
+  const rows = engines.map((engine) => {
+    const rowFacts = topics.map((about) => factOf(engine, about));
+    const sources = new Set(
+      rowFacts.map((fact) => `[${fact.source.title}](${fact.source.url}), ${versionOf(fact)}`),
+    );
+    return [`**${engine}**`, ...rowFacts.map(({ says }) => says), [...sources].join(', ')];
+  });
+  const days = engines.flatMap((engine) => topics.map((about) => factOf(engine, about).source.checked));
+  const head = [monthOf(days.toSorted()[0]!), ...topics, 'source'];
+  return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+}
+
+function factOf(engine: string, about: string): Fact {
+  const fact = facts[about]?.[engine];
+  if (!fact) throw new Error(`docs/engines/facts.ts does not say “${about}” of ${engine}.`);
+  return fact;
+}
+
+/** Such as `run with 4.4.0`. */
+const versionOf = ({ known }: Fact): string =>
+  'ran' in known
+    ? `run with ${known.ran}`
+    : known.read === 'all versions'
+      ? known.read
+      : `version ${known.read}`;
+
+const monthOf = (day: string): string =>
+  new Date(day).toLocaleDateString('en', { month: 'long', year: 'numeric', timeZone: 'UTC' });

@@ -1,0 +1,85 @@
+import type { Node, Parent } from 'unist';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { figureFile } from '../figures/figure-files.ts';
+
+interface Element extends Parent {
+  readonly name?: string | null;
+  readonly attributes?: { readonly type?: string; readonly name?: string; readonly value?: unknown }[];
+}
+
+interface MdxFile {
+  fail(message: string, node: Node): never;
+}
+
+const figureTags: readonly unknown[] = [
+  'Architectures',
+  'ScenarioFigure',
+  'Figure',
+  'LiveExample',
+  'LogGrid',
+];
+
+const taskTags: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo'];
+
+/**
+ * Connects each prediction to its answer, which stays covered until the reader has chosen. An `<Answer>` belongs to the
+ * last `<Predict>` or `<Demo>` before it. A `<Predict>` also covers the first run or figure after it under the same
+ * heading, or else the first paragraph.
+ */
+export default function remarkAnswers() {
+  return (tree: Parent, file: MdxFile) => {
+    let predictionId: unknown;
+    for (const [index, node] of (tree.children as Element[]).entries()) {
+      if (node.name === 'Predict') predictionId = attribute(node, 'id');
+      if (node.name === 'Demo') predictionId = predictionOf(String(attribute(node, 'name')));
+      if (node.name === 'Answer' && attribute(node, 'answers') === undefined) {
+        if (predictionId === undefined)
+          file.fail(
+            '<Answer> needs a <Predict>, or a <Demo> that asks a question, before it. Remove the tag, or add the question.',
+            node,
+          );
+        node.attributes!.push({ type: 'mdxJsxAttribute', name: 'answers', value: predictionId });
+      }
+      if (node.name !== 'Predict') continue;
+      const after = tree.children.slice(index + 1) as Element[];
+      const end = after.findIndex(({ type, name }) => type === 'heading' || taskTags.includes(name));
+      const text = end < 0 ? after : after.slice(0, end);
+      const answer =
+        text.find(({ name, type }) => figureTags.includes(name) || type === 'mermaidCodeBlock') ??
+        text.find(({ type, name }) => type === 'paragraph' || name === 'Answer') ??
+        text.find(({ type }) => type === 'table');
+      if (!answer)
+        file.fail(
+          'Nothing under this heading answers the prediction. Move the prediction to the heading that has the answer.',
+          node,
+        );
+      if (answer!.name !== 'Answer') hideUntilAnswered(tree, answer!, predictionId);
+    }
+  };
+}
+
+const attribute = ({ attributes }: Element, name: string) =>
+  attributes?.find((each) => each.name === name)?.value;
+
+/** The ID under which a demo stores the reader's choice. Read from its source, because Docusaurus can't load a demo. */
+function predictionOf(demo: string): string | undefined {
+  const source = readText(`${repoRoot}/${figureFile('demo', demo)}`);
+  return (
+    /^ {2}prediction: \{\s*id: '([^']+)'/m.exec(source)?.[1] ??
+    (/^ {2}choice: /m.test(source) ? 'fork' : undefined)
+  );
+}
+
+function hideUntilAnswered(tree: Parent, answer: Element, id: unknown): void {
+  const answers = { type: 'mdxJsxAttribute', name: 'answers', value: id };
+  // A live example hides only its output.
+  if (answer.name === 'LiveExample') answer.attributes!.push(answers);
+  else
+    tree.children[tree.children.indexOf(answer)] = {
+      type: 'mdxJsxFlowElement',
+      name: 'Answer',
+      attributes: [answers],
+      children: [answer],
+    } as Element;
+}

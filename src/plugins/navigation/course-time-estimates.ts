@@ -1,0 +1,62 @@
+import { exercisesInPage, isChapterLesson } from '../../catalogue/catalogue.ts';
+import { enabledLessonFiles } from '../../catalogue/course-settings.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { lessonPath, type CourseHours } from '../../features/course/catalogue-types-and-paths.ts';
+import { coreParts } from '../../features/course/core-module.ts';
+import { coreModulePath } from '../../features/course/core-module-constants.ts';
+import { coreReviewCards } from '../../features/course/core-review.ts';
+import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
+
+/** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
+export function readCourseHours(): CourseHours {
+  const byChapter = new Map<string, number>();
+  for (const file of enabledLessonFiles(repoRoot).filter(isChapterLesson)) {
+    const chapter = lessonPath(file).split('/')[1]!;
+    byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
+  }
+  const chapters = Object.fromEntries(
+    [...byChapter].map(([id, each]) => [id, Math.max(1, Math.round(each / 60))]),
+  );
+  const parts = corePartMinutes();
+  return {
+    chapters,
+    course: sum(Object.values(chapters)),
+    core: describeDays(sum(parts)),
+    coreParts: parts.map((minutes) => Math.max(1, Math.round(minutes / 30)) / 2),
+  };
+}
+
+export const minutesPerHalfDay = 4 * 60;
+
+/** The time to read a review card's diff, answer it and read the explanation. */
+const minutesPerReviewCard = 3;
+
+/** The overview counts toward the first part, and the final review toward the last. */
+export function corePartMinutes(): number[] {
+  const minutes = coreModuleMinutesByItem();
+  return coreParts.map(({ lessons }, index) =>
+    sum([
+      index === 0 ? minutes[coreModulePath]! : 0,
+      ...lessons.flatMap(({ id, exercises }) => [`/${id}/`, ...exercises].map((item) => minutes[item]!)),
+      index === coreParts.length - 1 ? coreReviewCards.length * minutesPerReviewCard : 0,
+    ]),
+  );
+}
+
+/** Rounds up to half days, because people set aside the time that they're told: `two and a half days`. */
+export function describeDays(minutes: number): string {
+  const halves = Math.ceil(minutes / minutesPerHalfDay);
+  if (halves <= 2) return halves === 2 ? 'one day' : 'half a day';
+  const days = Math.floor(halves / 2);
+  const whole = ['one', 'two', 'three', 'four', 'five'][days - 1] ?? days;
+  return `${whole}${halves % 2 === 1 ? ' and a half' : ''} days`;
+}
+
+const sum = (values: readonly number[]) => values.reduce((all, each) => all + each, 0);
+
+const minutesWithExercises = (file: string): number =>
+  exercisesInPage(readText(`${repoRoot}/${file}`)).reduce(
+    (all, id) => all + minutesOfExercise(id),
+    minutesOfLesson(file),
+  );

@@ -1,0 +1,105 @@
+import { existsSync } from 'node:fs';
+import { posix } from 'node:path';
+import {
+  isHiddenPage,
+  pageUrl,
+  lessonFiles,
+  readExerciseMetadata,
+  type ExerciseMetadata,
+} from '../../catalogue/catalogue.ts';
+import { parseFrontMatter, type FrontMatter } from '../../catalogue/metadata.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import { isDisabledPage, omitDisabledLines } from '../navigation/disabled-pages.ts';
+import { expandFactTags } from '../markdown/engine-facts.ts';
+import { expandGlossaryTag } from '../markdown/glossary.ts';
+import {
+  attributeOf,
+  createHeadingReader,
+  parseMarkdown,
+  textOf,
+  type MarkdownNode,
+} from '../../lib/node/parse-markdown.ts';
+
+/** A lesson as plain text, without its code, figures and answers. Used for search. */
+export interface PlainLesson extends FrontMatter {
+  /** The text before the first heading, then one part for each heading and exercise. */
+  readonly parts: readonly LessonSection[];
+}
+
+export interface LessonSection {
+  /** Begins with `#`; empty for the text before the first heading. */
+  readonly anchor: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+/** Converts every enabled page in `docs` to plain text. `path` is relative to the site's base path. */
+export const readPlainLessons = (): readonly (PlainLesson & { readonly path: string })[] =>
+  lessonFiles(repoRoot)
+    .filter((file) => !isDisabledPage(file) && !isHiddenPage(file, repoRoot))
+    .map((file) => ({
+      path: pageUrl(file, repoRoot),
+      ...toPlainLesson(
+        expandFactTags(expandGlossaryTag(omitDisabledLines(readText(`${repoRoot}/${file}`)))),
+        (exercise) => readExerciseMetadata(exercise, repoRoot),
+        file,
+      ),
+    }));
+
+export function toPlainLesson(
+  mdx: string,
+  metadataOf: (exercise: string) => Pick<ExerciseMetadata, 'title' | 'summary'>,
+  file = 'The page',
+): PlainLesson {
+  const frontMatter = parseFrontMatter(mdx, file);
+  const parts = [{ anchor: '', title: frontMatter.title, text: '' }];
+  const exercises: LessonSection[] = [];
+  const startSection = ({ title, id }: { title: string; id: string }) =>
+    void parts.push({ anchor: `#${id}`, title, text: '' });
+  const addLine = (text = '') => void (parts.at(-1)!.text += text.trim() && `${text.trim()}\n`);
+  function addFile(tree: MarkdownNode, path: string): void {
+    const readHeading = createHeadingReader();
+    const partials = importedPartials(tree, path);
+    function add(node: MarkdownNode): void {
+      const { type, name, children = [] } = node;
+      if (type === 'heading') {
+        const heading = readHeading(node);
+        // Docusaurus gives a main heading no anchor.
+        return node.depth === 1
+          ? addLine(heading.title === frontMatter.title ? '' : heading.title)
+          : startSection(heading);
+      }
+      if (
+        /^(paragraph|tableRow|text|inlineCode)$/.test(type) &&
+        !children.some(({ name }) => name === 'Choice' || name === 'Exercise')
+      )
+        return addLine(textOf(node));
+      const exercise = name === 'Exercise' && attributeOf(node, 'id');
+      if (exercise) {
+        const { title, summary } = metadataOf(exercise);
+        exercises.push({ anchor: `#${exerciseAnchor(exercise)}`, title, text: summary.replaceAll('`', '') });
+      }
+      if (name === 'Recap' || name === 'Sources') startSection({ title: name, id: name.toLowerCase() });
+      const partial = partials.get(name ?? '');
+      if (partial) addFile(parseMarkdown(readText(`${repoRoot}/${partial}`)), partial);
+      for (const shown of ['question', 'answer', 'title', 'summary']) addLine(attributeOf(node, shown));
+      // The explanation of a choice would reveal the answer.
+      if (name !== 'Choice') children.forEach(add);
+    }
+    add(tree);
+  }
+  addFile(parseMarkdown(mdx, frontMatter.mdx?.format), file);
+  return { ...frontMatter, parts: [...parts, ...exercises] };
+}
+
+/** The Markdown files that a page imports, by the names of their components. Paths are relative to the root. */
+export const importedPartials = (tree: MarkdownNode, file: string): ReadonlyMap<string, string> =>
+  new Map(
+    tree
+      .children!.filter(({ type }) => type === 'mdxjsEsm')
+      .flatMap(({ value }) => [...value!.matchAll(/import\s+(\w+)[^'"]*['"](@site\/)?([^'"]+\.mdx?)['"]/g)])
+      .map(([, name, site, path]) => [name!, posix.join(site ? '' : posix.dirname(file), path!)] as const)
+      .filter(([, path]) => existsSync(`${repoRoot}/${path}`)),
+  );

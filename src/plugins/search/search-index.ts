@@ -1,0 +1,37 @@
+import { writeFileSync } from 'node:fs';
+import { slug } from 'github-slugger';
+import { searchIndexFileName, type SearchEntry } from '../../features/search/search.ts';
+import { enabledTerms } from '../markdown/glossary.ts';
+import { readPlainLessons } from './plain-text-lessons.ts';
+
+/** Builds the search entries for all glossary terms, pages and sections. */
+export const readSearchEntries = (): readonly SearchEntry[] => [
+  ...enabledTerms.map(({ term, forms = [], keywords = [], meaning }) => ({
+    path: `/glossary/#${slug(term)}`,
+    title: term,
+    below: 'Glossary',
+    names: [term, ...forms],
+    asked: keywords,
+    text: meaning.replaceAll('`', ''),
+  })),
+  ...readPlainLessons().flatMap(({ path, title, term, description = '', keywords = [], parts }) => {
+    const [top, ...others] = path === '/glossary/' ? parts.slice(0, 1) : parts;
+    const page = [term, ...parts.map((part) => `${part.title} ${part.text}`)].join(' ').toLowerCase();
+    const appearsOnPage = (keyword: string) => page.includes(keyword.toLowerCase());
+    return [
+      {
+        path,
+        title,
+        names: term?.split(/, | and /),
+        keywords: keywords.filter(appearsOnPage),
+        asked: keywords.filter((keyword) => !appearsOnPage(keyword)),
+        text: `${description}\n${top!.text}`,
+      },
+      ...others.map(({ anchor, ...part }) => ({ path: path + anchor, below: title, ...part })),
+    ];
+  }),
+];
+
+/** Writes the file that the search box loads (src/components/ui/Search). */
+export const writeSearchIndex = (folder: string): void =>
+  writeFileSync(`${folder}/${searchIndexFileName}`, JSON.stringify(readSearchEntries()));

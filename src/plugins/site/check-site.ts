@@ -1,0 +1,110 @@
+/** Finds what would break the site's pages, with Docusaurus's own compiler and link checker, but without bundling. */
+import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { resolve } from 'node:path';
+import type { Options } from '@docusaurus/mdx-loader';
+import type { LoadedContent } from '@docusaurus/plugin-content-docs';
+import type { Props } from '@docusaurus/types';
+import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
+import { describeCauses } from '../../lib/node/content-error.ts';
+import { attributeOf, nodesIn, type MarkdownNode } from '../../lib/node/parse-markdown.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { repoRoot } from '../../lib/node/repo-root.ts';
+import { findMermaidError } from '../figures/mermaid-syntax.ts';
+import { importedPartials } from '../search/plain-text-lessons.ts';
+
+const load = createRequire(import.meta.url);
+
+interface CompiledNode extends MarkdownNode {
+  readonly data?: { readonly id?: string };
+}
+
+/** @returns a message for each page that doesn't compile and each invalid diagram, and one for the broken links */
+export async function findSiteProblems(): Promise<string[]> {
+  const { props } = (await load('@docusaurus/core/lib/server/site.js').loadSite({ siteDir: repoRoot })) as {
+    props: Props;
+  };
+  const plugin = props.plugins.find(({ name }) => name === 'docusaurus-plugin-content-docs')!;
+  const config = plugin.configureWebpack!({}, false, {} as never, plugin.content);
+  const [loader] = (config as unknown as { module: { rules: [{ use: [{ options: Options }] }] } }).module
+    .rules[0].use;
+  let tree: MarkdownNode;
+  let diagrams: MarkdownNode[];
+  const keepDiagrams = () => (root: MarkdownNode) => {
+    tree = root;
+    // Copies, because Docusaurus replaces a code block's fields.
+    diagrams = nodesIn(root)
+      .filter(({ lang, name }) => lang === 'mermaid' || name === 'Mermaid')
+      .map((node) => ({ ...node }));
+  };
+  const options = {
+    ...loader.options,
+    processors: undefined,
+    beforeDefaultRemarkPlugins: [...loader.options.beforeDefaultRemarkPlugins!, keepDiagrams],
+  };
+  const problems: string[] = [];
+
+  /** @returns the nodes of the page and its partials, after all plugins have run */
+  async function compile(file: string, frontMatter: object): Promise<CompiledNode[]> {
+    const filePath = resolve(repoRoot, file);
+    try {
+      await load('@docusaurus/mdx-loader/lib/utils.js').compileToJSX({
+        filePath,
+        fileContent: readText(filePath),
+        frontMatter,
+        options,
+        compilerName: 'server',
+      });
+    } catch (error) {
+      const cause = ((error as Error).cause ?? error) as Error & { line?: number };
+      problems.push(`${file}${cause.line ? `:${cause.line}` : ''}: ${cause.message}`);
+      return [];
+    }
+    const nodes = nodesIn(tree);
+    for (const node of diagrams) {
+      const source = node.value ?? attributeOf(node, 'value');
+      const error = source !== undefined && (await findMermaidError(source));
+      if (error)
+        problems.push(`${file}:${node.position?.start.line}: the Mermaid diagram is invalid. ${error}`);
+    }
+    for (const { type, value = '' } of nodes)
+      if (type === 'mdxjsEsm')
+        for (const [, path] of value.matchAll(/^import .*['"](\.[^'"]*\.\w+)['"]/gm))
+          if (!existsSync(resolve(filePath, '..', path!)))
+            problems.push(`${file}: it imports ${path}, which doesn’t exist.`);
+    for (const partial of importedPartials(tree, file).values()) nodes.push(...(await compile(partial, {})));
+    return nodes;
+  }
+
+  const collectedLinks: Record<string, { links: string[]; anchors: string[] }> = {};
+  const { docs } = (plugin.content as LoadedContent).loadedVersions[0]!;
+  for (const { source, frontMatter, permalink } of docs) {
+    const nodes = await compile(source.replace('@site/', ''), frontMatter);
+    if (nodes.length > 0)
+      collectedLinks[permalink] = { links: nodes.flatMap(internalLinkOf), anchors: nodes.flatMap(anchorOf) };
+  }
+  for (const [page, collected] of Object.entries(collectedLinks))
+    collected.links = collected.links.map((link) => {
+      const { pathname, hash } = new URL(link, `https://site${page}`);
+      const path = pathname.replace(/\/?$/, '/');
+      // Only a build knows the anchors of a page that isn't Markdown.
+      return decodeURI(path) in collectedLinks ? path + hash : path;
+    });
+  await load('@docusaurus/core/lib/server/brokenLinks.js')
+    .handleBrokenLinks({ ...props.siteConfig, collectedLinks, routes: props.routes })
+    .catch((error: unknown) =>
+      problems.push(describeCauses(error).replace(/\nPlease check[\s\S]*?Exhaustive.*\n/, '')),
+    );
+  return [...new Set(problems)];
+}
+
+function internalLinkOf(node: MarkdownNode): string[] {
+  const url = node.type === 'link' ? node.url : node.name === 'Link' ? attributeOf(node, 'to') : undefined;
+  return url && !/^([a-z][\w+.-]*:|\/\/)/i.test(url) ? [url] : [];
+}
+
+function anchorOf(node: CompiledNode): string[] {
+  if (node.name === 'Recap' || node.name === 'Sources') return [node.name.toLowerCase()];
+  const id = node.data?.id ?? attributeOf(node, 'id');
+  return id === undefined ? [] : [node.name === 'Exercise' ? exerciseAnchor(id) : id];
+}
