@@ -22,5 +22,6 @@ export function describeMoves(
   });
 }
 
-/** Formats a number with thousands separators: 4,964. */
-export const formatWithThousandsSeparators = (number: number): string => number.toLocaleString('en');
+/** Formats an integer with thousands separators: 4,964. */
+export const formatWithThousandsSeparators = (number: number): string =>
+  String(number).replace(/\B(?=(\d{3})+$)/g, ',');

@@ -34,21 +34,21 @@ it('quotes a file beside the page', () => {
   expect(
     expandListingTags(
       'A\n\n<Listing file="listings.ts" from="node:fs" to="node:fs" />\n',
-      'src/plugins/a.mdx',
+      'src/plugins/markdown/a.mdx',
     ),
   ).toBe('A\n\n```ts title="listings.ts"\nimport { existsSync } from \'node:fs\';\n```\n');
 });
 
 it('quotes a whole file, indented like the tag', () => {
   expect(
-    expandListingTags('1. A\n\n   <Listing file="../../labs/package.json" />', 'src/plugins/a.mdx'),
+    expandListingTags('1. A\n\n   <Listing file="../../labs/package.json" />', 'src/plugins/markdown/a.mdx'),
   ).toMatch(/^1\. A\n\n {3}```json title="package.json"\n {3}\{\n( {5}.+\n)+ {3}\}\n {3}```$/);
 });
 
 it('rejects an end without a start', () => {
-  expect(() => expandListingTags('<Listing file="listings.ts" to="a" />', 'src/plugins/a.mdx')).toThrow(
-    'Give it from',
-  );
+  expect(() =>
+    expandListingTags('<Listing file="listings.ts" to="a" />', 'src/plugins/markdown/a.mdx'),
+  ).toThrow('Give it from');
 });
 
 it('names the page and the tag in an error', () => {
