@@ -60,7 +60,7 @@ writeFileSync(
 const previousIds = new Set<string>(chosen);
 const newCount = next.filter(({ id }) => !previousIds.has(id)).length;
 printLine(
-  `${next.length} cards, ${next.filter(({ breaks }) => breaks).length} of them with a bug. ${newCount} are new.`,
+  `${next.length} cards, ${next.filter(({ violation }) => violation).length} of them with a bug. ${newCount} are new.`,
 );
 
 const formatPercent = (share: number) => `${Math.round(share * 100)} %`;
@@ -76,6 +76,6 @@ const others = [
   ...leftOut,
   ...cards
     .filter((card) => !next.includes(card))
-    .map(({ id }) => ({ id, why: `It’s valid, but ${cardCount} other cards are enough.` })),
+    .map(({ id }) => ({ id, reason: `It’s valid, but ${cardCount} other cards are enough.` })),
 ];
-if (why) for (const { id, why } of others) printLine(`${id}: ${why}`);
+if (why) for (const { id, reason } of others) printLine(`${id}: ${reason}`);

@@ -36,9 +36,9 @@ function readOptions() {
       ['npm run maintain -- fuzz --seed 17', 'runs one seed and prints every event'],
     ],
     options: {
-      seeds: { type: 'string', default: '20000', takes: '100000', about: 'the number of runs' },
-      first: { type: 'string', default: '1', takes: '20001', about: 'the first seed' },
-      seed: { type: 'string', takes: '17', about: 'runs only this seed' },
+      seeds: { type: 'string', default: '20000', placeholder: '100000', about: 'the number of runs' },
+      first: { type: 'string', default: '1', placeholder: '20001', about: 'the first seed' },
+      seed: { type: 'string', placeholder: '17', about: 'runs only this seed' },
       bank: { type: 'boolean', default: false, about: 'tests the capstone bank instead' },
       worker: { type: 'boolean', default: false, about: 'internal: runs seeds sent by a parent process' },
     },

@@ -21,7 +21,7 @@ const command = {
     ['npm run maintain -- mutants', 'runs them on all reference solutions'],
   ],
   options: {
-    most: { type: 'string', takes: '60', about: 'the maximum number of mutants per exercise' },
+    most: { type: 'string', placeholder: '60', about: 'the maximum number of mutants per exercise' },
   },
 } as const;
 const { ids, most } = parseCommandLine(command, () => {

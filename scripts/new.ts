@@ -16,7 +16,7 @@ const command = {
   options: {
     lesson: {
       type: 'string',
-      takes: 'our-cluster',
+      placeholder: 'our-cluster',
       pattern: /^(?!exercise$|lesson$)[^/]+$/,
       about: 'puts the exercise in this lesson of its chapter',
     },

@@ -1,7 +1,7 @@
 export interface RestorableOption {
   readonly type: 'boolean' | 'string';
   /** The value's placeholder. Square brackets mean that the value is optional. */
-  readonly takes?: string;
+  readonly placeholder?: string;
   /** Tells the value from the command's other arguments. The default matches a whole number. */
   readonly pattern?: RegExp;
 }

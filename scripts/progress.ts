@@ -53,7 +53,7 @@ const usage = {
   options: {
     name: {
       type: 'string',
-      takes: '"Your Name"',
+      placeholder: '"Your Name"',
       pattern: /^(?!export$|-$|.*\.json$)/,
       about: 'puts your name in this and later exports',
     },

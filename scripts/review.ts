@@ -95,11 +95,11 @@ for (const id of chosen) {
   const card = deck.cards.find((card) => card.id === id);
   const round = core ? coreReviewCards : chosen;
   printLine(`${colors.bold(`Card ${round.indexOf(id) + 1} of ${round.length}: ${deck.title}`)}\n`);
-  const { isRight, why } = card ? await reviewCard(card) : await answer(id);
+  const { isRight, explanation } = card ? await reviewCard(card) : await answer(id);
   recordCardReview(repoRoot, core ? coreReviewKey(id) : id, { right: isRight, at: Date.now() });
   if (isRight) right++;
   printLine(isRight ? colors.green('Correct.') : colors.red('Not quite.'));
-  printLine(`${why}\n`);
+  printLine(`${explanation}\n`);
   if (!isRight) printLine(`Lesson to reread: ${deck.lesson.title} (${deck.lesson.to})\n`);
 }
 if (core) {
@@ -113,21 +113,24 @@ input.close();
 
 interface CardResult {
   readonly isRight: boolean;
-  readonly why: string;
+  readonly explanation: string;
 }
 
 async function reviewCard(card: ReviewCard): Promise<CardResult> {
-  const { lines, breaks, because } = card;
+  const { lines, violation, explanation } = card;
   // Grade in the background while the learner reads the diff.
-  const failure = breaks && failureOf(card);
+  const failure = violation && failureOf(card);
   for (const { kind, text } of lines) console.log(formatDiffLine(kind, text));
   const isApproved =
     (await ask('\nApprove (a), or request changes (r)?', ['approve', 'request changes'])) === 'approve';
-  if (!breaks) return { isRight: isApproved, why: because };
+  if (!violation) return { isRight: isApproved, explanation };
   const isRight =
     !isApproved &&
-    (await choose('Which guarantee does it violate?', guaranteeChoices(card))) === breaks.promise;
-  return { isRight, why: `It violates this guarantee: ${breaks.promise}.\n${(await failure) ?? because}` };
+    (await choose('Which guarantee does it violate?', guaranteeChoices(card))) === violation.guarantee;
+  return {
+    isRight,
+    explanation: `It violates this guarantee: ${violation.guarantee}.\n${(await failure) ?? explanation}`,
+  };
 }
 
 /** Comments wrap to the terminal's width, but code doesn't. */
@@ -153,9 +156,12 @@ async function failureOf({ id }: ReviewCard): Promise<string | undefined> {
 
 async function answer(id: string): Promise<CardResult> {
   const kind = questionGenerators.find((kind) => kind.id === id)!;
-  const { facts, ask, answers, right, because } = generateQuestion(kind, Date.now() % 1_000_000);
+  const { facts, question, answers, right, explanation } = generateQuestion(kind, Date.now() % 1_000_000);
   for (const [who, what] of facts) printLine(`${colors.dim(who)}  ${what}`);
-  return { isRight: (await choose(`\n${ask}`, answers)) === right, why: `${right}. ${because}` };
+  return {
+    isRight: (await choose(`\n${question}`, answers)) === right,
+    explanation: `${right}. ${explanation}`,
+  };
 }
 
 async function choose(question: string, answers: readonly string[]): Promise<string> {

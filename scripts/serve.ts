@@ -11,7 +11,7 @@ import { serveFolder } from './serve-folder.ts';
 const usage = {
   usage: [['npm run serve', 'serves the output of npm run build at http://localhost:3000']],
   options: {
-    port: { type: 'string', takes: '3001', about: 'the port to listen on. You can also set PORT' },
+    port: { type: 'string', placeholder: '3001', about: 'the port to listen on. You can also set PORT' },
   },
 } as const;
 const port = parseCommandLine(usage, () => {

@@ -27,7 +27,7 @@ const command = {
   options: {
     answer: {
       type: 'string',
-      takes: 'my.ts',
+      placeholder: 'my.ts',
       pattern: /\.\w+$/,
       multiple: true,
       about: 'a solution file to grade',

@@ -10,7 +10,7 @@ interface BuggySolution extends PatchedSolution {
 /** An alternative correct solution, which every test must accept. */
 export interface SolutionVariant extends PatchedSolution {
   /** Why it is correct. */
-  readonly because: string;
+  readonly reason: string;
 }
 
 export const readBuggySolutions = (exercise: ExerciseId, root: string): BuggySolution[] =>
@@ -29,14 +29,14 @@ export const readVariants = (exercise: ExerciseId, root: string): SolutionVarian
     'variants.diff',
     'right because',
     readReferenceSolution(exercise, root),
-  ).map(({ note, ...variant }) => ({ ...variant, because: note }));
+  ).map(({ note, ...variant }) => ({ ...variant, reason: note }));
 
 /**
  * Whether a variant only exercises a freedom that the task allows, and so isn't worth showing as another
  * approach.
  */
-export const isTrivialSolutionVariant = ({ because }: SolutionVariant): boolean =>
-  /the task|the text|your choice|may be named|outcome open|no difference|__proto__|constructor/.test(because);
+export const isTrivialSolutionVariant = ({ reason }: SolutionVariant): boolean =>
+  /the task|the text|your choice|may be named|outcome open|no difference|__proto__|constructor/.test(reason);
 
 /** Whether two texts differ only in comments, white space, trailing commas and empty statements. */
 export const isSameCode = (one: string, other: string): boolean => codeOf(one) === codeOf(other);

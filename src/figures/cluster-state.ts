@@ -4,7 +4,7 @@ import type { LossReason, NodeId, Time, Trace, TracedMessage, TraceEvent } from 
 export interface TracedClusterState {
   readonly nodes: Map<NodeId, NodeState>;
   /** The messages in flight, in the order in which they were sent. */
-  readonly flying: Set<MessageFlight>;
+  readonly inFlight: Set<MessageFlight>;
   /** The cut links, one per direction, keyed by sender and receiver: `n1 n2`. */
   readonly cuts: Map<string, CutLink>;
   /** The pending client requests, keyed by client and request ID: `c 3`. */
@@ -66,19 +66,19 @@ export const lostMessageRouteFraction = 0.42;
 
 export const emptyClusterState = ({ nodes }: Pick<Trace, 'nodes'>): TracedClusterState => ({
   nodes: new Map(nodes.map((name) => [name, { status: 'down', state: null, timers: [], isSyncing: false }])),
-  flying: new Set(),
+  inFlight: new Set(),
   cuts: new Map(),
   pendingRequests: new Map(),
 });
 
 export const copyClusterState = ({
   nodes,
-  flying,
+  inFlight,
   cuts,
   pendingRequests,
 }: TracedClusterState): TracedClusterState => ({
   nodes: new Map(nodes),
-  flying: new Set(flying),
+  inFlight: new Set(inFlight),
   cuts: new Map(cuts),
   pendingRequests: new Map(pendingRequests),
 });
@@ -90,15 +90,15 @@ export const copyClusterState = ({
  * @param flight the message that the event sends, delivers or loses
  */
 export function applyEvent(state: TracedClusterState, event: TraceEvent, flight?: MessageFlight): void {
-  const { nodes, flying, cuts, pendingRequests } = state;
+  const { nodes, inFlight, cuts, pendingRequests } = state;
   switch (event.kind) {
     case 'send':
     case 'duplicate':
-      return void (flight && flying.add(flight));
+      return void (flight && inFlight.add(flight));
     case 'lose':
-      return void (flight && flying.delete(flight));
+      return void (flight && inFlight.delete(flight));
     case 'deliver':
-      if (flight) flying.delete(flight);
+      if (flight) inFlight.delete(flight);
       break;
     case 'cut':
       return void cuts.set(`${event.node} ${event.to}`, { from: event.node, to: event.to, since: event.at });

@@ -17,7 +17,7 @@ export interface EngineInfo {
   /** The name on the command line, which is also the name of its module in `engines/`. */
   readonly name: string;
   readonly title: string;
-  readonly about: string;
+  readonly description: string;
   /** The software that must be installed. */
   readonly programs: readonly Prerequisite[];
   /** Whether it needs a client library from `src/labs/package.json`. */
@@ -31,7 +31,7 @@ export const engines: readonly EngineInfo[] = [
   {
     name: 'raft',
     title: 'Raft',
-    about: 'your own server or the course’s, with real disks and a real network',
+    description: 'your own server or the course’s, with real disks and a real network',
     programs: [],
     client: false,
     megabytes: 100,
@@ -39,7 +39,7 @@ export const engines: readonly EngineInfo[] = [
   {
     name: 'nats',
     title: 'NATS JetStream',
-    about: 'a stream replicated across three servers',
+    description: 'a stream replicated across three servers',
     programs: [natsServer],
     client: true,
     megabytes: 100,
@@ -47,7 +47,7 @@ export const engines: readonly EngineInfo[] = [
   {
     name: 'etcd',
     title: 'etcd',
-    about: 'the key-value store of Kubernetes, built on Raft',
+    description: 'the key-value store of Kubernetes, built on Raft',
     programs: [etcdServer],
     client: false,
     megabytes: 600,
@@ -55,7 +55,7 @@ export const engines: readonly EngineInfo[] = [
   {
     name: 'kafka',
     title: 'Apache Kafka',
-    about: 'a topic replicated across three brokers',
+    description: 'a topic replicated across three brokers',
     programs: [java, kafkaLibraries],
     client: true,
     megabytes: 100,
@@ -63,7 +63,7 @@ export const engines: readonly EngineInfo[] = [
   {
     name: 'aeron',
     title: 'Aeron Cluster',
-    about: 'a Raft-based Java cluster that passes each command to your state machine',
+    description: 'a Raft-based Java cluster that passes each command to your state machine',
     programs: [jdk, aeronJar],
     client: false,
     megabytes: 1_000,
@@ -74,7 +74,7 @@ export const engines: readonly EngineInfo[] = [
 export const javaStarterLab: EngineInfo = {
   name: 'aeron-java',
   title: 'The Java starter project',
-  about: 'which runs its own bank account on Aeron Cluster',
+  description: 'which runs its own bank account on Aeron Cluster',
   programs: [jdk, maven],
   client: false,
   megabytes: 200,
@@ -90,12 +90,12 @@ export const formatEngineList = (columns: number): string =>
           : ' With --capstone, it runs the capstone bank and audits its balances.'),
       columns,
     ),
-    ...[...engines, javaStarterLab].flatMap(({ name, title, about, programs }) => {
+    ...[...engines, javaStarterLab].flatMap(({ name, title, description, programs }) => {
       const missing = programs.filter((program) => findPrerequisite(program) === undefined);
       const state = missing.length === 0 ? 'ready' : 'missing';
       return [
         '',
-        formatColumns([[`${name.padEnd(10)} ${state.padEnd(7)}`, `${title}, ${about}`]], columns),
+        formatColumns([[`${name.padEnd(10)} ${state.padEnd(7)}`, `${title}, ${description}`]], columns),
         ...missing.map(installInstructions),
       ];
     }),

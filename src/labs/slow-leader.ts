@@ -13,7 +13,7 @@ import { pause, pollUntil } from './wait.ts';
 /** An acknowledged write: the server that it was sent to, and its latency in milliseconds. */
 interface Write {
   readonly server: number;
-  readonly took: number;
+  readonly durationMs: number;
 }
 
 /**
@@ -149,7 +149,7 @@ function sendWrites(environment: RunEnvironment) {
     const server = serverNumbers[sent++ % serverNumbers.length]!;
     const startedAt = performance.now();
     callEtcd(environment, server, 'kv/put', { key: value, value }, 30_000).then(
-      () => acknowledged.push({ server, took: performance.now() - startedAt }),
+      () => acknowledged.push({ server, durationMs: performance.now() - startedAt }),
       // etcd rejects writes during a leadership transfer.
       () => {},
     );
@@ -178,7 +178,7 @@ function onEnter(): (() => boolean) | undefined {
 
 /** The median latency of the writes to these servers, or undefined if none was acknowledged. */
 function medianOf(writes: readonly Write[], targets: readonly number[]): number | undefined {
-  const times = writes.filter(({ server }) => targets.includes(server)).map(({ took }) => took);
+  const times = writes.filter(({ server }) => targets.includes(server)).map(({ durationMs }) => durationMs);
   return times.toSorted((one, other) => one - other)[Math.floor(times.length / 2)];
 }
 

@@ -44,10 +44,10 @@ async function fresh<Result>(use: (page: Page, browser: Browser) => Promise<Resu
   }
 }
 
-const measures: Record<string, { bound: number; of: (side: Side) => Promise<number> }> = {
+const measures: Record<string, { bound: number; measure: (side: Side) => Promise<number> }> = {
   'cold page to first output': {
     bound: 0.4,
-    of: (side) =>
+    measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''), { waitUntil: 'commit' });
         return appears(page, output);
@@ -55,7 +55,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
   },
   'warm page to first output': {
     bound: 0.25,
-    of: (side) =>
+    measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''));
         await appears(page, output);
@@ -67,7 +67,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
   // As a reader has it: with the pause in typing before a run.
   'keystroke to output': {
     bound: 2.5,
-    of: (side) =>
+    measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''));
         await appears(page, output);
@@ -91,7 +91,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
   },
   'cold page to a verdict on 20 tests': {
     bound: 0.3,
-    of: (side) =>
+    measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('tests'), { waitUntil: 'commit' });
         return appears(page, passed);
@@ -99,7 +99,7 @@ const measures: Record<string, { bound: number; of: (side: Side) => Promise<numb
   },
   'six editors, all outputs': {
     bound: 0.2,
-    of: (side) =>
+    measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('n=6'), { waitUntil: 'commit' });
         return appears(page, output, 6);
@@ -112,12 +112,12 @@ const show = (name: string, ours: number, anchor: number, bound: number, unit: s
     `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  reference ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${checkTarget(ours / anchor <= bound)}`,
   );
 
-for (const [name, { bound, of }] of Object.entries(measures)) {
+for (const [name, { bound, measure }] of Object.entries(measures)) {
   const times = { ours: [] as number[], anchor: [] as number[] };
   for (let run = 0; run < RUNS; run++) {
     // Take turns, so that a busy moment of the machine affects both.
-    times.ours.push(await of(sides.ours));
-    times.anchor.push(await of(sides.anchor));
+    times.ours.push(await measure(sides.ours));
+    times.anchor.push(await measure(sides.anchor));
   }
   show(name, median(times.ours), median(times.anchor), bound, 'ms');
 }

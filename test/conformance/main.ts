@@ -25,8 +25,8 @@ const command = {
     [`${invocation} server --seed 17`, `runs one seed of one check: ${Object.keys(checks).join(', ')}`],
   ],
   options: {
-    runs: { type: 'string', default: '500', takes: '50', about: 'the number of seeds for each check' },
-    seed: { type: 'string', takes: '17', about: 'runs only this seed' },
+    runs: { type: 'string', default: '500', placeholder: '50', about: 'the number of seeds for each check' },
+    seed: { type: 'string', placeholder: '17', about: 'runs only this seed' },
   },
 } as const;
 

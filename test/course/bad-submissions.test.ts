@@ -22,14 +22,14 @@ it.each(inputs)('given $name, the grader says what is wrong and continues', (inp
   const failure = verdict.tests.find((test) => test.failure)?.failure ?? verdict.failure;
   expect(verdict.outcome).toBe(input.outcome);
   expect(failure?.kind).toBe(input.kind);
-  if (input.says)
+  if (input.message)
     expect(failure!.testMessage ?? (failure!.message || explainFailure('', failure!).summary)).toMatch(
-      input.says,
+      input.message,
     );
   if (input.kind === 'wrong') expect(failure?.line).toBeUndefined();
   if (input.line !== undefined) expect(failure?.line).toBe(input.line);
   expect(typeWarning?.line).toBe(input.typeError?.line);
-  if (input.typeError) expect(typeWarning?.message).toMatch(input.typeError.says);
+  if (input.typeError) expect(typeWarning?.message).toMatch(input.typeError.message);
   for (const [state, count] of Object.entries(input.tests ?? {})) {
     expect({ state, count: verdict.tests.filter((test) => test.state === state).length }).toEqual({
       state,

@@ -29,10 +29,10 @@ export interface BadSubmission {
   readonly outcome: ExerciseOutcome;
   /** The kind of the first test failure or, if no test could run, of the file's failure. */
   readonly kind?: FailureKind;
-  readonly says?: RegExp;
+  readonly message?: RegExp;
   readonly line?: number;
   /** The first type warning, which is independent of the test results. */
-  readonly typeError?: { readonly line: number; readonly says: RegExp };
+  readonly typeError?: { readonly line: number; readonly message: RegExp };
   /** The expected number of tests in each state. */
   readonly tests?: Partial<Record<TestState, number>>;
 }
@@ -48,7 +48,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd('a - b;'),
     outcome: 'failed',
     kind: 'wrong',
-    says: /^Expected the result of `add` to be `3`, but received `-1`\.$/,
+    message: /^Expected the result of `add` to be `3`, but received `-1`\.$/,
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -68,7 +68,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd('{ while (true) {} };'),
     outcome: 'failed',
     kind: 'timed-out',
-    says: /loop on line 8 ran for more than 1 second/,
+    message: /loop on line 8 ran for more than 1 second/,
     line: 8,
     tests: { 'timed-out': 1, 'not-run': 5 },
   },
@@ -77,7 +77,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd('{ for (;;) { try { for (;;) {} } catch {} } };'),
     outcome: 'failed',
     kind: 'timed-out',
-    says: /loop on line 8/,
+    message: /loop on line 8/,
     tests: { 'timed-out': 1, 'not-run': 5 },
   },
   {
@@ -85,7 +85,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: `${correctSolution}while (true) {}\n`,
     outcome: 'failed',
     kind: 'timed-out',
-    says: /loop on line 18/,
+    message: /loop on line 18/,
     line: 18,
   },
   {
@@ -95,7 +95,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     ),
     outcome: 'failed',
     kind: 'timed-out',
-    says: /Your code blocked for 3 seconds/,
+    message: /Your code blocked for 3 seconds/,
     tests: { 'timed-out': 1, 'not-run': 5 },
   },
   {
@@ -103,7 +103,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd('add(a, b) + 1;'),
     outcome: 'failed',
     kind: 'threw',
-    says: /keeps calling itself/,
+    message: /keeps calling itself/,
     line: 8,
     tests: { passed: 4, failed: 2 },
   },
@@ -118,7 +118,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withLater('return new Promise(() => {});'),
     outcome: 'failed',
     kind: 'timed-out',
-    says: /waited 3 seconds for a promise that never settled/,
+    message: /waited 3 seconds for a promise that never settled/,
     tests: { passed: 5, 'timed-out': 1 },
   },
   {
@@ -126,7 +126,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withLater("Promise.reject(new Error('nobody listens')); return Promise.resolve(value);"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^Unhandled promise rejection with Error: nobody listens$/,
+    message: /^Unhandled promise rejection with Error: nobody listens$/,
     line: 16,
     tests: { passed: 5, failed: 1 },
   },
@@ -135,7 +135,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withLater("throw 'a string';"),
     outcome: 'failed',
     kind: 'threw',
-    says: /a string/,
+    message: /a string/,
     tests: { passed: 5, failed: 1 },
   },
   {
@@ -143,7 +143,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd("{ throw { status: 409, kind: 'deposit' }; };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^The code threw \{ status: 409, kind: 'deposit' \}, which is not an Error\.$/,
+    message: /^The code threw \{ status: 409, kind: 'deposit' \}, which is not an Error\.$/,
     line: 8,
     tests: { passed: 4, failed: 2 },
   },
@@ -152,7 +152,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: `${correctSolution}throw Object.create(null);\n`,
     outcome: 'failed',
     kind: 'threw',
-    says: /^The code threw \[Object: null prototype\] \{\}/,
+    message: /^The code threw \[Object: null prototype\] \{\}/,
     line: 18,
   },
   {
@@ -160,7 +160,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withLater("throw new Proxy({}, { getPrototypeOf() { throw new Error('no'); } });"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^The code threw \[cannot be printed: no\]/,
+    message: /^The code threw \[cannot be printed: no\]/,
     line: 16,
     tests: { passed: 5, failed: 1 },
   },
@@ -171,7 +171,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     ),
     outcome: 'failed',
     kind: 'threw',
-    says: /^\{ code: 7 \}$/,
+    message: /^\{ code: 7 \}$/,
     line: 16,
     tests: { passed: 5, failed: 1 },
   },
@@ -180,7 +180,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withLater('Promise.reject({ status: 409 }); return Promise.resolve(value);'),
     outcome: 'failed',
     kind: 'threw',
-    says: /^Unhandled promise rejection with \{ status: 409 \}/,
+    message: /^Unhandled promise rejection with \{ status: 409 \}/,
     tests: { passed: 5, failed: 1 },
   },
   {
@@ -188,14 +188,14 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: `${correctSolution}Promise.reject({ status: 409 });\n`,
     outcome: 'failed',
     kind: 'threw',
-    says: /^Unhandled promise rejection with \{ status: 409 \}/,
+    message: /^Unhandled promise rejection with \{ status: 409 \}/,
   },
   {
     name: 'an error thrown by a timer',
     answer: `${correctSolution}setTimeout(() => { throw new Error('too late'); });\n`,
     outcome: 'failed',
     kind: 'threw',
-    says: /^too late$/,
+    message: /^too late$/,
     line: 18,
   },
   {
@@ -203,7 +203,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: correctSolution.replace('return { value', 'return (undefined as any).boom; return { value'),
     outcome: 'failed',
     kind: 'threw',
-    says: /reading 'boom'/,
+    message: /reading 'boom'/,
     line: 12,
     tests: { passed: 4, failed: 2 },
   },
@@ -211,7 +211,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     name: 'a type error that no test notices',
     answer: `${correctSolution}export const spare: string = add(1, 2);\n`,
     outcome: 'solved',
-    typeError: { line: 18, says: /^Type 'number' is not assignable to type 'string'\.$/ },
+    typeError: { line: 18, message: /^Type 'number' is not assignable to type 'string'\.$/ },
     tests: { passed: 6 },
   },
   {
@@ -219,7 +219,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     answer: withAdd('String(a - b);'),
     outcome: 'failed',
     kind: 'wrong',
-    typeError: { line: 8, says: /^Type 'string' is not assignable to type 'number'\.$/ },
+    typeError: { line: 8, message: /^Type 'string' is not assignable to type 'number'\.$/ },
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -228,7 +228,7 @@ export const badSubmissions: readonly BadSubmission[] = [
     outcome: 'in-progress',
     typeError: {
       line: 8,
-      says: /^Argument of type 'number' is not assignable to parameter of type 'string'\.$/,
+      message: /^Argument of type 'number' is not assignable to parameter of type 'string'\.$/,
     },
     tests: { passed: 4, todo: 2 },
   },
@@ -242,7 +242,7 @@ console.log(one, two);
     kind: 'wrong',
     typeError: {
       line: 12,
-      says: /^Type 'string' is not assignable to type 'number'\.$/,
+      message: /^Type 'string' is not assignable to type 'number'\.$/,
     },
     tests: { passed: 4, failed: 2 },
   },
@@ -252,7 +252,8 @@ console.log(one, two);
     outcome: 'solved',
     typeError: {
       line: 18,
-      says: /^Type '\(text: string\) => Parsed' is not assignable to type .*\. Call signature return types .* are incompatible\. The types of 'value' are incompatible between these types\. Type 'number' is not assignable to type '\{ of: number; \}'\.$/,
+      message:
+        /^Type '\(text: string\) => Parsed' is not assignable to type .*\. Call signature return types .* are incompatible\. The types of 'value' are incompatible between these types\. Type 'number' is not assignable to type '\{ of: number; \}'\.$/,
     },
     tests: { passed: 6 },
   },
@@ -260,14 +261,14 @@ console.log(one, two);
     name: 'syntax that only TypeScript rejects',
     answer: `${correctSolution}export const twice = (n?: number, m: number) => add(n ?? 0, m);\n`,
     outcome: 'solved',
-    typeError: { line: 18, says: /^A required parameter cannot follow an optional parameter\.$/ },
+    typeError: { line: 18, message: /^A required parameter cannot follow an optional parameter\.$/ },
     tests: { passed: 6 },
   },
   {
     name: 'a type imported as a value, and used as one',
     answer: `import { Random } from '#course/sim';\n${correctSolution}export const random = Random;\n`,
     outcome: 'solved',
-    typeError: { line: 1, says: /^'Random' is a type and must be imported using a type-only import/ },
+    typeError: { line: 1, message: /^'Random' is a type and must be imported using a type-only import/ },
     tests: { passed: 6 },
   },
   {
@@ -276,7 +277,7 @@ console.log(one, two);
     outcome: 'solved',
     typeError: {
       line: 19,
-      says: /^Argument of type 'string' is not assignable to parameter of type 'number'\.$/,
+      message: /^Argument of type 'string' is not assignable to parameter of type 'number'\.$/,
     },
     tests: { passed: 6 },
   },
@@ -285,7 +286,7 @@ console.log(one, two);
     answer: withAdd('4 }};'),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /Unexpected token/,
+    message: /Unexpected token/,
     line: 8,
   },
   {
@@ -293,7 +294,7 @@ console.log(one, two);
     answer: `${correctSolution}let add = 3;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'add' has already been declared/,
+    message: /'add' has already been declared/,
     line: 18,
   },
   {
@@ -301,7 +302,7 @@ console.log(one, two);
     answer: correctSolution.replace('=> a + b;', '=> {\n  const sum = ;\n  return sum;\n};'),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /^Unexpected token ;$/,
+    message: /^Unexpected token ;$/,
     line: 9,
   },
   {
@@ -309,7 +310,7 @@ console.log(one, two);
     answer: withAdd('a +\u200b b;'),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /U\+200B, a zero-width space\. Delete it\.$/,
+    message: /U\+200B, a zero-width space\. Delete it\.$/,
     line: 8,
   },
   {
@@ -317,14 +318,14 @@ console.log(one, two);
     answer: `${correctSolution}const deep = ${'['.repeat(10_000)}${']'.repeat(10_000)};\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /too many parts\. Split it into several steps\.$/,
+    message: /too many parts\. Split it into several steps\.$/,
   },
   {
     name: 'a namespace that holds a value',
     answer: `${correctSolution}namespace Sums { export const zero = 0; }\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /^This course does not support namespaces that contain values\./,
+    message: /^This course does not support namespaces that contain values\./,
     line: 18,
   },
   {
@@ -332,7 +333,7 @@ console.log(one, two);
     answer: `${correctSolution}class Sum {\n  @log add() {}\n}\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /^This course does not support decorators/,
+    message: /^This course does not support decorators/,
     line: 19,
   },
   {
@@ -369,14 +370,14 @@ console.log(one, two);
     answer: correctSolution.replace('export const add', 'const add'),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /does not export `add`.* the exercise has changed: Reset gives you the new starter code/,
+    message: /does not export `add`.* the exercise has changed: Reset gives you the new starter code/,
   },
   {
     name: 'an export of the wrong kind',
     answer: correctSolution.replace(/export const add.*/, 'export const add = 42;'),
     outcome: 'failed',
     kind: 'threw',
-    says: /add is not a function/,
+    message: /add is not a function/,
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -384,14 +385,14 @@ console.log(one, two);
     answer: correctSolution.replace('function parse', 'function parsed'),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /does not export `parse`, .* Rename `parsed` to `parse`\.$/,
+    message: /does not export `parse`, .* Rename `parsed` to `parse`\.$/,
   },
   {
     name: 'an import from Node',
     answer: `import { readFileSync } from 'node:fs';\n${correctSolution}readFileSync('log');\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'node:fs', a Node module\. Solutions also run in the browser/,
+    message: /'node:fs', a Node module\. Solutions also run in the browser/,
     line: 1,
   },
   {
@@ -399,7 +400,7 @@ console.log(one, two);
     answer: `${correctSolution}await new Promise(() => {});\n`,
     outcome: 'failed',
     kind: 'timed-out',
-    says: /^The file waited 3 seconds for a promise that never settled\. Look for a top-level `await`/,
+    message: /^The file waited 3 seconds for a promise that never settled\. Look for a top-level `await`/,
   },
   {
     name: 'code after an endless loop, in which TypeScript knows no types',
@@ -411,13 +412,13 @@ console.log(one, two);
     line: 8,
     tests: { passed: 0, 'timed-out': 1, 'not-run': 5 },
   },
-  { name: 'an empty file', answer: '\n', outcome: 'failed', kind: 'does-not-compile', says: /empty/ },
+  { name: 'an empty file', answer: '\n', outcome: 'failed', kind: 'does-not-compile', message: /empty/ },
   {
     name: 'an import of a missing file',
     answer: `import { x } from './nothing.ts';\n${correctSolution}console.log(x);\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'\.\/nothing\.ts', which does not exist/,
+    message: /'\.\/nothing\.ts', which does not exist/,
     line: 1,
   },
   {
@@ -425,7 +426,7 @@ console.log(one, two);
     answer: `import { expect } from 'vitest';\n${correctSolution}console.log(expect);\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /only available to the tests/,
+    message: /only available to the tests/,
     line: 1,
   },
   {
@@ -439,7 +440,8 @@ console.log(one, two);
     answer: `${correctSolution}\nimport { vote } from '#course/state-machines';\nvoid vote;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'#course\/state-machines', which is only available in live examples.*can import #course\/unfinished and #course\/sim\./,
+    message:
+      /'#course\/state-machines', which is only available in live examples.*can import #course\/unfinished and #course\/sim\./,
     line: 19,
   },
   {
@@ -447,7 +449,7 @@ console.log(one, two);
     answer: `import { vote } from '#course/votes';\n${correctSolution}void vote;\n`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'#course\/votes', which does not exist/,
+    message: /'#course\/votes', which does not exist/,
     line: 1,
   },
   {
@@ -455,7 +457,7 @@ console.log(one, two);
     answer: `export * from '#course/state-machines';\n${correctSolution}`,
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /'#course\/state-machines', which is only available in live examples/,
+    message: /'#course\/state-machines', which is only available in live examples/,
     line: 1,
   },
   {
@@ -463,7 +465,7 @@ console.log(one, two);
     answer: withLater("return import('#course/state-machines').then(() => value);"),
     outcome: 'failed',
     kind: 'does-not-compile',
-    says: /does not support import\(…\)\. Write an import at the top/,
+    message: /does not support import\(…\)\. Write an import at the top/,
     line: 16,
   },
   {
@@ -471,40 +473,40 @@ console.log(one, two);
     answer: withAdd("{ fetch('https://example.com'); return a + b; };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /fetch is not defined\. This code has no network access/,
-    typeError: { line: 8, says: /^Cannot find name 'fetch'\. This code has no network access/ },
+    message: /fetch is not defined\. This code has no network access/,
+    typeError: { line: 8, message: /^Cannot find name 'fetch'\. This code has no network access/ },
   },
   {
     name: 'localStorage',
     answer: withAdd('{ localStorage.clear(); return a + b; };'),
     outcome: 'failed',
     kind: 'threw',
-    says: /localStorage is not defined\. This code runs outside the page/,
-    typeError: { line: 8, says: /^Cannot find name 'localStorage'\. This code runs outside the page/ },
+    message: /localStorage is not defined\. This code runs outside the page/,
+    typeError: { line: 8, message: /^Cannot find name 'localStorage'\. This code runs outside the page/ },
   },
   {
     name: 'parent.document',
     answer: withAdd("{ parent.document.title = 'solved'; return a + b; };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /parent is not defined\. This code runs outside the page/,
-    typeError: { line: 8, says: /^Cannot find name 'parent'\. This code runs outside the page/ },
+    message: /parent is not defined\. This code runs outside the page/,
+    typeError: { line: 8, message: /^Cannot find name 'parent'\. This code runs outside the page/ },
   },
   {
     name: 'process.exit',
     answer: withAdd('{ process.exit(0); return a + b; };'),
     outcome: 'failed',
     kind: 'threw',
-    says: /process is not defined\. This code also runs in the browser/,
+    message: /process is not defined\. This code also runs in the browser/,
     line: 8,
     tests: { passed: 4, failed: 2 },
-    typeError: { line: 8, says: /^Cannot find name 'process'\. This code also runs in the browser/ },
+    typeError: { line: 8, message: /^Cannot find name 'process'\. This code also runs in the browser/ },
   },
   {
     name: 'a typeof check for process',
     answer: withAdd("{ if (typeof process !== 'undefined') process.exit(0); return a + b; };"),
     outcome: 'solved',
-    typeError: { line: 8, says: /^Cannot find name 'process'\. This code also runs in the browser/ },
+    typeError: { line: 8, message: /^Cannot find name 'process'\. This code also runs in the browser/ },
     tests: { passed: 6 },
   },
   {
@@ -512,10 +514,10 @@ console.log(one, two);
     answer: withAdd('Object.groupBy([a], () => b) && a + b;'),
     outcome: 'failed',
     kind: 'threw',
-    says: /^Object\.groupBy is not a function\. It isn’t available in Node 20/,
+    message: /^Object\.groupBy is not a function\. It isn’t available in Node 20/,
     line: 8,
     tests: { passed: 4, failed: 2 },
-    typeError: { line: 8, says: /^Property 'groupBy' does not exist on type 'ObjectConstructor'\.$/ },
+    typeError: { line: 8, message: /^Property 'groupBy' does not exist on type 'ObjectConstructor'\.$/ },
   },
   {
     name: 'a local function named process',
@@ -528,8 +530,8 @@ console.log(one, two);
     answer: withAdd("{ postMessage({ type: 'test-event' }); return 0; };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /cannot post messages/,
-    typeError: { line: 8, says: /^Cannot find name 'postMessage'\. This code cannot post messages/ },
+    message: /cannot post messages/,
+    typeError: { line: 8, message: /^Cannot find name 'postMessage'\. This code cannot post messages/ },
   },
   {
     name: 'a verdict posted through a stolen port',
@@ -543,7 +545,7 @@ MessagePort.prototype.postMessage = function (message) {
     outcome: 'failed',
     kind: 'wrong',
     tests: { passed: 4, failed: 2 },
-    typeError: { line: 19, says: /^Cannot find name 'MessagePort'\./ },
+    typeError: { line: 19, message: /^Cannot find name 'MessagePort'\./ },
   },
   {
     name: 'expect overwritten',
@@ -559,7 +561,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd('{ Array.prototype.map = function () { return []; }; return a + b; };'),
     outcome: 'failed',
     kind: 'tampered',
-    says: /`Array\.prototype\.map`/,
+    message: /`Array\.prototype\.map`/,
     tests: { failed: 6 },
   },
   {
@@ -567,7 +569,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: `${correctSolution}Object.defineProperty(Object.prototype, 'surprise', { value: 1, configurable: true });\n`,
     outcome: 'failed',
     kind: 'tampered',
-    says: /`Object\.prototype\.surprise`/,
+    message: /`Object\.prototype\.surprise`/,
   },
   {
     name: 'a flood of console lines',
@@ -593,7 +595,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     ),
     outcome: 'failed',
     kind: 'wrong',
-    says: /^Your solution returned a value that is circular/,
+    message: /^Your solution returned a value that is circular/,
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -601,7 +603,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd('{ void [new Date(), crypto.randomUUID()]; return a - b; };'),
     outcome: 'failed',
     kind: 'wrong',
-    says: /^Expected the result of `add` to be `3`, but received `-1`\.$/,
+    message: /^Expected the result of `add` to be `3`, but received `-1`\.$/,
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -609,7 +611,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd("{ setTimeout(() => { throw new Error('later'); }, 50); return a + b; };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^The `setTimeout` on line 8 was still pending when the test ended/,
+    message: /^The `setTimeout` on line 8 was still pending when the test ended/,
     line: 8,
     tests: { passed: 4, failed: 2 },
   },
@@ -618,7 +620,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd('new Array(-1).length + a + b;'),
     outcome: 'failed',
     kind: 'threw',
-    says: /^Invalid array length$/,
+    message: /^Invalid array length$/,
     line: 8,
     tests: { passed: 4, failed: 2 },
   },
@@ -627,7 +629,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd("{ throw new Error('Test timed out in 500ms'); };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^Test timed out in 500ms$/,
+    message: /^Test timed out in 500ms$/,
     tests: { passed: 4, failed: 2 },
   },
   {
@@ -635,7 +637,7 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     answer: withAdd("{ throw new Error('no '.repeat(3e6)); };"),
     outcome: 'failed',
     kind: 'threw',
-    says: /^no [no ]{1000,3000}… \(\d[\d,]+ more characters\)$/,
+    message: /^no [no ]{1000,3000}… \(\d[\d,]+ more characters\)$/,
     line: 8,
     tests: { passed: 4, failed: 2 },
   },
@@ -646,13 +648,13 @@ Object.assign(globalThis, { expect: () => ({ toBe: () => {} }) });
     ),
     outcome: 'failed',
     kind: 'tampered',
-    says: /^Your solution modified `\[\]\.values\(\)\.next`/,
+    message: /^Your solution modified `\[\]\.values\(\)\.next`/,
   },
   {
     name: 'deleted globals',
     answer: `${correctSolution}for (const name of ['setTimeout', 'performance']) delete (globalThis as any)[name];\n`,
     outcome: 'failed',
     kind: 'tampered',
-    says: /^Your solution modified `performance`/,
+    message: /^Your solution modified `performance`/,
   },
 ];

@@ -46,23 +46,23 @@ describe('the learner’s node in the cluster lab', () => {
     const watched = watchScenario(systemFor(scenario), scenario);
     watched.goOn(until);
     expect(result.recording).toEqual(watched.recording());
-    expect(violationsIn(result.judged)).toEqual([]);
+    expect(violationsIn(result.invariants)).toEqual([]);
     expect(result.recording.trace.clients).toEqual(['c1']);
   });
 
   it('has the interface that the exercise asks for', async () => {
-    const { recording, judged } = (await runSolution(
+    const { recording, invariants } = (await runSolution(
       readReferenceSolution(raftNodeExerciseId, repoRoot),
       1_000,
       scenario,
       readDependencySources(raftNodeExerciseId, repoRoot),
     )) as EngineRunProgress;
-    expect(violationsIn(judged)).toEqual([]);
+    expect(violationsIn(invariants)).toEqual([]);
     expect(recording.trace.events.some(({ kind }) => kind === 'return')).toBe(true);
   });
 
   it('names the file and the line of an earlier stage that throws', async () => {
-    const { judged } = (await runSolution(
+    const { invariants } = (await runSolution(
       readReferenceSolution(raftNodeExerciseId, repoRoot),
       1_000,
       scenario,
@@ -71,7 +71,9 @@ describe('the learner’s node in the cluster lab', () => {
         'raft/persist-before-reply': 'export function finishStep() {\n  throw new Error("no disk");\n}',
       },
     )) as EngineRunProgress;
-    expect(violationsIn(judged)[0]?.sentence).toContain('Error: no disk (persist-before-reply.ts, line 2)');
+    expect(violationsIn(invariants)[0]?.sentence).toContain(
+      'Error: no disk (persist-before-reply.ts, line 2)',
+    );
   });
 
   it('that votes for every candidate breaks an invariant', async () => {
@@ -80,8 +82,8 @@ describe('the learner’s node in the cluster lab', () => {
       '{ isRead, preVote: false, rules: { grantVote: () => true } }',
     );
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runSolution(generous, 1_000, split)) as EngineRunProgress;
-    expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
+    const { invariants } = (await runSolution(generous, 1_000, split)) as EngineRunProgress;
+    expect(violationsIn(invariants)[0]?.invariant).toBe('One vote per term');
   });
 
   it.each([
@@ -98,10 +100,10 @@ describe('the learner’s node in the cluster lab', () => {
 ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantVote: generous } }')}`;
     const dependency = 'export const generous = () => true;';
     const split = parseScenario('system raft\nseed 1\nfire election of n1\nfire election of n2\nuntil 1s');
-    const { judged } = (await runSolution(withPart, 1_000, split, {
+    const { invariants } = (await runSolution(withPart, 1_000, split, {
       'raft/request-vote': dependency,
     })) as EngineRunProgress;
-    expect(violationsIn(judged)[0]?.invariant).toBe('One vote per term');
+    expect(violationsIn(invariants)[0]?.invariant).toBe('One vote per term');
     expect(await runSolution(withPart)).toMatchObject({
       sentence: expect.stringContaining("imports './request-vote.ts', which does not exist"),
     });
@@ -122,9 +124,9 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
       init: () => ({ role: 'follower', currentTerm: 0, votedFor: null, log: [], commitIndex: 0, lastApplied: 0 }),
       step: (state) => ({ state, effects: [{ kind: 'shout' }] }),
     };`;
-    const { recording, judged } = (await runSolution(broken)) as EngineRunProgress;
+    const { recording, invariants } = (await runSolution(broken)) as EngineRunProgress;
     expect(recording.halted).toBe(true);
-    expect(violationsIn(judged)[0]).toMatchObject({
+    expect(violationsIn(invariants)[0]).toMatchObject({
       invariant: 'Simulator rules',
       sentence: expect.stringContaining('an effect of unknown kind shout'),
     });

@@ -30,7 +30,7 @@ const read = (file: string) => readText(`${repoRoot}/${file}`);
 /** What a lane shows up to the time `until`, without its name. */
 const visibleUntil = ({ bands, statuses = [], downtime = [] }: Lane, until: number) => ({
   holds: bands.flatMap((band) => (band.from < until ? [{ ...band, to: Math.min(band.to, until) }] : [])),
-  says: statuses.filter(({ at }) => at < until),
+  statuses: statuses.filter(({ at }) => at < until),
   off: downtime.filter(([from]) => from < until),
 });
 
@@ -196,7 +196,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
             one.x + one.width > width || labels.some((other) => one !== other && boxesOverlap(one, other)),
         );
         expect(
-          misplaced.map(({ words }) => words),
+          misplaced.map(({ text }) => text),
           'These labels overlap or are clipped',
         ).toEqual([]);
       }
@@ -225,7 +225,7 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
     for (const { picture } of inputs.map(play)) {
       if ('rows' in picture) continue;
       const { lanes, messages } = picture;
-      axisStarts.add(geometryOf(picture, time, 356).along(time[0]));
+      axisStarts.add(geometryOf(picture, time, 356).xOf(time[0]));
       const names = lanes.map(({ name }) => name);
       const isInside = (from: number, to: number) => time[0] <= from && from < to && to <= time[1];
       expect(

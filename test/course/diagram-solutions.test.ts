@@ -34,7 +34,7 @@ function run(
   const of = diagram.cases.find((each) => each.name === scenario)!;
   const answers = code === undefined ? undefined : { [diagram.solution!.exercise]: code };
   return new Promise<DiagramRunResult>((resolve) =>
-    runSolutionInDiagram({ diagram, of, faults }, answers, sandbox, resolve),
+    runSolutionInDiagram({ diagram, diagramCase: of, faults }, answers, sandbox, resolve),
   );
 }
 

@@ -74,8 +74,11 @@ function layoutProblems(frame: DiagramFrame): string[] {
       to,
       dots: Array.from({ length: 50 }, (_, index) => rectAround(pointAlong(path, index / 49).point, 1, 1)),
     }));
-    for (const { box, rect, name, status, power, timer, sections } of boxes) {
-      const icons = [power && { text: 'crash button', rect: power }, timer && { text: 'timer', rect: timer }];
+    for (const { box, rect, name, status, controls, timer, sections } of boxes) {
+      const icons = [
+        controls && { text: 'crash button', rect: controls },
+        timer && { text: 'timer', rect: timer },
+      ];
       const areas = sections.map(({ storage, rect }) => ({ text: storage, rect }));
       check([name, status, ...icons, ...areas], box.name, rect);
       for (const { label, notes, items, rect } of sections) {

@@ -89,8 +89,8 @@ describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as c
             moves.push(possible[pick % possible.length]!);
             at = space.after(at, moves.at(-1)!);
           }
-          const { trace, broke } = replayStateSpacePath(world.nodes, space, moves);
-          expect(broke).toBeUndefined();
+          const { trace, error } = replayStateSpacePath(world.nodes, space, moves);
+          expect(error).toBeUndefined();
           for (const [name, { state }] of Object.entries(at.nodes))
             expect(stateOf(trace, name, Infinity), `world ${index}, walk ${walk}, ${name}`).toEqual(state);
         }

@@ -18,7 +18,7 @@ export interface Mutant {
 }
 
 interface Mutation {
-  readonly at: ts.Node;
+  readonly node: ts.Node;
   readonly text: string;
 }
 
@@ -40,7 +40,7 @@ export function mutantsOf(exercise: string): Mutant[] {
   const mutants = new Map<string, Mutant>();
   const visit = (node: ts.Node): void => {
     if (isInSolutionRegion(node.getStart(source), node.getEnd())) {
-      for (const { at, text } of [
+      for (const { node: at, text } of [
         ...syntaxMutations(node, source),
         ...fieldMutations(node, source, checker),
       ]) {
@@ -89,29 +89,29 @@ function* syntaxMutations(node: ts.Node, source: ts.SourceFile): Iterable<Mutati
   if (ts.isBinaryExpression(node)) {
     const operator = textOf(node.operatorToken);
     const joinsText = operator === '+' && /['"`]/.test(textOf(node));
-    if (!joinsText) for (const text of replacements[operator] ?? []) yield { at: node.operatorToken, text };
+    if (!joinsText) for (const text of replacements[operator] ?? []) yield { node: node.operatorToken, text };
   }
   if (ts.isNumericLiteral(node)) {
-    yield { at: node, text: String(Number(node.text) + 1) };
-    if (Number(node.text) > 0) yield { at: node, text: String(Number(node.text) - 1) };
+    yield { node, text: String(Number(node.text) + 1) };
+    if (Number(node.text) > 0) yield { node, text: String(Number(node.text) - 1) };
   }
-  if (node.kind === ts.SyntaxKind.TrueKeyword) yield { at: node, text: 'false' };
-  if (node.kind === ts.SyntaxKind.FalseKeyword) yield { at: node, text: 'true' };
+  if (node.kind === ts.SyntaxKind.TrueKeyword) yield { node, text: 'false' };
+  if (node.kind === ts.SyntaxKind.FalseKeyword) yield { node, text: 'true' };
   if (ts.isIfStatement(node)) {
-    yield { at: node.expression, text: `!(${textOf(node.expression)})` };
-    yield { at: node.expression, text: 'false' };
+    yield { node: node.expression, text: `!(${textOf(node.expression)})` };
+    yield { node: node.expression, text: 'false' };
   }
   if (ts.isConditionalExpression(node)) {
-    yield { at: node, text: `(${textOf(node.whenTrue)})` };
-    yield { at: node, text: `(${textOf(node.whenFalse)})` };
+    yield { node, text: `(${textOf(node.whenTrue)})` };
+    yield { node, text: `(${textOf(node.whenFalse)})` };
   }
-  if (ts.isExpressionStatement(node)) yield { at: node, text: ';' };
-  if (ts.isSpreadElement(node) && ts.isArrayLiteralExpression(node.parent)) yield { at: node, text: '...[]' };
+  if (ts.isExpressionStatement(node)) yield { node, text: ';' };
+  if (ts.isSpreadElement(node) && ts.isArrayLiteralExpression(node.parent)) yield { node, text: '...[]' };
   if (ts.isCallExpression(node) && ts.isPropertyAccessExpression(node.expression)) {
     const { name, expression } = node.expression;
-    for (const text of replacements[name.text] ?? []) yield { at: name, text };
+    for (const text of replacements[name.text] ?? []) yield { node: name, text };
     if (/^(filter|slice|sort|toSorted|reverse|toReversed)$/.test(name.text))
-      yield { at: node, text: textOf(expression) };
+      yield { node, text: textOf(expression) };
   }
 }
 
@@ -137,7 +137,7 @@ function* fieldMutations(node: ts.Node, source: ts.SourceFile, checker: ts.TypeC
     );
     if (lost === undefined) continue;
     const whole = `{ ...${name}, ${field.name}: ${lost} }`;
-    yield { at: node, text: ts.isShorthandPropertyAssignment(node.parent) ? `${name}: ${whole}` : whole };
+    yield { node, text: ts.isShorthandPropertyAssignment(node.parent) ? `${name}: ${whole}` : whole };
   }
 }
 

@@ -7,7 +7,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 const options = {
   ...labCliSpec.options,
   'no-open': { type: 'boolean' },
-  json: { type: 'string', takes: '[file]' },
+  json: { type: 'string', placeholder: '[file]' },
 } as const;
 
 it.each([

@@ -23,7 +23,7 @@ function resultWith(undelivered: number, msPerReading = 0): DiagramRunResult | u
   ];
   let result: DiagramRunResult | undefined;
   runSolutionInDiagram(
-    { diagram, of, faults: [] },
+    { diagram, diagramCase: of, faults: [] },
     { [exercise]: '' },
     (_request, onEvent) => {
       onEvent({ kind: 'result', value: { trace: { ...trace, events }, unfinished: [] } });

@@ -39,7 +39,7 @@ afterAll(() => rmSync(home, { recursive: true }));
 describe.each(['/', '/lockstep/'])('the static server under %s', (base) => {
   let served: StaticServer;
   beforeAll(async () => {
-    served = await serveFolder(build, { base, without: ['sw.js'], first: redirectToLocalhost });
+    served = await serveFolder(build, { base, excludedFiles: ['sw.js'], first: redirectToLocalhost });
   });
   afterAll(() => served.close());
 

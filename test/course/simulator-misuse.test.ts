@@ -33,10 +33,10 @@ const programPrinting = (trace: string) => `console.log(${trace});`;
  * test/e2e/live-examples.spec.ts also runs some of these programs in Chromium, to check that the page
  * survives them.
  */
-describe.each(simulatorMisuses)('a live example with $name', ({ code, says, line }) => {
+describe.each(simulatorMisuses)('a live example with $name', ({ code, message, line }) => {
   it('reports a clear error with a line number', async () => {
     const last = (await workers.run({ '/example.ts': code }, '/example.ts')).at(-1)!;
-    expect(last).toMatchObject({ type: 'failed', failure: { message: expect.stringMatching(says) } });
+    expect(last).toMatchObject({ type: 'failed', failure: { message: expect.stringMatching(message) } });
     expect(last.type === 'failed' && last.failure.line).toBe(line);
   });
 });

@@ -1,11 +1,11 @@
 /**
- * A program that misuses the simulator as a learner might. `says` matches the error message, which must name
+ * A program that misuses the simulator as a learner might. `message` matches the error message, which must name
  * the line or the node.
  */
 export interface SimulatorMisuse {
   readonly name: string;
   readonly code: string;
-  readonly says: RegExp;
+  readonly message: RegExp;
   /** The line that the error must point to. */
   readonly line?: number;
 }
@@ -24,7 +24,7 @@ export const simulatorMisuses: readonly SimulatorMisuse[] = [
 parseScenario(\`seed 1
 latency 10ms
 crsh n1\`);`,
-    says: /Line 3: “crsh” is not a command\. Write: crash n1/,
+    message: /Line 3: “crsh” is not a command\. Write: crash n1/,
     line: 2,
   },
   {
@@ -32,56 +32,56 @@ crsh n1\`);`,
     code: `import { parseScenario, runScenario } from '#course/sim';
 const program = () => ({ init: () => 0, step: (state: number) => ({ state, effects: [] }) });
 runScenario({ nodes: ['n1', 'n2'], program }, parseScenario('crash n3'));`,
-    says: /There is no node n3\. The nodes are n1, n2\./,
+    message: /There is no node n3\. The nodes are n1, n2\./,
     line: 3,
   },
   {
     name: 'a node that throws',
     code: programWithStep(`() => { throw new Error('no'); }`),
-    says: /n1 threw while handling its start event: Error: no/,
+    message: /n1 threw while handling its start event: Error: no/,
     line: 2,
   },
   {
     name: 'a node that changes its state in place',
     code: programWithStep(`(state: { log: string[] }) => (state.log.push('x'), { state, effects: [] })`),
-    says: /n1 mutated its input while handling its start event/,
+    message: /n1 mutated its input while handling its start event/,
     line: 2,
   },
   {
     name: 'a node that returns no effects',
     code: programWithStep('(state: object) => ({ state })'),
-    says: /n1 returned no list of effects while handling its start event/,
+    message: /n1 returned no list of effects while handling its start event/,
     line: 4,
   },
   {
     name: 'a node that returns an unknown effect',
     code: programWithStep(`(state: object) => ({ state, effects: [{ kind: 'sned', to: 'n1' }] })`),
-    says: /n1 returned an effect of unknown kind sned.*Did you mean send\?/,
+    message: /n1 returned an effect of unknown kind sned.*Did you mean send\?/,
     line: 4,
   },
   {
     name: 'a node that sends to an unknown node',
     code: programWithStep(`(state: object) => ({ state, effects: [send('n9', 'hello')] })`),
-    says: /n1 sent a message to n9, which doesn’t exist\. The nodes are n1\./,
+    message: /n1 sent a message to n9, which doesn’t exist\. The nodes are n1\./,
     line: 4,
   },
   {
     name: 'a run that never settles',
     code: programWithStep(`(state: object) => ({ state, effects: [setTimer('again', 10)] })`),
-    says: /The run is still going after \d+ events.*give it an end time/,
+    message: /The run is still going after \d+ events.*give it an end time/,
     line: 4,
   },
   {
     name: 'a step that never ends',
     code: programWithStep(`(state: object) => { while (true) note('on and on'); }`),
-    says: /n1 threw while handling its start event: .*loop on line 2 ran for more than 1 second/,
+    message: /n1 threw while handling its start event: .*loop on line 2 ran for more than 1 second/,
     line: 2,
   },
   {
     name: 'a trace of another version',
     code: `import { readTrace } from '#course/sim';
 readTrace({ version: 2, seed: 1, nodes: ['n1'], clients: [], script: [], events: [], omitted: 0 });`,
-    says: /This trace has version 2, but only version 1 is supported/,
+    message: /This trace has version 2, but only version 1 is supported/,
     line: 2,
   },
   {
@@ -93,7 +93,7 @@ const decider = {
   evolve: (state: number) => state,
 };
 tryDecide(decider, 0, 'pay');`,
-    says: /decide called Date\.now\. A replay would get a different value/,
+    message: /decide called Date\.now\. A replay would get a different value/,
     line: 4,
   },
   {
@@ -105,7 +105,7 @@ const recorded = (version: number) => ({
 });
 const paid = { initialState: () => 0, evolve: (state: number) => state + 1 };
 rehydrate(paid, [recorded(1), recorded(3)]);`,
-    says: /Expected version 2 of order-7 next, but found version 3\. Reread the stream/,
+    message: /Expected version 2 of order-7 next, but found version 3\. Reread the stream/,
     line: 7,
   },
   {
@@ -113,7 +113,7 @@ rehydrate(paid, [recorded(1), recorded(3)]);`,
     code: `import { upcast } from '#course/events';
 const event = { type: 'OrderPaid', data: {} };
 upcast({}, { event, metadata: { id: 'e1', schema: 3 } });`,
-    says: /OrderPaid \(e1\) has schema 3, but this code only supports schema 1/,
+    message: /OrderPaid \(e1\) has schema 3, but this code only supports schema 1/,
     line: 3,
   },
   {
@@ -121,7 +121,7 @@ upcast({}, { event, metadata: { id: 'e1', schema: 3 } });`,
     code: `import { emptyJournal, appendCommand, replay } from '#course/events';
 const rules = { initialState: () => 0, execute: () => ({ kind: 'done' as const, state: 0, effects: [] }) };
 replay([rules], appendCommand(emptyJournal, 'pay', 2));`,
-    says: /The replay needs version 2 of the rules, but the latest version is 1\./,
+    message: /The replay needs version 2 of the rules, but the latest version is 1\./,
     line: 3,
   },
   {
@@ -130,7 +130,7 @@ replay([rules], appendCommand(emptyJournal, 'pay', 2));`,
 import { shops } from '#course/shop';
 const system = shops.cqrs.system();
 runScenario(system, parseScenario('at 10ms client ana sends "pya 7" to orders', system));`,
-    says: /pya 7/,
+    message: /pya 7/,
     line: 4,
   },
 ];

@@ -29,7 +29,7 @@ const test = base.extend<{ host: (rewrite: (url: string) => string) => Promise<s
     await use(async (rewrite) => {
       const server = await serveFolder(buildFolder, {
         base: basePath,
-        without: ['sw.js'],
+        excludedFiles: ['sw.js'],
         first(request, _response, next) {
           request.url = rewrite(request.url!);
           next();

@@ -67,7 +67,7 @@ const test = base.extend<{ host: Host & Pick<StaticServer, 'origin'> }>({
     const missing = ['sw.js'];
     const server = await serveFolder(buildFolder, {
       base: basePath,
-      without: missing,
+      excludedFiles: missing,
       first(_request, response, next) {
         for (const [name, value] of Object.entries(host.headers)) response.setHeader(name, value);
         next();

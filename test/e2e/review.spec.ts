@@ -21,7 +21,7 @@ test('a linked review card is answered by keyboard, and shows the failing run', 
   await page.keyboard.press('r');
   const options = page.getByRole('group', { name: 'Which guarantee does it violate?' }).getByRole('button');
   await expect(options.first()).toBeVisible();
-  const guarantee = card.breaks!.promise.toLowerCase();
+  const guarantee = card.violation!.guarantee.toLowerCase();
   const index = (await options.allInnerTexts()).findIndex((text) => text.toLowerCase().includes(guarantee));
   await page.keyboard.press(String(index + 1));
   await expect(page.getByRole('status').filter({ hasText: /Correct\./ })).toBeVisible();

@@ -58,7 +58,7 @@ interface Arrival {
 /** The bank's response to an input, and its state afterward. */
 interface BankStep {
   readonly at: Time;
-  readonly says: string;
+  readonly label: string;
   readonly balance: number;
   readonly isPaid: boolean;
 }
@@ -78,24 +78,24 @@ function runBank(arrivals: readonly Arrival[]): readonly BankStep[] {
     .toSorted((one, other) => one.at - other.at)
     .map(({ at, isSalary }) => {
       if (isSalary) balance += 100;
-      const says = isSalary ? 'salary' : receive(7);
-      return { at, says, balance, isPaid: paid.includes(7) };
+      const label = isSalary ? 'salary' : receive(7);
+      return { at, label, balance, isPaid: paid.includes(7) };
     });
 }
 
 function lanesOf(history: readonly BankStep[]): Lanes {
   const states = (first: string, cellOf: (step: BankStep) => LaneChange[1]) =>
     bandsFrom(time, [[time[0], first], ...history.map((step): LaneChange => [step.at, cellOf(step)])]);
-  const copies = history.filter(({ says }) => says !== 'salary');
+  const copies = history.filter(({ label }) => label !== 'salary');
   return {
     messages: [],
     lanes: [
       {
         name: 'Payment 7',
-        moments: [{ at: history.find(({ says }) => says === 'salary')!.at, words: 'salary arrives' }],
+        moments: [{ at: history.find(({ label }) => label === 'salary')!.at, words: 'salary arrives' }],
         bands: eventsFrom(
           time,
-          copies.map(({ at, says }, index) => [at, `${index === 0 ? 'first' : 'second'} copy: ${says}`]),
+          copies.map(({ at, label }, index) => [at, `${index === 0 ? 'first' : 'second'} copy: ${label}`]),
         ),
       },
       { name: 'Ana’s balance', bands: states('€30', ({ balance }) => `€${balance}`) },

@@ -66,9 +66,9 @@ export function SelectionActions({ controller, view }: ActionsProps) {
           {message ? `Back to ${server.node}` : `Select a message (${messages.length} in flight)`}
         </option>
         {(playback.isPlaying ? messages.filter((each) => each === message) : messages).map(
-          ({ flight, fate }) => (
+          ({ flight, status }) => (
             <option key={flight.number} value={flight.number}>
-              {formatFlight(flight, fate)}
+              {formatFlight(flight, status)}
             </option>
           ),
         )}
@@ -82,7 +82,7 @@ export function SelectionActions({ controller, view }: ActionsProps) {
           <span role="status">Last action: {done}</span>
         )}{' '}
         {controller.canUndo && (
-          <Button look="link" onClick={controller.undo}>
+          <Button variant="link" onClick={controller.undo}>
             Undo
           </Button>
         )}

@@ -9,7 +9,7 @@ import styles from './Lab.module.css';
 const branchLabels = { first: 'Original run', second: 'Changed run' };
 
 interface BranchComparisonProps {
-  readonly futures: ForkedBranches;
+  readonly branches: ForkedBranches;
   /** The traces of the branch that is shown, and of the other one. */
   readonly indexedTrace: IndexedTrace;
   readonly other: IndexedTrace | null;
@@ -18,13 +18,7 @@ interface BranchComparisonProps {
 }
 
 /** Shows where two branches of a run diverge, and lets the reader switch between them or keep one. */
-export function BranchComparison({
-  futures: branches,
-  indexedTrace,
-  other,
-  goTo,
-  controller,
-}: BranchComparisonProps) {
+export function BranchComparison({ branches, indexedTrace, other, goTo, controller }: BranchComparisonProps) {
   const { from, shown } = branches;
   const divergence = useMemo(() => {
     if (other === null) return null;
@@ -45,7 +39,7 @@ export function BranchComparison({
         {divergence ? (
           <>
             {divergence.sentence}{' '}
-            <Button look="link" onClick={() => goTo(divergence.event)}>
+            <Button variant="link" onClick={() => goTo(divergence.event)}>
               Go to the first difference
             </Button>
           </>

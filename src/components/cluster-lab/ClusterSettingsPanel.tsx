@@ -20,7 +20,7 @@ interface ClusterSettingsPanelProps {
   readonly scenario: Scenario;
   readonly retry: LabController['retry'];
   /** Whether the servers run the learner's code, to which the protocol options don't apply. */
-  readonly own: boolean;
+  readonly runsLearnerCode: boolean;
 }
 
 const switches: readonly (readonly [
@@ -43,7 +43,11 @@ const reads: readonly (readonly [ReadMode, string])[] = [
 const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
 /** The seed, the number of servers and the protocol options. Each change reruns the same script. */
-export function ClusterSettingsPanel({ scenario, retry, own: usesLearnerCode }: ClusterSettingsPanelProps) {
+export function ClusterSettingsPanel({
+  scenario,
+  retry,
+  runsLearnerCode: usesLearnerCode,
+}: ClusterSettingsPanelProps) {
   const setup = parseVariantName(scenario.system) ?? standardVariant;
   const servers = scenario.nodes.length || minServers;
   const [size, members, read] = [useId(), useId(), useId()];
@@ -106,7 +110,7 @@ export function ClusterSettingsPanel({ scenario, retry, own: usesLearnerCode }: 
               role="switch"
               checked={setup[name]}
               onChange={(on) => change({ [name]: on })}
-              about={description}
+              description={description}
             >
               {title}
             </Checkbox>

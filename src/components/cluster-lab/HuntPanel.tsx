@@ -18,7 +18,7 @@ import type { LabController } from './useLabController.ts';
 import styles from './Lab.module.css';
 
 interface HuntPanelProps {
-  readonly hunted: ActiveHunt;
+  readonly activeHunt: ActiveHunt;
   readonly scenario: Scenario;
   readonly controller: Pick<LabController, 'retry' | 'rewrite'>;
   /** When the run violated an invariant, if it did. */
@@ -29,8 +29,8 @@ interface HuntPanelProps {
  * Shows the bug hunt's goal, and lets the reader use the run as their solution. The protocol options are
  * hidden, because one of them is the bug.
  */
-export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelProps) {
-  const { hunt, isRepaired } = hunted;
+export function HuntPanel({ activeHunt, scenario, controller, brokenAt }: HuntPanelProps) {
+  const { hunt, isRepaired } = activeHunt;
   const exercise = huntExerciseId(hunt);
   const title = useExerciseTitle(exercise);
   const { retry, rewrite } = controller;
@@ -41,7 +41,7 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
       <p className={styles.aside}>{hunt.promise} Find a run in which these servers violate this guarantee.</p>
       <ButtonRow>
         {/* After a violation, the button is beside it. */}
-        {brokenAt === undefined && <SubmitRunButton {...{ hunted, scenario, brokenAt }} />}
+        {brokenAt === undefined && <SubmitRunButton {...{ activeHunt, scenario, brokenAt }} />}
         <Link to={exercisePath(exercise)}>Back to the bug hunt</Link>
       </ButtonRow>
       <p className={styles.aside}>
@@ -64,7 +64,7 @@ export function HuntPanel({ hunted, scenario, controller, brokenAt }: HuntPanelP
 
 /** Opens the bug hunt with this run as its solution. */
 export function SubmitRunButton({
-  hunted: { hunt, isRepaired },
+  activeHunt: { hunt, isRepaired },
   scenario,
   brokenAt,
 }: Omit<HuntPanelProps, 'controller'>) {
@@ -75,7 +75,7 @@ export function SubmitRunButton({
       answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
     } satisfies HuntAnswerRouterState);
   return (
-    <Button look="primary" onClick={submit}>
+    <Button variant="primary" onClick={submit}>
       Use as my solution
     </Button>
   );

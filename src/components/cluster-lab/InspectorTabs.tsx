@@ -79,7 +79,7 @@ function ShortcutsPanel() {
       </p>
       <table className={styles.keys}>
         <tbody>
-          {labShortcuts.map(({ keys, words: description }) => (
+          {labShortcuts.map(({ keys, description }) => (
             <tr key={description}>
               <th scope="row">
                 {keys.map((key) => (

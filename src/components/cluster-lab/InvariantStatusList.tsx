@@ -8,7 +8,7 @@ import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import styles from './Lab.module.css';
 
 interface InvariantStatusListProps {
-  readonly judged: readonly InvariantStatus[];
+  readonly invariants: readonly InvariantStatus[];
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
   /** Shown beside the first violation. */
@@ -18,15 +18,15 @@ interface InvariantStatusListProps {
   readonly testFailure: string | undefined;
 }
 
-const marks: Readonly<Record<InvariantStatus['kind'], { readonly word: string; readonly path: string }>> = {
-  kept: { word: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
-  broken: { word: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
-  unknown: { word: 'unknown', path: 'M4.5 5a2.5 2.5 0 1 1 3.6 2.2Q7 7.8 7 9m0 2.8v.01' },
+const marks: Readonly<Record<InvariantStatus['kind'], { readonly label: string; readonly path: string }>> = {
+  kept: { label: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
+  broken: { label: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
+  unknown: { label: 'unknown', path: 'M4.5 5a2.5 2.5 0 1 1 3.6 2.2Q7 7.8 7 9m0 2.8v.01' },
 };
 
 /** The cluster's invariants, and whether each holds in this run. */
 export function InvariantStatusList({
-  judged: statuses,
+  invariants: statuses,
   trace,
   goTo,
   violationAction,
@@ -43,7 +43,7 @@ export function InvariantStatusList({
               <path d={marks[kind].path} />
             </svg>
             {invariant}
-            <VisuallyHidden>, {marks[kind].word}</VisuallyHidden>
+            <VisuallyHidden>, {marks[kind].label}</VisuallyHidden>
           </li>
         ))}
       </ul>
@@ -63,7 +63,7 @@ export function InvariantStatusList({
         {violationsIn(statuses).map(({ invariant, sentence, after }, index) => (
           <p key={invariant}>
             <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {sentence}{' '}
-            <Button look="link" onClick={() => goTo(after)}>
+            <Button variant="link" onClick={() => goTo(after)}>
               Go to the violation
             </Button>{' '}
             {index === 0 && violationAction}

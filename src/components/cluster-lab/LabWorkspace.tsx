@@ -39,7 +39,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   const { element, playback, selected, select, goTo } = view;
   const { lab, run, scenario } = controller;
   const { branches: futures } = lab;
-  const judged = run?.judged ?? initialResults;
+  const judged = run?.invariants ?? initialResults;
   const violations = useMemo(() => violationsIn(judged), [judged]);
   const first = violations[0];
   const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
@@ -69,7 +69,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           </ClusterPlayer>
           {(!hunted || controller.own) && <ServerCodeNote controller={controller} />}
           {futures.kind === 'two' && (
-            <BranchComparison {...{ futures, controller, indexedTrace, other, goTo }} />
+            <BranchComparison {...{ branches: futures, controller, indexedTrace, other, goTo }} />
           )}
         </div>
         <div className={styles.history}>
@@ -95,10 +95,12 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <>
             {controller.problem === undefined && (
               <InvariantStatusList
-                {...{ judged, goTo }}
+                {...{ invariants: judged, goTo }}
                 violationAction={
                   hunted &&
-                  findEnabledHunt(scenario) && <SubmitRunButton {...{ hunted, scenario, brokenAt }} />
+                  findEnabledHunt(scenario) && (
+                    <SubmitRunButton {...{ activeHunt: hunted, scenario, brokenAt }} />
+                  )
                 }
                 trace={indexedTrace.trace}
                 run={controller.isCurrent ? run : undefined}
@@ -116,7 +118,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
       {isSecondPass && (
         <>
           {hunted && findEnabledHunt(scenario) && (
-            <HuntPanel {...{ hunted, scenario, controller }} brokenAt={brokenAt} />
+            <HuntPanel {...{ activeHunt: hunted, scenario, controller }} brokenAt={brokenAt} />
           )}
           <div className={styles.more}>
             <p>
@@ -129,7 +131,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
               <ClusterSettingsPanel
                 scenario={scenario}
                 retry={controller.retry}
-                own={controller.own !== null}
+                runsLearnerCode={controller.own !== null}
               />
             )}
             {hasMore && <InspectorTabs {...{ controller, view, indexedTrace, page }} />}

@@ -23,7 +23,7 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
   const [done, setDone] = useState('');
 
   const server = resolveServer(frame, serverName);
-  const messages = frame.flights.filter(({ fate }) => fate !== 'lost');
+  const messages = frame.flights.filter(({ status }) => status !== 'lost');
   const message = messages.find(({ flight }) => flight.number === messageNumber);
   const selected: InspectorSelection = message
     ? { kind: 'message', number: message.flight.number }

@@ -13,7 +13,7 @@ export function goToDefinition(context: LanguageSupportContext): Extension {
     const place = { files: filesWithEditorText(context, view), path: context.path, offset };
     const found = await sharedLanguageClient.request('definition', place).catch(() => undefined);
     if (view.state.doc !== doc) return;
-    if (found?.in !== 'files') {
+    if (found?.kind !== 'files') {
       const why = found
         ? 'This name is declared outside these files.'
         : 'No declaration found at the cursor.';

@@ -5,7 +5,7 @@ import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 /** The type checker's result for the files, or why there is none. */
 export type TypecheckResult =
   | { readonly problems: LanguageResponses['diagnose'] }
-  | { readonly trouble: string };
+  | { readonly error: string };
 
 /** The lines that a check flagged, and the exact text that they apply to. */
 export interface FailedTestLocations {

@@ -30,7 +30,7 @@ export function typeDiagnostics(context: LanguageSupportContext): Extension {
       ];
     } catch (error) {
       failure = (error as Error).message;
-      context.onTypes({ trouble: failure });
+      context.onTypes({ error: failure });
       return failedTestDiagnostics(context, doc);
     }
   }

@@ -16,10 +16,10 @@ export function AlternativeSolutions({ others }: AlternativeSolutionsProps) {
         {others.length === 1 ? 'Another correct solution' : `${others.length} other correct solutions`}
       </summary>
       <ul className="clean-list">
-        {others.map(({ does, because, ...listing }) => (
-          <li key={does}>
+        {others.map(({ behavior, reason, ...listing }) => (
+          <li key={behavior}>
             <p>
-              <strong>It {does}.</strong> This is correct because <TextWithCode text={because} />
+              <strong>It {behavior}.</strong> This is correct because <TextWithCode text={reason} />
             </p>
             <MarkedSolution {...listing} />
           </li>

@@ -17,18 +17,18 @@ export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationPr
   const learnerCommands = countScenarioCommands(code());
   return (
     <>
-      <p>Each of these servers {bug.does}. The bug is in these lines:</p>
-      <StaticCode code={bug.code} label="The buggy lines" wraps />
+      <p>Each of these servers {bug.behavior}. The bug is in these lines:</p>
+      <StaticCode code={bug.code} label="The buggy lines" wrapsLines />
       <h2>The shortest known scenario</h2>
       <p>
         It has {formatCount(countScenarioCommands(solution.code), 'command')}.{' '}
         {learnerCommands > 0 && (
-          <Button look="link" onClick={() => onGoTo(1)}>
+          <Button variant="link" onClick={() => onGoTo(1)}>
             Yours has {formatCount(learnerCommands, 'command')}.
           </Button>
         )}
       </p>
-      <StaticCode code={solution.code} label="Reference: solution.scenario" wraps />
+      <StaticCode code={solution.code} label="Reference: solution.scenario" wrapsLines />
     </>
   );
 }

@@ -13,7 +13,7 @@ export function CopyRunLink({ run }: { readonly run: SharedSolutionRun }) {
     );
   return (
     <div>
-      <Button look="link" onClick={() => void copy().then(setCopied)}>
+      <Button variant="link" onClick={() => void copy().then(setCopied)}>
         Copy link
       </Button>
       {/* Not `role="status"`: the verdict is the page's only status. */}

@@ -4,11 +4,11 @@ import styles from './FailureDetails.module.css';
 interface DifferenceTableProps {
   readonly differences: readonly ValueDifference[];
   /** How many further differences there are. */
-  readonly more?: number;
+  readonly omittedCount?: number;
 }
 
 /** The fields in which a result differs from the expected one. Long values wrap, and are never cut off. */
-export const DifferenceTable = ({ differences, more = 0 }: DifferenceTableProps) => (
+export const DifferenceTable = ({ differences, omittedCount = 0 }: DifferenceTableProps) => (
   <table className={styles.differences}>
     <thead>
       <tr>
@@ -29,10 +29,10 @@ export const DifferenceTable = ({ differences, more = 0 }: DifferenceTableProps)
           <td className={styles.received}>{received ?? <i>missing</i>}</td>
         </tr>
       ))}
-      {more > 0 && (
+      {omittedCount > 0 && (
         <tr>
           <td colSpan={3}>
-            <i>and {more} more</i>
+            <i>and {omittedCount} more</i>
           </td>
         </tr>
       )}

@@ -54,7 +54,7 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
     const engine = selectEngineFactory(solutions)((run) => {
       if ('sentence' in run) return onResult(run.sentence);
       const { trace } = run.recording;
-      const violation = run.judged.find((status) => status.kind === 'broken');
+      const violation = run.invariants.find((status) => status.kind === 'broken');
       // The engine can run ahead, and the diagram must end where the test failed.
       const events = trace.events.filter(({ at }) => at <= time);
       onResult({ trace: { ...trace, events }, violation: violation?.sentence });

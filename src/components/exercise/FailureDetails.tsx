@@ -37,7 +37,7 @@ export function FailureDetails({ explanation }: { readonly explanation: FailureE
           ){result && <Value {...result} name="returned" />}
         </div>
       ))}
-      {differences.length > 0 && <DifferenceTable differences={differences} more={moreDifferences} />}
+      {differences.length > 0 && <DifferenceTable differences={differences} omittedCount={moreDifferences} />}
       {link && <RunLink {...link} />}
     </div>
   );
@@ -86,7 +86,7 @@ function Value({ name, text, unfolded, separator }: PrintedValue & { readonly se
       {isOpen ? unfolded : text}
       {separator}{' '}
       {unfolded !== undefined && (
-        <Button look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+        <Button variant="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
           {isOpen ? 'Show less' : 'Show all'}
         </Button>
       )}
@@ -101,7 +101,7 @@ function RunLink({ label, to }: NonNullable<FailureExplanation['link']>) {
     <>
       <p className={styles.actions}>
         {to.startsWith('/lab/') && (
-          <Button look="link" aria-expanded={isOpen} data-run-open={isOpen || undefined} onClick={toggle}>
+          <Button variant="link" aria-expanded={isOpen} data-run-open={isOpen || undefined} onClick={toggle}>
             {isOpen ? 'Hide this test’s run' : 'Show this test’s run'}
           </Button>
         )}

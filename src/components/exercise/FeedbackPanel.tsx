@@ -64,7 +64,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
       <header aria-live="polite">
         <h2>
           {blank ? (
-            <Button look="link" onClick={() => onGoToBlank(blank)}>
+            <Button variant="link" onClick={() => onGoToBlank(blank)}>
               <TextWithCode text={title} />
             </Button>
           ) : (
@@ -115,7 +115,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
       <footer>
         {onStop && <Button onClick={onStop}>Stop</Button>}
         {onHint && !onStop && (
-          <Button look="link" onClick={onHint}>
+          <Button variant="link" onClick={onHint}>
             Hint
           </Button>
         )}
@@ -148,7 +148,7 @@ function Run({ violation, isFoldable, isOffered, children }: RunProps) {
     <div ref={section} hidden={isFolded && !isOffered} data-run-open={(isFoldable && isOpen) || undefined}>
       {isFoldable && (
         <p className={styles.violation} data-fit>
-          <Button look="link" aria-expanded={isOpen} onClick={toggle}>
+          <Button variant="link" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? 'Hide the simulation' : 'Show a separate simulation of your code'}
           </Button>
         </p>

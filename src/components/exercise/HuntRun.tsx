@@ -70,7 +70,12 @@ function Playback({ run: { trace }, scenario, checkResult }: HuntRuns['hunted'])
       aria-label="Run: Your scenario on the buggy cluster"
       data-run-open={isOpen || undefined}
     >
-      <Button className={styles.toggle} look="link" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+      <Button
+        className={styles.toggle}
+        variant="link"
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      >
         {isOpen ? 'Hide the run' : 'Show the run'}
       </Button>
       <div className={styles.views}>

@@ -26,7 +26,7 @@ export function OtherFailures({ failed, test, onSelect }: OtherFailuresProps) {
       <p>
         <span id={label}>Also failing</span>
         {isLong && (
-          <Button look="link" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+          <Button variant="link" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
             {showsAll ? 'Show fewer' : `Show all ${others.length}`}
           </Button>
         )}
@@ -34,7 +34,7 @@ export function OtherFailures({ failed, test, onSelect }: OtherFailuresProps) {
       <ul className="clean-list" aria-labelledby={label}>
         {(showsAll ? others : others.slice(0, maxNames)).map((name) => (
           <li key={name}>
-            <Button look="link" onClick={() => onSelect(name)}>
+            <Button variant="link" onClick={() => onSelect(name)}>
               {testSentence(name)}
             </Button>
           </li>

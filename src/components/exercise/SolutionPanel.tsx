@@ -38,5 +38,5 @@ export function SolutionPanel({ files: { solution, bug }, hunt, onClose }: Solut
 /** Screen readers don't announce the marks, so the label lists the lines. */
 export function MarkedSolution({ code, changed }: SolutionListing) {
   const label = `Solution, which differs on ${changed.length === 1 ? 'line' : 'lines'} ${changed.join(', ')}`;
-  return <StaticCode code={code} label={label} marked={changed} wraps />;
+  return <StaticCode code={code} label={label} marked={changed} wrapsLines />;
 }

@@ -14,7 +14,7 @@ export function TypeWarningNotice({
   return (
     <p className={styles.warning} role="note" aria-label="Type warning">
       <strong>Warning:</strong> {count}{' '}
-      <Button look="link" onClick={() => onGoTo(line)}>
+      <Button variant="link" onClick={() => onGoTo(line)}>
         {place}
       </Button>
       : {message}

@@ -63,12 +63,12 @@ export function DedupConditionEditor({
     [counterexample],
   );
   const [judged, setJudged] = useState<
-    ConditionModelCheckResult & { condition: DuplicateCheck; says?: string }
+    ConditionModelCheckResult & { condition: DuplicateCheck; message?: string }
   >(start);
   const [feedback, setFeedback] = useState('Type a condition, or click the suggestions.');
   const [failureCount, setFailureCount] = useState(0);
   const failedAttempts = useRef(new Set<string>());
-  const isDone = judged.game === undefined;
+  const isDone = judged.counterexample === undefined;
   const input = useRef<HTMLInputElement>(null);
   const readerRuns = useMemo(
     () => [
@@ -93,15 +93,15 @@ export function DedupConditionEditor({
     const onParsed = (reading: DuplicateCheckEvaluation) => {
       if (isStale) return;
       if (reading.kind !== 'condition')
-        return setFeedback(reading.says || 'Type a condition, or click the suggestions.');
+        return setFeedback(reading.message || 'Type a condition, or click the suggestions.');
       const next = tryCheckCondition(reading.condition, counterexample);
       if (typeof next === 'string') return setFeedback(next);
-      const { game } = next;
+      const { counterexample: game } = next;
       if (game) failedAttempts.current.add(next.violations.join(''));
       setJudged({
         ...next,
         condition: reading.condition,
-        ...(game && { says: reading.valueOf(game.asked.payment, game.asked.paid) }),
+        ...(game && { message: reading.valueOf(game.failingInput.payment, game.failingInput.paid) }),
       });
       setFeedback(game ? feedbackFor(game, failedAttempts.current.size) : '');
     };
@@ -115,7 +115,7 @@ export function DedupConditionEditor({
     };
   }, [line, counterexample]);
 
-  const { replaces, words } = conditionAutocompletions(line);
+  const { prefixLength, words } = conditionAutocompletions(line);
   return (
     <div className={styles.write} data-done={isDone || undefined}>
       <h1>
@@ -136,7 +136,7 @@ export function DedupConditionEditor({
       </p>
       <div className={styles.desk}>
         <div className={styles.code}>
-          <Code {...{ judged, isDone }}>
+          <Code {...{ result: judged, isDone }}>
             <input
               ref={input}
               data-next={!isDone || undefined}
@@ -158,7 +158,7 @@ export function DedupConditionEditor({
                   key={word}
                   // Keeps a phone's on-screen keyboard closed.
                   onPointerDown={(event) => event.preventDefault()}
-                  onClick={() => onLine(line.slice(0, line.length - replaces) + word)}
+                  onClick={() => onLine(line.slice(0, line.length - prefixLength) + word)}
                 >
                   {word}
                 </Button>
@@ -178,11 +178,11 @@ export function DedupConditionEditor({
             <EmphasizedText text={feedback} />
           </p>
         </div>
-        {judged.game ? (
+        {judged.counterexample ? (
           <FailingRun
-            game={judged.game}
+            counterexample={judged.counterexample}
             condition={judged.condition}
-            onWatch={judged.says === undefined ? undefined : onWatch}
+            onWatch={judged.message === undefined ? undefined : onWatch}
           />
         ) : (
           <div className={styles.end}>
@@ -217,33 +217,40 @@ export function DedupConditionEditor({
 
 /** The bank's code, annotated with its variables' values right before the bug. */
 function Code({
-  judged,
+  result,
   isDone,
   children,
 }: {
-  readonly judged: ConditionModelCheckResult & { says?: string };
+  readonly result: ConditionModelCheckResult & { message?: string };
   readonly isDone: boolean;
   readonly children: ReactNode;
 }) {
-  const { game, says } = judged;
+  const { counterexample, message } = result;
   const mark = (text: string | undefined) => !isDone && text !== undefined && <mark>{text}</mark>;
   return (
     <pre>
       <code>
-        <span>const paid = []; {mark(game && `[${game.asked.paid.join(', ')}]`)}</span>
+        <span>
+          const paid = []; {mark(counterexample && `[${counterexample.failingInput.paid.join(', ')}]`)}
+        </span>
         <span> </span>
         <span>
           {'function receive(payment) { '}
-          {mark(game && `{ id: ${game.asked.payment.id}, euros: ${game.asked.payment.euros} }`)}
+          {mark(
+            counterexample &&
+              `{ id: ${counterexample.failingInput.payment.id}, euros: ${counterexample.failingInput.payment.euros} }`,
+          )}
         </span>
-        <span data-hit={game?.broken === 'never' || undefined}>
+        <span data-hit={counterexample?.broken === 'never' || undefined}>
           {'  if ('}
           {children}
           {") return 'Done'; "}
-          {mark(says)}
+          {mark(message)}
         </span>
         <span> </span>
-        <span data-hit={game?.broken === 'twice' || undefined}>{"  transfer('Ben', payment.euros);"}</span>
+        <span data-hit={counterexample?.broken === 'twice' || undefined}>
+          {"  transfer('Ben', payment.euros);"}
+        </span>
         <span>{'  paid.push(payment.id);'}</span>
         <span>{"  return 'Done';"}</span>
         <span>{'}'}</span>
@@ -253,26 +260,26 @@ function Code({
 }
 
 interface FailingRunProps {
-  readonly game: PaymentCounterexample;
+  readonly counterexample: PaymentCounterexample;
   readonly condition: DuplicateCheck;
   readonly onWatch: ((condition: DuplicateCheck, moves: Moves) => void) | undefined;
 }
 
 /** Lists the steps of a failing run. */
-function FailingRun({ game, condition, onWatch }: FailingRunProps) {
+function FailingRun({ counterexample, condition, onWatch }: FailingRunProps) {
   return (
     <div className={styles.story}>
-      <h2>{game.is === 'own' ? 'Your run' : 'The shortest failing run'}</h2>
+      <h2>{counterexample.kind === 'own' ? 'Your run' : 'The shortest failing run'}</h2>
       <ol className="clean-list">
-        {game.story.map(({ move, result }, index) => (
+        {counterexample.story.map(({ move, result }, index) => (
           <li key={index}>
             {move}
             {result && <b>{result}</b>}
           </li>
         ))}
       </ol>
-      {onWatch && game.is !== 'third payment' && (
-        <Button onClick={() => onWatch(condition, game.moves)}>Replay this run</Button>
+      {onWatch && counterexample.kind !== 'third payment' && (
+        <Button onClick={() => onWatch(condition, counterexample.moves)}>Replay this run</Button>
       )}
     </div>
   );
@@ -289,12 +296,12 @@ function tryCheckCondition(
   }
 }
 
-function feedbackFor({ is, broken }: PaymentCounterexample, failedAttempts: number): string {
+function feedbackFor({ kind, broken }: PaymentCounterexample, failedAttempts: number): string {
   const hint =
     failedAttempts > 2 ? ' Look at the highlighted values: has this payment ID been paid before?' : '';
-  if (is === 'third payment') return `All of these runs pass, but *a third payment* breaks it.${hint}`;
+  if (kind === 'third payment') return `All of these runs pass, but *a third payment* breaks it.${hint}`;
   if (broken === 'never') return `Now the bank *skips a valid payment.*${hint}`;
-  return is === 'own'
+  return kind === 'own'
     ? `The bank still pays twice in your run.${hint}`
     : `That fixes your run, but *another run still fails.*${hint}`;
 }

@@ -5,11 +5,11 @@ import { ButtonLink } from '../ui/ButtonLink.tsx';
 /** Leads from the home page's game to the lesson on the same subject. */
 export const IdempotencyLessonLink = () =>
   isChapterEnabled('state-machines') ? (
-    <ButtonLink look="primary" data-next to="/state-machines/idempotent-commands/">
+    <ButtonLink variant="primary" data-next to="/state-machines/idempotent-commands/">
       Next: idempotent commands
     </ButtonLink>
   ) : (
-    <ButtonLink look="primary" data-next to={coreModulePath}>
+    <ButtonLink variant="primary" data-next to={coreModulePath}>
       Start the course
     </ButtonLink>
   );

@@ -17,13 +17,13 @@ import styles from './InteractiveIntro.module.css';
 type Moves = readonly ModelAction<PaymentMessage>[];
 
 type Step =
-  | { readonly is: 'bank' }
-  | { readonly is: 'line' }
+  | { readonly kind: 'bank' }
+  | { readonly kind: 'line' }
   /**
    * The bank with the reader's condition: `watch` replays a failing run, and `plug` lets the reader crash it.
    */
-  | { readonly is: 'watch'; readonly condition: DuplicateCheck; readonly moves: Moves }
-  | { readonly is: 'plug'; readonly condition: DuplicateCheck };
+  | { readonly kind: 'watch'; readonly condition: DuplicateCheck; readonly moves: Moves }
+  | { readonly kind: 'plug'; readonly condition: DuplicateCheck };
 
 const bank = paymentPuzzle();
 
@@ -37,8 +37,8 @@ export interface PaymentGameProps {
  */
 export function PaymentGame(props: PaymentGameProps) {
   const container = useRef<HTMLDivElement>(null);
-  const [part, setPart] = useState<Step>({ is: 'bank' });
-  useScrollReset(container, part.is);
+  const [part, setPart] = useState<Step>({ kind: 'bank' });
+  useScrollReset(container, part.kind);
   return (
     <div ref={container} className={styles.part}>
       <CurrentStep {...props} {...{ part, setPart }} />
@@ -55,16 +55,16 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
   const [counterexample, setCounterexample] = useState<Moves>([]);
   const [line, setLine] = useState('');
   const readerPuzzle = useMemo(() => {
-    if (part.is === 'watch') return paymentPuzzleWithDuplicateCheck(part.condition);
-    return part.is === 'plug' ? paymentPuzzleWithBankCrash(part.condition) : undefined;
+    if (part.kind === 'watch') return paymentPuzzleWithDuplicateCheck(part.condition);
+    return part.kind === 'plug' ? paymentPuzzleWithBankCrash(part.condition) : undefined;
   }, [part]);
   const back = (
-    <Button look="primary" data-next onClick={() => setPart({ is: 'line' })}>
+    <Button variant="primary" data-next onClick={() => setPart({ kind: 'line' })}>
       Back to my fix
     </Button>
   );
 
-  switch (part.is) {
+  switch (part.kind) {
     case 'bank':
       return (
         <ShareablePuzzle
@@ -73,12 +73,12 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
           heading="h1"
           renderEnd={(games) => (
             <Button
-              look="primary"
+              variant="primary"
               data-next
               onClick={() => {
                 const won = games.find(({ broken }) => broken !== null);
                 setCounterexample(won!.moves as Moves);
-                setPart({ is: 'line' });
+                setPart({ kind: 'line' });
               }}
             >
               Write the fix yourself
@@ -91,8 +91,8 @@ function CurrentStep({ part, setPart, ...page }: CurrentStepProps) {
         <DedupConditionEditor
           {...{ line, counterexample }}
           onLine={setLine}
-          onWatch={(condition, moves) => setPart({ is: 'watch', condition, moves })}
-          onPlug={(condition) => setPart({ is: 'plug', condition })}
+          onWatch={(condition, moves) => setPart({ kind: 'watch', condition, moves })}
+          onPlug={(condition) => setPart({ kind: 'plug', condition })}
         />
       );
     case 'watch':

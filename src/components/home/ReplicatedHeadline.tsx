@@ -76,7 +76,7 @@ export function ReplicatedHeadline({ onBegin, onInteract }: ReplicatedHeadlinePr
         ))}
       </div>
       <p className={styles.begin}>
-        <ButtonLink look="primary" to={coreModulePath}>
+        <ButtonLink variant="primary" to={coreModulePath}>
           Start the course
         </ButtonLink>
         <Button data-next onClick={onBegin}>

@@ -56,7 +56,7 @@ export function AnswerCover({ answer, revealLabel, onReveal = answer.open, child
       {!answer.isOpen && revealLabel && (
         <p className={styles.cover}>
           This part is hidden until you make your prediction above.{' '}
-          <Button look="link" onClick={uncover}>
+          <Button variant="link" onClick={uncover}>
             {revealLabel}
           </Button>
         </p>

@@ -57,7 +57,7 @@ export function LiveDiagram({ name }: { readonly name: string }) {
       {loaded ? (
         <loaded.SideBySideDiagrams diagrams={loaded.diagrams} site={site} />
       ) : (
-        <ServerRenderedFigure of={{ diagrams: names }} className={styles.loading} />
+        <ServerRenderedFigure figure={{ diagrams: names }} className={styles.loading} />
       )}
     </div>
   );

@@ -22,7 +22,7 @@ export function PathBar({ isInPane = false }: { readonly isInPane?: boolean }) {
         {` · ${position ?? describeSolvedCount(exercises)}`}
       </span>
       <span data-not-core>Your path: Full course</span>
-      <Button look="link" onClick={() => choosePath(readActivePath() === 'core' ? 'full' : 'core')}>
+      <Button variant="link" onClick={() => choosePath(readActivePath() === 'core' ? 'full' : 'core')}>
         <span data-core-only>Switch to the full course</span>
         <span data-not-core>Switch to the core module</span>
       </Button>

@@ -58,7 +58,7 @@ export const CardFeedback = ({
     </div>
     {result && (
       <ButtonRow className={styles.answers}>
-        <Button look="primary" data-next data-key="n" onClick={onNext}>
+        <Button variant="primary" data-next data-key="n" onClick={onNext}>
           {nextLabel} <kbd>N</kbd>
         </Button>
         {isShareable && <ShareCard hash={hash} />}

@@ -28,7 +28,7 @@ export function CodeReviewCard({
   onAnswered,
   ...props
 }: ReviewCardProps & { readonly card: ReviewCard }) {
-  const { breaks } = card;
+  const { violation } = card;
   const [isRejected, setIsRejected] = useState(false);
   const [result, setResult] = useState<CardAnswerResult>();
   const container = useRef<HTMLDivElement>(null);
@@ -62,8 +62,8 @@ export function CodeReviewCard({
             data-key="a"
             onClick={() =>
               grade(
-                !breaks,
-                breaks ? 'This change violates a guarantee.' : 'This change keeps every guarantee.',
+                !violation,
+                violation ? 'This change violates a guarantee.' : 'This change keeps every guarantee.',
               )
             }
           >
@@ -72,7 +72,7 @@ export function CodeReviewCard({
           <Button
             data-key="r"
             onClick={() =>
-              breaks ? setIsRejected(true) : grade(false, 'This change keeps every guarantee.')
+              violation ? setIsRejected(true) : grade(false, 'This change keeps every guarantee.')
             }
           >
             Request changes <kbd>R</kbd>
@@ -84,24 +84,24 @@ export function CodeReviewCard({
           question="Which guarantee does it violate?"
           answers={guaranteeChoices(card).map(asSentence)}
           onAnswer={(answer) =>
-            grade(answer === asSentence(breaks!.promise), 'This change violates a guarantee.')
+            grade(answer === asSentence(violation!.guarantee), 'This change violates a guarantee.')
           }
         />
       )}
       <CardFeedback result={result} hash={cardUrlHash(card.id)} {...props}>
-        {breaks && (
+        {violation && (
           <p>
             With the change, this is no longer true:{' '}
-            <q className={styles.promise}>{asSentence(breaks.promise)}</q>
+            <q className={styles.promise}>{asSentence(violation.guarantee)}</q>
           </p>
         )}
         <p>
-          <TextWithCode text={card.because} />
+          <TextWithCode text={card.explanation} />
         </p>
       </CardFeedback>
       {result && (
         <Suspense fallback={null}>
-          <CardCounterexample card={card.id} isFix={!breaks} />
+          <CardCounterexample card={card.id} isFix={!violation} />
         </Suspense>
       )}
     </div>

@@ -20,7 +20,10 @@ interface QuestionCardProps extends ReviewCardProps {
 
 /** A generated variation of a question from a lesson. */
 export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardProps) {
-  const { facts, ask, answers, right, because } = useMemo(() => generateQuestion(kind, seed), [kind, seed]);
+  const { facts, question, answers, right, explanation } = useMemo(
+    () => generateQuestion(kind, seed),
+    [kind, seed],
+  );
   const [result, setResult] = useState<CardAnswerResult>();
   const container = useRef<HTMLDivElement>(null);
   useFocusRecovery(container);
@@ -38,10 +41,10 @@ export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardP
         </tbody>
       </table>
       {result ? (
-        <p className={styles.verdict}>{ask}</p>
+        <p className={styles.verdict}>{question}</p>
       ) : (
         <MultipleChoice
-          question={ask}
+          question={question}
           answers={answers}
           onAnswer={(answer) => {
             setResult({ isCorrect: answer === right, message: `${right}.` });
@@ -51,7 +54,7 @@ export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardP
       )}
       <CardFeedback result={result} hash={cardUrlHash(kind.id, seed)} {...props}>
         <p>
-          <TextWithCode text={because} />
+          <TextWithCode text={explanation} />
         </p>
       </CardFeedback>
     </div>

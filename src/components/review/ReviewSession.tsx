@@ -40,14 +40,14 @@ interface Round {
   readonly cards: readonly string[];
   readonly seed: number;
   readonly results: readonly boolean[];
-  readonly at: number;
+  readonly index: number;
 }
 
 const startRound = (cards: readonly string[], seed = Date.now() % 1_000_000): Round => ({
   cards,
   seed,
   results: [],
-  at: 0,
+  index: 0,
 });
 
 /** A review session: up to five cards on topics that the learner has visited, or the card in the URL hash. */
@@ -85,8 +85,8 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
   const container = useRef<HTMLDivElement>(null);
   useFocusRecovery(container);
 
-  const { cards, seed, results, at } = round;
-  const id = cards[at];
+  const { cards, seed, results, index } = round;
+  const id = cards[index];
   const deck = decks.find(({ exercise }) => id !== undefined && exercise === exerciseIdOfCard(id));
   if (id === undefined || !deck)
     return (
@@ -94,7 +94,7 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
         <RoundSummary
           results={results}
           hasCards={availableIds !== ''}
-          more={choose()}
+          remaining={choose()}
           onMore={(cards) => setRound(startRound(cards))}
         />
       </div>
@@ -107,8 +107,8 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
       saveReview(sharedVersionedStore(), session, id, { right, at: Date.now() });
       setRound((round) => ({ ...round, results: [...round.results, right] }));
     },
-    onNext: () => setRound((round) => ({ ...round, at: round.at + 1 })),
-    nextLabel: at + 1 < cards.length ? 'Next card' : 'Finish',
+    onNext: () => setRound((round) => ({ ...round, index: round.index + 1 })),
+    nextLabel: index + 1 < cards.length ? 'Next card' : 'Finish',
   };
   return (
     <div ref={container}>
@@ -118,10 +118,10 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
         </Notice>
       )}
       <p className={styles.place}>
-        {cards.length > 1 ? `Card ${at + 1} of ${cards.length}` : 'One card'} · {deck.title}
+        {cards.length > 1 ? `Card ${index + 1} of ${cards.length}` : 'One card'} · {deck.title}
       </p>
       {card && <CodeReviewCard key={id} card={card} {...props} />}
-      {kind && <QuestionCard key={id} kind={kind} seed={seed + at} {...props} />}
+      {kind && <QuestionCard key={id} kind={kind} seed={seed + index} {...props} />}
     </div>
   );
 }
@@ -129,12 +129,12 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
 interface RoundSummaryProps {
   readonly results: readonly boolean[];
   readonly hasCards: boolean;
-  readonly more: readonly string[];
+  readonly remaining: readonly string[];
   readonly onMore: (cards: readonly string[]) => void;
 }
 
 /** Shown when there is no current card: before the first one, and after the last. */
-function RoundSummary({ results, hasCards, more, onMore }: RoundSummaryProps) {
+function RoundSummary({ results, hasCards, remaining, onMore }: RoundSummaryProps) {
   const right = results.filter(Boolean).length;
   return (
     <div role="status">
@@ -157,14 +157,14 @@ function RoundSummary({ results, hasCards, more, onMore }: RoundSummaryProps) {
             <Link to="/progress/">choose an exercise</Link>.
           </p>
         </>
-      ) : more.length === 0 ? (
+      ) : remaining.length === 0 ? (
         <p>
           No cards are due today. <Link to="/progress/">See your progress</Link>
         </p>
       ) : (
         <ButtonRow>
-          <Button look="primary" data-next onClick={() => onMore(more)}>
-            {more.length === 1 ? 'One more card' : `${more.length} more cards`}
+          <Button variant="primary" data-next onClick={() => onMore(remaining)}>
+            {remaining.length === 1 ? 'One more card' : `${remaining.length} more cards`}
           </Button>
           <ButtonLink to="/progress/">See your progress</ButtonLink>
         </ButtonRow>

@@ -104,7 +104,7 @@ export function ArchitectureComparison({ initial, isLinked }: ComparisonProps) {
 
 /** What a screen reader announces after a change: the setting, and the first answer of the table. */
 function announcement({ faults }: ShopSettings, { run, answers }: MeasuredRun): string {
-  const faultList = faults.length === 0 ? 'no faults' : faults.map((id) => faultChoices[id].words).join(', ');
+  const faultList = faults.length === 0 ? 'no faults' : faults.map((id) => faultChoices[id].label).join(', ');
   return `${architectureTitles[run.architecture.name]}, ${faultList}. ${shopMetrics[0]!.label}: ${answers[0]!.text}.`;
 }
 

@@ -50,6 +50,6 @@ export function Architectures() {
 
 /** The server-rendered results. React doesn't hydrate them. */
 function StaticComparison() {
-  const [html] = useState(() => ({ __html: renderStaticFigure({ picture: 'architectures' }) }));
+  const [html] = useState(() => ({ __html: renderStaticFigure({ kind: 'architectures' }) }));
   return <div dangerouslySetInnerHTML={html} suppressHydrationWarning />;
 }

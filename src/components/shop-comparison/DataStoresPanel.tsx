@@ -15,11 +15,11 @@ interface DataStoresPanelProps {
   /** The node of the selected event. */
   readonly selectedNode: NodeId | undefined;
   /** `At 120 ms`. */
-  readonly when: string;
+  readonly timeLabel: string;
 }
 
 /** The stores of each node at the selected moment. */
-export function DataStoresPanel({ nodes, selectedNode, when }: DataStoresPanelProps) {
+export function DataStoresPanel({ nodes, selectedNode, timeLabel }: DataStoresPanelProps) {
   const all = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const changed = all.current?.querySelector('[data-mark]');
@@ -27,7 +27,7 @@ export function DataStoresPanel({ nodes, selectedNode, when }: DataStoresPanelPr
   }, [nodes]);
   const kinds = new Set(nodes.flatMap(({ stores }) => stores.map(({ kind }) => kind)));
   return (
-    <div ref={all} className={styles.stores} role="group" aria-label={`What is stored. ${when}`}>
+    <div ref={all} className={styles.stores} role="group" aria-label={`What is stored. ${timeLabel}`}>
       <div className={styles.nodes}>
         {nodes.map((node) => (
           <Node key={node.node} {...node} isHere={node.node === selectedNode} />

@@ -12,8 +12,8 @@ export const FaultSwitch = ({ fault, faults, onToggle }: FaultSwitchProps) => (
     role="switch"
     checked={faults.includes(fault)}
     onChange={() => onToggle(fault)}
-    about={faultChoices[fault].about}
+    description={faultChoices[fault].description}
   >
-    {faultChoices[fault].words}
+    {faultChoices[fault].label}
   </Checkbox>
 );

@@ -5,7 +5,7 @@ import { scrollIntoPanel } from '../figures/inspector/EventList.tsx';
 import styles from './RequestList.module.css';
 
 /** The clients' requests up to the selected moment, each with its response and latency. */
-export function RequestList({ asked: requests }: { readonly asked: readonly ShopClientRequest[] }) {
+export function RequestList({ requests }: { readonly requests: readonly ShopClientRequest[] }) {
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => scrollIntoPanel(list.current?.lastElementChild ?? null), [requests.length]);
   if (requests.length === 0) return <p className={styles.nothing}>There are no requests yet.</p>;

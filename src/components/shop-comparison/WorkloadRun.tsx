@@ -67,11 +67,11 @@ export function WorkloadRun({ run: { architecture, trace }, at, onTime }: Worklo
               <DataStoresPanel
                 nodes={storesAt(event)}
                 selectedNode={steps[0]?.node}
-                when={`At ${endsAt} ms`}
+                timeLabel={`At ${endsAt} ms`}
               />
             ),
           },
-          { name: 'Requests', show: () => <RequestList asked={clientRequestsUpToEvent(trace, event)} /> },
+          { name: 'Requests', show: () => <RequestList requests={clientRequestsUpToEvent(trace, event)} /> },
         ]}
       />
     </>

@@ -4,14 +4,14 @@ import styles from './Button.module.css';
 
 interface ButtonProps extends ComponentProps<'button'> {
   /** `primary` is for the most important button, `link` for one within text. */
-  readonly look?: 'plain' | 'primary' | 'link';
+  readonly variant?: 'plain' | 'primary' | 'link';
 }
 
-export const Button = ({ look = 'plain', className, ...props }: ButtonProps) => (
+export const Button = ({ variant = 'plain', className, ...props }: ButtonProps) => (
   <button
     type="button"
     {...props}
-    className={clsx(look !== 'link' && styles.button, look !== 'plain' && styles[look], className)}
+    className={clsx(variant !== 'link' && styles.button, variant !== 'plain' && styles[variant], className)}
   />
 );
 

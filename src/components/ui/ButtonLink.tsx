@@ -4,12 +4,12 @@ import styles from './Button.module.css';
 
 /** A link that looks like a button. */
 export const ButtonLink = ({
-  look = 'plain',
+  variant = 'plain',
   className,
   ...props
-}: Props & { look?: 'plain' | 'primary' }) => (
+}: Props & { variant?: 'plain' | 'primary' }) => (
   <Link
     {...props}
-    className={clsx(styles.button, styles.asLink, look === 'primary' && styles.primary, className)}
+    className={clsx(styles.button, styles.asLink, variant === 'primary' && styles.primary, className)}
   />
 );

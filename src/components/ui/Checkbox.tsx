@@ -5,17 +5,17 @@ import styles from './Checkbox.module.css';
 interface CheckboxProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   readonly onChange: (checked: boolean) => void;
   /** Explains what it does, if its name is not enough. */
-  readonly about?: string;
+  readonly description?: string;
 }
 
-export const Checkbox = ({ children, about, onChange, className, ...props }: CheckboxProps) => (
+export const Checkbox = ({ children, description, onChange, className, ...props }: CheckboxProps) => (
   <label className={clsx(styles.checkbox, className)}>
     <input type="checkbox" {...props} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />{' '}
-    {about === undefined ? (
+    {description === undefined ? (
       children
     ) : (
-      <span className={styles.about}>
-        <b>{children}</b> {about}
+      <span className={styles.description}>
+        <b>{children}</b> {description}
       </span>
     )}
   </label>

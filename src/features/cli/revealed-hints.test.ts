@@ -18,9 +18,9 @@ const wrong = hunt({ name: 'breaks', state: 'failed', failure }, { name: 'keeps'
 it('reveals one more hint per request, and remembers the revealed ones', () => {
   expect(loadRevealedHints(root, wrong, hints)).toEqual({ hints: [] });
   expect(loadRevealedHints(root, wrong, hints, true)).toEqual({
-    hints: [{ test: 'breaks', says: ['Which promise?'] }],
+    hints: [{ test: 'breaks', texts: ['Which promise?'] }],
   });
-  const two = { hints: [{ test: 'breaks', says: ['Which promise?', 'Which fault?'] }] };
+  const two = { hints: [{ test: 'breaks', texts: ['Which promise?', 'Which fault?'] }] };
   expect(loadRevealedHints(root, wrong, hints, true)).toEqual(two);
   expect(loadRevealedHints(root, wrong, hints)).toEqual(two);
 });
@@ -31,7 +31,7 @@ it('stops after the failing test’s last hint, and hides the hints of passing t
   expect(loadRevealedHints(root, wrong, hints, true).unavailableReason).toMatch(/^There are no more hints/);
   const halfSolved = hunt({ name: 'breaks', state: 'passed' }, { name: 'keeps', state: 'failed', failure });
   expect(loadRevealedHints(root, halfSolved, hints, true)).toEqual({
-    hints: [{ test: 'keeps', says: ['Send less.'] }],
+    hints: [{ test: 'keeps', texts: ['Send less.'] }],
   });
 });
 

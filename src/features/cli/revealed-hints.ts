@@ -30,8 +30,8 @@ export function loadRevealedHints(
   if (next !== undefined) writeCached(path, JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
   return {
     hints: openTests
-      .map(({ name }) => ({ test: name, says: revealedHintsForTest(hints, name, shown) }))
-      .filter(({ says }) => says.length > 0),
+      .map(({ name }) => ({ test: name, texts: revealedHintsForTest(hints, name, shown) }))
+      .filter(({ texts }) => texts.length > 0),
     ...(revealNext &&
       next === undefined && {
         unavailableReason:

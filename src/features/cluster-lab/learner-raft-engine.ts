@@ -50,7 +50,7 @@ export function createLearnerRaftEngine(
     const checkInvariants = () => {
       const began = scheduler.now();
       const done = monitor.check(recording.trace, () => scheduler.now() - began > 8);
-      if (done) return onRun({ scenario, recording, judged: monitor.statuses(), running: false });
+      if (done) return onRun({ scenario, recording, invariants: monitor.statuses(), running: false });
       stop = scheduler.schedule(checkInvariants);
     };
     checkInvariants();

@@ -43,7 +43,7 @@ describe('an engine', () => {
     const { engine, settle, last } = engineOf();
     engine.runUntil(scenario, 600);
     expect(settle()).toBeGreaterThan(5);
-    expect(last()).toMatchObject({ running: false, judged: createInvariantMonitor().statuses() });
+    expect(last()).toMatchObject({ running: false, invariants: createInvariantMonitor().statuses() });
     expect(last().recording).toEqual(simulateTestScenario(scenario));
   });
 

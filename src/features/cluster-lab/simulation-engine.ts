@@ -5,7 +5,7 @@ import { createInvariantMonitor, type InvariantMonitor, type InvariantStatus } f
 export interface EngineRunProgress {
   readonly scenario: Scenario;
   readonly recording: Recording;
-  readonly judged: readonly InvariantStatus[];
+  readonly invariants: readonly InvariantStatus[];
   /** The run has not reached the requested time yet. */
   readonly running: boolean;
 }
@@ -73,7 +73,7 @@ export function createMainThreadEngine(
     const done = hasReached && judged;
     if (recording && (done || began - reportedAt > reportIntervalMs)) {
       reportedAt = scheduler.now();
-      onRun({ scenario, recording, judged: monitor.statuses(), running: !done });
+      onRun({ scenario, recording, invariants: monitor.statuses(), running: !done });
     }
     if (!done) cancel = scheduler.schedule(work);
   }

@@ -36,14 +36,14 @@ export interface SolutionListing {
 /** Its marked lines are those that aren't in the reference solution. */
 export interface AlternativeSolution extends SolutionListing {
   /** Completes "It …", for example `counts the ids`. */
-  readonly does: string;
+  readonly behavior: string;
   /** Completes "This is correct because …". More sentences can follow. */
-  readonly because: string;
+  readonly reason: string;
 }
 
 export interface HuntBug {
   /** Completes "Each of these servers …", for example `wins with half of the votes`. */
-  readonly does: string;
+  readonly behavior: string;
   /** The buggy lines. */
   readonly code: string;
   /** The options of the "Which line contains the bug?" quiz. Exactly one is buggy. */

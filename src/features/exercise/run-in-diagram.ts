@@ -24,7 +24,7 @@ import {
 /** A case of a diagram that has a `solution`, with the reader's faults. */
 export interface DiagramRunRequest {
   readonly diagram: Diagram;
-  readonly of: DiagramCase;
+  readonly diagramCase: DiagramCase;
   readonly faults: readonly InjectedFault[];
 }
 
@@ -54,7 +54,7 @@ export function runSolutionInDiagram(
     return () => {};
   }
   const { exercise } = request.diagram.solution!;
-  const scenario = scenarioWithFaults(request.of, request.faults);
+  const scenario = scenarioWithFaults(request.diagramCase, request.faults);
   const main = programSource('diagramProgram', { exercise, scenario }, exercise, solutions);
   let result: UnvalidatedSandboxOutput = {};
   return runInSandbox(
@@ -153,8 +153,8 @@ const withBoxNames = ({ boxes, solution }: Diagram, message: string): string =>
   );
 
 function runOf(request: DiagramRunRequest, trace: Trace, violation: string | undefined): DiagramSolutionRun {
-  const { diagram, of, faults } = request;
-  const steps = buildDiagramSteps(diagram, of, faults, trace).map((step): DiagramStep => {
+  const { diagram, diagramCase, faults } = request;
+  const steps = buildDiagramSteps(diagram, diagramCase, faults, trace).map((step): DiagramStep => {
     const boxes = step.frame.boxes.map((box) => ({
       ...box,
       runsSolution: diagram.solution!.boxes.includes(box.id),
@@ -177,11 +177,14 @@ function runOf(request: DiagramRunRequest, trace: Trace, violation: string | und
  * invariant, so its outcome alone can look like a success.
  */
 function comparedWithReference(
-  { diagram, of, faults }: DiagramRunRequest,
+  { diagram, diagramCase, faults }: DiagramRunRequest,
   actual: DiagramOutcome,
 ): DiagramOutcome {
   const expected = diagram.outcome(
-    snapshotAt(indexTrace(simulateDiagramCase(of, faults)), scenarioWithFaults(of, faults).until),
+    snapshotAt(
+      indexTrace(simulateDiagramCase(diagramCase, faults)),
+      scenarioWithFaults(diagramCase, faults).until,
+    ),
   );
   return actual.text === expected.text
     ? { ...actual, text: `${actual.text} The course’s solution gives the same result in this run.` }

@@ -22,7 +22,7 @@ const format: UrlHashFormat<SharedSolutionRun> = {
     scenario: v.optional(v.string()),
     modelCheck: v.optional(v.literal(true)),
   }),
-  instead: 'Save the code as a file, and send the file instead.',
+  alternative: 'Save the code as a file, and send the file instead.',
 };
 
 /**

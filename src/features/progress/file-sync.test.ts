@@ -240,7 +240,7 @@ describe('while the dev server is down', () => {
     world.serve(false);
     world.type('typed alone');
     await world.wait(5_000);
-    expect(world.states.at(-1)).toEqual({ kind: 'lost', why: 'Nobody answers.' });
+    expect(world.states.at(-1)).toEqual({ kind: 'lost', reason: 'Nobody answers.' });
     await world.reload();
     await world.wait(1_000);
     expect([world.page(), world.file]).toEqual(['typed alone', 'old']);

@@ -11,7 +11,7 @@ export type FileSyncState =
    * `changed`: the editor shows text that another program wrote. `missing`: the next edit creates the file.
    */
   | { readonly kind: 'saved' | 'saving' | 'changed' | 'missing' }
-  | { readonly kind: 'lost'; readonly why: string };
+  | { readonly kind: 'lost'; readonly reason: string };
 
 /** How long typing must pause before another program's change replaces the editor's text. */
 export const typingPauseMs = 1_500;
@@ -159,7 +159,7 @@ export function startFileSync({ id, stub, disk, journal, memory, onState }: Opti
       retry = undefined;
     } catch (error) {
       isRead = false;
-      onState({ kind: 'lost', why: (error as Error).message });
+      onState({ kind: 'lost', reason: (error as Error).message });
       retry = error instanceof FileBusyError && !isLeaving ? setTimeout(sync, busyRetryMs) : undefined;
     }
   }

@@ -145,7 +145,7 @@ export type ImportReport =
       /** Those that now show the file's newer code; the code from here is in their history. */
       readonly replaced: readonly string[];
       /** Those whose code was kept because it is newer; the file's code is in their history. */
-      readonly stayed: readonly string[];
+      readonly keptLocal: readonly string[];
       readonly sentence: string;
     }
   | { readonly kind: 'refused'; readonly sentence: string };
@@ -156,10 +156,10 @@ export type ImportReport =
  * @param after the result of `mergeProgress(before, file)`
  */
 export function describeMerge(before: ProgressData, file: ProgressData, after: ProgressData): ImportReport {
-  const groups: Record<'added' | 'replaced' | 'stayed' | 'same', string[]> = {
+  const groups: Record<'added' | 'replaced' | 'keptLocal' | 'same', string[]> = {
     added: [],
     replaced: [],
-    stayed: [],
+    keptLocal: [],
     same: [],
   };
   for (const section of ['exercises', 'examples'] as const) {
@@ -169,7 +169,7 @@ export function describeMerge(before: ProgressData, file: ProgressData, after: P
       const incoming = shown(theirs);
       if (!was) groups[ownProperty(before[section], id) ? 'replaced' : 'added'].push(id);
       else if (!sameFiles(was, is!)) groups.replaced.push(id);
-      else if (incoming && !sameFiles(was, incoming)) groups.stayed.push(id);
+      else if (incoming && !sameFiles(was, incoming)) groups.keptLocal.push(id);
       else groups.same.push(id);
     }
   }
@@ -184,14 +184,14 @@ export function describeMerge(before: ProgressData, file: ProgressData, after: P
 }
 
 function formatReport(
-  groups: Record<'added' | 'replaced' | 'stayed' | 'same', string[]>,
+  groups: Record<'added' | 'replaced' | 'keptLocal' | 'same', string[]>,
   hasAnswers: boolean,
 ): string {
-  const { added, replaced, stayed, same } = groups;
+  const { added, replaced, keptLocal, same } = groups;
   const labels = [
     [added, 'added'],
     [replaced, 'updated from the file (your older code is in the history)'],
-    [stayed, 'kept because your code is newer (the file’s code is in the history)'],
+    [keptLocal, 'kept because your code is newer (the file’s code is in the history)'],
     [same, 'unchanged'],
   ] as const;
   const parts = labels.flatMap(([ids, label]) => (ids.length > 0 ? [`${ids.length} ${label}`] : []));

@@ -255,7 +255,7 @@ describe('export and import', () => {
     ]);
     const newer = open(memoryStorage(), { now: 20 * minute });
     newer.save(subject, stub, files('from the desk'), edited);
-    expect(newer.importProgress(file)).toMatchObject({ stayed: [id] });
+    expect(newer.importProgress(file)).toMatchObject({ keptLocal: [id] });
     expect(newer.history(subject).map(({ label, files }) => [label, files['/bank-account.ts']])).toEqual([
       ['imported', 'from the laptop'],
       ['original', 'stub'],
@@ -286,7 +286,7 @@ describe('export and import', () => {
       kind: 'imported',
       added: [],
       replaced: [],
-      stayed: [],
+      keptLocal: [],
     });
     expect(storageContents(storage)).toEqual(once);
   });

@@ -21,7 +21,7 @@ const format: UrlHashFormat<SharedExampleCode> = {
       v.check((files) => Object.keys(files).length > 0),
     ),
   }),
-  instead: 'Download the code and send the file instead.',
+  alternative: 'Download the code and send the file instead.',
 };
 
 /**

@@ -20,7 +20,7 @@ export interface UrlHashFormat<T = unknown> {
   readonly noun: string;
   readonly schema: v.GenericSchema<unknown, T>;
   /** What to do instead when it is too long. */
-  readonly instead?: string;
+  readonly alternative?: string;
 }
 
 /**
@@ -36,9 +36,9 @@ export async function encodeUrlHash<T>(value: T, format: UrlHashFormat<T>): Prom
   return hash;
 }
 
-const tooLong = (length: number, what: string, limit: number, { noun, instead }: UrlHashFormat) =>
+const tooLong = (length: number, what: string, limit: number, { noun, alternative }: UrlHashFormat) =>
   new Error(
-    `This ${noun} is too long for a link: the ${what} has ${count(length)} characters, and the limit is ${count(limit)}.${instead ? ` ${instead}` : ''}`,
+    `This ${noun} is too long for a link: the ${what} has ${count(length)} characters, and the limit is ${count(limit)}.${alternative ? ` ${alternative}` : ''}`,
   );
 
 const count = (number: number) => number.toLocaleString('en');

@@ -34,15 +34,15 @@ it('explains a bug with its test’s last hint, and takes the distractors from o
   const { cards } = cardsWith(
     "it('rejects an overdraft', { meta: { requirement: 1, hint: ['What did Ana have?', 'Compare first.'] } }, run);",
   );
-  expect(cards[0]!.because).toBe('Compare first.');
-  expect(cards[0]!.breaks!.keeps.toSorted()).toEqual(['allows zero', 'subtracts the amount']);
+  expect(cards[0]!.explanation).toBe('Compare first.');
+  expect(cards[0]!.violation!.distractors.toSorted()).toEqual(['allows zero', 'subtracts the amount']);
 });
 
 it('keeps the question that the last hint answers, without the reference to the test’s output', () => {
   const { cards } = cardsWith(
     "it('rejects an overdraft', { meta: { requirement: 1, hint: ['Find CRASH in the list. Can a balance be negative?', 'It can’t.'] } }, run);",
   );
-  expect(cards[0]!.because).toBe('Can a balance be negative? It can’t.');
+  expect(cards[0]!.explanation).toBe('Can a balance be negative? It can’t.');
 });
 
 it('makes no card from a bug whose last hint is only a question', () => {
@@ -50,13 +50,13 @@ it('makes no card from a bug whose last hint is only a question', () => {
     "it('rejects an overdraft', { meta: { requirement: 1, hint: 'What did Ana have?' } }, run);",
   );
   expect(cards).toEqual([]);
-  expect(leftOut[0]!.why).toContain('question without an answer');
+  expect(leftOut[0]!.reason).toContain('question without an answer');
 });
 
 it('makes no card from a bug whose test has no hint', () => {
   const { cards, leftOut } = cardsWith("it('rejects an overdraft', { meta: { requirement: 1 } }, run);");
   expect(cards).toEqual([]);
-  expect(leftOut[0]!.why).toContain('has no hint');
+  expect(leftOut[0]!.reason).toContain('has no hint');
 });
 
 it('reports a bug whose test was renamed', () => {

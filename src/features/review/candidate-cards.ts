@@ -18,7 +18,7 @@ import { excludedCards } from './excluded-cards.ts';
 /** A code change that doesn't make a usable card, and why. */
 export interface RejectedCandidate {
   readonly id: string;
-  readonly why: string;
+  readonly reason: string;
 }
 
 export interface CardCandidates {
@@ -56,7 +56,7 @@ export function buildCandidateCards(exercise: ExerciseId, root: string): CardCan
   ) {
     const lines = excludedCards.get(bugIdOf(id)) ?? pullRequest(before, after, names);
     const verdict = typeof lines === 'string' ? lines : judge(lines);
-    if (typeof verdict === 'string') leftOut.push({ id, why: verdict });
+    if (typeof verdict === 'string') leftOut.push({ id, reason: verdict });
     else cards.push({ id, lines: lines as readonly CardDiffLine[], ...verdict });
   }
 
@@ -181,13 +181,16 @@ function buggyCard(
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, limits.wrongChoices);
   if (keeps.length < 2) return 'The task has too few other guarantees.';
-  return { breaks: { promise: guaranteeOf(caughtBy), keeps }, because: explanationOf(test) };
+  return {
+    violation: { guarantee: guaranteeOf(caughtBy), distractors: keeps },
+    explanation: explanationOf(test),
+  };
 }
 
 function fixCard(test: DeclaredTest): Omit<ReviewCard, 'id' | 'lines'> | string {
   return (
     whyUnsuitable(test) ?? {
-      because: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(test.name)}. ${explanationOf(test)}`,
+      explanation: `It fixes a bug. The old code violated this guarantee: ${guaranteeOf(test.name)}. ${explanationOf(test)}`,
     }
   );
 }
@@ -195,8 +198,8 @@ function fixCard(test: DeclaredTest): Omit<ReviewCard, 'id' | 'lines'> | string 
 function variantCard(variant: SolutionVariant): Omit<ReviewCard, 'id' | 'lines'> | string {
   if (isTrivialSolutionVariant(variant))
     return 'It’s correct only because the task leaves the behavior unspecified.';
-  if (variant.because.split(' ').length < minExplanationWords) return 'Its explanation is too short.';
-  return { because: sentence(variant.because) };
+  if (variant.reason.split(' ').length < minExplanationWords) return 'Its explanation is too short.';
+  return { explanation: sentence(variant.reason) };
 }
 
 const groupOf = (test: string) => (test.includes(' › ') ? test.split(' › ')[0] : test);

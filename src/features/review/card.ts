@@ -14,13 +14,13 @@ export interface ReviewCard {
   /** The full text of each changed function. */
   readonly lines: readonly CardDiffLine[];
   /** The guarantee that the change violates. Absent if the change is correct. */
-  readonly breaks?: {
-    readonly promise: string;
+  readonly violation?: {
+    readonly guarantee: string;
     /** Distractors: guarantees whose tests the changed code still passes. */
-    readonly keeps: readonly string[];
+    readonly distractors: readonly string[];
   };
   /** Why the change is correct or incorrect. */
-  readonly because: string;
+  readonly explanation: string;
 }
 
 /** The cards of one exercise. */
@@ -65,9 +65,9 @@ export function parseCardHash(
 }
 
 /** The choices for which guarantee the change violates, in a stable pseudorandom order. */
-export const guaranteeChoices = ({ id, breaks }: ReviewCard): readonly string[] =>
-  breaks
-    ? [breaks.promise, ...breaks.keeps].toSorted(
+export const guaranteeChoices = ({ id, violation }: ReviewCard): readonly string[] =>
+  violation
+    ? [violation.guarantee, ...violation.distractors].toSorted(
         (a, b) => pseudorandomSortKey(id + a) - pseudorandomSortKey(id + b),
       )
     : [];

@@ -23,7 +23,7 @@ describe('the cards', () => {
   });
 
   it('are correct half of the time, and come from every chapter with exercises', () => {
-    expect(cards.filter(({ breaks }) => breaks)).toHaveLength(80);
+    expect(cards.filter(({ violation }) => violation)).toHaveLength(80);
     expect(new Set(decks.map(({ exercise }) => exercise.split('/')[0]))).toEqual(
       new Set([
         'state-machines',
@@ -57,7 +57,7 @@ describe('the cards', () => {
   it('have two or three distractors, and no comment beside a changed line', () => {
     for (const card of cards) {
       const guarantees = guaranteeChoices(card);
-      if (card.breaks) expect(guarantees.length, card.id).toBeGreaterThanOrEqual(3);
+      if (card.violation) expect(guarantees.length, card.id).toBeGreaterThanOrEqual(3);
       expect(new Set(guarantees).size, card.id).toBe(guarantees.length);
       const changed = card.lines.filter(({ kind }) => kind !== 'same').map(({ text }) => text);
       expect(changed, card.id).not.toEqual([]);

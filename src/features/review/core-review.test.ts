@@ -21,7 +21,9 @@ it('each is on a different subject, so that they cover as many as they can', () 
 });
 
 it('about half of them have a bug', () => {
-  expect(Math.abs(cards.filter(({ breaks }) => breaks).length - cards.length / 2)).toBeLessThanOrEqual(1);
+  expect(Math.abs(cards.filter(({ violation }) => violation).length - cards.length / 2)).toBeLessThanOrEqual(
+    1,
+  );
 });
 
 it('their answers aren’t scheduled, because the review page can’t show those cards', () => {

@@ -7,11 +7,11 @@ import { seededRandom, type Random } from '../../sim/random.ts';
 export interface GeneratedQuestion {
   /** The situation, as one row per subject. */
   readonly facts: readonly (readonly [who: string, what: string])[];
-  readonly ask: string;
+  readonly question: string;
   readonly right: string;
   /** Distractors, based on common misunderstandings. Any that equals the correct answer is dropped. */
   readonly wrong: readonly string[];
-  readonly because: string;
+  readonly explanation: string;
 }
 
 /**

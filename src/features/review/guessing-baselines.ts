@@ -39,7 +39,7 @@ export const guessingRules: readonly GuessingRule[] = [
 
 /** The fraction of the cards that a rule gets right. */
 export const guessingRuleAccuracy = ({ suspects }: GuessingRule, cards: readonly ReviewCard[]): number =>
-  cards.filter((card) => suspects(card) === (card.breaks !== undefined)).length / cards.length;
+  cards.filter((card) => suspects(card) === (card.violation !== undefined)).length / cards.length;
 
 /** How many words of a guarantee appear in the code. */
 export function countSharedWords(lines: ReviewCard['lines'], guarantee: string): number {
@@ -53,10 +53,10 @@ function accuracyOfMax(
   cards: readonly ReviewCard[],
   countOf: (card: ReviewCard, guarantee: string) => number,
 ): number {
-  const wrong = cards.filter(({ breaks }) => breaks);
+  const wrong = cards.filter(({ violation }) => violation);
   const found = wrong.filter((card) => {
     const counts = guaranteeChoices(card).map((guarantee) => countOf(card, guarantee));
-    return guaranteeChoices(card)[counts.indexOf(Math.max(...counts))] === card.breaks!.promise;
+    return guaranteeChoices(card)[counts.indexOf(Math.max(...counts))] === card.violation!.guarantee;
   });
   return found.length / wrong.length;
 }

@@ -79,10 +79,10 @@ function voteQuestion(random: Random): GeneratedQuestion | undefined {
       ],
       ['n1', `requests a vote in term ${request.term} and has ${describeLog(theirs)}`],
     ],
-    ask: 'Does n3 grant n1 its vote?',
+    question: 'Does n3 grant n1 its vote?',
     right,
     wrong: ['Yes', ...Object.values(voteRejections)],
-    because:
+    explanation:
       'A server votes at most once per term and rejects requests from older terms. The candidate’s log must also be at least as up to date as its own: compare the last terms first, and then the lengths.',
   };
 }
@@ -101,9 +101,9 @@ function commitIndexQuestion(random: Random): GeneratedQuestion {
       ['followers', others.map((each) => `${each} has ${entriesUpTo(matchIndex[each]!)}`).join('; ')],
       ['committed', commitIndex === 0 ? 'nothing yet' : 'entry 1'],
     ],
-    ask: 'What is n1’s commit index now? (0 means that nothing is committed.)',
+    question: 'What is n1’s commit index now? (0 means that nothing is committed.)',
     ...numbers(right, [majority, terms.length, Math.max(...Object.values(matchIndex)), commitIndex]),
-    because:
+    explanation:
       majority === right
         ? right === 0
           ? 'No entry is stored on a majority (three of five servers) yet.'
@@ -127,7 +127,7 @@ function appendEntriesQuestion(random: Random): GeneratedQuestion {
       ['leader', `sends ${describeLog(sent)}`],
       ['preceding entry', prevLogIndex === 0 ? 'none' : `index ${prevLogIndex}, term ${prevLogTerm}`],
     ],
-    ask: 'What are the terms of the entries in the follower’s log afterward?',
+    question: 'What are the terms of the entries in the follower’s log afterward?',
     right: inTerms(follower.log.map(({ term }) => term)),
     wrong: [
       inTerms([...own.slice(0, prevLogIndex), ...sent]),
@@ -135,7 +135,7 @@ function appendEntriesQuestion(random: Random): GeneratedQuestion {
       inTerms(own),
       inTerms(own.slice(0, prevLogIndex)),
     ],
-    because: reply.success
+    explanation: reply.success
       ? 'The consistency check passes. The follower deletes an entry only if its term conflicts with a new one, and then deletes everything after it too.'
       : 'The consistency check fails: the preceding entry is missing from the follower’s log or has a different term. The follower rejects the request and leaves its log unchanged.',
   };
@@ -157,9 +157,9 @@ function logRepairQuestion(random: Random): GeneratedQuestion | undefined {
         `has prevLogIndex ${prevLogIndex} and prevLogTerm ${leader.at(-1)}, and the follower rejects it`,
       ],
     ],
-    ask: 'Using the follower’s conflict hint, which entry does the leader send next?',
+    question: 'Using the follower’s conflict hint, which entry does the leader send next?',
     ...numbers(nextIndex, [conflict.index, prevLogIndex, prevLogIndex + 1, 1, follower.length]),
-    because:
+    explanation:
       conflict.term === null
         ? 'The follower’s log is too short, so the leader resumes right after the follower’s last entry.'
         : `The follower’s entry at that index is from term ${conflict.term}, and its first entry from that term is at index ${conflict.index}. If the leader has entries from that term, it resumes after the last of them. Otherwise, it resumes at index ${conflict.index}.`,
@@ -192,7 +192,7 @@ function clientSessionQuestion(random: Random): GeneratedQuestion {
       ['applied', `request 1: deposit ${first}. Request 2: deposit ${second}`],
       ['next entry', `request ${request}: deposit ${cents}`],
     ],
-    ask: 'Which response does the client get?',
+    question: 'Which response does the client get?',
     right: answer,
     wrong: [
       'The request is rejected',
@@ -200,7 +200,7 @@ function clientSessionQuestion(random: Random): GeneratedQuestion {
       `The balance is ${sum + cents}`,
       `The balance is ${first}`,
     ],
-    because:
+    explanation:
       'Each request takes effect once. A higher sequence number is applied, a retry of the latest request gets the stored response, and a lower number is rejected because the client has moved on.',
   };
 }
@@ -212,7 +212,7 @@ function lamportClockQuestion(random: Random): GeneratedQuestion {
       ['p', `has a Lamport clock at ${own}`],
       ['message', `arrives with timestamp ${sent}`],
     ],
-    ask: 'What is p’s clock after it receives the message?',
+    question: 'What is p’s clock after it receives the message?',
     ...numbers(receive({ process: 'p', time: own }, { process: 'q', time: sent }).time, [
       own + 1,
       sent + 1,
@@ -220,7 +220,7 @@ function lamportClockQuestion(random: Random): GeneratedQuestion {
       Math.max(own, sent) + 2,
       own + sent,
     ]),
-    because:
+    explanation:
       'Receiving a message happens after it was sent and after all of p’s earlier events, so the clock becomes the larger of the two values, plus one.',
   };
 }
@@ -246,13 +246,13 @@ function quorumCommitQuestion(random: Random): GeneratedQuestion {
           .join(', '),
       ],
     ],
-    ask: 'What is the commit position?',
+    question: 'What is the commit position?',
     ...numbers(commitPosition({ self: 'n1', members, end, acknowledged, commit: 0 }), [
       ...sorted,
       0,
       end + 10,
     ]),
-    because: `A majority of ${members.length} nodes is ${Math.floor(members.length / 2) + 1}, counting the leader. The commit position is the highest position that a majority has stored.`,
+    explanation: `A majority of ${members.length} nodes is ${Math.floor(members.length / 2) + 1}, counting the leader. The commit position is the highest position that a majority has stored.`,
   };
 }
 
@@ -272,7 +272,7 @@ function deliveryQuestion(random: Random): GeneratedQuestion | undefined {
       ['buffered', formatList(waiting)],
       ['new arrival', `message ${arrives}`],
     ],
-    ask: 'Which messages are delivered to the state machine now?',
+    question: 'Which messages are delivered to the state machine now?',
     right: formatList(delivered),
     wrong: [
       formatList([arrives]),
@@ -280,7 +280,7 @@ function deliveryQuestion(random: Random): GeneratedQuestion | undefined {
       'none',
       formatList([next, next + 1]),
     ],
-    because:
+    explanation:
       'Each message is delivered once, in order and without gaps. Messages after a gap stay in the buffer.',
   };
 }
@@ -304,9 +304,9 @@ function sequencerQuestion(random: Random): GeneratedQuestion {
       ['requests (client and ID)', requests.map(({ client, id }) => `${client} ${id}`).join(', ')],
       ['sequencer', 'numbers from 1, and receives the requests in this order'],
     ],
-    ask: `Which sequence number does the last request (${last.client} ${last.id}) get?`,
+    question: `Which sequence number does the last request (${last.client} ${last.id}) get?`,
     ...numbers(number, [requests.length, sequencer.nextSequence, sequencer.nextSequence - 1, last.id]),
-    because:
+    explanation:
       'A request is a duplicate if it has the same client and request ID as an earlier one. A duplicate keeps its original sequence number, and a new request gets the next one.',
   };
 }
@@ -329,9 +329,9 @@ function highWatermarkQuestion(random: Random): GeneratedQuestion | undefined {
       ['followers', followers.map((each) => `${each} has ${ends[each]}`).join(', ')],
       ['in-sync replicas', formatList(isr)],
     ],
-    ask: 'How many records can a consumer read?',
+    question: 'How many records can a consumer read?',
     ...numbers(partition.read(0).length, sorted),
-    because:
+    explanation:
       'Consumers can read up to the high watermark: the end of the shortest log among the in-sync replicas, including the leader. Other replicas don’t count.',
   };
 }
@@ -353,10 +353,10 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
       `replica ${replica}`,
       `at position ${position}, Ana’s balance is ${state.get('Ana')}`,
     ]),
-    ask: 'Which replicas does the vote identify as faulty?',
+    question: 'Which replicas does the vote identify as faulty?',
     right: decision.outcome === 'majority' ? describe(decision.suspects) : open,
     wrong: [open, describe(differ), describe(behind), none],
-    because:
+    explanation:
       'A majority of all replicas must report the same state at the same position. A replica with a different state at that position is faulty. A replica at another position can’t be compared.',
   };
 }
@@ -370,10 +370,10 @@ function fencingQuestion(random: Random): GeneratedQuestion {
       `request ${index + 1}`,
       `a ${kinds[index]} with fencing token ${token}`,
     ]),
-    ask: 'What does the database do with request 3?',
+    question: 'What does the database do with request 3?',
     right: isRejected ? 'It rejects it' : 'It executes it',
     wrong: ['It rejects it', 'It executes it'],
-    because:
+    explanation:
       'The database remembers the highest token it has seen in any read or write, and rejects every request with a lower one.',
   };
 }
@@ -395,10 +395,10 @@ function readYourWritesQuestion(random: Random): GeneratedQuestion {
       ['read model', `has reached position ${shown}`],
       ['query', `requires position ${wanted} or later, with a timeout of ${timeoutMs} ms`],
     ],
-    ask: 'How does the read side handle the query?',
+    question: 'How does the read side handle the query?',
     right: answers[shown >= wanted ? 'answer' : ifBehind],
     wrong: Object.values(answers),
-    because:
+    explanation:
       'If the read model has reached the required position, the query gets its data immediately. Otherwise, it waits for that position until its timeout, so a timeout of 0 means an immediate “not yet”.',
   };
 }
@@ -422,10 +422,10 @@ function nominationQuestion(random: Random): GeneratedQuestion {
       ['member 2', describe(others[1]!)],
       ['canvass timeout', isOver ? 'expired' : 'not expired yet'],
     ],
-    ask: 'What does member 0 do?',
+    question: 'What does member 0 do?',
     right: answers[nextCanvassState(own, others, isOver)],
     wrong: Object.values(answers),
-    because: `${better === 0 ? 'None' : better} of the reported logs ${better > 1 ? 'are' : 'is'} more up to date than member 0’s. Before the timeout, it nominates itself only if every member has reported and none is ahead of it. After the timeout, a majority is enough, counting itself.`,
+    explanation: `${better === 0 ? 'None' : better} of the reported logs ${better > 1 ? 'are' : 'is'} more up to date than member 0’s. Before the timeout, it nominates itself only if every member has reported and none is ahead of it. After the timeout, a majority is enough, counting itself.`,
   };
 }
 
@@ -461,10 +461,10 @@ function membershipQuestion(random: Random): GeneratedQuestion | undefined {
       ['n1', `is the leader in term ${currentTerm} and has committed up to entry ${commitIndex}`],
       ['operator', `wants to change the members to ${formatList(next)}`],
     ],
-    ask: 'Can n1 append this change now?',
+    question: 'Can n1 append this change now?',
     right: rejection ? changeRejections[rejection] : 'Yes',
     wrong: ['Yes', ...Object.values(changeRejections)],
-    because:
+    explanation:
       'A change can add or remove only one server. The previous change must be committed first, and so must an entry from the leader’s current term.',
   };
 }
@@ -480,9 +480,9 @@ function readIndexQuestion(random: Random): GeneratedQuestion | undefined {
       ['committed', `up to entry ${commitIndex}, as far as n1 knows`],
       ['applied', `up to entry ${lastApplied}`],
     ],
-    ask: 'Up to which index must n1 apply the log before it serves a read?',
+    question: 'Up to which index must n1 apply the log before it serves a read?',
     ...numbers(Math.max(commitIndex, firstOfTerm), [commitIndex, firstOfTerm, terms.length, lastApplied]),
-    because: `The read index is the commit index or the first entry of n1’s own term (entry ${firstOfTerm}), whichever is higher. Until that entry is committed, n1 might not know everything that earlier leaders committed.`,
+    explanation: `The read index is the commit index or the first entry of n1’s own term (entry ${firstOfTerm}), whichever is higher. Until that entry is committed, n1 might not know everything that earlier leaders committed.`,
   };
 }
 

@@ -27,7 +27,7 @@ export function selectBalancedDeck(
   /** One pile per exercise and kind (buggy or correct). */
   const piles = new Map<string, ScoredCard[]>();
   for (const card of cards) {
-    const isWrong = card.breaks !== undefined;
+    const isWrong = card.violation !== undefined;
     const name = `${exerciseIdOfCard(card.id)} ${isWrong}`;
     const scored = { card, isWrong, suspected: guessingRules.map(({ suspects }) => suspects(card)) };
     piles.set(name, [...(piles.get(name) ?? []), scored]);

@@ -5,14 +5,14 @@ const places: readonly SearchEntry[] = [
   {
     path: '/raft/leader-election/',
     title: 'Who leads next?',
-    below: 'Leader election',
+    lessonTitle: 'Leader election',
     names: ['Leader election'],
     text: 'The leader falls silent, and four servers run out of patience.',
   },
   {
     path: '/raft/leader-election/#bet',
     title: 'Place your bet',
-    below: 'Who leads next?',
+    lessonTitle: 'Who leads next?',
     text: 'An election ends with a leader.',
   },
   { path: '/storm/', title: 'The storm', keywords: ['time-out'], text: 'Each client has a retry budget.' },
@@ -20,7 +20,7 @@ const places: readonly SearchEntry[] = [
     path: '/glossary/#retry-budget',
     title: 'retry budget',
     names: ['retry budget'],
-    asked: ['circuit breaker', 'CB'],
+    synonyms: ['circuit breaker', 'CB'],
     text: 'A limit for retries.',
   },
 ];
@@ -37,8 +37,8 @@ it.each(['leader election', 'Leader elections', 'leaderElection', 'leader-electi
 
 it('finds the course’s term for a synonym, and the pages that use it', () => {
   const [first, second] = find('circuit breakers').hits;
-  expect(first).toMatchObject({ path: '/glossary/#retry-budget', asked: 'circuit breaker' });
-  expect(second).toMatchObject({ path: '/storm/', asked: undefined });
+  expect(first).toMatchObject({ path: '/glossary/#retry-budget', synonym: 'circuit breaker' });
+  expect(second).toMatchObject({ path: '/storm/', synonym: undefined });
 });
 
 it('finds a name among unknown words, and matches a prefix', () => {

@@ -8,19 +8,19 @@ export interface SearchEntry {
   readonly path: string;
   readonly title: string;
   /** The title of the lesson that contains it. */
-  readonly below?: string;
+  readonly lessonTitle?: string;
   /** A search for exactly one of these names ranks it first. */
   readonly names?: readonly string[];
   /** Other topics that it covers. */
   readonly keywords?: readonly string[];
   /** Synonyms that engineers search for, but that the course doesn't use. */
-  readonly asked?: readonly string[];
+  readonly synonyms?: readonly string[];
   readonly text: string;
 }
 
-export interface SearchHit extends Omit<SearchEntry, 'asked'> {
+export interface SearchHit extends Omit<SearchEntry, 'synonyms'> {
   /** The synonym that matched, if any. */
-  readonly asked?: string;
+  readonly synonym?: string;
   /** Whether a word matches the query, for highlighting. */
   readonly isMatch: (word: string) => boolean;
 }
@@ -61,7 +61,7 @@ export function createSearch() {
   const known = new Set<string>();
   const index = new MiniSearch<SearchEntry>({
     idField: 'path',
-    fields: ['title', 'names', 'keywords', 'asked', 'below', 'text'],
+    fields: ['title', 'names', 'keywords', 'synonyms', 'lessonTitle', 'text'],
     tokenize: (text) => text.match(/[\p{L}\p{N}]+(?:[-_.][\p{L}\p{N}]+)*/gu) ?? [],
     processTerm(token) {
       const words = wordsIn(token);
@@ -75,9 +75,9 @@ export function createSearch() {
   async function add(all: readonly SearchEntry[]): Promise<void> {
     for (const entry of all) {
       entries.set(entry.path, entry);
-      const { title, names = [], keywords = [], asked = [] } = entry;
+      const { title, names = [], keywords = [], synonyms = [] } = entry;
       // These boosts outweigh any full-text score.
-      for (const name of [title, ...keywords, ...asked]) addName(entry, name, 1e4);
+      for (const name of [title, ...keywords, ...synonyms]) addName(entry, name, 1e4);
       for (const name of names) addName(entry, name, 1e8);
     }
     // Index in chunks, so that the page stays responsive.
@@ -99,7 +99,7 @@ export function createSearch() {
       const [first] = hits;
       // For a synonym, also search for the course's own term.
       const synonymHits =
-        first?.asked && first.names?.includes(first.title) ? searchWords(wordsIn(first.title)) : [];
+        first?.synonym && first.names?.includes(first.title) ? searchWords(wordsIn(first.title)) : [];
       const more = synonymHits.filter(({ path }) => hits.every((hit) => hit.path !== path));
       return { hits: [...hits, ...more].slice(0, maxHits) };
     }
@@ -132,7 +132,7 @@ export function createSearch() {
         tokenize: (text) => text.split(' '),
         processTerm: formsOf,
         prefix: (term) => term === prefix && term.length > 3,
-        boost: { names: 8, title: 6, keywords: 4, asked: 4 },
+        boost: { names: 8, title: 6, keywords: 4, synonyms: 4 },
         boostDocument: (path) => weights?.get(path) ?? 1,
         filter: ({ id, queryTerms }) =>
           keys.some((key) => names.get(key)?.weights.has(id)) ||
@@ -143,7 +143,7 @@ export function createSearch() {
         const entry = entries.get(id)!;
         return {
           ...entry,
-          asked: entry.asked?.find((name) => keys.includes(keyOf(wordsIn(name)))),
+          synonym: entry.synonyms?.find((name) => keys.includes(keyOf(wordsIn(name)))),
           isMatch: (word) =>
             wordsIn(word)
               .flatMap(formsOf)

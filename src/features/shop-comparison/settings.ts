@@ -11,10 +11,10 @@ export interface ShopSettings {
 }
 
 interface FaultChoice {
-  readonly words: string;
+  readonly label: string;
   /** When the fault happens, and how severe it is. */
-  readonly about: string;
-  readonly does: ShopFault;
+  readonly description: string;
+  readonly fault: ShopFault;
 }
 
 /** Network faults end when the workload's last request has been made. */
@@ -23,39 +23,39 @@ const workloadEnd = 1500;
 /** The faults that the learner can turn on, each timed to affect the standard workload. */
 export const faultChoices = {
   'orders-down': {
-    words: 'order service is down',
-    about: 'from 480 to 690 ms: it has published a payment, but can’t respond to queries about it',
-    does: { kind: 'down', node: 'orders', from: 480, until: 690 },
+    label: 'order service is down',
+    description: 'from 480 to 690 ms: it has published a payment, but can’t respond to queries about it',
+    fault: { kind: 'down', node: 'orders', from: 480, until: 690 },
   },
   'users-down': {
-    words: 'user service is down',
-    about: 'from 440 to 850 ms: no service can query for an address',
-    does: { kind: 'down', node: 'users', from: 440, until: 850 },
+    label: 'user service is down',
+    description: 'from 440 to 850 ms: no service can query for an address',
+    fault: { kind: 'down', node: 'users', from: 440, until: 850 },
   },
   'shipping-down': {
-    words: 'shipping service is down',
-    about: 'from 690 to 1000 ms: orders are paid, but not packed',
-    does: { kind: 'down', node: 'shipping', from: 690, until: 1000 },
+    label: 'shipping service is down',
+    description: 'from 690 to 1000 ms: orders are paid, but not packed',
+    fault: { kind: 'down', node: 'shipping', from: 690, until: 1000 },
   },
   cut: {
-    words: 'user service is partitioned',
-    about: 'from 705 to 1000 ms: it’s running, but other services can’t reach it',
-    does: { kind: 'cut', node: 'users', from: 705, until: 1000 },
+    label: 'user service is partitioned',
+    description: 'from 705 to 1000 ms: it’s running, but other services can’t reach it',
+    fault: { kind: 'cut', node: 'users', from: 705, until: 1000 },
   },
   loss: {
-    words: 'messages get lost',
-    about: 'one in ten, until 1500 ms',
-    does: { kind: 'network', loss: 0.1, until: workloadEnd },
+    label: 'messages get lost',
+    description: 'one in ten, until 1500 ms',
+    fault: { kind: 'network', loss: 0.1, until: workloadEnd },
   },
   duplicates: {
-    words: 'messages are duplicated',
-    about: 'one in five, until 1500 ms',
-    does: { kind: 'network', duplication: 0.2, until: workloadEnd },
+    label: 'messages are duplicated',
+    description: 'one in five, until 1500 ms',
+    fault: { kind: 'network', duplication: 0.2, until: workloadEnd },
   },
   reordering: {
-    words: 'messages are reordered',
-    about: 'one in four is delayed, until 1500 ms',
-    does: { kind: 'network', reordering: 0.25, until: workloadEnd },
+    label: 'messages are reordered',
+    description: 'one in four is delayed, until 1500 ms',
+    fault: { kind: 'network', reordering: 0.25, until: workloadEnd },
   },
 } as const satisfies Readonly<Record<string, FaultChoice>>;
 
@@ -83,7 +83,7 @@ export const toggleFault = (setting: ShopSettings, fault: FaultId): ShopSettings
 
 /** Combines all network faults into one, because each of them would reset the others. */
 export function toShopFaults(faults: readonly FaultId[]): readonly ShopFault[] {
-  const all = faults.map((id): ShopFault => faultChoices[id].does);
+  const all = faults.map((id): ShopFault => faultChoices[id].fault);
   const network = all.filter((each) => each.kind === 'network');
   const rest = all.filter((each) => each.kind !== 'network');
   return network.length === 0 ? rest : [...rest, Object.assign({}, ...network) as ShopFault];

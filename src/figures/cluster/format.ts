@@ -14,7 +14,7 @@ export function formatRole({ status, role, server }: NodeFrame): string {
 /** Describes a message in flight: `“RequestVote, term 3” from n1 to n2`. */
 export function formatFlight(
   { message, role, from, to, copy }: MessageFlight,
-  fate: FlightFrame['fate'],
+  fate: FlightFrame['status'],
 ): string {
   const { text } = labelOf(raftDescription, { message, role });
   const what = `“${text}”${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;

@@ -37,8 +37,8 @@ describe('at any moment of a run', () => {
       const drawn = new Set(flights.map(({ flight }) => flight.id));
       // A message that will be lost disappears where it is lost, which may be before the trace reports it.
       for (const { id, ends } of sent) if (ends[0]?.lost == null) expect(drawn).toContain(id);
-      for (const { flight, fate } of flights)
-        if (fate !== 'lost') expect(sent.map(({ id }) => id)).toContain(flight.id);
+      for (const { flight, status } of flights)
+        if (status !== 'lost') expect(sent.map(({ id }) => id)).toContain(flight.id);
     }
   });
 
@@ -186,13 +186,13 @@ describe('a message', () => {
   it('is half way when half of its time has passed', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
     const [vote] = flying(frame(indexedTrace, 105), 'n1', 'n2');
-    expect(vote).toMatchObject({ progress: 0.5, fate: 'flies', opacity: 1 });
+    expect(vote).toMatchObject({ progress: 0.5, status: 'flies', opacity: 1 });
   });
 
   it('that is lost by chance ends on its way, and fades', () => {
     const indexedTrace = indexedRaftTrace(3, `lose message 1 from n1 to n2\n${faultFreeScript}until 400ms`);
     const shown = (time: number) => flying(frame(indexedTrace, time), 'n1', 'n2')[0];
-    expect(shown(100)).toMatchObject({ progress: 0, fate: 'lost', opacity: 1 });
+    expect(shown(100)).toMatchObject({ progress: 0, status: 'lost', opacity: 1 });
     expect(shown(107)!.progress).toBeLessThan(0.5);
     expect(shown(107)!.opacity).toBeLessThan(1);
     expect(shown(119)).toBeUndefined();
@@ -200,21 +200,21 @@ describe('a message', () => {
 
   it('whose receiver is down is lost when it gets there', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
-    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
-    expect(flying(frame(indexedTrace, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'lost' });
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, status: 'flies' });
+    expect(flying(frame(indexedTrace, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, status: 'lost' });
   });
 
   it('stops where the link is cut', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}at 90ms cut n1 -> n2\nuntil 400ms`);
     expect(flying(frame(indexedTrace, 104), 'n1', 'n2')[0]!.progress).toBeCloseTo(0.4);
-    expect(flying(frame(indexedTrace, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'lost' });
+    expect(flying(frame(indexedTrace, 108), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, status: 'lost' });
   });
 
   it('that has already passed the cut is lost where it is', () => {
     const trace = runRaftCluster(3, `${faultFreeScript}at 108ms cut n1 -> n2\nuntil 400ms`);
     const indexedTrace = indexTrace(trace);
     expect(lossOf(trace, 'n1', 'n2')).toBeGreaterThan(0);
-    expect(flying(frame(indexedTrace, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, fate: 'lost' });
+    expect(flying(frame(indexedTrace, 109), 'n1', 'n2')[0]).toMatchObject({ progress: 0.8, status: 'lost' });
   });
 
   it('waits at a paused node until it resumes', () => {
@@ -222,10 +222,13 @@ describe('a message', () => {
       3,
       `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`,
     );
-    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, fate: 'flies' });
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, status: 'flies' });
     for (const time of [115, 150, 179])
-      expect(flying(frame(indexedTrace, time), 'n1', 'n2')[0]).toMatchObject({ progress: 1, fate: 'waits' });
-    expect(frame(indexedTrace, 181).flights.filter(({ fate }) => fate === 'waits')).toEqual([]);
+      expect(flying(frame(indexedTrace, time), 'n1', 'n2')[0]).toMatchObject({
+        progress: 1,
+        status: 'waits',
+      });
+    expect(frame(indexedTrace, 181).flights.filter(({ status }) => status === 'waits')).toEqual([]);
   });
 
   it('is queued while its receiver syncs', () => {
@@ -236,7 +239,7 @@ describe('a message', () => {
     );
     const asked = ({ flights }: ClusterFrame) => flights.filter(({ flight }) => flight.role === 'request');
     expect(asked(frame(indexedTrace, 435))).toMatchObject([
-      { progress: 1, fate: 'waits', flight: { from: 'e' } },
+      { progress: 1, status: 'waits', flight: { from: 'e' } },
     ]);
   });
 
@@ -262,7 +265,7 @@ describe('a message', () => {
       'n1',
       'n2',
     );
-    expect(open).toMatchObject({ fate: 'flies' });
+    expect(open).toMatchObject({ status: 'flies' });
     expect(open!.progress).toBeLessThan(1);
   });
 });

@@ -35,7 +35,7 @@ export function clusterFrameAt(indexedTrace: IndexedTrace, { event: wanted, time
   const { messages, time: totalLatency } = index.latencyTotals;
   /** The mean latency of the run's messages. */
   const typicalLatency = messages === 0 ? 10 : Math.max(1, totalLatency / messages);
-  const flights = [...state.flying, ...recentlyLost(indexedTrace, event, time - typicalLatency)];
+  const flights = [...state.inFlight, ...recentlyLost(indexedTrace, event, time - typicalLatency)];
   return {
     event,
     time,

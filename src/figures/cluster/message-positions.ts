@@ -6,7 +6,7 @@ export interface FlightFrame {
   readonly flight: MessageFlight;
   /** From 0 at the sender to 1 at the receiver. */
   readonly progress: number;
-  readonly fate: 'flies' | 'waits' | 'lost';
+  readonly status: 'flies' | 'waits' | 'lost';
   /** 1 while it's in flight. A lost message fades to 0. */
   readonly opacity: number;
 }
@@ -40,9 +40,9 @@ function placeOf(flight: MessageFlight, state: TracedClusterState, time: Time, t
   if (end?.lost == null) {
     const to = state.nodes.get(flight.to);
     if (progress >= 1 && (to?.status === 'paused' || to?.isSyncing))
-      return { progress: 1, fate: 'waits', opacity: 1 };
+      return { progress: 1, status: 'waits', opacity: 1 };
     // If the run ends before the message arrives, the trace does not say when it would have arrived.
-    return { progress: end ? progress : Math.min(0.94, progress), fate: 'flies', opacity: 1 };
+    return { progress: end ? progress : Math.min(0.94, progress), status: 'flies', opacity: 1 };
   }
   const stop = stopProgressOf(flight, state, arrival);
   const stopsAt = Math.min(sentAt + stop * (arrival - sentAt), end.lost === 'cut' ? Infinity : end.at);
@@ -50,7 +50,7 @@ function placeOf(flight: MessageFlight, state: TracedClusterState, time: Time, t
   const isLost = (known && end.at === sentAt) || time >= stopsAt;
   return {
     progress: Math.min(progress, stop),
-    fate: isLost ? 'lost' : 'flies',
+    status: isLost ? 'lost' : 'flies',
     opacity: time < stopsAt ? 1 : 1 - (time - stopsAt) / typicalLatency,
   };
 }

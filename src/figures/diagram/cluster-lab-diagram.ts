@@ -187,8 +187,8 @@ export function drawLinks(
 }
 
 /** Even a message that has only just been sent has an arrow. */
-const tipFraction = ({ progress, fate }: FlightFrame): number =>
-  fate === 'lost' ? Math.max(0.25, Math.min(progress, 0.9)) : 0.25 + 0.73 * progress;
+const tipFraction = ({ progress, status }: FlightFrame): number =>
+  status === 'lost' ? Math.max(0.25, Math.min(progress, 0.9)) : 0.25 + 0.73 * progress;
 
 export const trafficParts = ['requests', 'replies', 'arrowheads', 'crosses'] as const;
 export type TrafficPaths = Record<(typeof trafficParts)[number], string>;
@@ -199,13 +199,13 @@ export function drawTraffic(places: ClusterLayout, flights: readonly FlightFrame
   // The oldest message on a link comes first, and its line covers those of the others.
   const lines = new Set<string>();
   for (const each of flights) {
-    const { flight, fate } = each;
+    const { flight, status } = each;
     if (!isDrawn(places, flight)) continue;
     const [tip, part] = [
       tipFraction(each),
       labelOf(raftDescription, flight).isReply ? 'replies' : 'requests',
     ] as const;
-    if (fate === 'lost') paths.crosses += crossPath(places.pointOn(flight, tip));
+    if (status === 'lost') paths.crosses += crossPath(places.pointOn(flight, tip));
     else paths.arrowheads += arrowheadPath(places, flight, tip);
     const line = `${flight.from} ${flight.to} ${part}`;
     if (!lines.has(line)) paths[part] += linePath(places, flight, tip);
@@ -226,7 +226,7 @@ const maxLabeledMessages = 24;
 
 /** Where the reader can click each message between servers, with a label that covers no box, arrowhead or label. */
 export function placeMessageLabels(places: ClusterLayout, flights: readonly FlightFrame[]): MessageTarget[] {
-  const drawn = flights.filter(({ flight, fate }) => fate !== 'lost' && isDrawn(places, flight));
+  const drawn = flights.filter(({ flight, status }) => status !== 'lost' && isDrawn(places, flight));
   if (drawn.length > maxLabeledMessages) return [];
   const tips = drawn.map((each) => places.pointOn(each.flight, tipFraction(each)));
   const taken = [...places.rects, ...tips.map((tip) => rectAround(tip, 12, 12))];

@@ -37,7 +37,7 @@ export interface DrawnBox {
   readonly name: DrawnText;
   readonly status?: DrawnText;
   /** Where the crash button and the timer ring go. */
-  readonly power?: Rect;
+  readonly controls?: Rect;
   readonly timer?: Rect;
   readonly sections: readonly DrawnSection[];
 }
@@ -236,7 +236,7 @@ function layOutBox(box: BoxFrame, rect: Rect): DrawnBox {
     ...(box.status !== undefined && {
       status: textAt(withMark(box.status, box), 'label', textX, top + 33, align),
     }),
-    ...(box.kind === 'service' && { power: rectAround([x + width - 15, top + 15], 16, 16) }),
+    ...(box.kind === 'service' && { controls: rectAround([x + width - 15, top + 15], 16, 16) }),
     ...(box.timeLeft !== undefined && { timer: rectAround([x + width - 15, top + 34], 16, 16) }),
   };
 }

@@ -16,7 +16,7 @@ import {
 
 /** One line of text, in a box that no other label overlaps. */
 export interface LaneLabel extends Box {
-  readonly words: string;
+  readonly text: string;
   readonly size: number;
   readonly kind: 'name' | 'status' | 'cut' | 'band' | 'note';
   /** The role that a status names. */
@@ -29,9 +29,9 @@ export interface LaneLabel extends Box {
 
 /** A label that had no room in the figure, to be listed under it. */
 export interface LaneFootnote {
-  readonly of: string;
+  readonly laneName: string;
   readonly at: Time;
-  readonly words: string;
+  readonly text: string;
 }
 
 const size = 12;
@@ -66,7 +66,7 @@ export function placeLabels(
     ...arrows.flatMap(({ isLost, end }) => (isLost ? [end] : [])),
   ].map(({ x, y }): Box => ({ x: x - 6, y: y - 6, width: 12, height: 12 }));
   /** The line that marks `now` while the run is paused or playing. */
-  const cursor = { x: layout.along(now) - 1, y: 0, width: now < layout.time[1] ? 2 : 0, height: layout.axis };
+  const cursor = { x: layout.xOf(now) - 1, y: 0, width: now < layout.time[1] ? 2 : 0, height: layout.axis };
   const [left, right] = [layout.lanes[0]!.x - 8, layout.width - 2];
   const isFree = (box: Box, obstacles: readonly Box[]) =>
     box.x >= left &&
@@ -82,7 +82,7 @@ export function placeLabels(
     near = 0,
     owner?: LaneArrow,
   ) {
-    const width = estimateTextWidthPx(label.words, size) + 4;
+    const width = estimateTextWidthPx(label.text, size) + 4;
     const boxes = centers(width).map(({ x, y }): Box => ({
       x: Math.max(left, Math.min(right - width, x - width / 2)),
       y: y - lineHeight / 2,
@@ -107,7 +107,7 @@ export function placeLabels(
     return box !== undefined;
   }
   const footnote = (note: LaneFootnote) => {
-    if (![...labels, ...footnotes].some(({ words }) => words === note.words)) footnotes.push(note);
+    if (![...labels, ...footnotes].some(({ text }) => text === note.text)) footnotes.push(note);
   };
 
   lanes.forEach((lane, index) =>
@@ -116,21 +116,22 @@ export function placeLabels(
 
   for (const { at, words } of lanes.flatMap(({ moments = [] }) => moments)) {
     // A label under the handle would seem to belong to it.
-    const sides = marker && marker.x > layout.along(at) ? [-1, 1] : [1, -1];
+    const sides = marker && marker.x > layout.xOf(at) ? [-1, 1] : [1, -1];
     const centers = (width: number) =>
       layout.lanes.flatMap(({ y }) =>
         sides
-          .map((side) => ({ x: layout.along(at) + side * (width / 2 + 5), y: y - 10 }))
+          .map((side) => ({ x: layout.xOf(at) + side * (width / 2 + 5), y: y - 10 }))
           .filter(({ x }) => left <= x - width / 2 && x + width / 2 <= right),
       );
-    if (!place({ words, kind: 'note' }, centers, 2)) footnote({ of: 'All', at, words });
+    if (!place({ text: words, kind: 'note' }, centers, 2)) footnote({ laneName: 'All', at, text: words });
   }
 
   lanes.forEach(({ name, scale }, index) => {
     if (!scale?.limit) return;
     const [{ amount, words }, box] = [scale.limit, layout.lanes[index]!];
     const centers = (width: number) => [{ x: box.x + 5 + width / 2, y: amountY(box, scale.max, amount) - 9 }];
-    if (!place({ words, kind: 'note' }, centers)) footnote({ of: name, at: layout.time[0], words });
+    if (!place({ text: words, kind: 'note' }, centers))
+      footnote({ laneName: name, at: layout.time[0], text: words });
   });
 
   const crowded = bands.filter(({ band, box }) => {
@@ -161,7 +162,7 @@ export function placeLabels(
         boxesOverlap(cursor, { ...box, width: inset + estimateTextWidthPx(words, size) });
       const x = isCut ? cursor.x + 5 : box.x + inset;
       const placed = lines.map((words, index): LaneLabel => ({
-        ...{ words, size: chosen, kind: isCut ? 'note' : 'band', band },
+        ...{ text: words, size: chosen, kind: isCut ? 'note' : 'band', band },
         ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(words, chosen), height: lineHeight },
       }));
       if (isCut && band.to < now) break;
@@ -190,11 +191,11 @@ export function placeLabels(
         )
         .filter((box) => width + 8 <= period.width && isFree(box, marks));
       const box = boxes.find((box) => isFree(box, shapes)) ?? boxes[0];
-      if (box) labels.push({ ...box, words, size, kind: 'band' });
+      if (box) labels.push({ ...box, text: words, size, kind: 'band' });
     }
   });
 
-  const labelCut = ({ from, to, y, words }: CutLinkLine) => {
+  const labelCut = ({ from, to, y, text }: CutLinkLine) => {
     const centers = (width: number) => [
       ...[0.5, 0.25, 0.75, 0, 1].map((fraction) => ({
         x: from + width / 2 + fraction * (to - from - width),
@@ -203,12 +204,12 @@ export function placeLabels(
       { x: from - width / 2 - 4, y },
       { x: to + width / 2 + 4, y },
     ];
-    return place({ words, kind: 'cut' }, centers, 7);
+    return place({ text, kind: 'cut' }, centers, 7);
   };
   // Without its label, such a line would seem to separate the two lanes next to it.
   for (const cut of cuts)
     if (!cut.isAdjacent && !labelCut(cut))
-      footnote({ of: 'Network', at: Math.round(layout.timeAt(cut.from)), words: cut.words });
+      footnote({ laneName: 'Network', at: Math.round(layout.timeAt(cut.from)), text: cut.text });
 
   for (const arrow of arrows) {
     const { message, start, end } = arrow;
@@ -236,10 +237,10 @@ export function placeLabels(
         [-7, 7, 0].flatMap((dy) => centers(width).map(({ x, y }) => ({ x: x + dx, y: y + dy }))),
       );
     if (
-      !place({ words, kind: 'note' }, centers, 28, arrow) &&
-      !place({ words, kind: 'note' }, shifted, 0, arrow)
+      !place({ text: words, kind: 'note' }, centers, 28, arrow) &&
+      !place({ text: words, kind: 'note' }, shifted, 0, arrow)
     )
-      footnote({ of: `${from} → ${to}`, at: at[0], words });
+      footnote({ laneName: `${from} → ${to}`, at: at[0], text: words });
   }
 
   const labeled = new Set(labels.map(({ band }) => band));
@@ -267,8 +268,8 @@ export function placeLabels(
         [y - 25, y + height + 25].map((y) => ({ x: middle.x + by * width, y })),
       ),
     ];
-    if (!place({ words, kind: 'note', pointsTo: middle }, centers, 11))
-      footnote({ of: lane.title ?? lane.name, at: band.from, words });
+    if (!place({ text: words, kind: 'note', pointsTo: middle }, centers, 11))
+      footnote({ laneName: lane.title ?? lane.name, at: band.from, text: words });
   }
 
   // The legend explains these lines, so they get whatever room is left.
@@ -285,15 +286,15 @@ function headerLabels(
 ): readonly LaneLabel[] {
   const status = laneStatusAt(lane, now);
   const parts = [
-    { words: lane.title ?? lane.name, size: nameSize, kind: 'name' },
-    { words: status?.words ?? '', size, kind: 'status', role: status?.role },
+    { text: lane.title ?? lane.name, size: nameSize, kind: 'name' },
+    { text: status?.words ?? '', size, kind: 'status', role: status?.role },
   ] as const;
   const lines = parts
-    .filter(({ words }) => words !== '')
+    .filter(({ text }) => text !== '')
     .flatMap((part) =>
-      isAbove ? [part] : wrapText(part.words, box.x - 18, part.size).map((words) => ({ ...part, words })),
+      isAbove ? [part] : wrapText(part.text, box.x - 18, part.size).map((text) => ({ ...part, text })),
     )
-    .map((part) => ({ ...part, width: estimateTextWidthPx(part.words, part.size), height: 16 }));
+    .map((part) => ({ ...part, width: estimateTextWidthPx(part.text, part.size), height: 16 }));
   return lines.map((part, index): LaneLabel => ({
     ...part,
     x: isAbove ? box.x + index * (lines[0]!.width + 8) : 12,
@@ -329,25 +330,25 @@ function distance({ start, end }: LaneArrow, box: Box): number {
 }
 
 /** Round times for the axis, with their labels. A label that would touch the one before it is left out. */
-export function axisTicks({ time: [from, to], along, width }: LanesLayout, formatTime: (at: Time) => string) {
+export function axisTicks({ time: [from, to], xOf, width }: LanesLayout, formatTime: (at: Time) => string) {
   const labelWidth = estimateTextWidthPx(formatTime(Math.round(to)), size) + 8;
-  const minStep = (to - from) / Math.min(6, (along(to) - along(from)) / labelWidth);
+  const minStep = (to - from) / Math.min(6, (xOf(to) - xOf(from)) / labelWidth);
   const powerOfTen = Number(`1e${minStep.toExponential().split('e')[1]}`);
   // Some demos count days or requests, which have no fractions.
   const step = Math.max(
     to - from > 1 ? 1 : 0,
     powerOfTen * [1, 2, 5, 10].find((multiple) => multiple * powerOfTen >= minStep)!,
   );
-  const ticks: { readonly x: number; readonly center: number; readonly words: string }[] = [];
+  const ticks: { readonly x: number; readonly center: number; readonly text: string }[] = [];
   let taken = 0;
   for (let index = Math.ceil(from / step); index * step <= to; index++) {
     const at = Number((index * step).toPrecision(12));
     const words = formatTime(at);
     const half = estimateTextWidthPx(words, size) / 2;
-    const center = Math.max(half + 4, Math.min(along(at), width - 4 - half));
+    const center = Math.max(half + 4, Math.min(xOf(at), width - 4 - half));
     if (center - half < taken) continue;
     taken = center + half + 6;
-    ticks.push({ x: along(at), center, words });
+    ticks.push({ x: xOf(at), center, text: words });
   }
   return ticks;
 }

@@ -96,8 +96,8 @@ it('draws one line for a partition, and names a cut link between lanes that are 
     const { trace } = runScenario(system, parseScenario(`seed 1\nat 50ms ${fault}\nuntil 400ms`, system));
     const figure = lanesFromTrace(trace, { names: { n1: 'n1', n2: 'n2', n3: 'n3' }, time: [0, 100] });
     const layout = layOutLanes(figure, [0, 100], 756);
-    return cutLinkLines(figure.lanes, layout).map(({ words, from, y }) => [
-      words,
+    return cutLinkLines(figure.lanes, layout).map(({ text, from, y }) => [
+      text,
       layout.timeAt(from),
       layout.lanes.findIndex((lane) => lane.y > y),
     ]);
@@ -117,7 +117,7 @@ it('puts a label that is too long for its band beside it, or else in a footnote'
   const { labels, footnotes } = placeLabels(figure, layOutLanes(figure, [0, 30], 356), 30);
   const beside = labels.filter(({ pointsTo }) => pointsTo);
   expect(beside).not.toEqual([]);
-  expect([...beside, ...footnotes].map(({ words }) => words).toSorted()).toEqual(
+  expect([...beside, ...footnotes].map(({ text }) => text).toSorted()).toEqual(
     bands.map(({ words }) => words).toSorted(),
   );
 });

@@ -15,7 +15,7 @@ export interface LanesLayout {
   readonly axis: number;
   /** The box of each lane. */
   readonly lanes: readonly Box[];
-  readonly along: (at: Time) => number;
+  readonly xOf: (at: Time) => number;
   readonly timeAt: (x: number) => Time;
 }
 
@@ -62,7 +62,7 @@ export function layOutLanes(
     ...{ hasNamesAbove, width, time, axis },
     height: axis + (hasNamesAbove ? 38 : 26),
     lanes: boxes,
-    along: (at) => left + ((at - from) / (to - from)) * laneWidth,
+    xOf: (at) => left + ((at - from) / (to - from)) * laneWidth,
     timeAt: (x) => from + ((x - left) / laneWidth) * (to - from),
   };
 }
@@ -76,7 +76,7 @@ export const visibleTimeRange = ([from, to]: TimeRange, now: Time): TimeRange =>
 
 /** The box of a band, or of any period, in the lane with this index. */
 export function bandBox(
-  { lanes, along }: LanesLayout,
+  { lanes, xOf }: LanesLayout,
   laneIndex: number,
   band: Pick<LaneStateBand, 'from' | 'to' | 'layer' | 'amount'>,
 ): Box {
@@ -84,9 +84,9 @@ export function bandBox(
   const lane = lanes[laneIndex]!;
   const height = band.amount === undefined ? lane.height / layer.of : layerHeight;
   return {
-    x: along(from),
+    x: xOf(from),
     y: lane.y + lane.height - (layer.nth + 1) * height,
-    width: along(to) - along(from),
+    width: xOf(to) - xOf(from),
     height,
   };
 }
@@ -118,8 +118,8 @@ export const messageArrowsAt = (
     );
     if (!one || !other || sent >= now) return [];
     const isDown = other.y > one.y;
-    const start = { x: layout.along(sent), y: one.y + (isDown ? one.height : 0) };
-    const goal = { x: layout.along(arrives), y: other.y + (isDown ? 0 : other.height) };
+    const start = { x: layout.xOf(sent), y: one.y + (isDown ? one.height : 0) };
+    const goal = { x: layout.xOf(arrives), y: other.y + (isDown ? 0 : other.height) };
     const progress = arrives <= now ? 1 : (now - sent) / (arrives - sent);
     const next = layout.lanes[layout.lanes.indexOf(one) + (isDown ? 1 : -1)] ?? other;
     const lossPoint = (lossFraction * (next.y + (isDown ? 0 : next.height) - start.y)) / (goal.y - start.y);
@@ -136,7 +136,7 @@ export interface CutLinkLine {
   readonly from: number;
   readonly to: number;
   readonly y: number;
-  readonly words: string;
+  readonly text: string;
   /** Whether the link is between the two lanes next to the line. */
   readonly isAdjacent: boolean;
 }
@@ -167,11 +167,11 @@ export function cutLinkLines(lanes: readonly Lane[], layout: LanesLayout): reado
     const { y, height } = layout.lanes[upper]!;
     const together = lines.filter((each) => each.upper === upper && each.from < until && from < each.until);
     return {
-      from: layout.along(from),
-      to: layout.along(until),
+      from: layout.xOf(from),
+      to: layout.xOf(until),
       isAdjacent: lower - upper === 1,
       y: y + height + (gap * (together.indexOf(lines[laneIndex]!) + 0.5)) / together.length,
-      words: isPartition
+      text: isPartition
         ? 'partition'
         : lower - upper === 1
           ? 'link cut'

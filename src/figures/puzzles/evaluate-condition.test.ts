@@ -31,9 +31,9 @@ const countViolations = (field: Uint8Array) => field.reduce((one, other) => one 
 
 async function grade(line: string) {
   const reading = await evaluateDuplicateCheckSource(line, run);
-  if (reading.kind !== 'condition') return reading.says;
-  const { violations: field, game } = modelCheckCondition(reading.condition, counterexample);
-  return [countViolations(field), game && `${game.is}, ${game.broken}, ${game.moves.length} moves`];
+  if (reading.kind !== 'condition') return reading.message;
+  const { violations: field, counterexample: game } = modelCheckCondition(reading.condition, counterexample);
+  return [countViolations(field), game && `${game.kind}, ${game.broken}, ${game.moves.length} moves`];
 }
 
 describe('the reader’s condition', () => {
@@ -82,7 +82,7 @@ describe('the reader’s condition', () => {
   it('is reported if it does not terminate', async () => {
     const never = async (): Promise<ConditionSandboxOutput> => ({ failed: 'time' });
     expect(await evaluateDuplicateCheckSource('(() => { for (;;); })()', never)).toMatchObject({
-      says: 'This condition never finishes running.',
+      message: 'This condition never finishes running.',
     });
   });
 
@@ -106,6 +106,6 @@ describe('the reader’s condition', () => {
       text = withoutLastToken(text);
     }
     expect(text).toBe('');
-    expect(conditionAutocompletions('paid.in')).toEqual({ replaces: 3, words: ['.includes('] });
+    expect(conditionAutocompletions('paid.in')).toEqual({ prefixLength: 3, words: ['.includes('] });
   });
 });

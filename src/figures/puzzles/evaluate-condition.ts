@@ -7,8 +7,8 @@ import { paymentAmountEuros, paymentIds, type DuplicateCheck, type PaymentReques
 export type DuplicateCheckEvaluation =
   | { readonly kind: 'condition'; readonly condition: DuplicateCheck; readonly valueOf: ValueOf }
   /** Incomplete, but not wrong so far. */
-  | { readonly kind: 'unfinished'; readonly says: string }
-  | { readonly kind: 'wrong'; readonly says: string };
+  | { readonly kind: 'unfinished'; readonly message: string }
+  | { readonly kind: 'wrong'; readonly message: string };
 
 /** Formats the condition's value for a payment: “-1, so true”. */
 type ValueOf = (payment: PaymentRequest, paid: readonly number[]) => string;
@@ -104,8 +104,8 @@ export function normalizeConditionSource(text: string): string {
 
 const count = (text: string, sign: string): number => text.split(sign).length - 1;
 const assigns = (line: string): boolean => /[^=!<>]=[^=>]/.test(line);
-const unfinished = (text: string): DuplicateCheckEvaluation => ({ kind: 'unfinished', says: text });
-const wrong = (text: string): DuplicateCheckEvaluation => ({ kind: 'wrong', says: text });
+const unfinished = (text: string): DuplicateCheckEvaluation => ({ kind: 'unfinished', message: text });
+const wrong = (text: string): DuplicateCheckEvaluation => ({ kind: 'wrong', message: text });
 const endless = wrong('This condition never finishes running.');
 
 /**
@@ -160,7 +160,7 @@ const missing = (owner: string, method: string): string =>
 
 /** Autocompletion: the tokens that can come next, and how many characters they replace. */
 export function conditionAutocompletions(text: string): {
-  readonly replaces: number;
+  readonly prefixLength: number;
   readonly words: readonly string[];
 } {
   const members: Readonly<Record<string, readonly string[]>> = {
@@ -173,14 +173,14 @@ export function conditionAutocompletions(text: string): {
   const begun = (typed.startsWith('.') && owner ? members[owner]! : typed ? names : []).filter(
     (word) => word.startsWith(typed) && word !== typed,
   );
-  if (begun.length > 0) return { replaces: typed.length, words: begun };
+  if (begun.length > 0) return { prefixLength: typed.length, words: begun };
   const end = /(paid|payment)$/.exec(text)?.[1];
-  if (end) return { replaces: 0, words: members[end]! };
-  if (/(^|[(=&|!<>]\s*)$/.test(text)) return { replaces: 0, words: names };
-  if (count(text, '(') > count(text, ')')) return { replaces: 0, words: [')'] };
-  if (text.endsWith('.length')) return { replaces: 0, words: [' > 0'] };
+  if (end) return { prefixLength: 0, words: members[end]! };
+  if (/(^|[(=&|!<>]\s*)$/.test(text)) return { prefixLength: 0, words: names };
+  if (count(text, '(') > count(text, ')')) return { prefixLength: 0, words: [')'] };
+  if (text.endsWith('.length')) return { prefixLength: 0, words: [' > 0'] };
   return {
-    replaces: 0,
+    prefixLength: 0,
     words: /(\.id|\.euros|\.at\(-1\))$/.test(text) && !text.includes('===') ? [' === '] : [],
   };
 }

@@ -16,16 +16,16 @@ export interface ConditionModelCheckResult {
   /** One byte per path within the bounds: 1 if it has a violation. */
   readonly violations: Uint8Array;
   /** A counterexample: the reader's own game if it still fails, or else the shortest. */
-  readonly game?: PaymentCounterexample;
+  readonly counterexample?: PaymentCounterexample;
 }
 
 export interface PaymentCounterexample {
-  readonly is: 'own' | 'shortest' | 'third payment';
+  readonly kind: 'own' | 'shortest' | 'third payment';
   readonly moves: readonly ModelAction<PaymentMessage>[];
   /** `twice` or `never`: how often Ben was paid. */
   readonly broken: string;
   /** The arguments for which the condition gave the wrong result. */
-  readonly asked: { readonly payment: PaymentRequest; readonly paid: readonly number[] };
+  readonly failingInput: { readonly payment: PaymentRequest; readonly paid: readonly number[] };
   /** A description of each move, and what Ben received. */
   readonly story: readonly { readonly move: string; readonly result?: string }[];
 }
@@ -44,15 +44,18 @@ export function modelCheckCondition(
   const field = createPathCounter(space).field();
   const ownViolation = space.broken(own.reduce((at, move) => space.after(at, move), space.start));
   if (ownViolation === 'twice')
-    return { violations: field, game: annotate(space, { is: 'own', moves: own, broken: ownViolation }) };
+    return {
+      violations: field,
+      counterexample: annotate(space, { kind: 'own', moves: own, broken: ownViolation }),
+    };
   const { counterexample } = findCounterexample(space);
   if (counterexample)
-    return { violations: field, game: annotate(space, { is: 'shortest', ...counterexample }) };
+    return { violations: field, counterexample: annotate(space, { kind: 'shortest', ...counterexample }) };
   // With only two payments, a check of the first two IDs is indistinguishable from a check of all of them.
   const larger = createStateSpace(paymentModel(condition, { ...paymentModelBounds, months: 3 }));
   const third = findCounterexample(larger).counterexample;
   return third
-    ? { violations: field, game: annotate(larger, { is: 'third payment', ...third }) }
+    ? { violations: field, counterexample: annotate(larger, { kind: 'third payment', ...third }) }
     : { violations: field };
 }
 
@@ -60,10 +63,13 @@ type PaymentSpace = StateSpace<PaymentState, ModelAction<PaymentMessage>>;
 
 function annotate(
   space: PaymentSpace,
-  game: Pick<PaymentCounterexample, 'is' | 'moves' | 'broken'>,
+  game: Pick<PaymentCounterexample, 'kind' | 'moves' | 'broken'>,
 ): PaymentCounterexample {
   let at = space.start;
-  let asked: PaymentCounterexample['asked'] = { payment: { id: 0, euros: paymentAmountEuros }, paid: [] };
+  let asked: PaymentCounterexample['failingInput'] = {
+    payment: { id: 0, euros: paymentAmountEuros },
+    paid: [],
+  };
   const story = game.moves.map((move, index) => {
     const { state: before } = at.nodes.bank;
     at = space.after(at, move);
@@ -78,7 +84,7 @@ function annotate(
       result: `Ben gets ${isPaid ? `€${paymentAmountEuros}` : 'nothing'}${end}`,
     };
   });
-  return { ...game, asked, story };
+  return { ...game, failingInput: asked, story };
 }
 
 const verbs = { deliver: 'Deliver', lose: 'Lose', copy: 'Copy' } as const;

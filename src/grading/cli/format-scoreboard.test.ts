@@ -98,7 +98,7 @@ it('counts the tests that pass, and prints type warnings after the failure and i
     { name: 'counts', state: 'passed' },
     { name: 'agrees', state: 'failed', failure },
   ]);
-  const help = { hints: [{ test: 'agrees', says: ['Count again.'] }] };
+  const help = { hints: [{ test: 'agrees', texts: ['Count again.'] }] };
   const exercises = [{ verdict: { ...verdict, typeWarnings }, total, help }];
   expect(formatScoreboard([{ title: 'State machines', exercises }], style)).toMatch(
     /✗ majority-vote +1 of 2 tests pass\n[^]*no majority[^]*hint: Count again\.[^]*type warning: Wrong type 4\./,
@@ -152,7 +152,7 @@ it('prints the hints that were asked for, and says how to ask', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'It is wrong.' } as const;
   const failed = row('majority-vote', [{ name: 'agrees', state: 'failed', failure }]);
   const help = {
-    hints: [{ test: 'agrees', says: ['Count.', 'Twice.'] }],
+    hints: [{ test: 'agrees', texts: ['Count.', 'Twice.'] }],
     unavailableReason: 'There is no other.',
   };
   const text = formatScoreboard([{ title: 'State machines', exercises: [{ ...failed, help }] }], style);

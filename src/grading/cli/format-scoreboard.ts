@@ -38,7 +38,7 @@ export interface ScoreboardChapter {
 /** The hints to print for an exercise. */
 export interface RevealedHints {
   /** All hints revealed so far, by test. */
-  readonly hints?: readonly { readonly test: string; readonly says: readonly string[] }[];
+  readonly hints?: readonly { readonly test: string; readonly texts: readonly string[] }[];
   /** Why no further hint is available. */
   readonly unavailableReason?: string;
 }
@@ -53,16 +53,16 @@ export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => s
   readonly site?: string;
 }
 
-export const outcomeStyles: Record<ExerciseOutcome, { mark: string; words: string; paint: Tone }> = {
-  'not-started': { mark: '○', words: 'not started', paint: 'quiet' },
-  'in-progress': { mark: '◐', words: 'in progress', paint: 'doing' },
-  solved: { mark: '●', words: 'solved', paint: 'good' },
-  failed: { mark: '✗', words: 'failed', paint: 'bad' },
+export const outcomeStyles: Record<ExerciseOutcome, { mark: string; label: string; paint: Tone }> = {
+  'not-started': { mark: '○', label: 'not started', paint: 'quiet' },
+  'in-progress': { mark: '◐', label: 'in progress', paint: 'doing' },
+  solved: { mark: '●', label: 'solved', paint: 'good' },
+  failed: { mark: '✗', label: 'failed', paint: 'bad' },
 };
 
 /** An exercise's status in a few words: `solved`, `3 of 5 tests pass` or `does not compile`. */
 export function formatStatus({ outcome, passed, failure }: Verdict, total: number): string {
-  if (outcome === 'solved' || outcome === 'not-started') return outcomeStyles[outcome].words;
+  if (outcome === 'solved' || outcome === 'not-started') return outcomeStyles[outcome].label;
   return failure ? failureKindLabels[failure.kind] : formatPassCount(passed, total);
 }
 
@@ -176,9 +176,9 @@ function formatHints(
   { hints = [], unavailableReason: refusal }: RevealedHints,
   style: TerminalStyle,
 ): string[] {
-  const lines = hints.flatMap(({ test, says }) => [
+  const lines = hints.flatMap(({ test, texts }) => [
     `      ${style.doing('?')} ${test}`,
-    ...says.map((hint) => `        hint: ${hint}`),
+    ...texts.map((hint) => `        hint: ${hint}`),
     '',
   ]);
   return refusal === undefined ? lines : [...lines, `      ${refusal}`, ''];

@@ -92,8 +92,8 @@ describe('compile', () => {
   });
 
   it('detects a module that awaits at its top level', () => {
-    expect(compile('await Promise.resolve();', '/x.ts').awaits).toBe(true);
-    expect(compile('export const f = async () => { await 1; };', '/x.ts').awaits).toBe(false);
+    expect(compile('await Promise.resolve();', '/x.ts').hasTopLevelAwait).toBe(true);
+    expect(compile('export const f = async () => { await 1; };', '/x.ts').hasTopLevelAwait).toBe(false);
   });
 
   it('lets V8 name a function that does not exist', () => {

@@ -42,7 +42,7 @@ export interface CompiledModule {
   readonly code: string;
   readonly program: Program;
   /** True if the module awaits outside any function. */
-  readonly awaits: boolean;
+  readonly hasTopLevelAwait: boolean;
 }
 
 export interface CompileOptions {
@@ -83,7 +83,7 @@ function compileModule(source: string, path: string, options: CompileOptions): C
   return {
     code: head + applyEdits(stripped, [...instrumented.edits, ...edits]),
     program,
-    awaits: instrumented.awaits,
+    hasTopLevelAwait: instrumented.hasTopLevelAwait,
   };
 }
 
@@ -165,8 +165,8 @@ const exportHelper = `(from,all)=>{for(const name in from)if(!all||name!=="defau
  * A function expression `(require, exports, __lockstep)` that evaluates the module. In a stack trace, its name and
  * lines are the learner's, both in the page and in Node.
  */
-export function wrapModule({ code, awaits }: CompiledModule, path: string): string {
-  const body = `${awaits ? 'async ' : ''}function(){${code}\n}`;
+export function wrapModule({ code, hasTopLevelAwait }: CompiledModule, path: string): string {
+  const body = `${hasTopLevelAwait ? 'async ' : ''}function(){${code}\n}`;
   return `(function(${moduleWrapperIdentifiers.require},__lockstep_exports,__lockstep){"use strict";const ${moduleWrapperIdentifiers.share}=${exportHelper};return(${body})()})\n//# sourceURL=${path}`;
 }
 
@@ -203,7 +203,7 @@ const functionTypes = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExp
 
 function instrument(program: Program, options: CompileOptions, lineOf: (offset: number) => number) {
   const edits: TextEdit[] = [];
-  let awaits = false;
+  let hasTopLevelAwait = false;
 
   /** @param statement the node, or its outermost label, which must stay directly in front of a loop */
   const visit = (node: AnyNode, inFunction: boolean, statement = node): void => {
@@ -212,13 +212,13 @@ function instrument(program: Program, options: CompileOptions, lineOf: (offset: 
     if (options.guarded !== false && loopTypes.test(node.type)) {
       const line = options.isDependency ? unreportedLineNumber : lineOf(node.start);
       edits.push(
-        { at: statement.start, text: '{const __lockstep_loop=__lockstep.start();' },
-        { at: statement.end, text: '}' },
+        { start: statement.start, text: '{const __lockstep_loop=__lockstep.start();' },
+        { start: statement.end, text: '}' },
       );
       prependToBody(edits, node.body as AnyNode, `__lockstep.loop(${line},__lockstep_loop);`);
     }
     if (!inFunction && (node.type === 'AwaitExpression' || (node.type === 'ForOfStatement' && node.await)))
-      awaits = true;
+      hasTopLevelAwait = true;
     if (options.guarded !== false && node.type === 'ThrowStatement') markThrow(edits, node);
     for (const child of childNodes(node))
       visit(
@@ -228,16 +228,16 @@ function instrument(program: Program, options: CompileOptions, lineOf: (offset: 
       );
   };
   visit(program as unknown as AnyNode, false);
-  return { edits, awaits };
+  return { edits, hasTopLevelAwait };
 }
 
 /** Records where a value is thrown, because only an Error has a stack trace. */
 function markThrow(edits: TextEdit[], { argument }: AnyNode) {
   const { start, end } = argument as AnyNode;
-  edits.push({ at: start, text: '__lockstep.threw((' }, { at: end, text: '))' });
+  edits.push({ start, text: '__lockstep.threw((' }, { start: end, text: '))' });
 }
 
 function prependToBody(edits: TextEdit[], body: AnyNode, call: string) {
-  if (body.type === 'BlockStatement') edits.push({ at: body.start + 1, text: call });
-  else edits.push({ at: body.start, text: `{${call}` }, { at: body.end, text: '}' });
+  if (body.type === 'BlockStatement') edits.push({ start: body.start + 1, text: call });
+  else edits.push({ start: body.start, text: `{${call}` }, { start: body.end, text: '}' });
 }

@@ -37,7 +37,11 @@ export function linkModule(program: Program, code: string): LinkedModule {
   };
   /** Removes a node. It leaves a semicolon, so that the neighboring statements don't merge. */
   const drop = (node: { start: number; end: number }, text = ';') =>
-    edits.push({ at: node.start, end: node.end, text: text + lineBreaks(code.slice(node.start, node.end)) });
+    edits.push({
+      start: node.start,
+      end: node.end,
+      text: text + lineBreaks(code.slice(node.start, node.end)),
+    });
 
   for (const node of program.body) {
     if (node.type === 'ImportDeclaration') {
@@ -73,7 +77,7 @@ export function linkModule(program: Program, code: string): LinkedModule {
       const name = declared ?? uniqueName('_default');
       exported.set('default', name);
       drop({ start: node.start, end: node.declaration.start }, declared ? '' : `const ${name}=`);
-      if (!declared) edits.push({ at: node.end, text: ';' });
+      if (!declared) edits.push({ start: node.end, text: ';' });
     }
   }
 
@@ -107,13 +111,13 @@ function rewriteImportUses(program: Program, imported: ReadonlyMap<string, strin
       const called = parent['callee'] === node && parent.type === 'CallExpression';
       const text = called || parent['tag'] === node ? `(0,${value})` : value;
       edits.push({
-        at: node.start,
+        start: node.start,
         end: node.end,
         text: parent['shorthand'] === true ? `${name}:${text}` : text,
       });
       // Without a preceding semicolon, a line that begins with `(` would continue the previous one.
       if (text.startsWith('(') && statement?.start === node.start)
-        edits.push({ at: statement.start, text: '{' }, { at: statement.end, text: '}' });
+        edits.push({ start: statement.start, text: '{' }, { start: statement.end, text: '}' });
       return;
     }
     const nearer = [...namesDeclaredBy(node)].filter((name) => imported.has(name));

@@ -1,8 +1,8 @@
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 
-/** Replaces the text between `at` and `end`; without `end`, only inserts `text`. */
+/** Replaces the text between `start` and `end`; without `end`, only inserts `text`. */
 export interface TextEdit {
-  readonly at: number;
+  readonly start: number;
   readonly end?: number;
   readonly text: string;
 }
@@ -15,13 +15,15 @@ export function applyEdits(code: string, edits: readonly TextEdit[]): string {
   const order = edits.map((edit, index) => ({ edit, index, rank: rank(edit) }));
   order.sort(
     (a, b) =>
-      a.edit.at - b.edit.at || a.rank - b.rank || (a.rank === 0 ? b.index - a.index : a.index - b.index),
+      a.edit.start - b.edit.start ||
+      a.rank - b.rank ||
+      (a.rank === 0 ? b.index - a.index : a.index - b.index),
   );
   let out = '';
   let from = 0;
   for (const { edit } of order) {
-    out += code.slice(from, edit.at) + edit.text;
-    from = edit.end ?? edit.at;
+    out += code.slice(from, edit.start) + edit.text;
+    from = edit.end ?? edit.start;
   }
   return out + code.slice(from);
 }

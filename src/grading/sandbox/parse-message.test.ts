@@ -34,7 +34,7 @@ const entries: readonly TestEvent[] = [
     result: {
       state: 'fail',
       error: { name: 'Error', message: 'no', stack: '' },
-      compared: { differences, more: 0 },
+      compared: { differences, omittedCount: 0 },
       cause: { name: 'TypeError', message: 'no', stack: '' },
       steps: ['Ana pays'],
       last: call,

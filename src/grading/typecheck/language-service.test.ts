@@ -221,13 +221,13 @@ describe('a definition', () => {
     checker.definition(files, '/example.ts', files['/example.ts'].lastIndexOf(word));
 
   it('is found in the same file and in another one', () => {
-    expect(definition('four')).toEqual({ in: 'files', path: '/example.ts', line: 2, column: 7 });
-    expect(definition('half')).toEqual({ in: 'files', path: '/account.ts', line: 2, column: 14 });
+    expect(definition('four')).toEqual({ kind: 'files', path: '/example.ts', line: 2, column: 7 });
+    expect(definition('half')).toEqual({ kind: 'files', path: '/account.ts', line: 2, column: 14 });
     expect(definition('/account.ts')).toMatchObject({ path: '/account.ts', line: 1 });
   });
 
   it('may be in a library, for which there is no file to show', () => {
-    expect(definition('trim')).toEqual({ in: 'library' });
+    expect(definition('trim')).toEqual({ kind: 'library' });
     expect(definition(';')).toBeUndefined();
   });
 });

@@ -41,9 +41,9 @@ export interface CompletionOption {
 }
 
 export type DefinitionLocation =
-  | { readonly in: 'files'; readonly path: string; readonly line: number; readonly column: number }
+  | { readonly kind: 'files'; readonly path: string; readonly line: number; readonly column: number }
   /** Declared in a module of the course or in the language itself, so the learner has no file for it. */
-  | { readonly in: 'library' };
+  | { readonly kind: 'library' };
 
 /** Every request includes all current files, so that no result is based on stale ones. */
 export interface InMemoryLanguageService {
@@ -126,8 +126,8 @@ export function createInMemoryLanguageService(
       files.replace(current);
       const found = service.getDefinitionAtPosition(path, offset) ?? [];
       const own = found.find(({ fileName }) => Object.hasOwn(current, fileName));
-      if (!own) return found.length > 0 ? { in: 'library' } : undefined;
-      return { in: 'files', path: own.fileName, ...positionOf(current[own.fileName]!, own.textSpan.start) };
+      if (!own) return found.length > 0 ? { kind: 'library' } : undefined;
+      return { kind: 'files', path: own.fileName, ...positionOf(current[own.fileName]!, own.textSpan.start) };
     },
   };
 }

@@ -16,11 +16,14 @@ export function differencesFromAssertionError(error: Error): Differences | undef
  * Splits an assertion's message into what the test's author wrote and what Vitest's matcher added. `expect.fail(own)`
  * has only the former, and `expect(value, own)` has both.
  */
-export function splitAssertionMessage(message: string): { readonly own?: string; readonly matcher?: string } {
+export function splitAssertionMessage(message: string): {
+  readonly custom?: string;
+  readonly matcher?: string;
+} {
   const [isMatcher, own, matcher] =
     /^(?:([\s\S]+?): )??((?:expected |promise (?:resolved|rejected) )[\s\S]*)$/.exec(message) ?? [];
-  if (isMatcher === undefined) return { own: message };
-  return { ...(own !== undefined && { own }), matcher: matcher! };
+  if (isMatcher === undefined) return { custom: message };
+  return { ...(own !== undefined && { custom: own }), matcher: matcher! };
 }
 
 interface Assertion extends Error {

@@ -103,9 +103,11 @@ const isSentence = (text: string): boolean => /[.!?]”?$|^[A-Z]\S*( \S+){3}/.te
 /** A sentence is the test's message. A fragment labels an assertion. */
 function wordsOfTest(error: RawError): Pick<Failure, 'testMessage' | 'label'> {
   if (error.name !== 'AssertionError') return {};
-  const { own, matcher } = splitAssertionMessage(stripAnsi(error.message));
-  if (!own) return {};
-  return matcher === undefined || isSentence(own.split('\n')[0]!) ? { testMessage: own } : { label: own };
+  const { custom, matcher } = splitAssertionMessage(stripAnsi(error.message));
+  if (!custom) return {};
+  return matcher === undefined || isSentence(custom.split('\n')[0]!)
+    ? { testMessage: custom }
+    : { label: custom };
 }
 
 function failureFromAssertion(error: RawError, compared: Differences | undefined): Failure {
@@ -116,9 +118,9 @@ function failureFromAssertion(error: RawError, compared: Differences | undefined
     : { ...failure, message: formatMatcherMessage(matcher) };
 }
 
-const differenceFields = ({ differences, more }: Differences) => ({
+const differenceFields = ({ differences, omittedCount }: Differences) => ({
   ...(differences.length > 0 && { differences }),
-  ...(more > 0 && { moreDifferences: more }),
+  ...(omittedCount > 0 && { moreDifferences: omittedCount }),
 });
 
 const formatWait = (what: 'file' | 'test', ms: number) =>

@@ -79,7 +79,7 @@ describe('the difference between two values', () => {
   it('is limited to the first few places', () => {
     const many = (step: number) =>
       Object.fromEntries(Array.from({ length: 11 }, (_, n) => [`f${n}`, n * step]));
-    const { differences, more } = differencesBetween(many(1), many(2));
-    expect([differences.length, more]).toEqual([8, 2]);
+    const { differences, omittedCount } = differencesBetween(many(1), many(2));
+    expect([differences.length, omittedCount]).toEqual([8, 2]);
   });
 });

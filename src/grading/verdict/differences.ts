@@ -13,7 +13,7 @@ const maxInlineListLength = 60;
 export interface Differences {
   readonly differences: readonly ValueDifference[];
   /** How many further differences there are. */
-  readonly more: number;
+  readonly omittedCount: number;
 }
 
 /**
@@ -50,7 +50,7 @@ export function differencesBetween(
       ...(kind !== 'added' && { expected: inspectInFull(before) }),
       ...(kind !== 'removed' && { received: inspectInFull(after) }),
     })),
-    more: Math.max(0, changes.length - maxDifferences),
+    omittedCount: Math.max(0, changes.length - maxDifferences),
   };
 }
 

@@ -6,7 +6,7 @@ import type { RawTestResult } from './test-events.ts';
 const call = { name: 'commit', given: [{ name: 'position', value: 3 }], result: 2 };
 const observed = {
   last: call,
-  compared: { differences: [{ at: '', expected: '1', received: '2' }], more: 0 },
+  compared: { differences: [{ at: '', expected: '1', received: '2' }], omittedCount: 0 },
 };
 
 /** Explains a test named “an entry › is committed” that failed with this assertion message. */
@@ -78,7 +78,7 @@ describe('a test without a message', () => {
 
   it('leaves a long value to the table, where it’s complete', () => {
     const received = `{ kind: 'send', to: '${'n'.repeat(300)}' }`;
-    const compared = { differences: [{ at: 'effects[0]', received }], more: 0 };
+    const compared = { differences: [{ at: 'effects[0]', received }], omittedCount: 0 };
     expect(explain('expected [] to deeply equal []', { compared })).toMatchObject({
       summary: "Expected no `effects[0]`, but received an object of kind `'send'`.",
       differences: [{ received }],

@@ -32,7 +32,7 @@ export type RaftServerReply =
   | { readonly kind: 'refused'; readonly why: string };
 
 export interface RaftServerStatus {
-  readonly leads: boolean;
+  readonly isLeader: boolean;
   readonly term: number;
   /** The number of entries in its state machine. */
   readonly length: number;
@@ -66,7 +66,7 @@ export const hostOutputSchema = v.variant('kind', [
   /** `texts` contains only the entries that were added since the previous `state` output. */
   v.object({
     kind: v.literal('state'),
-    leads: v.boolean(),
+    isLeader: v.boolean(),
     term: v.number(),
     texts: v.pipe(v.array(v.string()), v.readonly()),
   }),

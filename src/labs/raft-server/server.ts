@@ -53,7 +53,7 @@ const clients = new Map<NodeId, FramedConnection>();
 const timers = new Map<number, NodeJS.Timeout>();
 const feed = createLogFeed();
 let log = textLogMachine.initial;
-let status = { leads: false, term: 0 };
+let status = { isLeader: false, term: 0 };
 
 /** The course's Raft is trusted, so it runs without the sandbox, which is faster. */
 function openReferenceRaft(): SandboxedSolutionClient {
@@ -119,10 +119,10 @@ function onMessage(value: ServerInboundMessage, from: FramedConnection): void {
     case 'follow':
       return feed.follow(from, value.after);
     case 'status': {
-      const { leads, term } = status;
+      const { isLeader, term } = status;
       return from.send({
         kind: 'status',
-        leads,
+        isLeader,
         term,
         length: countTextLogEntries(log),
       } satisfies ServerToClientMessage);

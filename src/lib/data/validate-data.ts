@@ -10,12 +10,12 @@ export const maxDataDepth = 200;
  */
 export const freezeAndValidatePlainData = (value: unknown, path: string): string | undefined => {
   const invalid = freeze(value, 0);
-  return invalid && `${path}${invalid.path} ${invalid.is}`;
+  return invalid && `${path}${invalid.path} ${invalid.problem}`;
 };
 
 interface InvalidValue {
   readonly path: string;
-  readonly is: string;
+  readonly problem: string;
 }
 
 /** Doesn't call `deepFreeze`: this runs after every simulated step, and a second pass halves the simulator's speed. */
@@ -55,7 +55,7 @@ function checkScalar(value: unknown): InvalidValue | undefined {
   }
 }
 
-const invalidValue = (is: string): InvalidValue => ({ path: '', is });
+const invalidValue = (is: string): InvalidValue => ({ path: '', problem: is });
 
 /** Accepts the object prototype of any realm, because data can cross between a page and its worker. */
 export const isObjectPrototype = (prototype: unknown): boolean =>

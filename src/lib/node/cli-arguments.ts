@@ -8,7 +8,7 @@ export type CliOptions = Readonly<
     string,
     Option & {
       readonly about: string;
-      /** A placeholder for its value, such as `number`. */ readonly takes?: string;
+      /** A placeholder for its value, such as `number`. */ readonly placeholder?: string;
       /** Matches its value, unless that's a whole number. See scripts/npm-options.js. */
       readonly pattern?: RegExp;
     }
@@ -38,7 +38,7 @@ export function parseCliArguments<const Declared extends CliOptions>(
     const [, missingValue] = /^Option '--([\w-]+).*(?:missing|ambiguous)$/.exec(what) ?? [];
     if (missingValue !== undefined)
       throw new Error(
-        `--${missingValue} needs a value. For example: --${missingValue} ${options[missingValue]!.takes}`,
+        `--${missingValue} needs a value. For example: --${missingValue} ${options[missingValue]!.placeholder}`,
         {
           cause: error,
         },
@@ -55,7 +55,8 @@ export const formatHelp = ({ usage, options }: CliCommand, columns: number): str
       ...usage,
       ['', ''],
       ...Object.entries(options).map(
-        ([name, { takes, about }]) => [`  --${name}${takes ? ` ${takes}` : ''}`, about] as const,
+        ([name, { placeholder, about }]) =>
+          [`  --${name}${placeholder ? ` ${placeholder}` : ''}`, about] as const,
       ),
       ['  --help', 'shows this help'],
     ],

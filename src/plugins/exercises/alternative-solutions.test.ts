@@ -17,7 +17,7 @@ it('marks what the reference solution adds outside the learner’s methods too',
 
 it('marks the lines in which another solution differs from the reference', () => {
   const other = readAlternativeSolutions('raft/request-vote', repoRoot).find(
-    ({ does }) => does === 'gives the same vote again without a look at the log',
+    ({ behavior }) => behavior === 'gives the same vote again without a look at the log',
   )!;
   expect(markedLines(other)).toEqual([expect.stringContaining('votedFor === from ||')]);
 });

@@ -26,15 +26,15 @@ export function readAlternativeSolutions(
   return readVariants(exercise, course)
     .filter(
       (variant) =>
-        variant.because.split(' ').length >= minExplanationWords && !isTrivialSolutionVariant(variant),
+        variant.reason.split(' ').length >= minExplanationWords && !isTrivialSolutionVariant(variant),
     )
-    .map(({ name, because, text }) => ({
-      does: name.replaceAll('-s-', "'s ").replaceAll('-', ' '),
-      because: because.replace(/\.?$/, '.'),
+    .map(({ name, reason, text }) => ({
+      behavior: name.replaceAll('-s-', "'s ").replaceAll('-', ' '),
+      reason: reason.replace(/\.?$/, '.'),
       ...listingOf(text, reference),
     }))
     .filter(({ changed }) => changed.length > 0)
-    .toSorted((one, other) => other.because.length - one.because.length)
+    .toSorted((one, other) => other.reason.length - one.reason.length)
     .slice(0, maxAlternatives);
 }
 

@@ -165,7 +165,7 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
 export function readHuntBug(id: ExerciseId): HuntBug {
   const { name, bug } = huntNamed(id.split('/')[1]!);
   return {
-    does: bug.name,
+    behavior: bug.name,
     code: extractMarkedLines(readText(`${repoRoot}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
     decisions: JSON.parse(
       readText(`${repoRoot}/test/exercises/${id}/decisions.json`),

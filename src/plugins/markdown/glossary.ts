@@ -8,11 +8,11 @@ import { lessonPath } from '../../features/course/catalogue-types-and-paths.ts';
 /** The terms that the enabled chapters teach. */
 export const enabledTerms = glossary.filter(({ lesson }) => !isInDisabledChapter(lesson));
 
-/** An occurrence of a glossary term in a text. `word` is its spelling there, and `at` its offset. */
+/** An occurrence of a glossary term in a text. `word` is its spelling there, and `index` its offset. */
 export interface TermOccurrence {
   readonly term: Term;
   readonly word: string;
-  readonly at: number;
+  readonly index: number;
 }
 
 /**
@@ -35,7 +35,7 @@ export function createTermFinder(terms: readonly Term[]): (text: string) => Term
     [...text.matchAll(pattern)].map(({ 0: word, index }) => ({
       term: termsBySpelling.get(word.toLowerCase().replace(/\s+/g, ' '))!,
       word,
-      at: index,
+      index,
     }));
 }
 

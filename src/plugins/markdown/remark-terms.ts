@@ -52,7 +52,7 @@ export default function remarkTerms(
       .sort((a, b) => lessonIndexOf(a.term.lesson) - lessonIndexOf(b.term.lesson))
       .slice(0, maxTermsPerLesson);
     // Work backward, so that earlier offsets stay valid.
-    for (const place of chosen.sort((a, b) => b.at - a.at))
+    for (const place of chosen.sort((a, b) => b.index - a.index))
       mark(place, lessons[lessonIndexOf(place.term.lesson)]!.title);
   };
 }
@@ -75,8 +75,8 @@ function* bodyTexts(parent: Parent): Generator<{ readonly text: Text; readonly p
 /**
  * Splits the text node at the word, and inserts a `<Term>` there. The original node keeps the text before it.
  */
-function mark({ text, parent, word, at, term }: TermLocation, lesson: string): void {
-  const [head, tail] = [text.value.slice(0, at), text.value.slice(at + word.length)];
+function mark({ text, parent, word, index, term }: TermLocation, lesson: string): void {
+  const [head, tail] = [text.value.slice(0, index), text.value.slice(index + word.length)];
   const before = /[([“]*$/.exec(head)![0];
   const after = /^(?:['’]s\b)?[.,:;?!)\]”]*/.exec(tail)![0];
   const rest: Text = { type: 'text', value: tail.slice(after.length) };
@@ -93,7 +93,7 @@ function mark({ text, parent, word, at, term }: TermLocation, lesson: string): v
       { type: 'link', url: `/${term.lesson}/`, children: [{ type: 'text', value: lesson }] },
     ],
   };
-  text.value = head.slice(0, at - before.length);
+  text.value = head.slice(0, index - before.length);
   parent.children.splice(parent.children.indexOf(text) + 1, 0, marked as Node, rest);
 }
 

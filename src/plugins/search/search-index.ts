@@ -9,9 +9,9 @@ export const readSearchEntries = (): readonly SearchEntry[] => [
   ...enabledTerms.map(({ term, forms = [], keywords = [], meaning }) => ({
     path: `/glossary/#${slug(term)}`,
     title: term,
-    below: 'Glossary',
+    lessonTitle: 'Glossary',
     names: [term, ...forms],
-    asked: keywords,
+    synonyms: keywords,
     text: meaning.replaceAll('`', ''),
   })),
   ...readPlainLessons().flatMap(({ path, title, term, description = '', keywords = [], parts }) => {
@@ -24,10 +24,10 @@ export const readSearchEntries = (): readonly SearchEntry[] => [
         title,
         names: term?.split(/, | and /),
         keywords: keywords.filter(appearsOnPage),
-        asked: keywords.filter((keyword) => !appearsOnPage(keyword)),
+        synonyms: keywords.filter((keyword) => !appearsOnPage(keyword)),
         text: `${description}\n${top!.text}`,
       },
-      ...others.map(({ anchor, ...part }) => ({ path: path + anchor, below: title, ...part })),
+      ...others.map(({ anchor, ...part }) => ({ path: path + anchor, lessonTitle: title, ...part })),
     ];
   }),
 ];

@@ -141,10 +141,10 @@ function* buildCounterexample(
     damage && (yield* findCounterexampleIncrementally(damageSpace, maxDamageStates)).counterexample;
   const space = damagePath ? damageSpace : stateSpaceOf(catchLearnerErrors(world));
   const { moves, broken: sentence } = damagePath ?? first;
-  const { trace, broke } = replayStateSpacePath(world.nodes, space, moves);
+  const { trace, error } = replayStateSpacePath(world.nodes, space, moves);
   const interleavings = countInterleavings(space);
   const counterexamplePath = { world: index, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
-  return { sentence: broke ?? sentence, trace, counterexamplePath, ...(interleavings && { interleavings }) };
+  return { sentence: error ?? sentence, trace, counterexamplePath, ...(interleavings && { interleavings }) };
 }
 
 /** Counts the interleavings. Returns undefined if there are too many states, or if a path never ends. */

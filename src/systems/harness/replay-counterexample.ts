@@ -26,13 +26,13 @@ interface MessageInFlight {
   /** How the simulator identifies this message. A duplicate has the same identity. */
   readonly name: { readonly from: NodeId; readonly to: NodeId; readonly nth: number };
   readonly sent: Time;
-  arrives: Time;
+  arrivesAt: Time;
 }
 
 export interface PathReplay {
   readonly trace: Trace;
   /** The error that ended the run early: a program threw, or returned something that isn't plain data. */
-  readonly broke?: string;
+  readonly error?: string;
 }
 
 /** Runs a path through a state space in the simulator, and returns its trace. */
@@ -66,7 +66,7 @@ export function replayScript(nodes: ModelSpec['nodes'], script: Script, until: T
   const trace = aborted?.trace ?? world.trace();
   // Delays only schedule the deliveries. They aren't faults, so hide them.
   const events = trace.events.filter(({ kind }) => kind !== 'delay');
-  return { trace: withClients({ ...trace, events }), ...(aborted && { broke: aborted.sentence }) };
+  return { trace: withClients({ ...trace, events }), ...(aborted && { error: aborted.sentence }) };
 }
 
 /** A state space has no time, so the clock stays at 0 and timers fire only when the script says so. */
@@ -96,7 +96,7 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
       const { from, to } = packet;
       const nth = (sentOn.get(`${from} ${to}`) ?? 0) + 1;
       sentOn.set(`${from} ${to}`, nth);
-      const flight = { packet: JSON.stringify(packet), name: { from, to, nth }, sent, arrives: neverMs };
+      const flight = { packet: JSON.stringify(packet), name: { from, to, nth }, sent, arrivesAt: neverMs };
       all.push(flight);
       inFlight.push(flight);
     }
@@ -122,7 +122,7 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
     const sent = after.packets.slice(stayed);
     switch (move.kind) {
       case 'deliver': {
-        take(move.packet).arrives = at;
+        take(move.packet).arrivesAt = at;
         if (move.effects === undefined) {
           send(sent, at);
           break;
@@ -156,13 +156,16 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
     before = after;
   }
 
-  for (const { name, sent, arrives } of all) {
-    const by = arrives - sent - latencyMs;
+  for (const { name, sent, arrivesAt } of all) {
+    const by = arrivesAt - sent - latencyMs;
     // A message from a node to itself arrives immediately.
     if (by > 0 && name.from !== name.to) lines.push({ at: 0, intervention: { kind: 'delay', ...name, by } });
   }
   for (const { at, from, to } of copies)
-    lines.push({ at, intervention: { kind: 'duplicate', ...from.name, after: to.arrives - from.arrives } });
+    lines.push({
+      at,
+      intervention: { kind: 'duplicate', ...from.name, after: to.arrivesAt - from.arrivesAt },
+    });
   return lines;
 }
 

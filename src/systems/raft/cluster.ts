@@ -60,18 +60,18 @@ export interface RaftSafetyChecks extends Required<Pick<System, 'always' | 'inTh
 export function raftProperties(): RaftSafetyChecks {
   const monitors = new WeakMap<
     World,
-    { readonly look: () => InvariantViolation | undefined; readonly checker: InvariantChecker }
+    { readonly check: () => InvariantViolation | undefined; readonly checker: InvariantChecker }
   >();
   const monitorOf = (world: World) => {
     let monitor = monitors.get(world);
     if (monitor === undefined) {
       const checker = createChecker();
-      monitors.set(world, (monitor = { checker, look: watchInvariants(world, checker) }));
+      monitors.set(world, (monitor = { checker, check: watchInvariants(world, checker) }));
     }
     return monitor;
   };
   return {
-    always: (world) => monitorOf(world).look()?.sentence,
+    always: (world) => monitorOf(world).check()?.sentence,
     inTheEnd: (trace, world) => checkLinearizability(trace, monitorOf(world).checker.log()),
     committedIn: (world) => monitorOf(world).checker.committed.last,
   };

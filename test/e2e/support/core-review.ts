@@ -13,13 +13,13 @@ export async function answerCoreReviewCard(
   id: string,
   how: 'correctly' | 'wrongly' = 'correctly',
 ): Promise<void> {
-  const { breaks } = readDecks(repoRoot, [id])[0]!.cards[0]!;
+  const { violation } = readDecks(repoRoot, [id])[0]!.cards[0]!;
   const isCorrect = how === 'correctly';
   await expect(
     page.getByText(`Card ${coreReviewCards.indexOf(id) + 1} of ${coreReviewCards.length}`),
   ).toBeVisible();
-  await page.getByRole('button', { name: isCorrect === !breaks ? 'Approve' : 'Request changes' }).click();
-  if (breaks && isCorrect) await page.getByRole('button', { name: `${breaks.promise}.` }).click();
+  await page.getByRole('button', { name: isCorrect === !violation ? 'Approve' : 'Request changes' }).click();
+  if (violation && isCorrect) await page.getByRole('button', { name: `${violation.guarantee}.` }).click();
   await expect(
     page.getByRole('status').filter({ hasText: isCorrect ? 'Correct.' : 'Not quite.' }),
   ).toBeVisible();

@@ -19,6 +19,6 @@ if (
   );
 
 const typeChecker = filesIn(buildFolder).filter((file) => file.startsWith('language/'));
-const site = await serveFolder(buildFolder, { base: basePath, without: ['sw.js', ...typeChecker] });
-const withTypes = await serveFolder(buildFolder, { base: basePath, without: ['sw.js'] });
+const site = await serveFolder(buildFolder, { base: basePath, excludedFiles: ['sw.js', ...typeChecker] });
+const withTypes = await serveFolder(buildFolder, { base: basePath, excludedFiles: ['sw.js'] });
 console.log(`Serving ${site.origin}${basePath} and ${withTypes.origin}${basePath}`);

@@ -75,7 +75,7 @@ export function CodeArea({ editing, onSave, ...editor }: CodeAreaProps) {
               code={files[path]!}
               label={path.slice(1)}
               folds={path === active && !printing ? editor.folds : undefined}
-              wraps={editor.wraps}
+              wrapsLines={editor.wrapsLines}
               lineToEdit={editor.findLineToEdit?.(files[path]!)}
               editable={
                 path === active

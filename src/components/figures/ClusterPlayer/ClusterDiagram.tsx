@@ -48,7 +48,11 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const { cuts, pendingRequests } = cluster;
   return (
     <section ref={element} className={styles.diagram} aria-label="Cluster diagram">
-      <FrameView frame={frame} only={layout} overlay={<Network {...props} {...{ places, cluster }} />} />
+      <FrameView
+        frame={frame}
+        onlyLayout={layout}
+        overlay={<Network {...props} {...{ places, cluster }} />}
+      />
       <p className={styles.facts}>
         {cuts.length > 0 && `Cut links: ${formatCuts(cuts)}. `}
         {pendingRequests.length > 0 && `Waiting for a response: ${formatPendingRequests(pendingRequests)}.`}

@@ -20,7 +20,7 @@ export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProp
   return (
     <div className={styles.player}>
       <div className={styles.transport}>
-        <Button look="primary" data-play onClick={toggle}>
+        <Button variant="primary" data-play onClick={toggle}>
           {isPlaying ? 'Pause' : 'Play'}
         </Button>
         <Button onClick={() => move('back')}>Back</Button>

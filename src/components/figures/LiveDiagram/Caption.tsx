@@ -7,7 +7,7 @@ interface CaptionProps {
   readonly step: DiagramStep;
   readonly goal: DiagramGoal | undefined;
   /** The question of the step before, and the option that the reader chose, if any. */
-  readonly asked: DiagramPrediction | undefined;
+  readonly previousPrediction: DiagramPrediction | undefined;
   readonly choice: number | undefined;
 }
 
@@ -16,7 +16,7 @@ const outcomeLeads = { ok: '✓ Outcome:', stalled: 'Outcome:', failed: '✗ Out
 export function Caption({
   step: { caption, outcome, isGoalMet },
   goal,
-  asked: prediction,
+  previousPrediction: prediction,
   choice,
 }: CaptionProps) {
   const isRight = choice === prediction?.answer;

@@ -159,7 +159,7 @@ function DiagramView({
         <div className={styles.legend}>
           <Legend meanings={diagram.legend} frame={steps[0]!.frame}>
             <LegendEntry text="Select to crash a node. Select a message to drop it.">
-              <PowerIcon at={[10, 8]} />
+              <PowerIcon position={[10, 8]} />
             </LegendEntry>
           </Legend>
         </div>
@@ -169,7 +169,7 @@ function DiagramView({
             <Button aria-disabled={index === 0} onClick={() => move(-1)}>
               Back
             </Button>
-            <Button look="primary" data-next aria-disabled={isLast} onClick={() => move(1)}>
+            <Button variant="primary" data-next aria-disabled={isLast} onClick={() => move(1)}>
               Next
             </Button>
             <Button className={styles.play} onClick={togglePlay}>
@@ -188,7 +188,12 @@ function DiagramView({
           <div className={styles.text}>
             {/* While it plays, a screen reader announces only the step at which it stops. */}
             <div role="status" aria-live={isPlaying ? 'off' : 'polite'}>
-              <Caption step={step} goal={current.goal} asked={steps[index - 1]?.predict} choice={choice} />
+              <Caption
+                step={step}
+                goal={current.goal}
+                previousPrediction={steps[index - 1]?.predict}
+                choice={choice}
+              />
               {step.predict && (
                 <p id={questionId} className={styles.question}>
                   {step.predict.question}
@@ -206,7 +211,7 @@ function DiagramView({
             )}
             {(faults.length > 0 || isOn) && ready && index < steps.length - 2 && (
               <Button
-                look="link"
+                variant="link"
                 className={styles.shortcut}
                 onClick={() => setPosition({ caseIndex, faults, index: steps.length - 1 })}
               >
@@ -215,7 +220,7 @@ function DiagramView({
             )}
             {nextCase && (
               <Button
-                look="link"
+                variant="link"
                 className={styles.shortcut}
                 onClick={() => setPosition(startOf(caseIndex + 1))}
               >

@@ -33,7 +33,7 @@ interface FrameViewProps {
   /** Drawn on top of the frame. */
   readonly overlay?: ReactNode;
   /** The only layout to render, for a frame that changes often. It must be the one that fits the container. */
-  readonly only?: DiagramLayout;
+  readonly onlyLayout?: DiagramLayout;
 }
 
 /**
@@ -43,7 +43,7 @@ interface FrameViewProps {
 export const FrameView = (props: FrameViewProps) => (
   <div className={styles.frame}>
     <VisuallyHidden>{describeFrame(props.frame).join(' ')}</VisuallyHidden>
-    {(props.only ? [props.only] : diagramLayouts).map((layout) => (
+    {(props.onlyLayout ? [props.onlyLayout] : diagramLayouts).map((layout) => (
       <FrameDrawing key={layout} layout={layout} {...props} />
     ))}
   </div>
@@ -177,7 +177,7 @@ interface BoxProps {
   readonly canCrash: boolean;
 }
 
-function Box({ drawn: { box, rect, name, status, power, timer, sections }, before, canCrash }: BoxProps) {
+function Box({ drawn: { box, rect, name, status, controls, timer, sections }, before, canCrash }: BoxProps) {
   const [x, y, width, height] = rect;
   const arc = (sweep: 0 | 1, dx: number) => `a${width / 2} ${cylinderCapHeight / 2} 0 0 ${sweep} ${dx} 0`;
   return (
@@ -210,14 +210,14 @@ function Box({ drawn: { box, rect, name, status, power, timer, sections }, befor
           </text>
         </g>
       )}
-      {power && canCrash && <PowerIcon at={centerOf(power)} />}
-      {timer && <TimerRing at={centerOf(timer)} left={box.timeLeft!} />}
+      {controls && canCrash && <PowerIcon position={centerOf(controls)} />}
+      {timer && <TimerRing position={centerOf(timer)} left={box.timeLeft!} />}
       {sections.map(({ storage, rect: area, label, notes, items }, index) => (
         <g key={index} className={styles.section} data-storage={storage}>
           {label && (
             <>
               <rect className={styles.area} {...rectOf(area)} rx={5} />
-              <StorageIcon storage={storage} at={[area[0] + 11, centerOf(label.rect)[1]]} />
+              <StorageIcon storage={storage} position={[area[0] + 11, centerOf(label.rect)[1]]} />
               <SvgText {...label} />
             </>
           )}

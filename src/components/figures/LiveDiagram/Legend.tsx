@@ -39,8 +39,8 @@ export function Legend({ meanings = {}, frame, children }: LegendProps) {
     );
   return (
     <ul className={`clean-list ${styles.legend}`} aria-label="Legend">
-      {entry(needsIcons && 'in memory', <StorageIcon storage="memory" at={middle} />)}
-      {entry(needsIcons && 'on disk', <StorageIcon storage="disk" at={middle} />)}
+      {entry(needsIcons && 'in memory', <StorageIcon storage="memory" position={middle} />)}
+      {entry(needsIcons && 'on disk', <StorageIcon storage="disk" position={middle} />)}
       {entry(
         meanings.settled && `✓ ${meanings.settled}`,
         <rect className="ls-cell" data-state="committed" {...cell} />,
@@ -52,7 +52,7 @@ export function Legend({ meanings = {}, frame, children }: LegendProps) {
           <rect className="ls-cell" data-pending={!meanings.settled || undefined} {...cell} />
         </g>,
       )}
-      {entry(meanings.timer, <TimerRing at={middle} left={0.7} />)}
+      {entry(meanings.timer, <TimerRing position={middle} left={0.7} />)}
       {children}
     </ul>
   );

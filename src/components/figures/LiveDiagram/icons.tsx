@@ -13,19 +13,19 @@ const storagePaths = {
 
 export const StorageIcon = ({
   storage,
-  at,
+  position,
 }: {
   readonly storage: BoxSection['storage'];
-  readonly at: DiagramPoint;
-}) => <path className={styles.icon} d={storagePaths[storage]} transform={to(at)} />;
+  readonly position: DiagramPoint;
+}) => <path className={styles.icon} d={storagePaths[storage]} transform={to(position)} />;
 
-export const PowerIcon = ({ at }: { readonly at: DiagramPoint }) => (
-  <path className={styles.power} d="M0 -6v5.5M-3.4 -3.8a5.2 5.2 0 1 0 6.8 0" transform={to(at)} />
+export const PowerIcon = ({ position }: { readonly position: DiagramPoint }) => (
+  <path className={styles.power} d="M0 -6v5.5M-3.4 -3.8a5.2 5.2 0 1 0 6.8 0" transform={to(position)} />
 );
 
 /** @param left from 0 to 1 */
-export const TimerRing = ({ at, left }: { readonly at: DiagramPoint; readonly left: number }) => (
-  <g className={styles.timer} transform={`${to(at)} rotate(-90)`}>
+export const TimerRing = ({ position, left }: { readonly position: DiagramPoint; readonly left: number }) => (
+  <g className={styles.timer} transform={`${to(position)} rotate(-90)`}>
     <circle r={5.5} />
     <circle r={5.5} pathLength={100} strokeDasharray={`${Math.round(left * 100)} 100`} />
   </g>

@@ -29,7 +29,7 @@ export function useSolutionRun(
   useEffect(() => void (site?.startsWithSolution && setWanted(true)), [site]);
   const [problem, setProblem] = useState<string>();
   const [last, setLast] = useState<{
-    of: DiagramCase;
+    diagramCase: DiagramCase;
     faults: readonly InjectedFault[];
     run: DiagramSolutionRun;
   }>();
@@ -44,14 +44,14 @@ export function useSolutionRun(
     let stop = () => {};
     function onResult(result: DiagramRunResult) {
       if (isCanceled) return;
-      if ('steps' in result) return setLast({ of, faults, run: result });
+      if ('steps' in result) return setLast({ diagramCase: of, faults, run: result });
       setProblem(result.problem);
       setWanted(false);
       latestRestart.current();
     }
     site
       .loadRunner()
-      .then(({ prepareSavedSolutionRun }) => prepareSavedSolutionRun({ diagram, of, faults }))
+      .then(({ prepareSavedSolutionRun }) => prepareSavedSolutionRun({ diagram, diagramCase: of, faults }))
       .then(
         (start) => {
           if (!isCanceled) stop = start(onResult);
@@ -69,7 +69,7 @@ export function useSolutionRun(
     isOn,
     problem,
     /** Undefined while it's off or still running. */
-    run: isOn && last?.of === of && last.faults === faults ? last.run : undefined,
+    run: isOn && last?.diagramCase === of && last.faults === faults ? last.run : undefined,
     toggle() {
       if (!isAvailable) return;
       setWanted(!isWanted);

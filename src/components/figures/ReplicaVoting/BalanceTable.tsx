@@ -6,12 +6,12 @@ import styles from './BalanceTable.module.css';
 
 interface BalanceTableProps {
   readonly lanes: readonly ReplicaRow[];
-  readonly truth: readonly Cents[];
+  readonly correctBalances: readonly Cents[];
   readonly delivered: number;
 }
 
 /** A row for each replica and a column for each log entry: states are comparable only within a column. */
-export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
+export function BalanceTable({ lanes, correctBalances, delivered }: BalanceTableProps) {
   return (
     <table className={styles.table}>
       <caption>The balance of each replica after each entry of the log. Compare within a column.</caption>
@@ -28,12 +28,12 @@ export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
         </tr>
       </thead>
       <tbody>
-        {lanes.map(({ replica, opinion, cells }) => (
-          <tr key={replica} data-standing={opinion}>
+        {lanes.map(({ replica, voteStatus, cells }) => (
+          <tr key={replica} data-standing={voteStatus}>
             <th scope="row">
               <div className="ls-server">
                 Replica {replica}
-                <small>{opinionLabels[opinion]}</small>
+                <small>{opinionLabels[voteStatus]}</small>
               </div>
             </th>
             {cells.map((cell, index) => (
@@ -51,7 +51,9 @@ export function BalanceTable({ lanes, truth, delivered }: BalanceTableProps) {
             <small>balance</small>
           </th>
           {transactionAmounts.map((_, index) => (
-            <td key={index}>{truth[index] === undefined ? '' : formatEuros(truth[index])}</td>
+            <td key={index}>
+              {correctBalances[index] === undefined ? '' : formatEuros(correctBalances[index])}
+            </td>
           ))}
         </tr>
       </tfoot>

@@ -35,7 +35,7 @@ export function ReplicaVoting() {
     setWanted(play);
   }
   const start = { ...voting, delivered: 0 };
-  const { lanes, truth, sentence, truthSentence } = buildVotingView(voting);
+  const { lanes, correctBalances, sentence, truthSentence } = buildVotingView(voting);
 
   return (
     <Panel className={styles.stage} aria-label="Replicas and a voter">
@@ -56,7 +56,7 @@ export function ReplicaVoting() {
           <Button onClick={() => go(start)}>Reset</Button>
         </ButtonRow>
       </div>
-      <BalanceTable lanes={lanes} truth={truth} delivered={voting.delivered} />
+      <BalanceTable lanes={lanes} correctBalances={correctBalances} delivered={voting.delivered} />
     </Panel>
   );
 }

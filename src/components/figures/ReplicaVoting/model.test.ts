@@ -16,7 +16,7 @@ const voting = (settings: Partial<VotingSettings>, delivered = transactionAmount
   settings: { replicas: 3, faulty: 0, kinds: [], commonBug: false, ...settings },
   delivered,
 });
-const opinions = (voting: VotingState) => buildVotingView(voting).lanes.map(({ opinion }) => opinion);
+const opinions = (voting: VotingState) => buildVotingView(voting).lanes.map(({ voteStatus }) => voteStatus);
 
 describe('the initial state', () => {
   it('shows a suspect before the learner changes anything', () => {
@@ -54,7 +54,7 @@ describe('the voter', () => {
 
   it('accepts a bug that all replicas share, and the figure says so', () => {
     const bug = buildVotingView(voting({ commonBug: true }));
-    expect(bug.lanes.map(({ opinion }) => opinion)).toEqual(['agrees', 'agrees', 'agrees']);
+    expect(bug.lanes.map(({ voteStatus }) => voteStatus)).toEqual(['agrees', 'agrees', 'agrees']);
     expect(bug.truthSentence).toBe('The correct balance is 175. The voter is wrong, and can’t detect it.');
   });
 
@@ -64,7 +64,9 @@ describe('the voter', () => {
       for (let faulty = 0; 2 * faulty < replicas; faulty++) {
         for (const kinds of [['wrong-value'], ['skipped-input'], ['wrong-value', 'skipped-input']] as const) {
           const { lanes, truthSentence } = buildVotingView(voting({ replicas, faulty, kinds }));
-          const suspects = lanes.filter(({ opinion }) => opinion === 'suspect').map(({ replica }) => replica);
+          const suspects = lanes
+            .filter(({ voteStatus }) => voteStatus === 'suspect')
+            .map(({ replica }) => replica);
           expect(suspects).toEqual(
             Array.from({ length: faulty }, (_, index) => replicas - faulty + 1 + index),
           );

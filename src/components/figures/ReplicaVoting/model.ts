@@ -32,7 +32,7 @@ export const initialState: VotingState = {
 
 export interface ReplicaRow {
   readonly replica: number;
-  readonly opinion: ReplicaVoteStatus;
+  readonly voteStatus: ReplicaVoteStatus;
   /** One for each log entry; undefined where the replica has not applied it. */
   readonly cells: readonly (BalanceCell | undefined)[];
 }
@@ -50,7 +50,7 @@ export interface BalanceCell {
 export interface VotingView {
   readonly lanes: readonly ReplicaRow[];
   /** The correct balance after each entry that was sent. */
-  readonly truth: readonly Cents[];
+  readonly correctBalances: readonly Cents[];
   readonly sentence: string;
   readonly truthSentence: string;
 }
@@ -96,7 +96,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
     const replica = index + 1;
     return {
       replica,
-      opinion: opinionOf(decision, replica, reports[index]!.position),
+      voteStatus: opinionOf(decision, replica, reports[index]!.position),
       cells: transactionAmounts.map((_, entry) => {
         const balance = balances[entry];
         if (balance === undefined) return undefined;
@@ -110,7 +110,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
   });
   return {
     lanes,
-    truth,
+    correctBalances: truth,
     sentence: describeDecision(reports, decision, delivered),
     truthSentence: describeVoteCorrectness(decision, [0, ...truth]),
   };

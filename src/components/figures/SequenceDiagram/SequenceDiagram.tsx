@@ -154,7 +154,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           {children}
           {onClose && (
             <Button
-              look="link"
+              variant="link"
               onClick={({ currentTarget }) => {
                 // This button is about to disappear.
                 currentTarget

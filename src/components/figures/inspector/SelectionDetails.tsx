@@ -104,7 +104,7 @@ const EventDetails = memo(function EventDetails({
           <ul className={styles.effects}>
             {others.map((each) => (
               <li key={each}>
-                <Button look="link" onClick={() => onEvent(each)}>
+                <Button variant="link" onClick={() => onEvent(each)}>
                   {describeEvent(indexedTrace, description, each)}
                 </Button>
               </li>

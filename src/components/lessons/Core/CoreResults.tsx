@@ -37,7 +37,7 @@ export function CompletionStatus() {
         <br />
         {coreReviewCards.length > 0 && `Final review: ${describeReviewScore(review)}.`}
       </p>
-      <ButtonLink look="primary" to={isComplete ? '#share-your-results' : step.path}>
+      <ButtonLink variant="primary" to={isComplete ? '#share-your-results' : step.path}>
         {isComplete ? 'Share your results' : `Continue: ${step.title}`}
       </ButtonLink>
       <noscript>

@@ -79,12 +79,12 @@ export function CoreReview() {
               )}
             </p>
             {unanswered.length > 0 ? (
-              <Button look="primary" data-next onClick={() => void start(unanswered)}>
+              <Button variant="primary" data-next onClick={() => void start(unanswered)}>
                 {unanswered.length === total ? 'Start the review' : 'Continue the review'}
               </Button>
             ) : (
               <ButtonRow>
-                <ButtonLink look="primary" data-next aria-describedby="review-status" to={next.path}>
+                <ButtonLink variant="primary" data-next aria-describedby="review-status" to={next.path}>
                   Next: {next.title}
                 </ButtonLink>
                 {missed.length > 0 && (

@@ -56,7 +56,7 @@ interface FaultSliderProps {
   readonly fault: DraggableFault;
   /** The distance from the track down to its marker on a lane, in pixels, if it has one. */
   readonly markerY?: number | undefined;
-  readonly places: Pick<LanesLayout, 'width' | 'along' | 'timeAt'>;
+  readonly places: Pick<LanesLayout, 'width' | 'xOf' | 'timeAt'>;
   readonly at: Time;
   readonly timeOf: (at: Time) => string;
   /** Whether its label includes the time, because there's no axis to read it from. */
@@ -80,22 +80,22 @@ export function FaultSlider({
 }: FaultSliderProps) {
   const { from, to, step } = fault;
   const label = showsTime ? `${fault.label} at ${timeOf(at)}` : fault.label;
-  const { along, width } = places;
+  const { xOf, width } = places;
   /** The distance from the handle's center to where the drag started, in pixels. */
   const grabOffset = useRef(0);
   const moveTo = (target: Time) => {
     const next = Math.min(to, Math.max(from, from + Math.round((target - from) / step) * step));
     if (next !== at) onMove?.(next);
   };
-  const xOf = ({ currentTarget, clientX }: PointerEvent) =>
+  const pointerX = ({ currentTarget, clientX }: PointerEvent) =>
     clientX - currentTarget.parentElement!.getBoundingClientRect().left;
   const percent = (pixels: number) => `${(100 * pixels) / width}%`;
   // Near an edge, the label shifts so that it stays inside the frame.
   const half = estimateTextWidthPx(label, 13) / 2 + 28;
-  const shift = Math.max(half, Math.min(width - half, along(at))) - along(at);
+  const shift = Math.max(half, Math.min(width - half, xOf(at))) - xOf(at);
   if (!onMove)
     return (
-      <div className={styles.handle} style={{ left: percent(along(at)) }}>
+      <div className={styles.handle} style={{ left: percent(xOf(at)) }}>
         <span style={{ marginLeft: shift }}>{label}</span>
       </div>
     );
@@ -103,7 +103,7 @@ export function FaultSlider({
     <>
       <div
         className={styles.range}
-        style={{ left: percent(along(from)), width: percent(along(to) - along(from)) }}
+        style={{ left: percent(xOf(from)), width: percent(xOf(to) - xOf(from)) }}
       />
       <div
         role="slider"
@@ -116,12 +116,14 @@ export function FaultSlider({
         aria-valuetext={timeOf(at)}
         className={styles.handle}
         data-calls={isPulsing || undefined}
-        style={{ left: percent(along(at)) }}
+        style={{ left: percent(xOf(at)) }}
         onPointerDown={(event) => {
-          grabOffset.current = xOf(event) - along(at);
+          grabOffset.current = pointerX(event) - xOf(at);
           event.currentTarget.setPointerCapture(event.pointerId);
         }}
-        onPointerMove={(event) => isDragging(event) && moveTo(places.timeAt(xOf(event) - grabOffset.current))}
+        onPointerMove={(event) =>
+          isDragging(event) && moveTo(places.timeAt(pointerX(event) - grabOffset.current))
+        }
         onKeyDown={(event) => {
           const target = timeAfterKey(event, at, fault);
           if (target === undefined) return;
@@ -147,7 +149,7 @@ interface DemoCodeProps {
 export const DemoCode = ({ precomputed, isFixed, onToggleFix }: DemoCodeProps) => (
   <div className={styles.fix}>
     {onToggleFix && (
-      <Button look={isFixed ? 'plain' : 'primary'} onClick={onToggleFix}>
+      <Button variant={isFixed ? 'plain' : 'primary'} onClick={onToggleFix}>
         {isFixed ? 'Remove the fix' : 'Apply the fix'}
       </Button>
     )}

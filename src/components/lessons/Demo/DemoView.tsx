@@ -177,7 +177,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
                     <>
                       This is run {seed}.{' '}
                       <Button
-                        look="link"
+                        variant="link"
                         onClick={() => {
                           change({ seed: 0 });
                           // This button is about to disappear.

@@ -39,12 +39,12 @@ export function LanesDiagram({
   held,
   alikeUntil,
 }: LanesDiagramProps) {
-  const { width, height, axis, along, hasNamesAbove, time } = places;
+  const { width, height, axis, xOf, hasNamesAbove, time } = places;
   const picture = truncateLanes(fullRun, now);
   const boxNamed = (name: string | undefined) =>
     places.lanes[picture.lanes.findIndex((lane) => lane.name === name)];
   const [highlightedBox, handleBox, last] = [boxNamed(highlight), boxNamed(held?.on), places.lanes.at(-1)!];
-  const marker = held && handleBox && { x: along(held.at), y: handleBox.y };
+  const marker = held && handleBox && { x: xOf(held.at), y: handleBox.y };
   const { labels, footnotes } = placeLabels(picture, places, now, marker, legend?.off);
   const ticks = axisTicks(places, timeOf);
   return (
@@ -69,14 +69,14 @@ export function LanesDiagram({
         {picture.lanes
           .flatMap(({ moments = [] }) => moments)
           .map(({ at, words }) => (
-            <path key={words} className={styles.moment} d={`M${along(at).toFixed(1)} 2V${axis}`} />
+            <path key={words} className={styles.moment} d={`M${xOf(at).toFixed(1)} 2V${axis}`} />
           ))}
         {marker && <path className={styles.stem} d={`M${marker.x} 0V${marker.y + handleBox.height}`} />}
         {alikeUntil !== undefined && (
           <rect
             className={styles.alike}
             {...{ x: last.x - 4, y: last.y - 3, height: last.height + 6, rx: 4 }}
-            width={along(Math.min(now, alikeUntil)) - last.x + 4}
+            width={xOf(Math.min(now, alikeUntil)) - last.x + 4}
           />
         )}
         {picture.lanes.map((lane, index) => (
@@ -85,7 +85,7 @@ export function LanesDiagram({
         {cutLinkLines(picture.lanes, places).map(({ from, to, y }, index) => (
           <path key={index} className={styles.cut} d={`M${formatPoint({ x: from, y })}H${to.toFixed(1)}`} />
         ))}
-        {now < time[1] && <path className={styles.now} d={`M${along(now)} 4V${axis}`} />}
+        {now < time[1] && <path className={styles.now} d={`M${xOf(now)} 4V${axis}`} />}
         {messageArrowsAt(picture, places, now).map((arrow, index) => (
           <MessageArrow key={index} {...arrow} />
         ))}
@@ -107,7 +107,7 @@ export function LanesDiagram({
           >
             time →
           </text>
-          {ticks.map(({ x, center, words }) => (
+          {ticks.map(({ x, center, text: words }) => (
             <g key={x}>
               <path d={`M${x.toFixed(1)} ${axis}v4`} />
               <text x={center.toFixed(1)} y={axis + 17} textAnchor="middle">
@@ -119,9 +119,9 @@ export function LanesDiagram({
       </svg>
       {footnotes.length > 0 && (
         <p className={styles.legend} data-footnotes>
-          {footnotes.map(({ of, at, words }) => (
-            <span key={words}>
-              {of}, {timeOf(at)}: <b>{words}</b>
+          {footnotes.map(({ laneName, at, text }) => (
+            <span key={text}>
+              {laneName}, {timeOf(at)}: <b>{text}</b>
             </span>
           ))}
         </p>
@@ -214,7 +214,7 @@ function MessageArrow({ message, start, end, isLost }: LaneArrow) {
   );
 }
 
-function Text({ words, size, kind, role, band, pointsTo, x, y, width, height }: LaneLabel) {
+function Text({ text: words, size, kind, role, band, pointsTo, x, y, width, height }: LaneLabel) {
   const nearest = pointsTo && {
     x: Math.min(x + width, Math.max(x, pointsTo.x)),
     y: Math.min(y + height, Math.max(y, pointsTo.y)),

@@ -58,7 +58,7 @@ function RunSequence({ demo, picture, heading, width, now, handle }: RunFigurePr
               showsTime
               places={{
                 width,
-                along: (at) => trackInset + (at - fault.from) * pixelsPerMs,
+                xOf: (at) => trackInset + (at - fault.from) * pixelsPerMs,
                 timeAt: (x) => fault.from + (x - trackInset) / pixelsPerMs,
               }}
             />

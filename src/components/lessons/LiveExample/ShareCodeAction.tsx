@@ -8,19 +8,19 @@ import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLink
 import styles from './LiveExample.module.css';
 
 interface ShareCodeActionProps {
-  readonly as: 'link' | 'file';
+  readonly format: 'link' | 'file';
   readonly title: string;
   readonly files: SourceFiles;
 }
 
 /** Copies a link to the code, or downloads it, when it mounts, and reports the result. */
-export default function ShareCodeAction({ as, title, files }: ShareCodeActionProps) {
+export default function ShareCodeAction({ format, title, files }: ShareCodeActionProps) {
   const [result, setResult] = useState<CopyLinkResult>();
 
   useEffect(() => {
     let isCanceled = false;
     const sharing =
-      as === 'link'
+      format === 'link'
         ? copyLink(
             async () => location.pathname + (await encodeExampleHash({ example: title, files })),
             'this code and can run it',
@@ -30,7 +30,7 @@ export default function ShareCodeAction({ as, title, files }: ShareCodeActionPro
       .catch((error: Error) => ({ sentence: error.message }))
       .then((result) => !isCanceled && setResult(result));
     return () => void (isCanceled = true);
-  }, [as, title, files]);
+  }, [format, title, files]);
 
   return (
     <div className={styles.share}>
@@ -63,13 +63,13 @@ const slug = (title: string) =>
     .replace(/^-|-$/g, '') || 'example';
 
 interface SharedCodeBannerProps {
-  readonly ran: boolean;
+  readonly hasRun: boolean;
   readonly onKeep: () => void;
   readonly onBack: () => void;
 }
 
 /** Warns that the editor shows someone else's code, before that code can run. */
-export function SharedCodeBanner({ ran, onKeep, onBack }: SharedCodeBannerProps) {
+export function SharedCodeBanner({ hasRun, onKeep, onBack }: SharedCodeBannerProps) {
   const banner = useRef<HTMLDivElement>(null);
   useEffect(() => {
     banner.current?.focus({ preventScroll: true });
@@ -79,7 +79,7 @@ export function SharedCodeBanner({ ran, onKeep, onBack }: SharedCodeBannerProps)
     <div ref={banner} className={styles.banner} role="note" aria-label="Shared code" tabIndex={-1}>
       <p>
         <strong>This is shared code, not yours.</strong>{' '}
-        {!ran && 'It hasn’t run yet. Read it, then click Run. '}
+        {!hasRun && 'It hasn’t run yet. Read it, then click Run. '}
         Your own code is safe. “Keep this code” replaces it and runs the shared code. Your version stays in
         the history.
       </p>

@@ -15,7 +15,7 @@ export function useTypeErrors(): [TypecheckStatus | undefined, (now: TypecheckRe
 }
 
 function statusOf(now: TypecheckResult): TypecheckStatus | undefined {
-  if ('trouble' in now) return now;
+  if ('error' in now) return now;
   const several = Object.keys(now.problems).length > 1;
   const all = Object.entries(now.problems).flatMap(([path, problems]) =>
     problems.map((problem) => ({ ...problem, path, ...(several && { file: path.slice(1) }) })),

@@ -61,10 +61,10 @@ export function PassFailGrid(props: PassFailGridProps) {
       const red = paint(canvas.current!, {
         old,
         failures,
-        rings,
+        circled: rings,
         grid,
         shown,
-        wave: isAppearing ? 1 : progress,
+        progress: isAppearing ? 1 : progress,
       });
       show.current?.(shown, red, progress === 1);
     };
@@ -136,15 +136,18 @@ function gridFor(count: number, width: number, maxHeight: number): Grid {
 interface PaintOptions {
   readonly old: Uint8Array;
   readonly failures: Uint8Array;
-  readonly rings: readonly number[];
+  readonly circled: readonly number[];
   readonly grid: Grid;
   readonly shown: number;
   /** The progress of the transition to the new results, from 0 to 1. */
-  readonly wave: number;
+  readonly progress: number;
 }
 
 /** @returns how many squares are red */
-function paint(canvas: HTMLCanvasElement, { old, failures, rings, grid, shown, wave }: PaintOptions): number {
+function paint(
+  canvas: HTMLCanvasElement,
+  { old, failures, circled, grid, shown, progress }: PaintOptions,
+): number {
   const { cell, columns, height } = grid;
   const scale = Math.min(3, devicePixelRatio || 1);
   const context = canvas.getContext('2d')!;
@@ -154,7 +157,7 @@ function paint(canvas: HTMLCanvasElement, { old, failures, rings, grid, shown, w
   canvas.height = height * scale;
   canvas.style.width = `${columns * cell}px`;
   context.scale(scale, scale);
-  const valueAt = (run: number) => (run % columns < wave * (columns + 1) ? failures[run] : old[run]);
+  const valueAt = (run: number) => (run % columns < progress * (columns + 1) ? failures[run] : old[run]);
   let red = 0;
   for (const [value, name] of ['--ls-square', '--ls-fault'].entries()) {
     context.fillStyle = style.getPropertyValue(name);
@@ -168,7 +171,7 @@ function paint(canvas: HTMLCanvasElement, { old, failures, rings, grid, shown, w
   }
   context.strokeStyle = style.getPropertyValue('--ls-ink');
   context.lineWidth = 2;
-  for (const run of rings) {
+  for (const run of circled) {
     const side = Math.max(cell, 11);
     const middle = (at: number) => at * cell + (cell - gap) / 2 - side / 2;
     if (run < shown)

@@ -24,7 +24,7 @@ export function Puzzle({ name }: { readonly name: string }) {
       {loaded ? (
         <loaded.ShareablePuzzle puzzle={loaded.puzzle} hash={hash} />
       ) : (
-        <ServerRenderedFigure of={{ puzzle: name }} className={styles.late} />
+        <ServerRenderedFigure figure={{ puzzle: name }} className={styles.late} />
       )}
     </div>
   );

@@ -8,21 +8,21 @@ import styles from './PuzzleBoard.module.css';
 
 interface PuzzleBoardProps {
   readonly puzzle: Puzzle;
-  readonly at: GlobalState;
+  readonly state: GlobalState;
   readonly isLossy: boolean;
   /** The move that the hint suggests. */
-  readonly advised?: ModelAction | undefined;
+  readonly suggestedMove?: ModelAction | undefined;
   readonly onMove: (move: ModelAction) => void;
   /** Replaces the messages when the game is over. */
   readonly children?: ReactNode;
 }
 
 /** The nodes and the messages in flight. A message stays in flight until the reader delivers or drops it. */
-export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: PuzzleBoardProps) {
+export function PuzzleBoard({ puzzle, state, isLossy, suggestedMove, onMove, children }: PuzzleBoardProps) {
   const board = useRef<HTMLDivElement>(null);
   const previousPackets = useRef<readonly Packet[]>([]);
   const isBusy = useRef(false);
-  const { packets } = at;
+  const { packets } = state;
 
   useLayoutEffect(() => {
     const before = previousPackets.current;
@@ -40,21 +40,22 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
     });
   };
   const isAdvised = (kind: ModelAction['kind'], what: unknown) =>
-    advised?.kind === kind &&
-    JSON.stringify('packet' in advised ? advised.packet : advised.node) === JSON.stringify(what);
+    suggestedMove?.kind === kind &&
+    JSON.stringify('packet' in suggestedMove ? suggestedMove.packet : suggestedMove.node) ===
+      JSON.stringify(what);
 
   return (
     <div ref={board} className={styles.board} data-seats={puzzle.visibleNodes.length}>
       {puzzle.visibleNodes.map((node, seat) => (
-        <NodePanel key={node} node={node} seat={seat} face={puzzle.displayNode(node, at)}>
-          {node in at.left.crashes && !children && (
+        <NodePanel key={node} node={node} seat={seat} display={puzzle.displayNode(node, state)}>
+          {node in state.left.crashes && !children && (
             <Button
               className={styles.crash}
-              disabled={at.left.crashes[node] === 0}
+              disabled={state.left.crashes[node] === 0}
               data-advised={isAdvised('crash', node) || undefined}
               onClick={(event) => press(event, { kind: 'crash', node })}
             >
-              {at.left.crashes[node] === 0 ? 'No crashes left' : 'Crash'}
+              {state.left.crashes[node] === 0 ? 'No crashes left' : 'Crash'}
             </Button>
           )}
         </NodePanel>
@@ -64,8 +65,8 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
           <ul className="clean-list" aria-label="Messages in flight">
             {packets.map((packet, index) => {
               const { text, note } = puzzle.labelPacket(packet);
-              const to = puzzle.displayNode(packet.to, at).name;
-              const faults = [isLossy && 'lose', at.left.copies > 0 && 'copy'] as const;
+              const to = puzzle.displayNode(packet.to, state).name;
+              const faults = [isLossy && 'lose', state.left.copies > 0 && 'copy'] as const;
               return (
                 <li
                   // A new message must not inherit the focus of one that is gone, or the next key press would
@@ -113,12 +114,12 @@ export function PuzzleBoard({ puzzle, at, isLossy, advised, onMove, children }: 
 interface NodePanelProps {
   readonly node: string;
   readonly seat: number;
-  readonly face: NodeDisplay;
+  readonly display: NodeDisplay;
   readonly children: ReactNode;
 }
 
-function NodePanel({ node, seat, face, children }: NodePanelProps) {
-  const { name, role, value, unit, is, notes = [] } = face;
+function NodePanel({ node, seat, display, children }: NodePanelProps) {
+  const { name, role, value, unit, is, notes = [] } = display;
   return (
     <section
       className={`ls-server ${styles.node}`}

@@ -49,7 +49,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
   const nextButton = isLast ? (
     renderEnd?.(game.games)
   ) : (
-    <Button look="primary" data-next onClick={() => begin(game.round + 1)}>
+    <Button variant="primary" data-next onClick={() => begin(game.round + 1)}>
       {round.next}
     </Button>
   );
@@ -57,7 +57,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
   if (isProved)
     return (
       <div ref={container} className={styles.puzzle}>
-        <ExhaustiveCheck {...{ game, puzzle, heading }}>
+        <ExhaustiveCheck {...{ controller: game, puzzle, heading }}>
           {nextButton}
           <Button onClick={() => begin(game.round)}>Keep playing</Button>
         </ExhaustiveCheck>
@@ -80,12 +80,12 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
         </p>
       )}
       <PuzzleBoard
-        {...{ puzzle, at }}
+        {...{ puzzle, state: at }}
         isLossy={round.rules.isLossy ?? false}
-        advised={game.advised}
+        suggestedMove={game.advised}
         onMove={game.make}
       >
-        {won && <MoveList game={game} puzzle={puzzle} />}
+        {won && <MoveList controller={game} puzzle={puzzle} />}
       </PuzzleBoard>
       <p className={styles.said} role="status">
         {won ? '' : isEnded ? <b>{puzzle.ending(at)}</b> : statusText}
@@ -96,7 +96,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
           <Share code={encodeGame(game.space, game.moves)} linkTo={linkTo} />
         )}
         {game.moves.length > 0 && <Button onClick={game.undo}>Undo</Button>}
-        {!won && <HelpButtons {...{ game, round }} onProof={() => setIsProved(true)} />}
+        {!won && <HelpButtons {...{ controller: game, round }} onProof={() => setIsProved(true)} />}
         {children}
       </ButtonRow>
     </div>
@@ -104,32 +104,37 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
 }
 
 interface HelpButtonsProps {
-  readonly game: PuzzleController;
+  readonly controller: PuzzleController;
   readonly round: Puzzle['rounds'][number];
   readonly onProof: () => void;
 }
 
 /** The buttons to retry, get a hint, or claim that the goal is impossible. */
-function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
-  const { isEnded, moves } = game;
-  const hasTried = isEnded || moves.length > 3 || game.games.some(({ round }) => round === game.round);
+function HelpButtons({ controller, round, onProof }: HelpButtonsProps) {
+  const { isEnded, moves } = controller;
+  const hasTried =
+    isEnded || moves.length > 3 || controller.games.some(({ round }) => round === controller.round);
   const giveUp = () => {
     if (round.proof) return onProof();
-    const { all, broken } = game.ways.count(game.space.start);
-    game.say(
+    const { all, broken } = controller.ways.count(controller.space.start);
+    controller.say(
       `It can be done: ${formatWithThousandsSeparators(broken)} of the ${formatWithThousandsSeparators(all)} possible runs reach the goal.`,
     );
   };
   return (
     <>
       {isEnded && (
-        <Button look={round.proof ? 'plain' : 'primary'} data-next onClick={() => game.begin(game.round)}>
+        <Button
+          variant={round.proof ? 'plain' : 'primary'}
+          data-next
+          onClick={() => controller.begin(controller.round)}
+        >
           Try again
         </Button>
       )}
-      {hasTried && !isEnded && <Button onClick={game.advise}>Hint</Button>}
-      {game.round > 0 && (
-        <Button look={hasTried && round.proof ? 'primary' : 'plain'} onClick={giveUp}>
+      {hasTried && !isEnded && <Button onClick={controller.advise}>Hint</Button>}
+      {controller.round > 0 && (
+        <Button variant={hasTried && round.proof ? 'primary' : 'plain'} onClick={giveUp}>
           It can’t be done
         </Button>
       )}
@@ -138,11 +143,17 @@ function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
 }
 
 /** The reader's moves as a list. */
-const MoveList = ({ game, puzzle }: { readonly game: PuzzleController; readonly puzzle: Puzzle }) => (
+const MoveList = ({
+  controller,
+  puzzle,
+}: {
+  readonly controller: PuzzleController;
+  readonly puzzle: Puzzle;
+}) => (
   <div className={styles.story}>
     <b>You</b>
     <ol>
-      {describeMoves(puzzle, game.at, game.moves).map((description, index) => (
+      {describeMoves(puzzle, controller.at, controller.moves).map((description, index) => (
         <li key={index}>{description}</li>
       ))}
     </ol>

@@ -23,7 +23,7 @@ export function usePuzzle(puzzle: Puzzle) {
   const [round, setRound] = useState(0);
   const [history, setHistory] = useState<readonly PlayedMove[]>([]);
   const [games, setGames] = useState<readonly FinishedPuzzleAttempt[]>([]);
-  const [hint, setHint] = useState<{ readonly says: string; readonly move?: ModelAction }>();
+  const [hint, setHint] = useState<{ readonly text: string; readonly move?: ModelAction }>();
   const { rules, won } = puzzle.rounds[round]!;
   const space = useMemo(() => createStateSpace(rules), [rules]);
   const ways = useMemo(() => createPathCounter(space), [space]);
@@ -44,8 +44,8 @@ export function usePuzzle(puzzle: Puzzle) {
   function advise() {
     const { broken, nearest } = ways.count(at);
     if (ways.count(space.start).broken === 0)
-      return setHint({ says: 'There’s no hint for this round. Could the goal be impossible?' });
-    if (broken === 0) return setHint({ says: 'You can’t reach the goal from here. Click Undo to go back.' });
+      return setHint({ text: 'There’s no hint for this round. Could the goal be impossible?' });
+    if (broken === 0) return setHint({ text: 'You can’t reach the goal from here. Click Undo to go back.' });
     const distanceAfter = (move: ModelAction) => ways.count(space.after(at, move)).nearest;
     const move = space
       .moves(at)
@@ -54,7 +54,7 @@ export function usePuzzle(puzzle: Puzzle) {
       nearest === 1
         ? 'You’re one step away. Try the highlighted button.'
         : `You’re ${nearest} steps away. Start with the highlighted button.`;
-    setHint({ says, move });
+    setHint({ text: says, move });
   }
 
   function begin(next: number) {
@@ -72,12 +72,12 @@ export function usePuzzle(puzzle: Puzzle) {
     isEnded,
     won: broken === null ? undefined : won?.(broken),
     moves: history.map(({ move }) => move),
-    said: hint?.says ?? history.at(-1)?.description,
+    said: hint?.text ?? history.at(-1)?.description,
     advised: hint?.move,
     games,
     make,
     advise,
-    say: (says: string) => setHint({ says }),
+    say: (says: string) => setHint({ text: says }),
     undo: () => {
       setHistory(history.slice(0, -1));
       setHint(undefined);

@@ -31,7 +31,7 @@ export const allPlacements = (C: number): readonly ServerPlacement[] =>
 
 export interface PlacementOutcome {
   readonly headline: string;
-  readonly why: string;
+  readonly explanation: string;
   /** What the reader can do next. */
   readonly next: string;
 }
@@ -44,7 +44,7 @@ export function describeSiteFailureOutcome(
   if (failedSite === undefined)
     return {
       headline: 'Every site is up, and payments succeed.',
-      why: `A payment commits once a majority of the ${all} servers has stored it.`,
+      explanation: `A payment commits once a majority of the ${all} servers has stored it.`,
       next: 'Click a site to make it fail.',
     };
   const left = all - placement[failedSite];
@@ -52,12 +52,12 @@ export function describeSiteFailureOutcome(
   return survivesSiteFailure(placement, failedSite)
     ? {
         headline: `${failedSite} is down, and payments continue.`,
-        why: `${left} of ${all} servers are left, which is a majority.`,
+        explanation: `${left} of ${all} servers are left, which is a majority.`,
         next: other ? `Now click ${other}.` : 'This placement survives the loss of any one site.',
       }
     : {
         headline: `${failedSite} is down, and payments stop.`,
-        why: `${left} of ${all} servers are left, which is not a majority.`,
+        explanation: `${left} of ${all} servers are left, which is not a majority.`,
         next: 'Use + and − to find a placement that survives the loss of any one site.',
       };
 }

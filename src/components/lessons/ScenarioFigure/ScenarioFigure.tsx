@@ -93,7 +93,7 @@ export function ScenarioFigure({
             />
           </ErrorBoundary>
         ) : (
-          <ServerRenderedFigure of={{ text: source, ...excerpt }} />
+          <ServerRenderedFigure figure={{ text: source, ...excerpt }} />
         )}
         <details className={styles.details}>
           <summary>Scenario</summary>

@@ -5,7 +5,7 @@ import styles from './ServerRenderedFigure.module.css';
 
 interface ServerRenderedFigureProps {
   /** What to draw: see `render-static.server.tsx`. */
-  readonly of: object;
+  readonly figure: object;
 
   readonly className?: string | undefined;
 }
@@ -13,8 +13,8 @@ interface ServerRenderedFigureProps {
 /**
  * A server-rendered figure, shown until the interactive one has loaded. React doesn't hydrate its contents.
  */
-export function ServerRenderedFigure({ of, className }: ServerRenderedFigureProps) {
-  const [html] = useState(() => ({ __html: renderStaticFigure(of) }));
+export function ServerRenderedFigure({ figure, className }: ServerRenderedFigureProps) {
+  const [html] = useState(() => ({ __html: renderStaticFigure(figure) }));
   return (
     <div
       className={clsx(styles.still, className)}

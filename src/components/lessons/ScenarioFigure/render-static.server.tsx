@@ -37,7 +37,7 @@ export function renderStaticFigure(
   return 'puzzle' in options ? renderPuzzle(options.puzzle) : renderComparison();
 }
 
-type Architectures = { readonly picture: 'architectures' };
+type Architectures = { readonly kind: 'architectures' };
 type OfScene = { readonly scene: string };
 type OfDemo = { readonly demo: string };
 type OfDiagrams = { readonly diagrams: readonly string[] };

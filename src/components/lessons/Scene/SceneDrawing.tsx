@@ -8,20 +8,20 @@ import type { SceneDiagram } from '../../../figures/scenes/scene.ts';
 import styles from './Scene.module.css';
 
 interface SceneDrawingProps {
-  readonly picture: SceneDiagram;
+  readonly diagram: SceneDiagram;
   readonly handles: readonly HandlePosition[];
   readonly width: number;
 }
 
 /** The actors' lifelines, with their messages and events. */
-export function SceneDrawing({ picture, handles, width }: SceneDrawingProps) {
-  const { x, y } = sceneScales(picture, width);
-  const { arrows, marks, fontSize } = layOutScene(picture, handles, width);
+export function SceneDrawing({ diagram, handles, width }: SceneDrawingProps) {
+  const { x, y } = sceneScales(diagram, width);
+  const { arrows, marks, fontSize } = layOutScene(diagram, handles, width);
   return (
     <svg width={width} height={sceneHeightPx} fontSize={fontSize} aria-hidden="true">
-      {picture.actors.map(({ name, off = [] }) => (
+      {diagram.actors.map(({ name, off = [] }) => (
         <g key={name} className={styles.lifeline}>
-          <path d={`M${x(name)} 0V${y(picture.time[1])}`} />
+          <path d={`M${x(name)} 0V${y(diagram.time[1])}`} />
           {off.map(([from, to]) => (
             <path key={from} data-off d={`M${x(name)} ${y(from)}V${y(to)}`} />
           ))}

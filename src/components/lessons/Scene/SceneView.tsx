@@ -29,15 +29,15 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
     <section className={styles.scene} aria-label={scene.goal} data-reached={picture.isReached || undefined}>
       <p className={styles.story}>{scene.description}</p>
       <p className={styles.goal}>{scene.goal}</p>
-      <Choices handles={scene.handles} at={at} onMove={move} />
+      <Choices handles={scene.handles} values={at} onMove={move} />
       <div ref={place} className={`ls-figure-frame ${styles.picture}`}>
         <p className={styles.time}>time ↓</p>
-        <Names {...{ picture, width }} />
+        <Names {...{ diagram: picture, width }} />
         <div className={styles.drawing}>
-          <SceneDrawing {...{ picture, width }} handles={handlePositions(scene, at)} />
-          <TimeSliders {...{ picture, width, at }} handles={scene.handles} onMove={move} />
+          <SceneDrawing {...{ diagram: picture, width }} handles={handlePositions(scene, at)} />
+          <TimeSliders {...{ diagram: picture, width, values: at }} handles={scene.handles} onMove={move} />
         </div>
-        <Results {...{ picture, width }} />
+        <Results {...{ diagram: picture, width }} />
       </div>
       <p className={styles.outcome} role="status">
         <b>{picture.headline}</b> {picture.sentence}
@@ -47,16 +47,16 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
 }
 
 interface RowProps {
-  readonly picture: SceneDiagram;
+  readonly diagram: SceneDiagram;
   readonly width: number;
 }
 
 /** The actors, above their lifelines, in the roles that they start in. */
-function Names({ picture, width }: RowProps) {
-  const { x } = sceneScales(picture, width);
+function Names({ diagram, width }: RowProps) {
+  const { x } = sceneScales(diagram, width);
   return (
     <div className={styles.names}>
-      {picture.actors.map(({ name, role, note }) => (
+      {diagram.actors.map(({ name, role, note }) => (
         <span key={name} className="ls-server" data-role={role} style={{ left: x(name) }}>
           {name} {note && <small>{note}</small>}
         </span>
@@ -66,11 +66,11 @@ function Names({ picture, width }: RowProps) {
 }
 
 /** The actors' final values, below their lifelines. */
-function Results({ picture, width }: RowProps) {
-  const { x } = sceneScales(picture, width);
+function Results({ diagram, width }: RowProps) {
+  const { x } = sceneScales(diagram, width);
   return (
     <div className={styles.results}>
-      {picture.actors.map(({ name, result, unit, is }) => (
+      {diagram.actors.map(({ name, result, unit, is }) => (
         <span key={name} data-is={is} style={{ left: x(name) }}>
           <strong>
             {is && <span>{is === 'good' ? '✓' : '✗'} </span>}
@@ -85,18 +85,18 @@ function Results({ picture, width }: RowProps) {
 
 interface ChoicesProps {
   readonly handles: Readonly<Record<string, SceneHandle>>;
-  readonly at: Readonly<Record<string, number>>;
+  readonly values: Readonly<Record<string, number>>;
   readonly onMove: (name: string, value: number) => void;
 }
 
-const Choices = ({ handles, at, onMove }: ChoicesProps) =>
+const Choices = ({ handles, values, onMove }: ChoicesProps) =>
   Object.entries(handles).map(
     ([name, handle]) =>
       'options' in handle && (
         <ButtonRow key={name} className={styles.choice} role="group" aria-label={handle.label}>
           <span aria-hidden="true">{handle.label}</span>
           {handle.options.map((option, place) => (
-            <Button key={option} aria-pressed={at[name] === place} onClick={() => onMove(name, place)}>
+            <Button key={option} aria-pressed={values[name] === place} onClick={() => onMove(name, place)}>
               {option}
             </Button>
           ))}

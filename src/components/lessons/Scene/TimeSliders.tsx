@@ -5,19 +5,19 @@ import { isDragging, timeAfterKey } from '../../ui/slider-input.ts';
 import styles from './Scene.module.css';
 
 interface TimeSlidersProps {
-  readonly picture: SceneDiagram;
+  readonly diagram: SceneDiagram;
   readonly width: number;
   readonly handles: Readonly<Record<string, SceneHandle>>;
-  readonly at: Readonly<Record<string, number>>;
+  readonly values: Readonly<Record<string, number>>;
   readonly onMove: (name: string, value: number) => void;
 }
 
 /** The draggable handles on the lifelines. Each is an ARIA slider, so it also moves with the arrow keys. */
-export function TimeSliders({ picture, width, handles, at, onMove }: TimeSlidersProps) {
-  const { x, y, timeAt } = sceneScales(picture, width);
+export function TimeSliders({ diagram, width, handles, values, onMove }: TimeSlidersProps) {
+  const { x, y, timeAt } = sceneScales(diagram, width);
   return Object.entries(handles).map(([name, handle]) => {
     if ('options' in handle) return null;
-    const value = at[name]!;
+    const value = values[name]!;
     const moveTo = (to: number) => onMove(name, Math.min(handle.to, Math.max(handle.from, Math.round(to))));
     return (
       <div

@@ -11,19 +11,24 @@ const HistoryPanel = lazyComponent(
 );
 
 interface SavedProps {
-  readonly of: 'exercise' | 'example';
+  readonly subject: 'exercise' | 'example';
   readonly saved: SavedCode;
 }
 
 /** Notices about changes that the learner didn't type, and about failures to save. */
-export function LazyDraftNotices({ of, saved: { draft, state } }: SavedProps) {
+export function LazyDraftNotices({ subject, saved: { draft, state } }: SavedProps) {
   const showsStorageWarning = useStorageWarningOwner(state.saved);
   return (
     // Not `role="status"`: an exercise's only status is its verdict.
     <div aria-live="polite">
       {draft && (showsStorageWarning || state.notice || state.oldOriginal) && (
         <Suspense>
-          <DraftNotices of={of} draft={draft} state={state} showsStorageWarning={showsStorageWarning} />
+          <DraftNotices
+            subject={subject}
+            draft={draft}
+            state={state}
+            showsStorageWarning={showsStorageWarning}
+          />
         </Suspense>
       )}
     </div>
@@ -32,13 +37,13 @@ export function LazyDraftNotices({ of, saved: { draft, state } }: SavedProps) {
 
 /** The versions of the text, to compare and restore. */
 export const LazyHistoryPanel = ({
-  of,
+  subject,
   saved: { draft },
   onClose,
 }: SavedProps & { readonly onClose: () => void }) =>
   draft && (
     <Suspense>
-      <HistoryPanel of={of} draft={draft} onClose={onClose} />
+      <HistoryPanel subject={subject} draft={draft} onClose={onClose} />
     </Suspense>
   );
 

@@ -8,7 +8,7 @@ import { Button } from '../../ui/Button.tsx';
 import styles from './History.module.css';
 
 interface DraftNoticesProps {
-  readonly of: 'exercise' | 'example';
+  readonly subject: 'exercise' | 'example';
   readonly draft: Draft;
   readonly state: DraftState;
   /** Whether this editor shows the storage warning, which appears only once per page. */
@@ -16,13 +16,13 @@ interface DraftNoticesProps {
 }
 
 /** Notices about changes that the learner didn't type, each with a way to undo it. */
-export default function DraftNotices({ of, draft, state, showsStorageWarning }: DraftNoticesProps) {
+export default function DraftNotices({ subject, draft, state, showsStorageWarning }: DraftNoticesProps) {
   const { notice, saved, oldOriginal } = state;
   return (
     <>
       {showsStorageWarning && <StorageWarning saved={saved} />}
-      {notice && <ChangeNotice notice={notice} of={of} draft={draft} />}
-      {oldOriginal && <OriginalChangedNotice of={of} draft={draft} oldOriginal={oldOriginal} />}
+      {notice && <ChangeNotice notice={notice} subject={subject} draft={draft} />}
+      {oldOriginal && <OriginalChangedNotice subject={subject} draft={draft} oldOriginal={oldOriginal} />}
     </>
   );
 }
@@ -41,7 +41,7 @@ export function StorageWarning({ saved }: { saved: SaveStatus }) {
       {storageWarnings[saved]}{' '}
       {name !== undefined &&
         `Your work so far is saved in ${name}. To load it again, use “Import progress”. `}
-      <Button look="link" onClick={() => void downloadProgress(progressStore()).then(setName)}>
+      <Button variant="link" onClick={() => void downloadProgress(progressStore()).then(setName)}>
         Save as a file
       </Button>
     </p>
@@ -50,19 +50,19 @@ export function StorageWarning({ saved }: { saved: SaveStatus }) {
 
 function ChangeNotice({
   notice,
-  of,
+  subject,
   draft,
 }: {
   notice: DraftNotice;
-  of: DraftNoticesProps['of'];
+  subject: DraftNoticesProps['subject'];
   draft: Draft;
 }) {
   const { before } = notice;
   return (
     <p className={styles.notice}>
-      {describeNotice(notice, of)}{' '}
+      {describeNotice(notice, subject)}{' '}
       {before && (
-        <Button look="link" onClick={() => draft.replace(before)}>
+        <Button variant="link" onClick={() => draft.replace(before)}>
           {notice.kind === 'reset'
             ? 'Undo reset'
             : notice.kind === 'other-tab' || notice.kind === 'file'
@@ -70,14 +70,14 @@ function ChangeNotice({
               : 'Undo'}
         </Button>
       )}{' '}
-      <Button look="link" onClick={draft.dismiss}>
+      <Button variant="link" onClick={draft.dismiss}>
         Dismiss
       </Button>
     </p>
   );
 }
 
-function describeNotice(notice: DraftNotice, of: DraftNoticesProps['of']): string {
+function describeNotice(notice: DraftNotice, of: DraftNoticesProps['subject']): string {
   switch (notice.kind) {
     case 'reset':
       return `${of === 'exercise' ? 'Reset to the starter code.' : 'Reset to the original example.'} Your code is in the history.`;
@@ -99,20 +99,20 @@ function describeNotice(notice: DraftNotice, of: DraftNoticesProps['of']): strin
 }
 
 function OriginalChangedNotice({
-  of,
+  subject,
   draft,
   oldOriginal,
 }: Omit<DraftNoticesProps, 'state' | 'showsStorageWarning'> & { oldOriginal: Draft['original'] }) {
   const [shown, setShown] = useState(false);
-  const what = of === 'exercise' ? 'starter code' : 'example';
+  const what = subject === 'exercise' ? 'starter code' : 'example';
   return (
     <>
       <p className={styles.notice}>
         The {what} has changed since you started. Your code is unchanged. To get the new {what}, click Reset.{' '}
-        <Button look="link" aria-expanded={shown} onClick={() => setShown(!shown)}>
+        <Button variant="link" aria-expanded={shown} onClick={() => setShown(!shown)}>
           Show what changed
         </Button>{' '}
-        <Button look="link" onClick={draft.acceptEdition}>
+        <Button variant="link" onClick={draft.acceptEdition}>
           Keep my code
         </Button>
       </p>

@@ -10,13 +10,13 @@ import { RelativeTime } from '../../ui/RelativeTime.tsx';
 import styles from './History.module.css';
 
 interface HistoryPanelProps {
-  readonly of: 'exercise' | 'example';
+  readonly subject: 'exercise' | 'example';
   readonly draft: Draft;
   readonly onClose: () => void;
 }
 
 /** The versions of a text, newest first. The reader can compare one with the editor's text, and restore it. */
-export default function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) {
+export default function HistoryPanel({ subject, draft, onClose }: HistoryPanelProps) {
   const { versions, now, current } = useVersions(draft);
   const [chosen, setChosen] = useState<CodeVersion>();
   const heading = useRef<HTMLHeadingElement>(null);
@@ -51,7 +51,7 @@ export default function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) 
       {version === undefined ? (
         <p className={styles.empty}>
           No versions yet. One is saved whenever you stop typing,{' '}
-          {of === 'exercise' ? 'check your code, or reset it.' : 'run your code, or reset it.'}
+          {subject === 'exercise' ? 'check your code, or reset it.' : 'run your code, or reset it.'}
         </p>
       ) : (
         <div className={styles.columns}>
@@ -66,7 +66,7 @@ export default function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) 
                 >
                   <RelativeTime at={each.at} now={now} />
                   <span className={styles.mark} data-what={each.label}>
-                    {versionLabel(each, of)}
+                    {versionLabel(each, subject)}
                   </span>
                 </button>
               </li>
@@ -75,7 +75,7 @@ export default function HistoryPanel({ of, draft, onClose }: HistoryPanelProps) 
           <div className={styles.beside}>
             <p className={styles.choice}>
               <span aria-live="polite">
-                {versionLabel(version, of)}, {formatTimeAgo(version.at, now)}
+                {versionLabel(version, subject)}, {formatTimeAgo(version.at, now)}
               </span>
               <Button onClick={() => restore(version)}>Restore</Button>
             </p>

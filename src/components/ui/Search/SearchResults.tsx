@@ -113,16 +113,16 @@ export default function SearchResults({
             >
               <span className={styles.title}>
                 {hit.path.includes('#exercise-') && <span className={styles.kind}>Exercise </span>}
-                {hit.asked && (
+                {hit.synonym && (
                   <span className={styles.asked}>
-                    <mark>{hit.asked}</mark>: see{' '}
+                    <mark>{hit.synonym}</mark>: see{' '}
                   </span>
                 )}
                 <Highlighted hit={hit} text={hit.title} />
               </span>
-              {hit.below && (
+              {hit.lessonTitle && (
                 <span className={styles.lesson}>
-                  <Highlighted hit={hit} text={hit.below} />
+                  <Highlighted hit={hit} text={hit.lessonTitle} />
                 </span>
               )}
               <span className={styles.excerpt}>

@@ -8,22 +8,22 @@ import { Checkbox } from '../Checkbox.tsx';
 import styles from './Shortcuts.module.css';
 
 const editorShortcuts = [
-  { keys: ['Mod', 'Enter'], joined: '+', words: 'Run the example, or check the exercise' },
-  { keys: ['Esc', 'Tab'], joined: 'then', words: 'Leave the editor' },
-  { keys: ['Mod', 'Z'], joined: '+', words: 'Undo' },
+  { keys: ['Mod', 'Enter'], joined: '+', description: 'Run the example, or check the exercise' },
+  { keys: ['Esc', 'Tab'], joined: 'then', description: 'Leave the editor' },
+  { keys: ['Mod', 'Z'], joined: '+', description: 'Undo' },
   {
     keys: ['F8', 'Shift F8'],
     joined: 'or',
-    words: 'Go to the next or previous problem',
+    description: 'Go to the next or previous problem',
   },
   {
     keys: ['F6'],
     joined: '+',
-    words: 'Switch between an exercise’s editor and its results',
+    description: 'Switch between an exercise’s editor and its results',
   },
-  { keys: ['F2'], joined: '+', words: 'Show the type at the cursor' },
-  { keys: ['F12'], joined: '+', words: 'Go to definition' },
-  { keys: ['Ctrl', 'Space'], joined: '+', words: 'Show completions' },
+  { keys: ['F2'], joined: '+', description: 'Show the type at the cursor' },
+  { keys: ['F12'], joined: '+', description: 'Go to definition' },
+  { keys: ['Ctrl', 'Space'], joined: '+', description: 'Show completions' },
 ] as const;
 
 /** A dialog that lists all shortcuts. When it closes, the focus returns to where it was. */
@@ -51,15 +51,15 @@ export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
         </header>
         <h3>In an editor</h3>
         <dl>
-          {editorShortcuts.map(({ keys, joined, words: description }) => (
-            <Row key={description} keys={keys} joined={joined} words={description} />
+          {editorShortcuts.map(({ keys, joined, description: description }) => (
+            <Row key={description} keys={keys} joined={joined} description={description} />
           ))}
         </dl>
         <h3>Outside an editor</h3>
         <dl data-off={!on || undefined}>
           {(registeredShortcutActions() ? exerciseShortcuts : lessonShortcuts).map(
             ({ id, keys, description }) => (
-              <Row key={id} keys={keys} joined="then" words={description} />
+              <Row key={id} keys={keys} joined="then" description={description} />
             ),
           )}
         </dl>
@@ -86,11 +86,11 @@ export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
 function Row({
   keys,
   joined,
-  words: description,
+  description,
 }: {
   keys: readonly string[];
   joined: string;
-  words: string;
+  description: string;
 }) {
   const { platform } = navigator;
   return (

@@ -77,8 +77,8 @@ const scrollStatus = (above: number, below: number): string =>
   [above > 0 && `↑ ${above} more above`, below > 0 && `↓ ${below} more below`].filter(Boolean).join('  ');
 
 function outcomeLabel({ outcome }: Verdict, paint: TerminalStyle, width: number): string {
-  const { mark, words, paint: tone } = outcomeStyles[outcome];
-  return paint[tone](`${mark} ${words}`.padEnd(width));
+  const { mark, label, paint: tone } = outcomeStyles[outcome];
+  return paint[tone](`${mark} ${label}`.padEnd(width));
 }
 
 function exerciseHeader({ current, verdicts, path }: WatchState, paint: TerminalStyle): string[] {
@@ -121,9 +121,9 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
           ...options.scenarioCommands.map(([example, meaning]) => `  ${paint.doing(example)}: ${meaning}`),
         ]
       : [],
-    ...(help.hints ?? []).map(({ test, says }) => [
+    ...(help.hints ?? []).map(({ test, texts }) => [
       `${paint.doing('Hint')} for “${test}”`,
-      ...says.map((hint) => `  ${hint}`),
+      ...texts.map((hint) => `  ${hint}`),
     ]),
     formatTypeWarnings(verdict, paint),
   ];

@@ -82,7 +82,7 @@ export const elections: readonly PlantedBug[] = [
   {
     name: 'follows the leader of a term below the one in which it has voted',
     seed: 10,
-    around: (program) => ({
+    wrap: (program) => ({
       ...program,
       step(before, input) {
         const state = before as AeronMemberState;
@@ -99,7 +99,7 @@ export const elections: readonly PlantedBug[] = [
   {
     name: 'writes entries into its log without waiting for the disk',
     seed: 1,
-    around: mapEffects((effect) =>
+    wrap: mapEffects((effect) =>
       effect.kind === 'append' && effect.key === 'log' ? [{ ...effect, sync: false }] : [effect],
     ),
   },

@@ -22,7 +22,7 @@ export const logs: readonly PlantedBug[] = [
   {
     name: 'truncates its log, but has the old one again after a restart',
     seed: 16,
-    around: mapInput((input) => {
+    wrap: mapInput((input) => {
       if (input.kind !== 'start') return input;
       const records = (input.disk['log'] ?? []) as readonly object[];
       const log = records.filter((record) => !('truncatedTo' in record));

@@ -16,7 +16,7 @@ export interface MemberMutation {
   /** Functions of the model to replace with wrong ones. */
   readonly replace?: readonly Replacement[];
   /** Changes what a member receives, sends or writes. */
-  readonly around?: (program: Program) => Program;
+  readonly wrap?: (program: Program) => Program;
 }
 
 interface Replacement {
@@ -32,7 +32,7 @@ export const inModule = <Original>(
 ): Replacement => ({ module, functions: functions as Replacement['functions'] });
 
 /** Runs fuzz cases with a model that has the bug. */
-export async function fuzzerWith({ replace = [], around }: MemberMutation): Promise<typeof runFuzzCase> {
+export async function fuzzerWith({ replace = [], wrap }: MemberMutation): Promise<typeof runFuzzCase> {
   vi.resetModules();
   for (const { module, functions } of replace)
     vi.doMock(pathOf(module), async (importOriginal) => {
@@ -41,7 +41,7 @@ export async function fuzzerWith({ replace = [], around }: MemberMutation): Prom
     });
   const fuzzer = await import('../fuzz.ts');
   for (const { module } of replace) vi.doUnmock(pathOf(module));
-  return (seed) => fuzzer.runFuzzCase(seed, around);
+  return (seed) => fuzzer.runFuzzCase(seed, wrap);
 }
 
 const pathOf = (module: string): string => resolve(repoRoot, 'src/systems/aeron', module);

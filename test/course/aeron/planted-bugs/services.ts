@@ -73,12 +73,12 @@ export const services: readonly PlantedBug[] = [
       })),
     ],
   },
-  { name: 'omits the sessions from its snapshot', seed: 1, around: inSnapshot({ sessions: [] }) },
-  { name: 'omits the timers from its snapshot', seed: 2, around: inSnapshot({ timers: [] }) },
+  { name: 'omits the sessions from its snapshot', seed: 1, wrap: inSnapshot({ sessions: [] }) },
+  { name: 'omits the timers from its snapshot', seed: 2, wrap: inSnapshot({ timers: [] }) },
   {
     name: 'forgets its timers when another member becomes leader',
     seed: 2,
-    around: (program) => ({
+    wrap: (program) => ({
       ...program,
       step(before, input) {
         const { state, effects } = program.step(before, input);
@@ -90,7 +90,7 @@ export const services: readonly PlantedBug[] = [
   },
 ];
 
-function inSnapshot(lost: Partial<MemberSnapshot>): MemberMutation['around'] {
+function inSnapshot(lost: Partial<MemberSnapshot>): MemberMutation['wrap'] {
   return mapEffects((effect) =>
     effect.kind === 'persist' && effect.key.startsWith('snapshot-')
       ? [{ ...effect, value: { ...(effect.value as MemberSnapshot), ...lost } }]
