@@ -39,11 +39,11 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   const { element, playback, selected, select, goTo } = view;
   const { lab, run, scenario } = controller;
   const { branches: futures } = lab;
-  const judged = run?.invariants ?? initialResults;
-  const violations = useMemo(() => violationsIn(judged), [judged]);
+  const invariants = run?.invariants ?? initialResults;
+  const violations = useMemo(() => violationsIn(invariants), [invariants]);
   const first = violations[0];
   const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
-  const hunted = useMemo(() => findActiveHunt(scenario), [scenario]);
+  const activeHunt = useMemo(() => findActiveHunt(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
   // Renders everything except the diagram in a second pass. A single pass would block input on a phone for
   // too long.
@@ -67,7 +67,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <ClusterPlayer {...{ playback, selected }} onSelect={select}>
             <SelectionActions {...{ controller, view }} />
           </ClusterPlayer>
-          {(!hunted || controller.own) && <ServerCodeNote controller={controller} />}
+          {(!activeHunt || controller.own) && <ServerCodeNote controller={controller} />}
           {futures.kind === 'two' && (
             <BranchComparison {...{ branches: futures, controller, indexedTrace, other, goTo }} />
           )}
@@ -95,12 +95,10 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <>
             {controller.problem === undefined && (
               <InvariantStatusList
-                {...{ invariants: judged, goTo }}
+                {...{ invariants, goTo }}
                 violationAction={
-                  hunted &&
-                  findEnabledHunt(scenario) && (
-                    <SubmitRunButton {...{ activeHunt: hunted, scenario, brokenAt }} />
-                  )
+                  activeHunt &&
+                  findEnabledHunt(scenario) && <SubmitRunButton {...{ activeHunt, scenario, brokenAt }} />
                 }
                 trace={indexedTrace.trace}
                 run={controller.isCurrent ? run : undefined}
@@ -117,17 +115,18 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
       </Panel>
       {isSecondPass && (
         <>
-          {hunted && findEnabledHunt(scenario) && (
-            <HuntPanel {...{ activeHunt: hunted, scenario, controller }} brokenAt={brokenAt} />
+          {activeHunt && findEnabledHunt(scenario) && (
+            <HuntPanel {...{ activeHunt, scenario, controller }} brokenAt={brokenAt} />
           )}
           <div className={styles.more}>
             <p>
               <Button aria-expanded={hasMore} onClick={() => setMore(!hasMore)}>
                 More
               </Button>{' '}
-              Event log, script, {hunted ? '' : 'cluster settings, '}your own server and keyboard shortcuts
+              Event log, script, {activeHunt ? '' : 'cluster settings, '}your own server and keyboard
+              shortcuts
             </p>
-            {hasMore && !hunted && (
+            {hasMore && !activeHunt && (
               <ClusterSettingsPanel
                 scenario={scenario}
                 retry={controller.retry}

@@ -62,13 +62,13 @@ export function DedupConditionEditor({
     () => ({ condition: noDuplicateCheck, ...modelCheckCondition(noDuplicateCheck, counterexample) }),
     [counterexample],
   );
-  const [judged, setJudged] = useState<
+  const [result, setJudged] = useState<
     ConditionModelCheckResult & { condition: DuplicateCheck; message?: string }
   >(start);
   const [feedback, setFeedback] = useState('Type a condition, or click the suggestions.');
   const [failureCount, setFailureCount] = useState(0);
   const failedAttempts = useRef(new Set<string>());
-  const isDone = judged.counterexample === undefined;
+  const isDone = result.counterexample === undefined;
   const input = useRef<HTMLInputElement>(null);
   const readerRuns = useMemo(
     () => [
@@ -136,7 +136,7 @@ export function DedupConditionEditor({
       </p>
       <div className={styles.desk}>
         <div className={styles.code}>
-          <Code {...{ result: judged, isDone }}>
+          <Code {...{ result, isDone }}>
             <input
               ref={input}
               data-next={!isDone || undefined}
@@ -178,22 +178,22 @@ export function DedupConditionEditor({
             <EmphasizedText text={feedback} />
           </p>
         </div>
-        {judged.counterexample ? (
+        {result.counterexample ? (
           <FailingRun
-            counterexample={judged.counterexample}
-            condition={judged.condition}
-            onWatch={judged.message === undefined ? undefined : onWatch}
+            counterexample={result.counterexample}
+            condition={result.condition}
+            onWatch={result.message === undefined ? undefined : onWatch}
           />
         ) : (
           <div className={styles.end}>
             <IdempotencyLessonLink />
-            <Button onClick={() => onPlug(judged.condition)}>Now try crashing the bank</Button>
+            <Button onClick={() => onPlug(result.condition)}>Now try crashing the bank</Button>
           </div>
         )}
       </div>
       <PassFailGrid
-        failures={showsFailures ? judged.violations : allPassing}
-        label={`${formatWithThousandsSeparators(failureCount)} of ${formatWithThousandsSeparators(judged.violations.length)} runs fail.`}
+        failures={showsFailures ? result.violations : allPassing}
+        label={`${formatWithThousandsSeparators(failureCount)} of ${formatWithThousandsSeparators(result.violations.length)} runs fail.`}
         outlined={readerRuns}
         maxHeight={120}
         onProgress={(_, red) => setFailureCount(red)}
@@ -201,13 +201,13 @@ export function DedupConditionEditor({
       <p className={styles.reds}>
         {failureCount === 0 ? (
           <>
-            <b>All {formatWithThousandsSeparators(judged.violations.length)} runs pass</b>, with two payments,
+            <b>All {formatWithThousandsSeparators(result.violations.length)} runs pass</b>, with two payments,
             three attempts each and one duplicated message.
           </>
         ) : (
           <>
             <b data-red>{formatWithThousandsSeparators(failureCount)}</b> of{' '}
-            {formatWithThousandsSeparators(judged.violations.length)} runs fail.
+            {formatWithThousandsSeparators(result.violations.length)} runs fail.
           </>
         )}
       </p>

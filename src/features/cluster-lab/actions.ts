@@ -14,9 +14,9 @@ export interface LabAction {
  * A client or administrator name for the next request. A client has at most one request outstanding (Raft
  * paper, §8), so those in `waiting` are skipped.
  */
-export function nextIdleClientName(of: 'c' | 'admin', waiting: readonly NodeId[]): NodeId {
+export function nextIdleClientName(prefix: 'c' | 'admin', waiting: readonly NodeId[]): NodeId {
   for (let number = 1; ; number++) {
-    const name = of === 'admin' && number === 1 ? of : `${of}${number}`;
+    const name = prefix === 'admin' && number === 1 ? prefix : `${prefix}${number}`;
     if (!waiting.includes(name)) return name;
   }
 }

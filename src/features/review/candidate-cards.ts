@@ -170,7 +170,7 @@ function buggyCard(
    */
   const distance = (guarantee: string) =>
     Math.abs(guarantee.length - guaranteeOf(caughtBy).length) / 40 - countSharedWords(lines, guarantee);
-  const keeps = tests
+  const distractors = tests
     // The bug keeps a later dependent test from running, so it might violate that guarantee too.
     .filter(({ isDependent }, index) => !isDependent || index < tests.indexOf(test))
     // Another guarantee from the same requirement could be defended as the answer.
@@ -180,9 +180,9 @@ function buggyCard(
     .map(guaranteeOf)
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, limits.wrongChoices);
-  if (keeps.length < 2) return 'The task has too few other guarantees.';
+  if (distractors.length < 2) return 'The task has too few other guarantees.';
   return {
-    violation: { guarantee: guaranteeOf(caughtBy), distractors: keeps },
+    violation: { guarantee: guaranteeOf(caughtBy), distractors },
     explanation: explanationOf(test),
   };
 }

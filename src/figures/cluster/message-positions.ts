@@ -82,4 +82,5 @@ function stopProgressOf(
   return cut ? Math.max(cutMarkerLinkFraction, fractionOf(cut.since - sentAt, arrival - sentAt)) : 1;
 }
 
-const fractionOf = (of: Time, whole: Time): number => (whole <= 0 ? 1 : Math.max(0, Math.min(1, of / whole)));
+const fractionOf = (part: Time, whole: Time): number =>
+  whole <= 0 ? 1 : Math.max(0, Math.min(1, part / whole));

@@ -63,25 +63,29 @@ const survivesTakeover = ({ kind }: Intervention) =>
   ['request', 'fire', 'network', 'disk', 'clock'].includes(kind);
 
 /** Whether the reader's first fault cancels faults of the script. */
-export const cancelsScriptedFaults = (of: DiagramCase, first: InjectedFault): boolean =>
-  scripted(of).script.some((line) => line.at >= first.at && !survivesTakeover(line.intervention));
+export const cancelsScriptedFaults = (diagramCase: DiagramCase, first: InjectedFault): boolean =>
+  scripted(diagramCase).script.some((line) => line.at >= first.at && !survivesTakeover(line.intervention));
 
 /** The scenario of a case with the reader's faults, as plain data that a sandbox can run, too. */
 export function scenarioWithFaults(
-  of: DiagramCase,
+  diagramCase: DiagramCase,
   faults: readonly InjectedFault[],
 ): Scenario & { readonly until: Time } {
-  const scenario = scripted(of);
+  const scenario = scripted(diagramCase);
   const takeover = faults[0]?.at ?? Infinity;
   const script = [
     ...faults.flatMap(({ at, interventions }) => interventions.map((each) => ({ at, intervention: each }))),
     ...scenario.script.filter((line) => line.at < takeover || survivesTakeover(line.intervention)),
   ].toSorted((a, b) => a.at - b.at);
-  return { ...scenario, script, until: Math.max(script.at(-1)!.at, of.steps.at(-1)!.at) + settlingTime };
+  return {
+    ...scenario,
+    script,
+    until: Math.max(script.at(-1)!.at, diagramCase.steps.at(-1)!.at) + settlingTime,
+  };
 }
 
 /** Runs a case with the course's own code. Invariants are off, because some cases exist to show one being violated. */
-export function simulateDiagramCase(of: DiagramCase, faults: readonly InjectedFault[]): Trace {
-  const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
-  return runScenario(system, scenarioWithFaults(of, faults)).trace;
+export function simulateDiagramCase(diagramCase: DiagramCase, faults: readonly InjectedFault[]): Trace {
+  const { always: _always, inTheEnd: _inTheEnd, ...system } = diagramCase.system;
+  return runScenario(system, scenarioWithFaults(diagramCase, faults)).trace;
 }

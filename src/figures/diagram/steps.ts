@@ -54,15 +54,15 @@ export const faultsAfterAction = (
  */
 export function buildDiagramSteps(
   diagram: Diagram,
-  of: DiagramCase,
+  diagramCase: DiagramCase,
   faults: readonly InjectedFault[] = [],
   solutionTrace?: Trace,
 ): readonly DiagramStep[] {
-  const architecture = architectureOf(diagram, of);
-  const frames = indexTrace(solutionTrace ?? simulateDiagramCase(of, faults));
+  const architecture = architectureOf(diagram, diagramCase);
+  const frames = indexTrace(solutionTrace ?? simulateDiagramCase(diagramCase, faults));
   const stops = solutionTrace
-    ? [{ at: of.steps[0]!.at, caption: 'This run uses your solution. Select Next to follow it.' }]
-    : of.steps;
+    ? [{ at: diagramCase.steps[0]!.at, caption: 'This run uses your solution. Select Next to follow it.' }]
+    : diagramCase.steps;
   const written = stops.filter(({ at }) => at < (faults[0]?.at ?? Infinity));
   const steps = written.map((stop): DiagramStep => ({
     frame: buildDiagramFrame(architecture, snapshotAt(frames, stop.at)),
@@ -72,7 +72,7 @@ export function buildDiagramSteps(
     actsAt: stop.at + 1,
   }));
   if (faults.length === 0 && !solutionTrace) return steps;
-  return [...steps, ...generatedSteps(diagram, of, faults, snapshotAt(frames, written.at(-1)!.at))];
+  return [...steps, ...generatedSteps(diagram, diagramCase, faults, snapshotAt(frames, written.at(-1)!.at))];
 }
 
 /** In characters. Routine sentences get a step of their own if they would make the next caption longer than this. */
@@ -84,13 +84,13 @@ const captionOf = (sentences: readonly Sentence[]) =>
 /** One step for each fault and each decision after `start`, and one for the outcome. */
 function generatedSteps(
   diagram: Diagram,
-  of: DiagramCase,
+  diagramCase: DiagramCase,
   faults: readonly InjectedFault[],
   start: SystemSnapshot,
 ) {
   const { frames } = start;
   const { events } = frames.trace;
-  const architecture = architectureOf(diagram, of);
+  const architecture = architectureOf(diagram, diagramCase);
   const steps: DiagramStep[] = [];
   const times = new Set([...events, ...faults].map(({ at }) => at).filter((at) => at > start.time));
   let before = start;
@@ -128,7 +128,7 @@ function generatedSteps(
         .map(({ name }) => routine(`Messages to ${toNounPhrase(name)} are lost.`)),
       fault &&
         fault === faults[0] &&
-        cancelsScriptedFaults(of, fault) &&
+        cancelsScriptedFaults(diagramCase, fault) &&
         'From here on, the only faults are the ones that you inject.',
     ].filter((each): each is Sentence => !!each && isNew(said, captionOf([each])));
     for (const message of fresh) sent.add(keyOf(frame, message));
@@ -158,7 +158,7 @@ function generatedSteps(
   }
   closeStep();
 
-  const { until } = scenarioWithFaults(of, faults);
+  const { until } = scenarioWithFaults(diagramCase, faults);
   const end = snapshotAt(frames, until);
   const broke = events.find((event) => event.kind === 'broke');
   const outcome: DiagramOutcome = broke ? { kind: 'failed', text: broke.sentence } : diagram.outcome(end);
@@ -167,7 +167,7 @@ function generatedSteps(
     frame: { ...buildDiagramFrame(architecture, end), messages: [] },
     caption: outcome.text,
     outcome,
-    ...(of.goal && { isGoalMet: of.goal.isMet(end) }),
+    ...(diagramCase.goal && { isGoalMet: diagramCase.goal.isMet(end) }),
     faults,
     actsAt: until + 1,
   };

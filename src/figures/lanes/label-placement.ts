@@ -161,9 +161,9 @@ export function placeLabels(
         layouts.length === 0 &&
         boxesOverlap(cursor, { ...box, width: inset + estimateTextWidthPx(words, size) });
       const x = isCut ? cursor.x + 5 : box.x + inset;
-      const placed = lines.map((words, index): LaneLabel => ({
-        ...{ text: words, size: chosen, kind: isCut ? 'note' : 'band', band },
-        ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(words, chosen), height: lineHeight },
+      const placed = lines.map((text, index): LaneLabel => ({
+        ...{ text, size: chosen, kind: isCut ? 'note' : 'band', band },
+        ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(text, chosen), height: lineHeight },
       }));
       if (isCut && band.to < now) break;
       if (placed.every((label) => isFree(label, layouts.length > 0 ? [] : others))) {
@@ -176,8 +176,8 @@ export function placeLabels(
 
   lanes.forEach(({ downtime = [], statuses }, index) => {
     const lane = layout.lanes[index]!;
-    const words = statuses?.some(({ words }) => words === 'paused') ? 'paused' : downtimeLabel;
-    const width = estimateTextWidthPx(words, size);
+    const text = statuses?.some(({ words }) => words === 'paused') ? 'paused' : downtimeLabel;
+    const width = estimateTextWidthPx(text, size);
     for (const [from, to] of downtime) {
       const period = bandBox(layout, index, { from, to });
       const boxes = [0.5, 1, 0]
@@ -191,7 +191,7 @@ export function placeLabels(
         )
         .filter((box) => width + 8 <= period.width && isFree(box, marks));
       const box = boxes.find((box) => isFree(box, shapes)) ?? boxes[0];
-      if (box) labels.push({ ...box, text: words, size, kind: 'band' });
+      if (box) labels.push({ ...box, text, size, kind: 'band' });
     }
   });
 
@@ -343,12 +343,12 @@ export function axisTicks({ time: [from, to], xOf, width }: LanesLayout, formatT
   let taken = 0;
   for (let index = Math.ceil(from / step); index * step <= to; index++) {
     const at = Number((index * step).toPrecision(12));
-    const words = formatTime(at);
-    const half = estimateTextWidthPx(words, size) / 2;
+    const text = formatTime(at);
+    const half = estimateTextWidthPx(text, size) / 2;
     const center = Math.max(half + 4, Math.min(xOf(at), width - 4 - half));
     if (center - half < taken) continue;
     taken = center + half + 6;
-    ticks.push({ x: xOf(at), center, text: words });
+    ticks.push({ x: xOf(at), center, text });
   }
   return ticks;
 }

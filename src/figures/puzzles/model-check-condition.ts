@@ -66,7 +66,7 @@ function annotate(
   game: Pick<PaymentCounterexample, 'kind' | 'moves' | 'broken'>,
 ): PaymentCounterexample {
   let at = space.start;
-  let asked: PaymentCounterexample['failingInput'] = {
+  let failingInput: PaymentCounterexample['failingInput'] = {
     payment: { id: 0, euros: paymentAmountEuros },
     paid: [],
   };
@@ -75,7 +75,7 @@ function annotate(
     at = space.after(at, move);
     if (move.kind !== 'deliver' || move.packet.message.kind !== 'pay') return { move: describeMove(move) };
     const { id } = move.packet.message;
-    asked = { payment: { id, euros: paymentAmountEuros }, paid: before.paid };
+    failingInput = { payment: { id, euros: paymentAmountEuros }, paid: before.paid };
     const isPaid = at.nodes.bank.state.books.length > before.books.length;
     const isLast = index === game.moves.length - 1;
     const end = isLast ? (isPaid ? ', again' : ', but the bank confirms the payment') : '';
@@ -84,7 +84,7 @@ function annotate(
       result: `Ben gets ${isPaid ? `€${paymentAmountEuros}` : 'nothing'}${end}`,
     };
   });
-  return { ...game, failingInput: asked, story };
+  return { ...game, failingInput, story };
 }
 
 const verbs = { deliver: 'Deliver', lose: 'Lose', copy: 'Copy' } as const;

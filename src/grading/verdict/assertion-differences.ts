@@ -20,10 +20,10 @@ export function splitAssertionMessage(message: string): {
   readonly custom?: string;
   readonly matcher?: string;
 } {
-  const [isMatcher, own, matcher] =
+  const [isMatcher, custom, matcher] =
     /^(?:([\s\S]+?): )??((?:expected |promise (?:resolved|rejected) )[\s\S]*)$/.exec(message) ?? [];
   if (isMatcher === undefined) return { custom: message };
-  return { ...(own !== undefined && { custom: own }), matcher: matcher! };
+  return { ...(custom !== undefined && { custom }), matcher: matcher! };
 }
 
 interface Assertion extends Error {

@@ -43,9 +43,9 @@ export async function chooseDependencySources(
   const add = async (importer: string): Promise<void> => {
     for (const { dependency, runs } of importedBy(importer)) {
       if (!runs || !missing(dependency)) continue;
-      const why = await fallbackReason(dependency, own[dependency] ?? '');
-      dependencies[dependency] = why === undefined ? own[dependency]! : references[dependency]!;
-      if (why !== undefined) fallbacks.push({ exercise: dependency, reason: why });
+      const reason = await fallbackReason(dependency, own[dependency] ?? '');
+      dependencies[dependency] = reason === undefined ? own[dependency]! : references[dependency]!;
+      if (reason !== undefined) fallbacks.push({ exercise: dependency, reason });
       await add(dependencies[dependency]);
     }
   };

@@ -130,10 +130,10 @@ ${names.map((name, index) => `const _${index} = watched.${name}; export { _${ind
       const importing = exerciseOf(importer);
       if (importing !== undefined && !readExerciseMetadata(importing, course).fallsBackToReference)
         return learnerPath(exercise);
-      const why = await problemWith(exercise);
-      if (why === undefined) return learnerPath(exercise);
+      const reason = await problemWith(exercise);
+      if (reason === undefined) return learnerPath(exercise);
       if (importing !== undefined && !isStub(importing))
-        console.log(formatReferenceFallback({ exercise, reason: why }));
+        console.log(formatReferenceFallback({ exercise, reason }));
       return referenceId(exercise, course);
     },
 

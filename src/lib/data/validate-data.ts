@@ -55,7 +55,7 @@ function checkScalar(value: unknown): InvalidValue | undefined {
   }
 }
 
-const invalidValue = (is: string): InvalidValue => ({ path: '', problem: is });
+const invalidValue = (problem: string): InvalidValue => ({ path: '', problem });
 
 /** Accepts the object prototype of any realm, because data can cross between a page and its worker. */
 export const isObjectPrototype = (prototype: unknown): boolean =>

@@ -19,7 +19,7 @@ const notLoaded = 'The code that runs your solution didn’t load. Check your co
  */
 export function useSolutionRun(
   diagram: Diagram,
-  of: DiagramCase,
+  diagramCase: DiagramCase,
   faults: readonly InjectedFault[],
   site: DiagramHostServices | undefined,
   restart: () => void,
@@ -33,7 +33,7 @@ export function useSolutionRun(
     faults: readonly InjectedFault[];
     run: DiagramSolutionRun;
   }>();
-  const isAvailable = of.system === diagram.solution?.system;
+  const isAvailable = diagramCase.system === diagram.solution?.system;
   const isOn = isWanted && isAvailable;
   const latestRestart = useRef(restart);
   latestRestart.current = restart;
@@ -44,14 +44,14 @@ export function useSolutionRun(
     let stop = () => {};
     function onResult(result: DiagramRunResult) {
       if (isCanceled) return;
-      if ('steps' in result) return setLast({ diagramCase: of, faults, run: result });
+      if ('steps' in result) return setLast({ diagramCase, faults, run: result });
       setProblem(result.problem);
       setWanted(false);
       latestRestart.current();
     }
     site
       .loadRunner()
-      .then(({ prepareSavedSolutionRun }) => prepareSavedSolutionRun({ diagram, diagramCase: of, faults }))
+      .then(({ prepareSavedSolutionRun }) => prepareSavedSolutionRun({ diagram, diagramCase, faults }))
       .then(
         (start) => {
           if (!isCanceled) stop = start(onResult);
@@ -62,14 +62,14 @@ export function useSolutionRun(
       isCanceled = true;
       stop();
     };
-  }, [isOn, site, diagram, of, faults]);
+  }, [isOn, site, diagram, diagramCase, faults]);
 
   return {
     isAvailable,
     isOn,
     problem,
     /** Undefined while it's off or still running. */
-    run: isOn && last?.diagramCase === of && last.faults === faults ? last.run : undefined,
+    run: isOn && last?.diagramCase === diagramCase && last.faults === faults ? last.run : undefined,
     toggle() {
       if (!isAvailable) return;
       setWanted(!isWanted);

@@ -88,7 +88,7 @@ export function toggleFaultKind(voting: VotingState, kind: FaultKind): VotingSta
 export function buildVotingView({ settings, delivered }: VotingState): VotingView {
   const faults = faultsOf(settings);
   const group: Group = { machine: account, log: transactionAmounts, replicas: settings.replicas, faults };
-  const truth = histories({ ...group, replicas: 1, faults: [] }, delivered)[0]!;
+  const correctBalances = histories({ ...group, replicas: 1, faults: [] }, delivered)[0]!;
   const reports = reportsAfter(group, delivered);
   const decision = vote(reports);
 
@@ -102,7 +102,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
         if (balance === undefined) return undefined;
         return {
           balance,
-          wrong: balance !== truth[entry],
+          wrong: balance !== correctBalances[entry],
           injectedFault: injectedFault(faults, replica, entry + 1),
         };
       }),
@@ -110,9 +110,9 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
   });
   return {
     lanes,
-    correctBalances: truth,
+    correctBalances,
     sentence: describeDecision(reports, decision, delivered),
-    truthSentence: describeVoteCorrectness(decision, [0, ...truth]),
+    truthSentence: describeVoteCorrectness(decision, [0, ...correctBalances]),
   };
 }
 

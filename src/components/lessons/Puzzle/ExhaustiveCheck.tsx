@@ -9,7 +9,7 @@ import type { PuzzleController } from './usePuzzle.ts';
 import styles from './Puzzle.module.css';
 
 interface ExhaustiveCheckProps {
-  readonly controller: PuzzleController;
+  readonly game: PuzzleController;
   readonly puzzle: Puzzle;
   readonly heading: 'h1' | 'h2';
   /** Buttons that appear when the check has finished. */
@@ -17,28 +17,28 @@ interface ExhaustiveCheckProps {
 }
 
 /** Animates an exhaustive check of every possible run, to show that none violates the guarantee. */
-export function ExhaustiveCheck({ controller, puzzle, heading: Heading, children }: ExhaustiveCheckProps) {
-  const { proof } = puzzle.rounds[controller.round]!;
+export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: ExhaustiveCheckProps) {
+  const { proof } = puzzle.rounds[game.round]!;
   const { claim, why, within, without } = proof!;
   const [shown, setShown] = useState({ games: 0, red: 0, isDone: false });
   const [hasRule, setHasRule] = useState(true);
   const [picked, setPicked] = useState<number>();
   const pathsWithoutRule = useMemo(() => without && createPathCounter(createStateSpace(without)), [without]);
   const results = useMemo(
-    () => ({ on: controller.ways.field(), off: pathsWithoutRule?.field() }),
-    [controller.ways, pathsWithoutRule],
+    () => ({ on: game.paths.field(), off: pathsWithoutRule?.field() }),
+    [game.paths, pathsWithoutRule],
   );
   const readerRuns = useMemo(() => {
-    const played = controller.games
-      .filter(({ round }) => round === controller.round)
-      .map(({ moves }) => controller.ways.numberOf(moves));
+    const played = game.games
+      .filter(({ round }) => round === game.round)
+      .map(({ moves }) => game.paths.numberOf(moves));
     return [...new Set(played)];
-  }, [controller]);
-  const paths = hasRule ? controller.ways : pathsWithoutRule!;
+  }, [game]);
+  const paths = hasRule ? game.paths : pathsWithoutRule!;
   const description =
     picked === undefined
       ? undefined
-      : describeMoves(puzzle, controller.space.start, paths.nth(picked).moves).join(', ');
+      : describeMoves(puzzle, game.space.start, paths.nth(picked).moves).join(', ');
   return (
     <>
       <Heading className={styles.goal}>

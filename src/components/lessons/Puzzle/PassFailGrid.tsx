@@ -55,13 +55,13 @@ export function PassFailGrid(props: PassFailGridProps) {
     const old = before.current;
     const isAppearing = !hasAppeared.current;
     const ms = prefersReducedMotion ? 0 : isAppearing ? 1_500 : old === failures ? 0 : wave;
-    const rings = picked === undefined ? outlined : [...outlined, picked];
+    const circled = picked === undefined ? outlined : [...outlined, picked];
     const draw = (progress: number) => {
       const shown = isAppearing ? Math.ceil(failures.length * progress) : failures.length;
       const red = paint(canvas.current!, {
         old,
         failures,
-        circled: rings,
+        circled,
         grid,
         shown,
         progress: isAppearing ? 1 : progress,

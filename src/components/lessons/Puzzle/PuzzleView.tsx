@@ -57,14 +57,14 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
   if (isProved)
     return (
       <div ref={container} className={styles.puzzle}>
-        <ExhaustiveCheck {...{ controller: game, puzzle, heading }}>
+        <ExhaustiveCheck {...{ game, puzzle, heading }}>
           {nextButton}
           <Button onClick={() => begin(game.round)}>Keep playing</Button>
         </ExhaustiveCheck>
       </div>
     );
 
-  const { won, at, isEnded, said: statusText } = game;
+  const { won, state, isEnded, statusText } = game;
   const lead = won?.why ?? (game.round === 0 ? puzzle.story : round.power);
   return (
     <div ref={container} className={styles.puzzle}>
@@ -80,15 +80,15 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
         </p>
       )}
       <PuzzleBoard
-        {...{ puzzle, state: at }}
+        {...{ puzzle, state }}
         isLossy={round.rules.isLossy ?? false}
-        suggestedMove={game.advised}
-        onMove={game.make}
+        suggestedMove={game.suggestedMove}
+        onMove={game.makeMove}
       >
-        {won && <MoveList controller={game} puzzle={puzzle} />}
+        {won && <MoveList game={game} puzzle={puzzle} />}
       </PuzzleBoard>
       <p className={styles.said} role="status">
-        {won ? '' : isEnded ? <b>{puzzle.ending(at)}</b> : statusText}
+        {won ? '' : isEnded ? <b>{puzzle.ending(state)}</b> : statusText}
       </p>
       <ButtonRow className={styles.tools}>
         {won && nextButton}
@@ -96,7 +96,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
           <Share code={encodeGame(game.space, game.moves)} linkTo={linkTo} />
         )}
         {game.moves.length > 0 && <Button onClick={game.undo}>Undo</Button>}
-        {!won && <HelpButtons {...{ controller: game, round }} onProof={() => setIsProved(true)} />}
+        {!won && <HelpButtons {...{ game, round }} onProof={() => setIsProved(true)} />}
         {children}
       </ButtonRow>
     </div>
@@ -104,36 +104,31 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, linkTo, renderEnd, 
 }
 
 interface HelpButtonsProps {
-  readonly controller: PuzzleController;
+  readonly game: PuzzleController;
   readonly round: Puzzle['rounds'][number];
   readonly onProof: () => void;
 }
 
 /** The buttons to retry, get a hint, or claim that the goal is impossible. */
-function HelpButtons({ controller, round, onProof }: HelpButtonsProps) {
-  const { isEnded, moves } = controller;
-  const hasTried =
-    isEnded || moves.length > 3 || controller.games.some(({ round }) => round === controller.round);
+function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
+  const { isEnded, moves } = game;
+  const hasTried = isEnded || moves.length > 3 || game.games.some(({ round }) => round === game.round);
   const giveUp = () => {
     if (round.proof) return onProof();
-    const { all, broken } = controller.ways.count(controller.space.start);
-    controller.say(
+    const { all, broken } = game.paths.count(game.space.start);
+    game.showMessage(
       `It can be done: ${formatWithThousandsSeparators(broken)} of the ${formatWithThousandsSeparators(all)} possible runs reach the goal.`,
     );
   };
   return (
     <>
       {isEnded && (
-        <Button
-          variant={round.proof ? 'plain' : 'primary'}
-          data-next
-          onClick={() => controller.begin(controller.round)}
-        >
+        <Button variant={round.proof ? 'plain' : 'primary'} data-next onClick={() => game.begin(game.round)}>
           Try again
         </Button>
       )}
-      {hasTried && !isEnded && <Button onClick={controller.advise}>Hint</Button>}
-      {controller.round > 0 && (
+      {hasTried && !isEnded && <Button onClick={game.showHint}>Hint</Button>}
+      {game.round > 0 && (
         <Button variant={hasTried && round.proof ? 'primary' : 'plain'} onClick={giveUp}>
           It can’t be done
         </Button>
@@ -143,17 +138,11 @@ function HelpButtons({ controller, round, onProof }: HelpButtonsProps) {
 }
 
 /** The reader's moves as a list. */
-const MoveList = ({
-  controller,
-  puzzle,
-}: {
-  readonly controller: PuzzleController;
-  readonly puzzle: Puzzle;
-}) => (
+const MoveList = ({ game, puzzle }: { readonly game: PuzzleController; readonly puzzle: Puzzle }) => (
   <div className={styles.story}>
     <b>You</b>
     <ol>
-      {describeMoves(puzzle, controller.at, controller.moves).map((description, index) => (
+      {describeMoves(puzzle, game.state, game.moves).map((description, index) => (
         <li key={index}>{description}</li>
       ))}
     </ol>
@@ -183,7 +172,7 @@ function useReplay(game: PuzzleController, moves: readonly ModelAction[] = []) {
       // The replay has ended, or the reader has made a move.
       if (!move || latest.current.moves.length !== done.current) return clearInterval(timer);
       done.current++;
-      latest.current.make(move);
+      latest.current.makeMove(move);
     }, 1_100);
     return () => clearInterval(timer);
   }, [moves]);

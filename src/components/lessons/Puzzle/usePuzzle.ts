@@ -26,14 +26,14 @@ export function usePuzzle(puzzle: Puzzle) {
   const [hint, setHint] = useState<{ readonly text: string; readonly move?: ModelAction }>();
   const { rules, won } = puzzle.rounds[round]!;
   const space = useMemo(() => createStateSpace(rules), [rules]);
-  const ways = useMemo(() => createPathCounter(space), [space]);
-  const at = history.at(-1)?.after ?? space.start;
-  const broken = space.broken(at);
-  const isEnded = broken !== null || isTerminalState(at);
+  const paths = useMemo(() => createPathCounter(space), [space]);
+  const state = history.at(-1)?.after ?? space.start;
+  const broken = space.broken(state);
+  const isEnded = broken !== null || isTerminalState(state);
 
-  function make(move: ModelAction) {
-    const after = space.after(at, move);
-    const next = [...history, { move, after, description: puzzle.describeMove(at, move, after) }];
+  function makeMove(move: ModelAction) {
+    const after = space.after(state, move);
+    const next = [...history, { move, after, description: puzzle.describeMove(state, move, after) }];
     setHint(undefined);
     setHistory(next);
     const end = space.broken(after);
@@ -41,20 +41,20 @@ export function usePuzzle(puzzle: Puzzle) {
       setGames([...games, { round, moves: next.map(({ move }) => move), broken: end }]);
   }
 
-  function advise() {
-    const { broken, nearest } = ways.count(at);
-    if (ways.count(space.start).broken === 0)
+  function showHint() {
+    const { broken, nearest } = paths.count(state);
+    if (paths.count(space.start).broken === 0)
       return setHint({ text: 'There’s no hint for this round. Could the goal be impossible?' });
     if (broken === 0) return setHint({ text: 'You can’t reach the goal from here. Click Undo to go back.' });
-    const distanceAfter = (move: ModelAction) => ways.count(space.after(at, move)).nearest;
+    const distanceAfter = (move: ModelAction) => paths.count(space.after(state, move)).nearest;
     const move = space
-      .moves(at)
+      .moves(state)
       .reduce((best, move) => (distanceAfter(move) < distanceAfter(best) ? move : best));
-    const says =
+    const text =
       nearest === 1
         ? 'You’re one step away. Try the highlighted button.'
         : `You’re ${nearest} steps away. Start with the highlighted button.`;
-    setHint({ text: says, move });
+    setHint({ text, move });
   }
 
   function begin(next: number) {
@@ -66,18 +66,17 @@ export function usePuzzle(puzzle: Puzzle) {
   return {
     round,
     space,
-    ways,
-    at,
-    broken,
+    paths,
+    state,
     isEnded,
     won: broken === null ? undefined : won?.(broken),
     moves: history.map(({ move }) => move),
-    said: hint?.text ?? history.at(-1)?.description,
-    advised: hint?.move,
+    statusText: hint?.text ?? history.at(-1)?.description,
+    suggestedMove: hint?.move,
     games,
-    make,
-    advise,
-    say: (says: string) => setHint({ text: says }),
+    makeMove,
+    showHint,
+    showMessage: (text: string) => setHint({ text }),
     undo: () => {
       setHistory(history.slice(0, -1));
       setHint(undefined);

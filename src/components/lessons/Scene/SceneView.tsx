@@ -22,25 +22,25 @@ interface SceneProps {
 export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
   const place = useRef<HTMLDivElement>(null);
   const width = useElementWidth(place) ?? assumedWidth;
-  const [at, setAt] = useState(() => initialHandleValues(scene));
-  const picture = scene.play(at);
-  const move = (name: string, value: number) => setAt({ ...at, [name]: value });
+  const [values, setAt] = useState(() => initialHandleValues(scene));
+  const diagram = scene.play(values);
+  const move = (name: string, value: number) => setAt({ ...values, [name]: value });
   return (
-    <section className={styles.scene} aria-label={scene.goal} data-reached={picture.isReached || undefined}>
+    <section className={styles.scene} aria-label={scene.goal} data-reached={diagram.isReached || undefined}>
       <p className={styles.story}>{scene.description}</p>
       <p className={styles.goal}>{scene.goal}</p>
-      <Choices handles={scene.handles} values={at} onMove={move} />
+      <Choices handles={scene.handles} values={values} onMove={move} />
       <div ref={place} className={`ls-figure-frame ${styles.picture}`}>
         <p className={styles.time}>time ↓</p>
-        <Names {...{ diagram: picture, width }} />
+        <Names {...{ diagram, width }} />
         <div className={styles.drawing}>
-          <SceneDrawing {...{ diagram: picture, width }} handles={handlePositions(scene, at)} />
-          <TimeSliders {...{ diagram: picture, width, values: at }} handles={scene.handles} onMove={move} />
+          <SceneDrawing {...{ diagram, width }} handles={handlePositions(scene, values)} />
+          <TimeSliders {...{ diagram, width, values }} handles={scene.handles} onMove={move} />
         </div>
-        <Results {...{ diagram: picture, width }} />
+        <Results {...{ diagram, width }} />
       </div>
       <p className={styles.outcome} role="status">
-        <b>{picture.headline}</b> {picture.sentence}
+        <b>{diagram.headline}</b> {diagram.sentence}
       </p>
     </section>
   );

@@ -77,10 +77,10 @@ function ChangeNotice({
   );
 }
 
-function describeNotice(notice: DraftNotice, of: DraftNoticesProps['subject']): string {
+function describeNotice(notice: DraftNotice, subject: DraftNoticesProps['subject']): string {
   switch (notice.kind) {
     case 'reset':
-      return `${of === 'exercise' ? 'Reset to the starter code.' : 'Reset to the original example.'} Your code is in the history.`;
+      return `${subject === 'exercise' ? 'Reset to the starter code.' : 'Reset to the original example.'} Your code is in the history.`;
     case 'restored':
       return 'Version restored. The code it replaced is in the history.';
     case 'adopted':

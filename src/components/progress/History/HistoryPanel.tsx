@@ -111,10 +111,10 @@ function useVersions(draft: Draft) {
 }
 
 /** The label of a version in the history. */
-function versionLabel(version: CodeVersion, of: 'exercise' | 'example'): string {
+function versionLabel(version: CodeVersion, subject: 'exercise' | 'example'): string {
   switch (version.label) {
     case 'original':
-      return of === 'exercise' ? 'starter code' : 'original example';
+      return subject === 'exercise' ? 'starter code' : 'original example';
     case 'checked':
       return version.total === 0
         ? 'checked, no tests ran'
