@@ -19,8 +19,8 @@ export function runRaftCluster(
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
-export const indexedRaftTrace = (count: number, lines: string, options?: RaftClusterOptions): IndexedTrace =>
-  indexTrace(runRaftCluster(count, lines, options));
+export const indexedRaftTrace = (count: number, lines: string): IndexedTrace =>
+  indexTrace(runRaftCluster(count, lines));
 
 export const serverNames = (count: number): NodeId[] =>
   Array.from({ length: count }, (_, at) => `n${at + 1}`);

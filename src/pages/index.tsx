@@ -13,11 +13,10 @@ import { ReviewReminder } from '../components/progress/ReviewReminder.tsx';
 import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
 import { useActivePath, useSuggestedCoreStep } from '../components/progress/usePath.ts';
-import type { CourseHours } from '../features/course/catalogue-types-and-paths.ts';
+import { courseFinishPath, type CourseHours } from '../features/course/catalogue-types-and-paths.ts';
 import { coreModulePath } from '../features/course/core-module-constants.ts';
 import type { SuggestedCourseStep } from '../features/course/progress-overview.ts';
 import { formatCount } from '../lib/text/format-count.ts';
-import { courseFinishPath } from '../features/course/catalogue-types-and-paths.ts';
 import styles from './index.module.css';
 import { isOptionalPage } from '../features/course/course-path.ts';
 

@@ -10,6 +10,7 @@ import {
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import {
+  account,
   describeGap,
   entryText,
   quoteEntries,
@@ -26,18 +27,9 @@ import {
 import type { ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
 import type { SequencerState } from '../../../src/systems/ordering/sequenced/sequencer.ts';
 import type { StandbyState } from '../../../src/systems/ordering/sequenced/standby.ts';
-import type { StateMachine } from '../../../src/systems/voting/index.ts';
 
 type Replica = ReplicaState<number, null>;
 
-/** A command is an amount with its sign, such as `−€80`. */
-const account: StateMachine<number, string, null> = {
-  initial: 0,
-  apply: (balance, command) => ({
-    state: balance + Number(command.replace('−', '-').replace('€', '')),
-    output: null,
-  }),
-};
 const replicas = ['r1', 'r2'];
 const [ungated, gated] = [failoverSystem(account, replicas, false), failoverSystem(account, replicas, true)];
 

@@ -8,23 +8,15 @@ import {
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { formatEntryRange } from '../../../src/lib/text/format-entry-range.ts';
 import { describeNodes } from '../../../src/figures/diagram/describe.ts';
+import { account } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { setTimer, type System } from '../../../src/sim/index.ts';
 import { quorumMember, type QuorumMemberState } from '../../../src/systems/ordering/quorum/member.ts';
 import type { QuorumMessage } from '../../../src/systems/ordering/quorum/messages.ts';
 import { redirectTarget, type Answer, type RedirectReply } from '../../../src/systems/ordering/request.ts';
-import type { StateMachine } from '../../../src/systems/voting/index.ts';
 
 type Replica = QuorumMemberState<number, string, null>;
 
-/** A command is an amount with its sign, such as `−€80`. */
-const account: StateMachine<number, string, null> = {
-  initial: 0,
-  apply: (balance, command) => ({
-    state: balance + Number(command.replace('−', '-').replace('€', '')),
-    output: null,
-  }),
-};
 const replicas = ['n1', 'n2', 'n3'];
 const member = quorumMember(account);
 

@@ -1,8 +1,7 @@
-import { useEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { hashOfText, type StoredVerdict } from '../../features/progress/stored-verdict.ts';
 import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
-import { isCodeVersion } from '../../features/progress/progress-file.ts';
-import { sharedVersionedStore, progressReader } from '../../features/progress/read-progress.ts';
+import { progressReader } from '../../features/progress/read-progress.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 
 interface LastVerdict extends StoredVerdict {
@@ -13,9 +12,9 @@ interface LastVerdict extends StoredVerdict {
 /**
  * The saved verdict, and whether the code or the suite has changed since.
  *
- * @param code returns the learner's current text in `file`
+ * @param code returns the learner's current text
  */
-export function useSavedVerdict({ id, stub, suite }: ExercisePageData, file: string, code: () => string) {
+export function useSavedVerdict({ id, suite }: ExercisePageData, code: () => string) {
   const [graded, setGraded] = useState<LastVerdict>();
   useEffect(() => {
     const read = () => {
@@ -30,19 +29,9 @@ export function useSavedVerdict({ id, stub, suite }: ExercisePageData, file: str
     return progressReader().subscribe(read);
   }, [id]);
 
-  const checked = useMemo(() => {
-    if (graded?.codeHash === undefined) return undefined;
-    const texts = sharedVersionedStore()
-      .read(`exercise:${id}`, isCodeVersion)
-      .map(({ value }) => value.files[file]);
-    return [stub, ...texts].find((text) => text !== undefined && hashOfText(text) === graded.codeHash);
-  }, [graded, id, stub, file]);
-
   return {
     graded,
     setGraded,
-    /** The code that was checked, if it's still in the history. */
-    checked,
     isOfEarlierSuite: graded !== undefined && graded.suite !== suite,
     isOfEarlierText: useSyncExternalStore(
       subscribeToProgress,

@@ -7,12 +7,8 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
  * @param content by default, the file's exact bytes
  * @returns the path of the backup
  */
-export function writeExerciseBackup(
-  path: string,
-  content: string | Buffer = readFileSync(path),
-  now = new Date(),
-): string {
-  const name = `${path.replace(/\.\w+$/, '')}.saved-${now.toISOString().replace(/[:.]/g, '-')}`;
+export function writeExerciseBackup(path: string, content: string | Buffer = readFileSync(path)): string {
+  const name = `${path.replace(/\.\w+$/, '')}.saved-${new Date().toISOString().replace(/[:.]/g, '-')}`;
   let saved = `${name}.txt`;
   for (let copy = 2; existsSync(saved); copy++) saved = `${name}-${copy}.txt`;
   writeFileSync(saved, content, { flag: 'wx' });

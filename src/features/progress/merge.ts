@@ -1,6 +1,5 @@
-import type { StoredVerdict } from './stored-verdict.ts';
+import { wasSolvedByCode, isSolved, hashOfText, type StoredVerdict } from './stored-verdict.ts';
 import type { ProgressData, ReviewAttempt, SavedWork, UnreadableRecord } from './progress-file.ts';
-import { wasSolvedByCode, isSolved, hashOfText } from './stored-verdict.ts';
 import { sameFiles } from './same-files.ts';
 import { compactHistory, type CodeVersion } from './code-versions.ts';
 

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
 
 /** A schema for an object whose values all have one type. Valibot's `record` also accepts arrays. */
-export const recordSchema = <T extends v.GenericSchema>(item: T, message = 'an object') =>
+export const recordSchema = <T extends v.GenericSchema>(item: T) =>
   v.pipe(
-    v.custom<Record<string, unknown>>((value) => !Array.isArray(value), message),
-    v.record(v.string(), item, message),
+    v.custom<Record<string, unknown>>((value) => !Array.isArray(value), 'an object'),
+    v.record(v.string(), item, 'an object'),
   );

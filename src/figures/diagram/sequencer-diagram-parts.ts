@@ -1,5 +1,6 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import type { Receiver } from '../../systems/ordering/sequenced/receiver.ts';
+import type { StateMachine } from '../../systems/voting/index.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 
 // What the diagrams with a sequencer and its replicas share.
@@ -23,3 +24,12 @@ export function describeGap(old: Receiver | undefined, now: Receiver | undefined
     `notice(s) that #${now.next} is missing, because ${evidence}. (They|It) can’t skip it, so (they|it) request(s) it.`,
   ];
 }
+
+/** A command is an amount with its sign, such as `−€80`. */
+export const account: StateMachine<number, string, null> = {
+  initial: 0,
+  apply: (balance, command) => ({
+    state: balance + Number(command.replace('−', '-').replace('€', '')),
+    output: null,
+  }),
+};

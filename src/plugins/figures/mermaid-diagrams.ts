@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { filesUnder } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
+import { slugify } from '../../lib/text/slugify.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { isDevServer } from '../bundler/lazy-assets.ts';
 import { authoredFiles } from '../markdown/authored-files.ts';
 
 /** A Mermaid code block in a lesson, and the location of its rendered SVG. */
 export interface MermaidDiagram {
-  readonly lesson: string;
   readonly title: string;
   readonly alt: string;
   readonly source: string;
@@ -33,12 +33,6 @@ export function parseMermaidTitleAndAlt(meta: string): { title: string; alt: str
   return { title: read('title'), alt: read('alt') };
 }
 
-export const slugify = (title: string) =>
-  title
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '');
-
 /** The Mermaid code blocks of these pages that can be prerendered: those with a title and alt text. */
 export const readMermaidDiagrams = (pages: readonly string[]): MermaidDiagram[] =>
   pages.flatMap((lesson) =>
@@ -47,7 +41,7 @@ export const readMermaidDiagrams = (pages: readonly string[]): MermaidDiagram[] 
         const { title, alt } = parseMermaidTitleAndAlt(meta!);
         if (!title || !alt) return [];
         const file = `${dirname(lesson)}/figures/${slugify(title)}.svg`;
-        return { lesson, title, alt, source: source!.trim(), file, hash: hashMermaidSource(source!) };
+        return { title, alt, source: source!.trim(), file, hash: hashMermaidSource(source!) };
       },
     ),
   );

@@ -2,7 +2,8 @@ import { dirname, relative } from 'node:path';
 import type { Code, Parent } from 'mdast';
 import { visit } from 'unist-util-visit';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-import { hashMermaidSource, parseMermaidTitleAndAlt, readRenderedSvg, slugify } from './mermaid-diagrams.ts';
+import { slugify } from '../../lib/text/slugify.ts';
+import { hashMermaidSource, parseMermaidTitleAndAlt, readRenderedSvg } from './mermaid-diagrams.ts';
 
 /**
  * Puts a Mermaid code block that has a title or alt text in a `<Figure>`. If it's one of ours with a current SVG, that

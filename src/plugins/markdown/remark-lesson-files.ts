@@ -99,12 +99,6 @@ export default function remarkLessonFiles() {
         if (titles.has(title))
           fail(`"${title}" occurs twice. Give each figure and live example its own title.`);
         titles.add(title);
-        if (valueOf('system') !== undefined && !describedSystems.some((name) => name === read('system')))
-          fail(
-            `There is no system "${read('system')}". Use one of ${describedSystems.join(', ')}, or leave it out.`,
-          );
-        if (valueOf('from') !== undefined && !/^\d+$/.test(read('from')))
-          fail(`from="${read('from')}" isn't a time. Write a number of milliseconds, such as from="400".`);
         setAttribute('source', readScenarioText(read('scenario'), fail));
       }
       for (const [tag, kind] of Object.entries(figureKindByTag)) {

@@ -25,7 +25,7 @@ export const fold = <State, Event extends DomainEvent>(
 ): State =>
   runDeterministic('evolve', () => events.reduce((state, event) => decider.evolve(state, event), from));
 
-type Evolving<State, Event extends DomainEvent> = Pick<
+export type Evolving<State, Event extends DomainEvent> = Pick<
   Decider<State, never, Event>,
   'initialState' | 'evolve'
 >;

@@ -1,7 +1,6 @@
 import { VisuallyHidden } from '../../ui/VisuallyHidden.tsx';
 import { transactionAmounts, type BalanceCell, type ReplicaRow, type ReplicaVoteStatus } from './model.ts';
-import type { Cents } from './describe-decision.ts';
-import { formatEuros } from './describe-decision.ts';
+import { formatEuros, type Cents } from './describe-decision.ts';
 import styles from './BalanceTable.module.css';
 
 interface BalanceTableProps {

@@ -5,6 +5,7 @@ import { encodeExampleHash } from '../../../features/progress/share-example-link
 import { saveAsFile } from '../../ui/saveAsFile.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { CopyLinkStatus, copyLink, type CopyLinkResult } from '../../ui/CopyLinkStatus.tsx';
+import { slugify } from '../../../lib/text/slugify.ts';
 import styles from './LiveExample.module.css';
 
 interface ShareCodeActionProps {
@@ -53,14 +54,12 @@ function asOneFile(title: string, files: SourceFiles) {
   const [[name, text]] = entries as [readonly [string, string]];
   if (entries.length === 1) return { name, content: text, type: 'text/plain' };
   const archive = zipSync(Object.fromEntries(entries.map(([name, text]) => [name, strToU8(text)])));
-  return { name: `${slug(title)}.zip`, content: new Uint8Array(archive), type: 'application/zip' };
+  return {
+    name: `${slugify(title) || 'example'}.zip`,
+    content: new Uint8Array(archive),
+    type: 'application/zip',
+  };
 }
-
-const slug = (title: string) =>
-  title
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, '-')
-    .replace(/^-|-$/g, '') || 'example';
 
 interface SharedCodeBannerProps {
   readonly hasRun: boolean;

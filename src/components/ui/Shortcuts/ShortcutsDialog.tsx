@@ -51,7 +51,7 @@ export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
         </header>
         <h3>In an editor</h3>
         <dl>
-          {editorShortcuts.map(({ keys, joined, description: description }) => (
+          {editorShortcuts.map(({ keys, joined, description }) => (
             <Row key={description} keys={keys} joined={joined} description={description} />
           ))}
         </dl>

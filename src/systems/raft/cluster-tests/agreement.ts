@@ -1,4 +1,4 @@
-import type { NodeId } from '../../../sim/index.ts';
+import type { NodeId, Random } from '../../../sim/index.ts';
 import {
   commands,
   submitAll,
@@ -7,7 +7,10 @@ import {
   expectMessagesAtMost,
   expectNoResponse,
 } from './helpers.ts';
-import type { ClusterTestCase } from './cluster-test.ts';
+import type { ClusterTest, ClusterTestCase } from './cluster-test.ts';
+
+const randomFollower = (cluster: ClusterTest, random: Random): NodeId =>
+  pickRandomServers(random, serversExcept(cluster.servers, cluster.leader()), 1)[0]!;
 
 /** Half of an even number of servers is not a majority. */
 const evenSplit = (servers: number, sizeName: string): ClusterTestCase => ({
@@ -69,11 +72,7 @@ export const agreementCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       cluster.agree();
-      const [disconnected] = pickRandomServers(
-        random,
-        serversExcept(cluster.servers, cluster.leader()),
-        1,
-      ) as [NodeId];
+      const disconnected = randomFollower(cluster, random);
       cluster.cutOff(disconnected);
       cluster.agree();
       cluster.wait(300);
@@ -104,11 +103,7 @@ export const agreementCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       cluster.agree();
-      const [disconnected] = pickRandomServers(
-        random,
-        serversExcept(cluster.servers, cluster.leader()),
-        1,
-      ) as [NodeId];
+      const disconnected = randomFollower(cluster, random);
       cluster.cutOff(disconnected);
       for (let n = 0; n < 4; n++) cluster.agree();
       cluster.rejoin(disconnected);

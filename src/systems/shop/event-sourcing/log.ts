@@ -1,5 +1,5 @@
 import { append, persist, type Disk, type Effect } from '../../../sim/index.ts';
-import { rehydrate, type Decider, type Snapshot } from '../../events/decider.ts';
+import { rehydrate, type Decider, type Evolving, type Snapshot } from '../../events/decider.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { emptyStore, readAll, readStream, type EventStore } from '../../events/event-store.ts';
 import { handle, type CommandEnvelope } from '../../events/handle-command.ts';
@@ -13,11 +13,6 @@ export interface EventLog<State, Event extends DomainEvent> {
   /** By stream. */
   readonly snapshots: Readonly<Record<string, Snapshot<State>>>;
 }
-
-type Evolving<State, Event extends DomainEvent> = Pick<
-  Decider<State, never, Event>,
-  'initialState' | 'evolve'
->;
 
 const snapshotEvery = 3;
 
