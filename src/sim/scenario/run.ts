@@ -16,7 +16,10 @@ import type { Scenario } from './scenario.ts';
  */
 export interface System<State = unknown, Message = unknown, Command = unknown, Reply = unknown> {
   readonly nodes: readonly NodeId[];
-  program(node: NodeId): Program<State, Message, Command, Reply>;
+  /** @param scenario the one that's starting, if the run has one */
+  program(node: NodeId, scenario?: Scenario): Program<State, Message, Command, Reply>;
+  /** See `WorldOptions`. */
+  readonly keepsMessages?: boolean;
   readonly clients?: ClientOptions<Reply>;
   readonly faults?: SomeFaults;
   /**
@@ -138,15 +141,17 @@ function enforceSizeLimits(nodes: readonly NodeId[], script: Script): void {
  */
 export function startScenario<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
-  { seed, nodes, script }: Scenario,
+  scenario: Scenario,
   options: Pick<RunScenarioOptions, 'trace' | 'checks'> = {},
 ): World<State, Command> {
+  const { seed, nodes, script } = scenario;
   const names = nodes.length > 0 ? nodes : system.nodes;
   // Only the course itself runs a scenario without checks.
   if (options.checks !== false) enforceSizeLimits(names, script);
   return createWorld({
     seed,
-    nodes: Object.fromEntries(names.map((name) => [name, system.program(name)])),
+    nodes: Object.fromEntries(names.map((name) => [name, system.program(name, scenario)])),
+    keepsMessages: system.keepsMessages,
     clients: system.clients,
     faults: system.faults,
     script: script as Script<Command | string>,

@@ -11,6 +11,11 @@ export interface WorldOptions<State, Message, Command, Reply> {
   readonly nodes: Readonly<Record<NodeId, Program<State, Message, Command, Reply>>>;
   readonly clients?: ClientOptions<Reply>;
   readonly faults?: SomeFaults;
+  /**
+   * Whether `duplicate` also works for a message that's no longer in flight. Its copy counts as having been in the
+   * network all along, so it arrives even if the link is cut by now.
+   */
+  readonly keepsMessages?: boolean;
   readonly script?: Script<Command | string>;
   /**
    * Parses a client command, as written in a scenario.
@@ -41,6 +46,8 @@ export interface World<State = unknown, Command = unknown> {
   readonly recorded: number;
   readonly nodes: readonly NodeId[];
   readonly clients: readonly NodeId[];
+  /** How many messages have been sent on a link, which is the `nth` of the last one. */
+  sent(from: NodeId, to: NodeId): number;
   /** The current state of a node. While the node is down: its last state. */
   state(node: NodeId): State;
   status(node: NodeId): 'up' | 'paused' | 'down';

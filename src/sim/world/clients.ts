@@ -13,6 +13,8 @@ export interface ClientOptions<Reply = unknown> {
   readonly insists?: boolean;
   /** The maximum number of attempts, including the first. The default is 10. */
   readonly tries?: number;
+  /** The clients that make only one attempt. */
+  readonly withoutRetries?: readonly NodeId[];
   /** The node to which a reply redirects the client. Null or undefined if the reply does not redirect it. */
   redirect?(reply: Reply): NodeId | null | undefined;
   /**
@@ -38,15 +40,17 @@ export function createClients(
   core: SharedWorldState,
   network: Network,
   nodes: readonly NodeId[],
-  { retryAfter, insists = false, tries = 10, redirect, isAnswer = () => true }: ClientOptions,
+  { retryAfter, insists = false, tries = 10, withoutRetries, redirect, isAnswer = () => true }: ClientOptions,
 ) {
   const { queue, recorder } = core;
   const clients = new Map<NodeId, Client>();
+  const canRetry = ({ id }: Client, { attempts }: PendingRequest) =>
+    attempts < tries && !withoutRetries?.includes(id);
 
   function sendAttempt(client: Client, request: number, pending: PendingRequest): void {
     pending.attempts += 1;
     network.transmit(network.link(client.id, pending.to), pending.command, request);
-    if (retryAfter === undefined || pending.attempts >= tries) return;
+    if (retryAfter === undefined || !canRetry(client, pending)) return;
     const attempt = pending.attempts;
     const next = insists ? pending.to : nodes[(nodes.indexOf(pending.to) + 1) % nodes.length]!;
     const resend = () => retry(client, request, pending, next);
@@ -83,7 +87,7 @@ export function createClients(
       if (!pending) return;
       const redirectTarget = redirect?.(message);
       if (typeof redirectTarget === 'string' && nodes.includes(redirectTarget)) {
-        if (pending.attempts < tries) retry(client, request, pending, redirectTarget);
+        if (canRetry(client, pending)) retry(client, request, pending, redirectTarget);
         return;
       }
       if (!isAnswer(message)) return;

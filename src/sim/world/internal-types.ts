@@ -105,6 +105,8 @@ export interface LinkState {
   cut: boolean;
   /** How many messages were sent on this link. */
   sent: number;
+  /** Every message so far, with `keepsMessages`. */
+  readonly kept: ScheduledMessage[];
   /** The latest arrival time of the messages that keep their order. */
   latest: Time;
   /**

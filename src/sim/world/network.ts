@@ -12,6 +12,7 @@ export function createNetwork(
   core: SharedWorldState,
   initial: Faults['network'],
   isNode: (name: NodeId) => boolean,
+  keepsMessages = false,
 ) {
   const { queue, recorder } = core;
   const links = new Map<NodeId, Map<NodeId, LinkState>>();
@@ -34,6 +35,7 @@ export function createNetwork(
     const { faults, faultRandom } = on;
     const id = ++messages;
     const nth = ++on.sent;
+    if (keepsMessages) on.kept.push(envelope(on, id, nth, message, request));
     recorder?.push({
       at: core.now,
       kind: 'send',
@@ -105,6 +107,18 @@ export function createNetwork(
       if (nth > on.sent) on.scriptedFaults.set(nth, { ...on.scriptedFaults.get(nth), ...order });
       const copies =
         nth > on.sent ? [] : messagesInFlight(core).filter((each) => each.link === on && each.nth === nth);
+      const old = on.kept[nth - 1];
+      if (old && copies.length === 0 && order.duplicate !== undefined) {
+        recorder?.push({
+          at: core.now,
+          kind: 'duplicate',
+          node: from,
+          to,
+          id: old.id,
+          after: order.duplicate,
+        });
+        queue.push({ ...old, link: { ...on, cut: false } }, core.now + order.duplicate);
+      }
       for (const each of copies) {
         if (order.duplicate === undefined) each.isDropped = true;
         if (order.lose) lost(on, each.id, 'loss');
@@ -165,6 +179,7 @@ const openLink = (
   faults,
   cut: false,
   sent: 0,
+  kept: [],
   latest: 0,
   latencies: randomStream(seed, `latency ${from} ${to}`),
   faultRandom: randomStream(seed, `fate ${from} ${to}`),

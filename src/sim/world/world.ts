@@ -56,7 +56,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   const recorder = options.trace === false ? null : createTraceRecorder(options.trace);
   const core: SharedWorldState = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
   const hosts = new Map<NodeId, Host>();
-  const network = createNetwork(core, faults.network, (name) => hosts.has(name));
+  const network = createNetwork(core, faults.network, (name) => hosts.has(name), options.keepsMessages);
   for (const [id, program] of Object.entries(options.nodes))
     hosts.set(id, createHost(id, program as AnyProgram, seed, faults));
   for (const host of hosts.values()) for (const to of nodes) host.links.set(to, network.link(host.id, to));
@@ -158,6 +158,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     get clients() {
       return clients.names();
     },
+    sent: (from, to) => network.link(from, to).sent,
     state: (node) => hostOf(node).state as State,
     status: (node) => hostOf(node).status,
     view: (node) => hostOf(node) as NodeView<State>,

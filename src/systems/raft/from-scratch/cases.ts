@@ -1,0 +1,333 @@
+/**
+ * Cases that drive a broken rule on to visible damage. If a design doesn't get into the intended situation, the case
+ * still demands only what every Raft guarantees.
+ */
+import type { NodeId, Random } from '../../../sim/index.ts';
+import type { ClusterTestCase, SubmittedRequest } from '../cluster-tests/cluster-test.ts';
+import { pickRandomServers, serversExcept } from '../cluster-tests/helpers.ts';
+import { timeoutMs, type Driver } from './driver.ts';
+
+type Drive = (cluster: Driver, random: Random) => void;
+export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Drive };
+
+/** Returns at the moment of the election, before the winner has replicated anything. */
+function electAmong(cluster: Driver, ...nodes: readonly NodeId[]): NodeId {
+  cluster.connect(...nodes);
+  cluster.within(timeoutMs / 5, () => nodes.some(cluster.leads));
+  return cluster.leader();
+}
+
+/** Waits until a server applies a new entry, which no other server then knows to be committed. */
+function nextCommit(cluster: Driver, ms = 500): void {
+  const before = cluster.committed();
+  cluster.within(ms, () => cluster.committed() > before);
+}
+
+/** In small groups, so that a leader with small batches keeps up. */
+function commitMany(cluster: Driver, count: number): void {
+  for (let left = count; left > 0; left -= 6) {
+    cluster.write(cluster.leader(), Math.min(left, 6) - 1, 0);
+    cluster.answered([cluster.ask('add x 1')]);
+  }
+}
+
+/** Leaves these servers to go on alone. Whatever they've lost then shows as a stale read or a different entry. */
+function failOverTo(cluster: Driver, ...nodes: readonly NodeId[]): void {
+  cluster.read(electAmong(cluster, ...nodes));
+  cluster.wait(30);
+  cluster.agree();
+}
+
+/** Holds back two candidates of one term, lets the first win, and then delivers the second one's requests. */
+function rivalCandidates(cluster: Driver, random: Random, restarts = false): void {
+  const term = Math.max(...cluster.servers.map(cluster.termOf));
+  const candidates = () => cluster.servers.filter((node) => cluster.termOf(node) > term);
+  if (!cluster.within(1_000, () => candidates().length > 0)) return;
+  const first = candidates()[0]!;
+  cluster.cutOff(first);
+  if (!cluster.within(600, () => candidates().length > 1)) return;
+  const second = serversExcept(candidates(), first)[0]!;
+  const voter = serversExcept(cluster.servers, first, second)[0]!;
+  cluster.connect();
+  if (restarts && random.chance(0.3)) cluster.do({ kind: 'crash', node: voter, point: { after: 'send' } });
+  cluster.redeliver(first, voter, 1);
+  cluster.redeliver(voter, first, 1);
+  if (random.chance(0.5)) cluster.redeliver(first, voter, 1);
+  if (restarts) cluster.reboot(voter, first);
+  for (const node of [voter, first]) {
+    cluster.redeliver(second, node, 1);
+    cluster.redeliver(node, second, 1);
+  }
+}
+
+/** Commits entries on the leader and one follower only, disturbs that follower, and takes the leader away. */
+const bareMajority =
+  (disturbance: 'none' | 'old messages' | 'restart' | 'power failure', missed = 0): Drive =>
+  (cluster, random) => {
+    const [first, second] = cluster.settle();
+    // A deposed leader has entries to replace, and a follower only lacks some.
+    const behind = random.pick([first, second]);
+    cluster.cutOff(behind);
+    if (behind === first) cluster.write(first, random.pick([1, 2, 3, 6 + 2 * missed]));
+    commitMany(cluster, missed + random.integer(2));
+    const pair = [cluster.leader(), behind];
+    const other = serversExcept(cluster.servers, ...pair)[0]!;
+    const leader = electAmong(cluster, ...pair);
+    const follower = serversExcept(pair, leader)[0]!;
+    const oldest = cluster.sent(leader, follower) - 2;
+    const survivor = disturbance !== 'old messages' && random.chance(0.3) ? leader : follower;
+    for (let n = random.integer(3); n > 0; n--) cluster.agree();
+    if (disturbance === 'power failure') {
+      const point = random.pick([
+        { before: 'persist' },
+        { after: 'persist' },
+        { after: 1 + random.integer(6) },
+      ] as const);
+      cluster.do({ kind: 'crash', node: survivor, point });
+    }
+    cluster.ask('add x 1', { client: 'writer', to: leader });
+    nextCommit(cluster);
+    cluster.connect();
+    if (disturbance === 'old messages') {
+      for (let nth = Math.min(oldest + 20, cluster.sent(leader, follower)); nth > oldest; nth--)
+        cluster.redeliver(leader, follower, 1, nth);
+    } else if (disturbance !== 'none') cluster.reboot(survivor);
+    failOverTo(cluster, survivor, other);
+    cluster.connect(...cluster.servers);
+    cluster.agree();
+  };
+
+/** Figure 8 of the paper. With a no-op, it takes a backlog that's longer than a batch. */
+const figure8: Drive = (cluster, random) => {
+  const [first, ...others] = cluster.settle();
+  cluster.cutOff(first);
+  cluster.write(first, random.pick([1, 1, 12, 40, 110]));
+  const second = electAmong(cluster, ...others);
+  const third = serversExcept(others, second)[0]!;
+  cluster.connect();
+  cluster.write(second);
+  electAmong(cluster, first, third);
+  if (random.chance(0.3)) cluster.write(first, 1, 0);
+  nextCommit(cluster);
+  cluster.write(electAmong(cluster, second, third));
+  cluster.wait(300);
+};
+
+/** An isolated leader receives requests and old acknowledgments, while the others move on. */
+const deposedLeader: Drive = (cluster, random) => {
+  const [old, ...others] = cluster.settle();
+  cluster.answered([cluster.ask('get x')]);
+  cluster.cutOff(old);
+  cluster.write(old, random.integer(4));
+  const acknowledge = (count: number) =>
+    others.forEach((node) => cluster.redeliver(node, old, count, last.get(node)));
+  const last = new Map(others.map((node) => [node, cluster.sent(node, old)]));
+  // These also keep a leader with check-quorum from stepping down.
+  for (let n = 0; n < 8 && !cluster.within(100, () => others.some(cluster.leads)); n++) acknowledge(1);
+  acknowledge(1);
+  cluster.answered([cluster.ask('add x 1')]);
+  const follower = serversExcept(others, cluster.leader())[0]!;
+  cluster.connect();
+  cluster.read(old);
+  cluster.read(follower);
+  cluster.wait(random.pick([16, 60]));
+  acknowledge(3);
+  cluster.redeliver(old, follower, random.pick([2, 20]));
+  failOverTo(cluster, old, follower);
+};
+
+/** What a follower acknowledged in a leader's earlier term says nothing about its log in this one. */
+const reelectedLeader: Drive = (cluster) => {
+  const [first, stale, ...others] = cluster.settle();
+  cluster.connect(first, stale);
+  cluster.write(first, 10, 140);
+  const last = cluster.sent(stale, first);
+  failOverTo(cluster, ...others);
+  cluster.cutOff(stale);
+  const [second] = cluster.settle();
+  const [ally, voter] = serversExcept(others, second) as [NodeId, NodeId];
+  // Only `first` reaches a majority.
+  cluster.connect(first, ally, voter);
+  cluster.do({ kind: 'cut', from: ally, to: voter, ways: 'both' });
+  if (!cluster.within(3_000, () => cluster.leads(first))) return;
+  cluster.connect(first, ally);
+  cluster.write(first, 1, 110);
+  cluster.redeliver(stale, first, 4, last);
+  cluster.wait(60);
+  failOverTo(cluster, ...serversExcept(cluster.servers, first, ally));
+};
+
+/** A deposed leader's log has a long part that matches the next leader's, and then a part that doesn't. */
+const longBacklog: Drive = (cluster, random) => {
+  const [old, ...others] = cluster.settle();
+  commitMany(cluster, random.pick([0, 12, 70]));
+  for (const node of others) cluster.cut(node, old);
+  cluster.write(old, random.pick([0, 9, 20]));
+  cluster.connect(...others);
+  cluster.write(old, random.pick([2, 30]));
+  commitMany(cluster, random.pick([3, 35]));
+  // Another leader has to search for the point at which the logs diverge.
+  cluster.connect(old, ...(random.chance(0.7) ? serversExcept(others, cluster.leader()) : others));
+  cluster.agree([]);
+  cluster.agree();
+};
+
+/** Reads and writes throughout, with faults that tend to follow an election or a commit immediately. */
+const randomFaults =
+  (crashes: boolean): Drive =>
+  (cluster, random) => {
+    const { servers } = cluster;
+    const pending = new Map<NodeId, SubmittedRequest>();
+    cluster.do({
+      kind: 'network',
+      faults: { loss: random.pick([0, 0.1]), duplication: 0.05, reordering: 0.3 },
+    });
+    for (let round = 0; round < 40; round++) {
+      cluster.within(400, () => cluster.connected().some(cluster.leads));
+      const leaders = servers.filter(cluster.leads);
+      for (const to of leaders) {
+        const client = random.pick(['c2', 'c3']);
+        if (!pending.has(client) || cluster.isAnswered(pending.get(client)!))
+          pending.set(client, cluster.ask(random.pick(['add x 1', 'add x 1', 'get x']), { client, to }));
+        if (random.chance(0.3)) cluster.read(to);
+        cluster.write(to, random.pick([0, 0, 1, 4]), 0);
+      }
+      nextCommit(cluster, random.pick([0, 20, 100, 100]));
+      const [node, peer] = pickRandomServers(random, servers, 2) as [NodeId, NodeId];
+      const action = random.integer(crashes ? 8 : 5);
+      cluster.restart(...servers.filter((each) => !cluster.look(each)));
+      if (action <= 1) cluster.connect(...pickRandomServers(random, servers, (servers.length + 1) / 2));
+      if (action === 2) cluster.connect(...servers);
+      if (action === 3) cluster.cut(node, peer);
+      if (action === 5) cluster.reboot(node, ...(random.chance(0.3) ? [peer] : []));
+      if (action >= 6)
+        cluster.do({ kind: 'crash', node, point: { after: action === 6 ? 'persist' : random.integer(8) } });
+      cluster.redeliver(node, peer, 2, cluster.sent(node, peer) - random.integer(25));
+    }
+    cluster.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
+    cluster.connect(...servers);
+    if (crashes) cluster.reboot(...servers);
+    cluster.agree([]);
+    cluster.agree([...pending.values(), cluster.ask('get x')]);
+  };
+
+const define = (title: string, drive: Drive, servers = 3): HostedCase => ({ title, servers, drive });
+
+export const hostedCases: readonly HostedCase[] = [
+  define('has one leader per term when two candidates compete', rivalCandidates),
+  define(
+    'elects no leader with old or duplicated votes',
+    (cluster, random) => {
+      cluster.do({ kind: 'network', faults: { duplication: 1 } });
+      const first = cluster.leader();
+      const others = serversExcept(cluster.servers, first);
+      const last = others.map((node) => cluster.sent(node, first));
+      cluster.connect(first, electAmong(cluster, ...others));
+      cluster.wait(120);
+      // With pre-vote, it takes a majority to become a candidate.
+      const voters = others.filter((node) => !cluster.leads(node));
+      cluster.connect(first, ...voters);
+      cluster.do({ kind: 'partition', groups: voters.map((node) => [node]) });
+      cluster.within(2_000, () => others.every((node) => cluster.termOf(node) < cluster.termOf(first)));
+      cluster.connect(first, random.pick(voters));
+      others.forEach((node, at) => cluster.redeliver(node, first, 4, last[at]! + 1));
+      cluster.wait(700);
+    },
+    5,
+  ),
+  define('has one leader per term on a slow network', (cluster, random) => {
+    const latency = { kind: 'exponential', mean: random.pick([40, 120]) } as const;
+    cluster.do({ kind: 'network', faults: { latency, reordering: 1, loss: 0.2, duplication: 0.2 } });
+    cluster.wait(4_000);
+  }),
+  define('applies a write on every server, and reads it', (cluster) => {
+    const [, follower] = cluster.settle();
+    cluster.answered([cluster.ask('get x', { to: follower })]);
+  }),
+  define('keeps an entry that only a bare majority has', bareMajority('none')),
+  define('keeps a committed entry when old messages reach a follower', bareMajority('old messages')),
+  define('lets a deposed leader neither commit nor serve a stale read', deposedLeader),
+  define('keeps what it applied when two old leaders take turns', figure8),
+  define('commits nothing in a minority when a leader is elected again', reelectedLeader, 5),
+  define('repairs a long log that has diverged', longBacklog),
+  define('stays linearizable through random network faults', randomFaults(false), 5),
+  define('has one leader per term when voters restart or lag behind', (cluster, random) => {
+    const [leader, follower] = cluster.settle();
+    // A voter that lags behind rejects the winner's no-op, so its log doesn't rule out the other candidate.
+    cluster.crash(follower);
+    cluster.write(leader, random.integer(3), 110);
+    cluster.reboot(...serversExcept(cluster.servers, follower));
+    cluster.wait(120);
+    cluster.restart(follower);
+    rivalCandidates(cluster, random, random.chance(0.7));
+  }),
+  define('remembers a term in which it didn’t vote', (cluster) => {
+    const [old, ...others] = cluster.settle();
+    const leader = electAmong(cluster, ...others);
+    cluster.wait(110);
+    cluster.redeliver(leader, old, 1);
+    cluster.reboot(...cluster.servers);
+    cluster.agree();
+  }),
+  define('keeps an entry when one of the two servers that have it restarts', bareMajority('restart')),
+  define('keeps a committed entry when the power fails between two calls', bareMajority('power failure')),
+  define('stays linearizable through random crashes', randomFaults(true)),
+  define('stops its disks from growing', (cluster) => {
+    const sizes = Array.from({ length: 40 }, () => {
+      commitMany(cluster, 5);
+      return Math.max(...cluster.servers.map(cluster.diskBytes));
+    });
+    const [early, late] = [Math.max(...sizes.slice(0, 12)), Math.min(...sizes.slice(-6))];
+    cluster.expect(
+      late < 2 * early,
+      `A disk grew from ${early} bytes after 60 commands to ${sizes.at(-1)} after 200.`,
+    );
+  }),
+  define('catches up a server with a snapshot, which survives a restart', bareMajority('restart', 12)),
+  define('elects the right leader when a snapshot has replaced a whole log', (cluster, random) => {
+    const [leader, follower, other] = cluster.settle();
+    cluster.cutOff(other);
+    commitMany(cluster, random.pick([10, 10, 11]) - cluster.committed());
+    cluster.agree([]);
+    if (random.chance(0.5)) cluster.reboot(leader, follower);
+    failOverTo(cluster, random.pick([leader, follower]), other);
+  }),
+  define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
+  define('keeps the acknowledged entries that follow a snapshot', (cluster) => {
+    const [leader, follower, other] = cluster.settle();
+    commitMany(cluster, 8 - cluster.committed());
+    // The leader compacts entries without knowing that the follower has them, and more.
+    cluster.cut(follower, leader);
+    cluster.cut(other, leader);
+    cluster.write(leader, 2);
+    cluster.cut(leader, other);
+    cluster.write(leader, 2);
+    const last = cluster.sent(follower, leader);
+    cluster.redeliver(other, leader, 3);
+    cluster.wait(110);
+    cluster.connect();
+    cluster.redeliver(follower, leader, 3, last);
+    failOverTo(cluster, follower, other);
+  }),
+  define('loses nothing if the power fails while it takes a snapshot', (cluster, random) => {
+    const [leader, ...others] = cluster.settle();
+    commitMany(cluster, random.pick([8, 18]) - cluster.committed());
+    // The entries are saved before they can commit, so that the next save is the snapshot's.
+    for (const node of others) cluster.cut(node, leader);
+    cluster.write(leader, 4);
+    for (const node of pickRandomServers(random, cluster.servers, 2))
+      cluster.do({
+        kind: 'crash',
+        node,
+        point: { after: random.chance(0.6) ? 'persist' : 4 + random.integer(10) },
+      });
+    cluster.connect(...cluster.servers);
+    cluster.wait(250);
+    cluster.reboot(...cluster.servers);
+    cluster.agree();
+  }),
+  define('loses nothing if the power fails while it installs a snapshot', bareMajority('power failure', 12)),
+  define('replaces a long log that has diverged with a snapshot', longBacklog),
+  define('stays linearizable through random faults, with three servers', randomFaults(true)),
+  define('stays linearizable through random faults, with five servers', randomFaults(true), 5),
+];

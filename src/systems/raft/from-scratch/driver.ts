@@ -1,0 +1,93 @@
+import type { NodeId, Time, World } from '../../../sim/index.ts';
+import { ClusterTestError, createClusterTest } from '../cluster-tests/cluster-test.ts';
+import { serversExcept } from '../cluster-tests/helpers.ts';
+import { countRpcs } from '../cluster-tests/rpc-counts.ts';
+import { observe } from '../server-view.ts';
+import type { HostedSystem } from './judge.ts';
+import type { HostedState } from './program.ts';
+
+export const timeoutMs = 10_000;
+
+/** The run violated an invariant or linearizability. */
+export class Violation extends Error {}
+
+export type Driver = ReturnType<typeof createDriver>;
+
+/** A `ClusterTest` that steers servers of any design, by deciding only which messages arrive. */
+export function createDriver(system: HostedSystem, world: World<HostedState, string>) {
+  function stopIf() {
+    // Seven servers with a tick of 1 ms stay below this.
+    if (world.events > 20_000 + 10 * world.now)
+      throw new ClusterTestError(
+        `The run had ${world.events} events by ${world.now} ms. Look for messages or timers that trigger each other.`,
+      );
+    return system.always!(world);
+  }
+  function run(until: Time) {
+    const sentence = world.run({ until, stopIf, budget: Infinity });
+    if (sentence !== undefined) throw new Violation(sentence);
+  }
+  function viewOf(state: unknown) {
+    const { role, currentTerm, lastApplied } = state as HostedState;
+    return observe({ role, currentTerm, log: [], commitIndex: lastApplied });
+  }
+  const cluster = createClusterTest(world, run, system.committed, { timeoutMs, viewOf });
+  const leads = (node: NodeId) => world.status(node) === 'up' && world.state(node).role.kind === 'leader';
+  let writes = 0;
+
+  /** Stops before any message of the deciding step arrives. It isn't a failure if the condition never holds. */
+  function within(ms: Time, holds: () => boolean): boolean {
+    for (const end = world.now + ms; !holds() && world.now < end;) cluster.wait(3);
+    return holds();
+  }
+  /** Connects these servers, and isolates each of the others. */
+  function connect(...nodes: readonly NodeId[]) {
+    cluster.cutOff();
+    const last = world.trace().script.at(-1);
+    if (last?.intervention.kind !== 'heal-all') world.do({ kind: 'heal-all' });
+    cluster.cutOff(...serversExcept(world.nodes, ...nodes));
+  }
+  return {
+    ...cluster,
+    // Efficiency isn't judged, so the shared cases' message budgets count nothing.
+    traffic: () => countRpcs({ ...world.trace(), events: [] }),
+    leads,
+    within,
+    connect,
+    sent: world.sent,
+    committed: system.committed,
+    termOf: (node: NodeId) => world.state(node).currentTerm,
+    diskBytes: (node: NodeId) =>
+      JSON.stringify([...system.processes.get(node)!.disk].filter(([, value]) => value !== null)).length,
+    cut: (from: NodeId, to: NodeId) => world.do({ kind: 'cut', from, to, ways: 'one' }),
+    /** Commits a write, and returns the leader followed by the other servers. */
+    settle() {
+      cluster.agree();
+      cluster.expect(system.committed() > 0, 'A write received a response, but no server applied an entry.');
+      const leader = cluster.leader();
+      return [leader, ...serversExcept(world.nodes, leader)] as unknown as [
+        NodeId,
+        NodeId,
+        NodeId,
+        NodeId,
+        NodeId,
+      ];
+    },
+    /** Sends distinct writes that are never retried. */
+    write(to: NodeId, count = 1, waitMs = 45) {
+      for (let n = 0; n < count; n++) cluster.ask(`set y ${++writes}`, { client: 'writer', to });
+      cluster.wait(waitMs);
+    },
+    read: (to: NodeId) => void cluster.ask('get x', { client: 'reader', to }),
+    /** Delivers copies of a link's `count` messages up to number `last`, whether or not they arrived before. */
+    redeliver(from: NodeId, to: NodeId, count: number, last = world.sent(from, to)) {
+      for (let nth = Math.max(1, last - count + 1); nth <= last; nth++)
+        world.do({ kind: 'duplicate', from, to, nth, after: 1 });
+      cluster.wait(1);
+    },
+    reboot(...nodes: readonly NodeId[]) {
+      cluster.crash(...nodes);
+      cluster.restart(...nodes);
+    },
+  };
+}

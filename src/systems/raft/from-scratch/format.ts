@@ -1,0 +1,85 @@
+/** Prints the learner's data literally, because only the learner knows what it means. */
+import { truncateWithEllipsis } from '../../../lib/text/truncate.ts';
+import type { SystemDescription } from '../../../sim/trace/description.ts';
+import type { ClientRequest } from '../staged-server/types.ts';
+import type { Reply } from '../types.ts';
+import type { AppliedEntry, HostCall, HostedState } from './program.ts';
+
+export const formatRequest = (request: ClientRequest | null): string =>
+  request ? `“${request.command}” (${request.clientId} #${request.seq})` : 'a no-op';
+
+export function formatResult(reply: Reply): string {
+  if (reply.kind === 'not-leader') return `try ${reply.leader ?? 'another server'}`;
+  return reply.kind === 'done' ? String(reply.output) : reply.kind;
+}
+
+/**
+ * Shortens long lists and strings instead of cutting off the end, so that every field keeps its value.
+ *
+ * @param hidden objects to leave out, which include the enclosing ones
+ */
+export function formatData(value: unknown, maxItems = 4, hidden: readonly unknown[] = []): string {
+  if (typeof value === 'string' && hidden.length > 0)
+    return (
+      truncateWithEllipsis(value.replace(/^\[(\d+),\{"machine.*\}\]$/, '(snapshot up to $1)'), 40) || '""'
+    );
+  if (typeof value !== 'object' || value === null) return String(value);
+  if (hidden.length > 7 || hidden.includes(value)) return '…';
+  if (Object.keys(value).join() === 'clientId,seq,command') return `“${(value as ClientRequest).command}”`;
+  const format = (item: unknown) => formatData(item, maxItems, [...hidden, value]);
+  const list = <Item>(items: Item[], max: number, each: (item: Item) => string) =>
+    items.length <= max + 1
+      ? items.map(each)
+      : [each(items[0]!), `…${items.length - max} more`, ...items.slice(items.length + 1 - max).map(each)];
+  if (Array.isArray(value) || value instanceof Set) {
+    const items = [...value];
+    // A list that starts with a primitive can be a tuple.
+    return `[${list(items, typeof items[0] === 'object' ? maxItems : 10, format).join(', ')}]`;
+  }
+  const fields = (value instanceof Map ? [...value] : Object.entries(value)).filter(
+    ([, field]) => !hidden.includes(field) && typeof field !== 'function',
+  );
+  const name = value.constructor?.name.replace(/^(Object|Map)$/, '') ?? '';
+  return `${name}{${list(fields, value instanceof Map ? 6 : 20, ([key, field]) => `${key}=${format(field)}`).join(' ')}}`;
+}
+
+/** Completes a sentence that starts with the server's name. */
+export function formatCall(call: HostCall, maxItems?: number): string {
+  if (call.kind === 'send') return `sends to ${call.to}: ${formatData(call.message, maxItems)}`;
+  if (call.kind === 'persist') return `saves ${call.key}: ${formatData(call.value, maxItems, [call])}`;
+  if (call.kind === 'apply')
+    return `applies entry ${call.position}: ${formatRequest((call.command as AppliedEntry).request)}`;
+  if (call.kind === 'reply')
+    return `responds to ${call.client} #${call.request}: ${formatResult(call.reply)}`;
+  if (call.kind === 'setTimer') return `sets timer ${call.timer} to ${[call.after].flat().join('–')} ms`;
+  if (call.kind === 'cancelTimer') return `cancels timer ${call.timer}`;
+  return call.kind === 'note' ? `logs: ${call.text}` : call.kind;
+}
+
+/** `status()` doesn't tell a candidate from a follower, so only a leader has a role. */
+export const hostedDescription: SystemDescription<HostedState, unknown, string, Reply> = {
+  message: (message) => ({ text: formatData(message, 1).replace(/^\{(.*)\}$/, '$1') }),
+  response: (reply) => ({
+    text: formatResult(reply),
+    drawn: reply.kind === 'not-leader' ? 'routine' : undefined,
+  }),
+  state: ({ role, currentTerm, lastApplied }) => ({
+    role: role.kind === 'leader' ? 'leader' : undefined,
+    term: currentTerm,
+    text: `applied ${lastApplied}`,
+  }),
+  caption: ({ node, before, after, effects }) => [
+    before.role.kind !== after.role.kind && after.role.kind === 'leader'
+      ? `${node} leads term ${after.currentTerm}.`
+      : before.currentTerm !== after.currentTerm && `${node} is in term ${after.currentTerm}.`,
+    effects
+      .filter((effect) => effect.kind === 'write')
+      .slice(0, 3)
+      .map(({ key }) => `${node} saves “${key}”.`),
+    effects
+      .filter((effect) => effect.kind === 'apply')
+      .slice(-3)
+      .map((call) => `${node} ${formatCall(call)}.`),
+    after !== before && after.calls.map((call) => call.kind === 'note' && `${node} logs “${call.text}”.`),
+  ],
+};

@@ -1,0 +1,193 @@
+import * as sim from '../../../sim/effects.ts';
+import type { Effect, Input, NodeId, Program } from '../../../sim/index.ts';
+import { takeOnce, type ReplicatedState } from '../sessions.ts';
+import type { ClientRequest, StateMachine } from '../staged-server/types.ts';
+import type { Reply } from '../types.ts';
+import type { Host, ServerClass } from './host.ts';
+
+export type HostCall = Effect<unknown, Reply>;
+
+/** A tombstone: the simulated disk can't remove a key, and `null` is a value, as in `votedFor`. */
+const deleted = '(deleted)';
+
+/** What the host has observed of a server. */
+export interface HostedState {
+  readonly role: { readonly kind: 'leader' | 'follower' };
+  readonly currentTerm: number;
+  readonly lastApplied: number;
+  readonly machine: unknown;
+  /** The calls of the last step. The `command` of an `apply` is an `AppliedEntry`. */
+  readonly calls: readonly HostCall[];
+}
+
+export interface AppliedEntry {
+  readonly request: ClientRequest | null;
+  readonly result: Reply;
+}
+
+/** The mutable part of a server, from one start to the next. */
+export interface ServerProcess {
+  readonly host: Host;
+  readonly disk: Map<string, unknown>;
+  server?: InstanceType<ServerClass>;
+  calls: HostCall[];
+  lastApplied: number;
+  replicated: ReplicatedState<unknown>;
+}
+
+/**
+ * Runs a class as a program, which is deterministic but not pure: it keeps each node's current instance in `processes`,
+ * so a state can't be stepped twice. Replaying and shrinking work, because they start again from `init`.
+ */
+export function hostedProgram(
+  loadClass: () => ServerClass,
+  machine: StateMachine,
+  snapshotEvery: number,
+  processes = new Map<NodeId, ServerProcess>(),
+): Program<HostedState & { readonly id: NodeId }, unknown, string, Reply> {
+  function stateOf({ host, server, lastApplied, replicated, calls }: ServerProcess) {
+    const status = server ? server.status() : { term: 0, isLeader: false };
+    if (!Number.isInteger(status?.term))
+      throw new Error(
+        `status() must return { term, isLeader } with a whole number, but the term is ${status?.term}.`,
+      );
+    const role = { kind: status.isLeader ? 'leader' : 'follower' } as const;
+    return { id: host.id, role, currentTerm: status.term, lastApplied, machine: replicated.machine, calls };
+  }
+  return {
+    init: (id, nodes) =>
+      stateOf(processes.set(id, createProcess(id, nodes, machine, snapshotEvery)).get(id)!),
+    step({ id }, input) {
+      const running = processes.get(id)!;
+      running.calls = [];
+      if (input.kind === 'start') {
+        for (const [key, value] of Object.entries(input.disk))
+          if (value !== deleted) running.disk.set(key, value);
+        running.server = new (loadClass())(running.host);
+      } else if (handle(running.server!, input) instanceof Promise)
+        throw new Error('A handler can’t be async. Handle the reply to a message in onMessage.');
+      // Crash points count effects, so a note among them would let logging change the run.
+      return { state: stateOf(running), effects: running.calls.filter(({ kind }) => kind !== 'note') };
+    },
+  };
+}
+
+function handle(
+  server: InstanceType<ServerClass>,
+  input: Exclude<Input<unknown, string>, { kind: 'start' }>,
+): unknown {
+  if (input.kind === 'timer') return server.onTimer(input.timer);
+  if (input.kind === 'message') return server.onMessage(input.from, copy(input.message) as never);
+  return server.onRequest({ clientId: input.client, seq: input.request, command: input.command });
+}
+
+/** The host validates each call immediately, so that the error's stack has the learner's line. */
+function createProcess(id: NodeId, nodes: readonly NodeId[], machine: StateMachine, snapshotEvery: number) {
+  const emit = (call: HostCall) => void running.calls.push(call);
+  const host: Host = {
+    id,
+    peers: nodes.filter((node) => node !== id),
+    snapshotEvery,
+    send(to, message) {
+      if (!nodes.includes(to))
+        throw new Error(`host.send needs one of ${nodes.join(', ')}, but received ${to}.`);
+      emit(sim.send(to, copy(message ?? null)));
+    },
+    setTimer(name, ms, maxMs = ms) {
+      if (!(ms >= 0 && maxMs >= ms && maxMs < 2 ** 31))
+        throw new Error(`host.setTimer needs 0 ≤ ms ≤ maxMs, but received ${ms} and ${maxMs}.`);
+      emit(sim.setTimer(name, maxMs === ms ? Math.ceil(ms) : [Math.ceil(ms), Math.ceil(maxMs)]));
+    },
+    cancelTimer: (name) => emit(sim.cancelTimer(name)),
+    save(key, value) {
+      const saved = copy(value);
+      if (saved === undefined) running.disk.delete(key);
+      else running.disk.set(key, saved);
+      emit(sim.persist(key, saved === undefined ? deleted : saved));
+    },
+    load: (key) => copy(running.disk.get(key)) as never,
+    apply(index, given) {
+      if (index !== running.lastApplied + 1)
+        throw new Error(
+          `${id} applied entry ${index}, but its state machine needs entry ${running.lastApplied + 1}.`,
+        );
+      const request = given ? requestIn('apply', given) : null;
+      let result: Reply = { kind: 'done', output: null };
+      if (request) {
+        const after = takeOnce(machine, running.replicated, entryOf(request), Infinity);
+        running.replicated = { machine: after.machine, sessions: after.sessions };
+        result = after.reply;
+      }
+      emit(sim.apply(++running.lastApplied, { request, result } satisfies AppliedEntry));
+      return { ...result };
+    },
+    read: ({ command }) => ({
+      kind: 'done',
+      output: machine.apply(running.replicated.machine, command).output,
+    }),
+    respond(request, result) {
+      const { clientId, seq } = requestIn('respond', request);
+      if (!result?.kind) throw new Error('host.respond needs the result of host.apply or host.read.');
+      emit(sim.reply({ client: clientId, request: seq }, copy(result) as Reply));
+    },
+    redirect: (request, leader) => host.respond(request, { kind: 'not-leader', leader: leader ?? null }),
+    snapshot() {
+      host.log(`host.snapshot() covers entries up to ${running.lastApplied}`);
+      return JSON.stringify([running.lastApplied, running.replicated]);
+    },
+    restore(snapshot) {
+      if (!/^\[\d+,\{.*\}\]$/s.test(snapshot))
+        throw new Error('host.restore needs a whole string that host.snapshot returned.');
+      const [index, replicated] = JSON.parse(snapshot) as [number, ReplicatedState<unknown>];
+      if (index < running.lastApplied)
+        throw new Error(
+          `${id} restored a snapshot up to entry ${index} after applying entry ${running.lastApplied}.`,
+        );
+      Object.assign(running, { lastApplied: index, replicated });
+      host.log(`host.restore() loads entries up to ${index}`);
+    },
+    log: (text) => emit(sim.note(String(text))),
+  };
+  const replicated = { machine: machine.initial, sessions: [] };
+  const running: ServerProcess = { host, disk: new Map(), calls: [], lastApplied: 0, replicated };
+  return running;
+}
+
+function requestIn(method: string, request: ClientRequest): ClientRequest {
+  if (typeof request?.command !== 'string' || !request.clientId || request.seq === undefined)
+    throw new Error(
+      `host.${method} needs a request as onRequest received it, with clientId, seq and command.`,
+    );
+  return { clientId: request.clientId, seq: request.seq, command: request.command };
+}
+
+export const entryOf = ({ clientId: client, seq: request, command }: ClientRequest) =>
+  ({ term: 0, kind: 'command', client, request, command }) as const;
+
+/** Copies as JSON would, but several times as fast, and rejects what JSON would silently lose. */
+function copy(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) {
+    if (
+      typeof value === 'number'
+        ? Number.isFinite(value)
+        : typeof value !== 'function' && typeof value !== 'bigint'
+    )
+      return value;
+    throw new Error(
+      `Only JSON data can be sent or saved, not ${typeof value === 'number' ? value : `a ${typeof value}`}.`,
+    );
+  }
+  if (Array.isArray(value)) {
+    const items = [];
+    for (const item of value) items.push(copy(item ?? null));
+    return items;
+  }
+  if (value instanceof Map || value instanceof Set)
+    throw new Error('A Map or Set can’t be sent or saved. Convert it to an array.');
+  const fields: Record<string, unknown> = { ...value };
+  for (const key in fields) {
+    if (fields[key] === undefined) delete fields[key];
+    else if (typeof fields[key] !== 'string') fields[key] = copy(fields[key]);
+  }
+  return fields;
+}

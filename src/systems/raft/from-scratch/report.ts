@@ -1,0 +1,240 @@
+import { truncateWithEllipsis } from '../../../lib/text/truncate.ts';
+import {
+  describeIntervention,
+  printScenario,
+  runScenario,
+  type NodeId,
+  type Scenario,
+  type Script,
+  type Steps,
+  type Trace,
+} from '../../../sim/index.ts';
+import { ddmin } from '../../../sim/shrink/ddmin.ts';
+import { ClusterTestError } from '../cluster-tests/cluster-test.ts';
+import type { Reply } from '../types.ts';
+import { formatCall, formatData, formatResult } from './format.ts';
+import type { ServerClass } from './host.ts';
+import { hostedSystem, type HostedSystem } from './judge.ts';
+import type { HostedState, ServerProcess } from './program.ts';
+import type { FailedCase } from './run-case.ts';
+
+/** How many events all attempts to shrink a run can have together, which takes about two seconds. */
+const shrinkBudget = 150_000;
+/** The grader cuts off a longer message. */
+const maxReportLength = 7_500;
+
+/** Removes script lines as long as the run fails in the same way. Yields before each attempt. */
+export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCase): Steps<FailedCase> {
+  // Without some of its lines, a run could lack a majority, and time out with any server.
+  if (failed.error instanceof ClusterTestError) return failed;
+  const system = hostedSystem(loadClass, { recordsConsole: false });
+  let [best, budget] = [failed, shrinkBudget];
+  function run(scenario: Scenario) {
+    const { world, failure, error } = runScenario(system, scenario, {
+      checks: false,
+      trace: 'clients',
+      budget: 2 * failed.events + 500,
+    });
+    budget -= world.events + 200;
+    return { world, kind: failure && `${failure.of} ${(error?.cause as Error | undefined)?.name}` };
+  }
+  const expected = run(failed.scenario).kind;
+  function* fails(script: Script): Steps<boolean> {
+    if (budget < 0) return false;
+    yield;
+    const { world, kind } = run({ ...failed.scenario, script, until: failed.scenario.until! + 100 });
+    if (!kind || kind !== expected) return false;
+    const scenario = {
+      ...failed.scenario,
+      script: script.filter(({ at }) => at <= world.now),
+      until: world.now,
+    };
+    best = { ...failed, scenario, events: world.events };
+    return true;
+  }
+  // Event numbers would shift when lines are removed, so the lines are placed by time.
+  for (const delay of [1, 0]) {
+    const script = failed.scenario.script.map(({ at, intervention }) => ({
+      at: at && at + delay,
+      intervention,
+    }));
+    if (best === failed && (yield* fails(script))) yield* ddmin(script, fails);
+  }
+  return best;
+}
+
+/** Repeats a failed run, and describes what happened in it. */
+export function reportFailedCase(loadClass: () => ServerClass, { scenario, error, events }: FailedCase) {
+  const system = hostedSystem(loadClass);
+  const options = { checks: false, budget: events + 100 };
+  const { trace, world, failure, error: thrown } = runScenario(system, scenario, options);
+  const isTimeout = error instanceof ClusterTestError;
+  const head = [`With seed ${scenario.seed}: ${isTimeout || !failure ? error.message : failure.sentence}`];
+  if (!isTimeout && !failure)
+    head.push(
+      'This didn’t happen again when the run was repeated. Look for state outside the instance, such as a top-level variable.',
+    );
+  const ends = world.nodes.map((node) => {
+    const running = system.processes.get(node)!;
+    const { role, currentTerm, lastApplied } = world.state(node);
+    const status = world.status(node) === 'down' ? 'down, ' : role.kind === 'leader' ? 'leader, ' : '';
+    const fields =
+      fieldsOf(running, 3).join(' ') || `no public fields, and saved ${formatData(running.disk)}`;
+    return truncateWithEllipsis(
+      `At the end, ${node} (${status}term ${currentTerm}, applied ${lastApplied}) has ${fields}`,
+      Math.floor(3_300 / world.nodes.length),
+    );
+  });
+  const steps = timeline(trace, system).map((line) => truncateWithEllipsis(line, 300));
+  let room = maxReportLength - [...head, ...ends].join('\n').length;
+  const first = steps.findLastIndex(({ length }) => (room -= length + 1) < 0) + 1;
+  const title = first > 0 ? `What happened, after ${first} earlier steps:` : 'What happened:';
+  return {
+    message: [...head, title, ...steps.slice(first), ...ends].join('\n'),
+    cause: thrown ?? error.cause,
+    scenario: printScenario(scenario),
+    formatTrace() {
+      const changes = new Map<unknown, string>();
+      const program: HostedSystem['program'] = (node) => {
+        const { init, step } = system.program(node, scenario);
+        let before: string[] = [];
+        return {
+          init,
+          step(state, input) {
+            const result = step(state, input);
+            const after = fieldsOf(system.processes.get(node)!, 6);
+            changes.set(
+              result.state,
+              after.filter((field) => input.kind === 'start' || !before.includes(field)).join(' '),
+            );
+            before = after;
+            return result;
+          },
+        };
+      };
+      return timeline(runScenario({ ...system, program }, scenario, options).trace, system, changes).join(
+        '\n',
+      );
+    },
+  };
+}
+
+const fieldsOf = ({ server, host }: ServerProcess, maxItems: number): string[] =>
+  Object.entries<unknown>(server ?? {})
+    .filter(([, value]) => value !== host && typeof value !== 'function')
+    .map(([key, value]) => `${key}=${formatData(value, maxItems, [server, host])}`);
+
+/**
+ * Describes a run from its events, so a script line that had no effect doesn't appear.
+ *
+ * @param changes the fields that each step changed. With them, every step is listed with all its calls.
+ */
+function timeline(
+  trace: Trace,
+  { processes }: HostedSystem,
+  changes?: ReadonlyMap<unknown, string>,
+): string[] {
+  const { events, nodes } = trace;
+  const sent = new Map(
+    events.flatMap((event) => (event.kind === 'send' ? [[event.id, event] as const] : [])),
+  );
+  const lastMessages = new Set<unknown>(
+    events.filter((event) => event.kind === 'deliver' && nodes.includes(event.node)).slice(-4),
+  );
+  const [states, cuts, delivered] = [new Map<NodeId, HostedState>(), new Set<string>(), new Set<number>()];
+  const lines: string[] = [];
+  let links = describeLinks(nodes, cuts);
+  for (const [index, event] of events.entries()) {
+    const add = (text: string) => lines.push(`${event.at}ms  ${text}`);
+    const next = events[index + 1];
+    if (event.kind === 'cut' || event.kind === 'heal') {
+      cuts[event.kind === 'cut' ? 'add' : 'delete'](`${event.node}→${event.to}`);
+      const isLast = next?.at !== event.at || (next.kind !== 'cut' && next.kind !== 'heal');
+      if (isLast && links !== describeLinks(nodes, cuts)) add((links = describeLinks(nodes, cuts)));
+    }
+    if (event.kind === 'settings') add(describeIntervention(event.change));
+    if (event.kind === 'invoke')
+      add(`${event.node} sends “${event.command}” (#${event.request}) to ${event.to}`);
+    if (event.kind === 'return' && (changes || event.node !== 'writer'))
+      add(
+        `${event.node} receives the result of #${event.request} from ${event.from}: ${formatResult(event.reply as Reply)}`,
+      );
+    if (event.kind === 'lose' && changes)
+      add(`  what ${event.node} sent to ${event.to} at ${sent.get(event.id)!.at}ms is lost`);
+    if (event.kind === 'crash') {
+      const calls = states.get(event.node)?.calls.filter(({ kind }) => kind !== 'note') ?? [];
+      const [done, lost] = event.effects
+        ? [calls[event.effects.done - 1], calls.slice(event.effects.done)]
+        : [];
+      add(`${event.node} crashes${done ? ` right after it ${formatCall(done, 1)}` : ''}`);
+      for (const call of lost ?? [])
+        if (changes || call.kind === 'persist')
+          add(`the crash comes before ${event.node} ${formatCall(call, 1)}`);
+    }
+    if (
+      (event.kind !== 'start' && event.kind !== 'timer' && event.kind !== 'deliver') ||
+      !nodes.includes(event.node)
+    )
+      continue;
+
+    const { node } = event;
+    const before = states.get(node);
+    const after = next?.kind === 'broke' ? undefined : (event.state as HostedState | undefined);
+    if (after) states.set(node, after);
+    let end = index + 1;
+    while (events[end] && !['start', 'timer', 'deliver', 'crash'].includes(events[end]!.kind)) end++;
+    const crash = events[end];
+    let left = crash?.kind === 'crash' && crash.effects ? crash.effects.done : Infinity;
+    const calls = (after ?? processes.get(node)!).calls.filter(
+      ({ kind }) => (kind === 'note' ? left : --left) >= 0,
+    );
+    const applied = calls.filter((call) => call.kind === 'apply');
+    const outcomes = [
+      after && before && after.currentTerm !== before.currentTerm && `is in term ${after.currentTerm}`,
+      after &&
+        before &&
+        after.role.kind !== before.role.kind &&
+        (after.role.kind === 'leader' ? `leads term ${after.currentTerm}` : 'no longer leads'),
+      !changes &&
+        applied[0] &&
+        (applied[1]
+          ? `applies entries ${applied[0].position}–${applied.at(-1)!.position}`
+          : formatCall(applied[0])),
+      !after && 'throws',
+    ].filter(Boolean);
+
+    let isNotable = outcomes.length > 0 || lastMessages.has(event);
+    let input = 'starts';
+    if (event.kind === 'timer') input = `handles timer ${event.timer}`;
+    else if (event.kind === 'deliver') {
+      const { at, message, request } = sent.get(event.id)!;
+      const isLate = event.at - at > 60;
+      isNotable ||= isLate || cuts.has(`${event.from}→${node}`);
+      input = `receives${delivered.has(event.id) ? ' again' : ''} from ${event.from}${request ? ` #${request}` : ''}${isLate || changes || cuts.has(`${event.from}→${node}`) ? ` (${cuts.has(`${event.from}→${node}`) ? 'a delayed copy, ' : ''}sent at ${at}ms)` : ''}: ${formatData(message, changes ? 6 : 1)}`;
+      delivered.add(event.id);
+    } else if (before)
+      [isNotable, input] = [true, `restarts with ${formatData(event.disk, changes ? 6 : 2)} on disk`];
+    if (changes || isNotable)
+      add(`${node} ${input}${outcomes.length > 0 ? ` → ${outcomes.join(', ')}` : ''}`);
+    for (const call of calls) if (changes || call.kind === 'note') add(`  ${node} ${formatCall(call, 6)}`);
+    if (left >= 0 && changes?.get(after)) add(`  ${node} now has ${changes.get(after)}`);
+  }
+  return lines;
+}
+
+/** Such as `the network is split into [n1 n2] [n3], with n1→n2 cut`. */
+function describeLinks(nodes: readonly NodeId[], cuts: ReadonlySet<string>): string {
+  let groups: NodeId[][] = [];
+  for (const node of nodes) {
+    const joined = groups.filter((group) =>
+      group.some((to) => !cuts.has(`${node}→${to}`) || !cuts.has(`${to}→${node}`)),
+    );
+    groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), node]];
+  }
+  const inside = [...cuts].filter((cut) =>
+    groups.some((group) => cut.split('→').every((end) => group.includes(end))),
+  );
+  const shape =
+    groups.length > 1 ? `split into ${groups.map((group) => `[${group.join(' ')}]`).join(' ')}` : 'connected';
+  return `the network is ${shape}${inside.length > 0 ? `, with ${inside.join(', ')} cut` : ''}`;
+}
