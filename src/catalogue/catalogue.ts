@@ -63,6 +63,8 @@ export interface CatalogueExercise {
   readonly hints: Readonly<Record<string, Hint>>;
   /** The path of its lesson, relative to the repository's root. Undefined if no lesson contains it. */
   readonly lesson?: string;
+  /** Set if its lesson's front matter has `optional: true`. */
+  readonly isOptional?: boolean;
 }
 
 export interface CatalogueChapter {
@@ -95,6 +97,11 @@ function lessonOf(exercise: ExerciseId, root: string): string | undefined {
   return lessonCache.get(root)?.get(exercise) ?? lessonsOfExercises(root).get(exercise);
 }
 
+export function isOptionalExercise(exercise: ExerciseId, root: string): boolean {
+  const lesson = lessonOf(exercise, root);
+  return lesson !== undefined && pageFields(lesson, root).optional === true;
+}
+
 /**
  * Reads the course from its files: chapters and exercises in the order of the lessons.
  *
@@ -118,7 +125,9 @@ export function readCatalogue(root: string, broken?: ReadonlyMap<ExerciseId, str
       .map((id) => {
         const { title, summary } = readExerciseMetadata(id, root);
         const hints = readHints(id, root);
-        return { id, title, summary, hints, ...(order.has(id) && { lesson: order.get(id)! }) };
+        const lesson = order.get(id);
+        const isOptional = isOptionalExercise(id, root);
+        return { id, title, summary, hints, ...(lesson && { lesson }), ...(isOptional && { isOptional }) };
       }),
   }));
 }

@@ -74,6 +74,8 @@ const frontMatterSchema = v.partial(
     /** Additional search terms. */
     keywords: v.array(scalar, 'a list, such as ["one", "two"]'),
     task: taskSchema,
+    /** On a lesson: it and its exercises count toward no total, and are never suggested as the next step. */
+    optional: flag,
     /** On a chapter's page: the sidebar heading that it's under. The default is the previous chapter's. */
     part: text,
     /** On a chapter's page: what the home page says that it teaches. The default is the description. */
@@ -154,6 +156,7 @@ export function parsePageFields(page: string, file: string): Partial<FrontMatter
     for (const name of ['term', 'part', 'goal', 'topics'])
       if (typeof fields[name] !== 'string') delete fields[name];
     if (typeof fields['task'] !== 'object') delete fields['task'];
+    if (typeof fields['optional'] !== 'boolean') delete fields['optional'];
   }
   return validate(frontMatterSchema, value, file);
 }
