@@ -82,9 +82,9 @@ else showTeam(positionals);
 /** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
-  const { verdicts, problems } = await grade({});
+  const { allVerdicts, problems } = await grade({});
   const chapters = readEnabledCatalogue(repoRoot, findBrokenExercises(repoRoot));
-  console.log(progressSummary(chapters, verdicts, terminalWidth(), repoRoot));
+  console.log(progressSummary(chapters, allVerdicts, terminalWidth(), repoRoot));
   for (const problem of problems) printWarning(`\n${problem}`);
 }
 

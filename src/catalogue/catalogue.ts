@@ -97,6 +97,12 @@ function lessonOf(exercise: ExerciseId, root: string): string | undefined {
   return lessonCache.get(root)?.get(exercise) ?? lessonsOfExercises(root).get(exercise);
 }
 
+/** The URLs of the lessons with `optional: true`, as `pageUrl` gives them. */
+export const optionalLessonUrls = (root: string): string[] =>
+  lessonFiles(root)
+    .filter((file) => pageFields(file, root).optional)
+    .map((file) => pageUrl(file, root));
+
 export function isOptionalExercise(exercise: ExerciseId, root: string): boolean {
   const lesson = lessonOf(exercise, root);
   return lesson !== undefined && pageFields(lesson, root).optional === true;

@@ -19,6 +19,8 @@ const aboutSchema = v.partial(
     summary: text,
     /** How long it takes a developer who is new to the subject. */
     minutes: v.pipe(v.number('a number, such as 15'), v.minValue(1, 'at least 1')),
+    /** Shown in place of `minutes` for an optional exercise whose time varies widely: `6 to 25 hours`. */
+    duration: text,
     /** A sample call that the page offers to run against the solution. */
     try: text,
     /** The course modules that a solution can import. */

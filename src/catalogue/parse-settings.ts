@@ -8,6 +8,7 @@ import {
   chapterFolders,
   exerciseIds,
   isChapterLesson,
+  optionalLessonUrls,
   lessonFiles,
   lessonsOfExercises,
   readExerciseMetadata,
@@ -148,10 +149,14 @@ function corePathProblems(settings: CourseSettings, root: string): string[] {
     return undefined;
   }
 
-  const lessonProblem = (id: string) =>
-    lessons.includes(id)
+  const optional = optionalLessonUrls(root);
+  function lessonProblem(id: string) {
+    if (optional.includes(`/${id}/`))
+      return 'which is optional. To require it, remove “optional: true” from its front matter.';
+    return lessons.includes(id)
       ? problemWith('lesson', id, lessons)
       : 'which isn’t a lesson. Write chapter/lesson, as in its URL. It can’t be a draft, be unlisted, or have a slug outside its chapter.';
+  }
 
   function exerciseProblem(id: string, lesson: string) {
     if (!exercises.includes(id))

@@ -61,8 +61,8 @@ export default function Home() {
             The full course<span data-core-only> (optional)</span>
           </h2>
           <p>
-            The course is for backend engineers who can read TypeScript. With all exercises, it takes about{' '}
-            {formatCount(hours.course, 'hour')}.
+            The course is for backend engineers who can read TypeScript. With all required exercises, it takes
+            about {formatCount(hours.course, 'hour')}.
           </p>
           <Syllabus chapters={chapters} />
         </section>
@@ -105,7 +105,7 @@ function Resume({ step }: { readonly step: SuggestedCourseStep }) {
     case 'begin':
       return <span>{siteConfig.tagline}</span>;
     case 'done':
-      return <Link to={courseFinishPath}>You’ve solved every exercise in the course.</Link>;
+      return <Link to={courseFinishPath}>You’ve solved every required exercise in the course.</Link>;
     default:
       return <ContinueLink step={step} />;
   }

@@ -10,6 +10,7 @@ import { ContinueLink } from '../components/progress/ContinueLink.tsx';
 import { ProgressImportExport } from '../components/progress/ProgressImportExport.tsx';
 import { TeamResultsPanel } from '../components/progress/TeamResultsPanel.tsx';
 import { useCourseOverview, useSuggestedCourseStep } from '../components/progress/useCourseOverview.ts';
+import { exercisesOnPath } from '../features/course/course-path.ts';
 import { countSolved, describeSolvedCount } from '../features/course/progress-overview.ts';
 import { Notice } from '../components/ui/Notice.tsx';
 import { courseFinishPath } from '../features/course/catalogue-types-and-paths.ts';
@@ -51,7 +52,7 @@ const errorFallback = ({ error }: { readonly error: Error }) => (
 function Overview() {
   const chapters = useCourseOverview();
   const step = useSuggestedCourseStep(chapters);
-  const exercises = chapters.flatMap((chapter) => chapter.exercises);
+  const exercises = chapters.flatMap((chapter) => exercisesOnPath('full', chapter.exercises));
   const now = useNow();
   return (
     <>
@@ -67,7 +68,7 @@ function Overview() {
       <div className={styles.goOn} data-not-core>
         {step.kind === 'done' ? (
           <p>
-            You’ve solved every exercise in the course.{' '}
+            You’ve solved every required exercise in the course.{' '}
             <Link to={courseFinishPath}>Where to go from here</Link>
           </p>
         ) : (

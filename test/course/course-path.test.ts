@@ -3,10 +3,14 @@ import { exercisePath, lessonPath } from '../../src/features/course/catalogue-ty
 import { coreExercises, coreLessons } from '../../src/features/course/core-module.ts';
 import { coreFinishPath, coreReviewPath } from '../../src/features/course/core-module-constants.ts';
 import { isOptionalPage, nextStep, nextUnsolved } from '../../src/features/course/course-path.ts';
-import { buildProgressOverview, suggestCoreStep } from '../../src/features/course/progress-overview.ts';
+import {
+  buildProgressOverview,
+  suggestCoreStep,
+  suggestNextStep,
+} from '../../src/features/course/progress-overview.ts';
 import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { readCoreSteps } from '../../src/plugins/exercises/exercise-sources.ts';
+import { readCoreSteps, readExercisePageData } from '../../src/plugins/exercises/exercise-sources.ts';
 
 const steps = readCoreSteps();
 const [account, payments] = coreExercises as [string, string];
@@ -45,6 +49,34 @@ it.each([
   ['/raft/pre-vote/', true],
   ['/operations/', true],
 ])('%s is optional: %s', (path, isOptional) => expect(isOptionalPage(path)).toBe(isOptional));
+
+describe('an optional exercise', () => {
+  const project = 'raft/from-scratch';
+
+  it('is skipped by Next, and leads to the same page as the exercise before it', () => {
+    const pages = readExercisePageData();
+    const at = pages.findIndex(({ id }) => id === project);
+    expect(pages.map(({ next }) => next?.to).join()).not.toContain(project);
+    expect(pages[at]!.next).toEqual(pages[at - 1]!.next);
+  });
+
+  it('doesn’t keep the course from being complete, even if it was edited last', () => {
+    const exercises = readCatalogue(repoRoot)
+      .flatMap((chapter) => chapter.exercises)
+      .map((each) => ({ ...each, tests: 1, lesson: '' }));
+    const progress = exercises.map(({ id }) => ({
+      exercise: id,
+      passed: 1,
+      total: 1,
+      ...(id === project
+        ? { outcome: 'failed' as const, touchedAt: 2 }
+        : { outcome: 'solved' as const, touchedAt: 1 }),
+    }));
+    expect(suggestNextStep(buildProgressOverview([{ id: '', title: '', exercises }], progress))).toEqual({
+      kind: 'done',
+    });
+  });
+});
 
 describe('the step at which a learner continues the core module', () => {
   const chapters = readCatalogue(repoRoot).map((chapter) => ({

@@ -70,6 +70,10 @@ describe('an error names the file and the field', () => {
       'titel isn’t a setting. Remove it, or use one of the fields title, repository, chapters',
     ],
     [{ title: undefined }, 'title is missing'],
+    [
+      { corePath: pathOf(account, lesson('raft/from-scratch')) },
+      'corePath[0].lessons[1].id is “raft/from-scratch”, which is optional',
+    ],
     [{ title: ' ' }, 'title is empty'],
     [{ chapters: [] }, 'chapters is empty'],
     [{ chapters: 'raft' }, 'chapters must be a list'],

@@ -21,7 +21,10 @@ import styles from './Exercise.module.css';
  * `source`.
  */
 export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
-  const { title, summary, task, minutes } = useMemo(() => JSON.parse(source) as ExerciseCardData, [source]);
+  const { title, summary, task, minutes, duration } = useMemo(
+    () => JSON.parse(source) as ExerciseCardData,
+    [source],
+  );
   const exercise = useExercises().find((each) => each.id === id);
   const isHunt = isScenarioExercise(id);
   const isOptional = !coreExercises.includes(id);
@@ -34,7 +37,9 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
       <header className={styles.header}>
         <h3 className={styles.title}>
           <span className={styles.kicker}>
-            {isOptional ? (
+            {exercise?.isOptional ? (
+              'Optional exercise'
+            ) : isOptional ? (
               <>
                 <span data-core-only>Optional exercise</span>
                 <span data-not-core>Exercise</span>
@@ -56,7 +61,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
           {isHunt ? 'Start the bug hunt' : 'Start the exercise'}
         </Link>
         <span>
-          About {minutes} minutes
+          {duration ?? `About ${minutes} minutes`}
           <span data-core-only>
             {isOptional
               ? ' · Not part of the core module'

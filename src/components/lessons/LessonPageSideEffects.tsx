@@ -8,6 +8,7 @@ import { lastLessonStore } from '../../features/course/last-lesson.ts';
 import type { ChapterOverview } from '../../features/course/progress-overview.ts';
 import { useLessonNavigation } from './Core/useLessonNavigation.ts';
 import { SharedCodeLoader } from './LiveExample/SharedCodeLoader.tsx';
+import { optionalLessons } from '../progress/course-data.ts';
 import { ReviewReminder } from '../progress/ReviewReminder.tsx';
 import { useCourseOverview } from '../progress/useCourseOverview.ts';
 import { useActivePath, useNextCoreStep } from '../progress/usePath.ts';
@@ -25,7 +26,7 @@ export function LessonPageSideEffects() {
     if (!lesson) return;
     const path = lesson.href.slice(siteConfig.baseUrl.length - 1);
     // A detour to an optional lesson doesn't change where the learner resumes.
-    if (readActivePath() === 'core' && isOptionalPage(path)) return;
+    if (readActivePath() === 'core' ? isOptionalPage(path) : optionalLessons.includes(path)) return;
     lastLessonStore().save({ title: lesson.title, path, openedAt: Date.now() });
   }, [lesson, siteConfig.baseUrl]);
 

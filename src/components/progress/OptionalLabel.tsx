@@ -1,9 +1,10 @@
 import { isOptionalPage } from '../../features/course/course-path.ts';
+import { isAlwaysOptional } from './course-data.ts';
 
-/** On the core path, follows the title of a chapter, lesson or exercise that's outside the module. */
+/** Follows the title of a chapter, lesson or exercise that's outside the active path. */
 export const OptionalLabel = ({ path }: { readonly path: string }) =>
   isOptionalPage(path) && (
-    <span data-core-only data-optional-label>
+    <span data-core-only={!isAlwaysOptional(path) || undefined} data-optional-label>
       {' '}
       (optional)
     </span>

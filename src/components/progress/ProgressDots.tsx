@@ -31,14 +31,18 @@ function Row({ chapter }: { chapter: ChapterOverview }) {
         <OptionalLabel path={path} />
       </h2>
       <ul className={`clean-list ${styles.dots}`}>
-        {chapter.exercises.map(({ id, title, status }) => {
-          const isOptional = isOptionalPage(exercisePath(id));
+        {chapter.exercises.map(({ id, title, status, isOptional }) => {
+          const isOutsideCore = isOptionalPage(exercisePath(id));
           return (
             <li key={id}>
-              <Link to={exercisePath(id)} data-standing={status.kind} data-optional={isOptional || undefined}>
+              <Link
+                to={exercisePath(id)}
+                data-standing={status.kind}
+                data-optional={isOptional ? 'always' : isOutsideCore || undefined}
+              >
                 <span>
                   {title}
-                  {isCore && isOptional && ' (optional)'}, {describeExerciseStatus(status)}
+                  {(isCore ? isOutsideCore : isOptional) && ' (optional)'}, {describeExerciseStatus(status)}
                 </span>
               </Link>
             </li>

@@ -24,7 +24,7 @@ export function ReviewReminder({ map }: { readonly map: readonly ChapterOverview
     );
   }, []);
   // The learner can have reviewed cards of a chapter that has since been disabled.
-  const exercises = map.flatMap((chapter) => chapter.exercises);
+  const exercises = map.flatMap((chapter) => chapter.exercises).filter(({ isOptional }) => !isOptional);
   const dueCount = due.filter((card) => exercises.some(({ id }) => card.startsWith(`${id}#`))).length;
   const hasSolved = countSolved(exercises) > 0;
   if (dueCount === 0 && !hasSolved) return null;

@@ -1,9 +1,17 @@
 import globalData from '@generated/globalData';
 import type { PathStep } from '../../features/course/course-path.ts';
-import type { ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
+import { exercisePath, type ChapterSummary } from '../../features/course/catalogue-types-and-paths.ts';
 
-/** The enabled chapters and the steps of the core path, from the build. */
-export const { chapters, coreSteps } = globalData['lockstep-exercises']!['default'] as {
+/** The enabled chapters, the steps of the core path and the paths of the optional lessons, from the build. */
+export const { chapters, coreSteps, optionalLessons } = globalData['lockstep-exercises']!['default'] as {
   readonly chapters: readonly ChapterSummary[];
   readonly coreSteps: readonly PathStep[];
+  readonly optionalLessons: readonly string[];
 };
+
+/** Whether the lesson or exercise at this path is optional even in the full course. */
+export const isAlwaysOptional = (path: string): boolean =>
+  optionalLessons.includes(path) ||
+  chapters.some(({ exercises }) =>
+    exercises.some(({ id, isOptional }) => isOptional && exercisePath(id) === path),
+  );

@@ -39,12 +39,15 @@ export const usePagePath = (): string => useToSitePath()(useLocation().pathname)
 
 export const useCoreExercises = (): readonly ExerciseOverview[] => exercisesOnPath('core', useExercises());
 
-/** The chapter that a link leads to. On the core path, it has only its core exercises, unless it's optional as a whole. */
+/** The chapter that a link leads to, with the exercises that count. One outside the core module follows the full course. */
 export function useChapterOnPath(href: string | undefined): ChapterOverview | undefined {
   const path = useActivePath();
   const chapter = useCourseOverview().find(({ id }) => href?.endsWith(`/${id}/`));
-  if (!chapter || isOptionalPage(`/${chapter.id}/`)) return chapter;
-  return { ...chapter, exercises: exercisesOnPath(path, chapter.exercises) };
+  if (!chapter) return undefined;
+  return {
+    ...chapter,
+    exercises: exercisesOnPath(isOptionalPage(`/${chapter.id}/`) ? 'full' : path, chapter.exercises),
+  };
 }
 
 /** Where the learner should continue in the core module. */

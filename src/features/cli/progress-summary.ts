@@ -3,7 +3,7 @@ import { learnerSolutionPath } from '../../grading/verdict/solution-paths.ts';
 import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';
 import { coreExercises } from '../course/core-module.ts';
-import { nextUnsolved } from '../course/course-path.ts';
+import { exercisesOnPath, nextUnsolved } from '../course/course-path.ts';
 import { formatCoreStatus } from './core-path-status.ts';
 import { progressBar } from './progress-bar.ts';
 import { readSavedPath } from './saved-path.ts';
@@ -32,19 +32,25 @@ export function progressSummary(
     ].join('  ');
   };
 
-  const idsOf = ({ exercises }: CatalogueChapter) => exercises.map(({ id }) => id);
+  const idsOf = ({ exercises }: CatalogueChapter) => exercisesOnPath('full', exercises).map(({ id }) => id);
   const all = chapters.flatMap(idsOf);
+  const optional = chapters.flatMap(({ exercises }) =>
+    exercises.filter(({ isOptional }) => isOptional).map(({ id }) => id),
+  );
   const isCore = readSavedPath(root) === 'core';
   const onPath = isCore ? coreExercises : all;
   const next = onPath.find(isStarted) ?? nextUnsolved(onPath, undefined, isSolved);
   const lines = [
-    ...chapters.map((chapter) => row(chapter.title, idsOf(chapter))),
+    ...chapters
+      .filter((chapter) => idsOf(chapter).length > 0)
+      .map((chapter) => row(chapter.title, idsOf(chapter))),
     '',
     row('Core module', coreExercises),
     row('Whole course', all),
+    ...(optional.length > 0 ? [row('Optional', optional)] : []),
     '',
     next === undefined
-      ? `You’ve solved every ${isCore ? 'core ' : ''}exercise.`
+      ? `You’ve solved every ${isCore ? 'core' : 'required'} exercise.`
       : `Next: exercises/${learnerSolutionPath(next)}`,
     ...(isCore ? formatCoreStatus(next, root) : []),
     'To export or import your progress: npm run progress -- --help',

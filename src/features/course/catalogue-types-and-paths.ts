@@ -13,6 +13,10 @@ export interface ExerciseSummary {
   readonly tests: number;
   /** The lesson's path relative to the base URL, with a slash at both ends. */
   readonly lesson: string;
+  /** Whether it's optional even in the full course. */
+  readonly isOptional?: boolean;
+  /** Its time in words, if its author gave one. */
+  readonly duration?: string;
 }
 
 /** A chapter on the home page. */

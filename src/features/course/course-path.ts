@@ -44,11 +44,11 @@ export function nextUnsolved<Exercise>(
 }
 
 /** The exercises that count on a path. */
-export const exercisesOnPath = <Exercise extends { readonly id: ExerciseId }>(
+export const exercisesOnPath = <Exercise extends { readonly id: ExerciseId; readonly isOptional?: boolean }>(
   path: PathName | undefined,
   exercises: readonly Exercise[],
 ): readonly Exercise[] =>
-  path === 'core' ? exercises.filter(({ id }) => coreExercises.includes(id)) : exercises;
+  exercises.filter(({ id, isOptional }) => (path === 'core' ? coreExercises.includes(id) : !isOptional));
 
 const pagesOf = ({ lessons }: CorePart) =>
   lessons.flatMap(({ id, exercises }) => [`/${id}/`, ...exercises.map(exercisePath)]);

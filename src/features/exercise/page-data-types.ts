@@ -26,6 +26,8 @@ export interface ExerciseCardData {
   /** How many tests the suite has. */
   readonly tests: number;
   readonly minutes: number;
+  /** Shown in place of the minutes, such as `6 to 25 hours`. */
+  readonly duration?: string;
 }
 
 /** What the page of an exercise contains from the start (src/plugins/exercises/exercise-pages.ts). */
@@ -53,6 +55,8 @@ export interface ExercisePageData extends ExerciseCardData {
   /** The exercises whose solutions this one can import. */
   readonly dependencies: readonly ExerciseId[];
   readonly lesson: PageLink;
+  /** Whether it's optional even in the full course. */
+  readonly isOptional?: boolean;
   /** The exercise's number within the lesson, from 1, and how many there are. */
   readonly place: readonly [nth: number, of: number];
   /** Whether the lesson has more to read after the exercise. */

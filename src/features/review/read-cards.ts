@@ -12,11 +12,11 @@ import { exerciseIdOfCard, bugIdOf, type ReviewDeck } from './card.ts';
 import brokenByRun from './broken-by-run.json' with { type: 'json' };
 import chosen from './chosen.json' with { type: 'json' };
 
-/** The exercises in lesson order, except bug hunts, which have no code to review. */
+/** The exercises in lesson order, except optional ones and bug hunts, which have no code to review. */
 const exercisesOf = (root: string) =>
   readCatalogue(root, findBrokenExercises(root))
     .flatMap((chapter) => chapter.exercises)
-    .filter(({ id, lesson }) => lesson !== undefined && !isScenarioExercise(id));
+    .filter(({ id, lesson, isOptional }) => lesson !== undefined && !isOptional && !isScenarioExercise(id));
 
 /** Every usable card, and the reason why each other change was rejected. */
 export function readCandidateCards(root: string): CardCandidates {

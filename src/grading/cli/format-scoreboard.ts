@@ -5,7 +5,12 @@ import { formatReferenceFallback } from '../verdict/reference-fallback.ts';
 import { formatTestGroup, groupTestsForDisplay } from '../verdict/group-tests.ts';
 import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
 import { describeError, explainFailure, type FailureExplanation } from '../verdict/explain-failure.ts';
-import { failureKindLabels, splitTrailingLink, testStateGlyphs } from '../verdict/format-verdict.ts';
+import {
+  failureKindLabels,
+  formatMilestone,
+  splitTrailingLink,
+  testStateGlyphs,
+} from '../verdict/format-verdict.ts';
 import { formatPassCount } from '../verdict/format-pass-count.ts';
 import { formatFileFailure, formatTestFailure, type FailureFormat } from './format-failure.ts';
 import { defaultDevServerUrl } from '../verdict/dev-server-url.ts';
@@ -61,9 +66,11 @@ export const outcomeStyles: Record<ExerciseOutcome, { mark: string; label: strin
 };
 
 /** An exercise's status in a few words: `solved`, `3 of 5 tests pass` or `does not compile`. */
-export function formatStatus({ outcome, passed, failure }: Verdict, total: number): string {
+export function formatStatus({ outcome, passed, failure, tests }: Verdict, total: number): string {
   if (outcome === 'solved' || outcome === 'not-started') return outcomeStyles[outcome].label;
-  return failure ? failureKindLabels[failure.kind] : formatPassCount(passed, total);
+  return failure
+    ? failureKindLabels[failure.kind]
+    : (formatMilestone({ tests }) ?? formatPassCount(passed, total));
 }
 
 /**

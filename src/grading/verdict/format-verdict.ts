@@ -43,6 +43,20 @@ export function splitTrailingLink({ message }: Pick<Failure, 'message'>): {
 }
 
 /**
+ * `Milestone 2 (replication): 3 of 12 tests pass`, for the first top-level `describe('Milestone 2: replication')` that
+ * doesn't pass yet. Undefined if the suite has no such group.
+ */
+export function formatMilestone({ tests }: Pick<Verdict, 'tests'>): string | undefined {
+  const open =
+    tests.find(({ state }) => state !== 'passed' && state !== 'not-run') ??
+    tests.find(({ state }) => state === 'not-run');
+  const [group, number, subject] = /^(Milestone \d+): (.+?) › /.exec(open?.name ?? '') ?? [];
+  if (group === undefined) return undefined;
+  const own = tests.filter(({ name }) => name.startsWith(group));
+  return `${number} (${subject}): ${formatPassCount(own.filter(({ state }) => state === 'passed').length, own.length)}`;
+}
+
+/**
  * Summarizes a verdict in a sentence, which screen readers announce first.
  *
  * @param total the number of tests in the suite
@@ -50,6 +64,8 @@ export function splitTrailingLink({ message }: Pick<Failure, 'message'>): {
 export function verdictSentence(verdict: Verdict, total: number): string {
   const { outcome, passed, failure } = verdict;
   if (failure) return `The file ${fileFailurePhrases[failure.kind]}. No tests were run.`;
+  const milestone = outcome !== 'solved' && formatMilestone(verdict);
+  if (milestone) return `${milestone}.`;
   switch (outcome) {
     case 'solved':
       return `Solved: ${allTests(total)} pass.`;

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { micromark } from 'micromark';
 import {
+  pageFields,
   pageUrl,
   exerciseFilePaths,
   allowedImportsOf,
@@ -47,21 +48,26 @@ import { extractMarkedLines } from '../figures/extract-marked-lines.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
 export function readExerciseCard(id: ExerciseId): ExerciseCardData {
-  const { title, summary } = readExerciseMetadata(id, repoRoot);
+  const { title, summary, duration } = readExerciseMetadata(id, repoRoot);
   return {
     title,
     summary,
     task: renderTaskHtml(readStub(id, repoRoot)),
     tests: readTests(id, repoRoot).length,
     minutes: minutesOfExercise(id),
+    duration,
   };
 }
 
-/** The full course: every lesson, followed by its exercises, and then the closing page. */
-function readCourseSteps(): readonly PathStep[] {
+/**
+ * The full course: every required lesson, followed by its exercises, and then the closing page.
+ *
+ * @param including the file of an optional lesson to include
+ */
+function readCourseSteps(including?: string): readonly PathStep[] {
   const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
   return enabledLessonFiles(repoRoot)
-    .filter(isChapterLesson)
+    .filter((file) => isChapterLesson(file) && (file === including || !pageFields(file, repoRoot).optional))
     .concat(`docs${courseFinishPath}index.mdx`)
     .flatMap((file) => [
       pageStep(file),
@@ -91,7 +97,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
     title: readPageTitle(`${repoRoot}/${lesson}`),
     to: pageUrl(lesson, repoRoot),
   });
-  return exercises.flatMap(({ id, lesson }) => {
+  return exercises.flatMap(({ id, lesson, isOptional }) => {
     if (lesson === undefined) return [];
     const siblings = exercises.filter((each) => each.lesson === lesson);
     const at = siblings.findIndex((each) => each.id === id);
@@ -103,7 +109,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       diagram,
       lab,
     } = readExerciseMetadata(id, repoRoot);
-    const next = nextStep(steps, exercisePath(id));
+    const next = nextStep(isOptional ? readCourseSteps(lesson) : steps, exercisePath(id));
     return {
       ...readExerciseCard(id),
       id,
@@ -119,6 +125,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       lab,
       dependencies,
       lesson: linkTo(lesson),
+      isOptional,
       place: [at + 1, siblings.length] as const,
       lessonContinues: continuesAfter(readText(`${repoRoot}/${lesson}`), id),
       ...(next && { next: { title: next.title, to: next.path } }),

@@ -44,7 +44,7 @@ export default function remarkLessonFiles() {
     const titles = new Set<string>();
     const entries = new Set<string>();
     const page = relative(repoRoot, file.path).replaceAll('\\', '/');
-    const exercises: { id: string; minutes: number }[] = [];
+    const exercises: TimedExercise[] = [];
     const { term } = pageFields(page, repoRoot);
     let { task } = pageFields(page, repoRoot);
     visit(tree, ['mdxJsxFlowElement', 'mdxJsxTextElement'], (node) => {
@@ -114,7 +114,7 @@ export default function remarkLessonFiles() {
         setAttribute('about', JSON.stringify(describePreset(read('preset'), fail)));
       if (element.name === 'Exercise') {
         const card = readCheckedCard(read('id'), fail);
-        exercises.push({ id: read('id'), minutes: card.minutes });
+        exercises.push({ id: read('id'), ...card });
         setSource(card);
       }
       if (element.name === 'Lessons') setSource(chapterMinutesByItem(lessonPath(page).slice(1)));
@@ -184,8 +184,10 @@ function readScenarioText(name: string, fail: (message: string) => never): strin
   return text;
 }
 
+type TimedExercise = { id: string; minutes: number; duration?: string };
+
 /** The line at the top of a lesson, with its number and estimated times. CSS shows the active path's version. */
-function lessonByline(page: string, exercises: readonly { id: string; minutes: number }[]): Node {
+function lessonByline(page: string, exercises: readonly TimedExercise[]): Node {
   const element = (name: string, attribute: string, children: readonly object[]) => ({
     type: name === 'p' ? 'mdxJsxFlowElement' : 'mdxJsxTextElement',
     name,
@@ -196,14 +198,16 @@ function lessonByline(page: string, exercises: readonly { id: string; minutes: n
   const timeFor = (counted: typeof exercises, noun: string) =>
     counted.length === 0
       ? ''
-      : `, plus ${counted.reduce((sum, { minutes }) => sum + minutes, 0)} for the ${noun}${counted.length > 1 ? 's' : ''}`;
+      : `, plus ${(counted.length === 1 && counted[0]!.duration) || counted.reduce((sum, { minutes }) => sum + minutes, 0)} for the ${noun}${counted.length > 1 ? 's' : ''}`;
   const required = exercisesOnPath('core', exercises);
   const inCore = isOptionalPage(pageUrl(page, repoRoot))
     ? `${timeFor(exercises, 'exercise')} · Optional`
     : timeFor(required, required.length < exercises.length ? 'required exercise' : 'exercise');
   return element('p', 'data-about', [
     text(`${`Lesson ${sectionNumberOf(page)}`.trim()} · About ${minutesOfLesson(page)} minutes`),
-    element('span', 'data-not-core', [text(timeFor(exercises, 'exercise'))]),
+    element('span', 'data-not-core', [
+      text(pageFields(page, repoRoot).optional ? inCore : timeFor(exercises, 'exercise')),
+    ]),
     element('span', 'data-core-only', [text(inCore)]),
   ]);
 }

@@ -1,4 +1,4 @@
-import { exercisesInPage, isChapterLesson } from '../../catalogue/catalogue.ts';
+import { exercisesInPage, isChapterLesson, pageFields } from '../../catalogue/catalogue.ts';
 import { enabledLessonFiles } from '../../catalogue/course-settings.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
@@ -12,6 +12,7 @@ import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './r
 export function readCourseHours(): CourseHours {
   const byChapter = new Map<string, number>();
   for (const file of enabledLessonFiles(repoRoot).filter(isChapterLesson)) {
+    if (pageFields(file, repoRoot).optional) continue;
     const chapter = lessonPath(file).split('/')[1]!;
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
   }

@@ -71,7 +71,7 @@ function Lesson({
       {exercises.map((exercise) => (
         <p key={exercise.id} className={styles.exercise}>
           {!item.label.endsWith(exercise.title) && `Exercise: ${exercise.title}, `}
-          {minutes[exercise.id]} min
+          {exercise.duration ?? `${minutes[exercise.id]} min`}
           {!isOptionalPage(exercise.lesson) && <OptionalLabel path={exercisePath(exercise.id)} />}
           <ExerciseStatusLabel exercise={exercise} />
         </p>

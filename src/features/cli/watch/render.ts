@@ -10,7 +10,6 @@ import {
 import { learnerSolutionPath, isScenarioExercise } from '../../../grading/verdict/solution-paths.ts';
 import type { Verdict } from '../../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../../lib/text/word-wrap.ts';
-import { exercisesOnPath } from '../../course/course-path.ts';
 import { describeExerciseInCore, finalReviewStep, formatLessonsToReadFirst } from '../core-path-status.ts';
 import { formatReward } from '../format-reward.ts';
 import { progressBar } from '../progress-bar.ts';
@@ -86,7 +85,7 @@ function exerciseHeader({ current, verdicts, path }: WatchState, paint: Terminal
   const { mark, paint: tone } = outcomeStyles[verdict.outcome];
   return [
     `${colors.bold(current.title)}  ${paint[tone](`${mark} ${formatStatus(verdict, verdict.total)}`)}`,
-    `exercises/${learnerSolutionPath(current.id)}`,
+    `exercises/${learnerSolutionPath(current.id)}${current.isOptional ? ' (optional)' : ''}`,
     ...(path === 'core' ? [colors.dim(describeExerciseInCore(current.id))] : []),
     '',
   ];
@@ -150,13 +149,9 @@ function solvedMessage(state: WatchState): string[] {
 }
 
 function countOnPath(state: WatchState): { solved: number; total: number } {
-  const exercises = exercisesOnPath(
-    state.path,
-    [...state.verdicts.keys()].map((id) => ({ id })),
-  );
   return {
-    solved: exercises.filter(({ id }) => hasSolvedVerdict(state, id)).length,
-    total: exercises.length,
+    solved: state.counted.filter(({ id }) => hasSolvedVerdict(state, id)).length,
+    total: state.counted.length,
   };
 }
 

@@ -17,6 +17,7 @@ import { hasSolvedVerdict, nextUnsolvedExercise, type WatchState } from './watch
 export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'path'> {
   /** Exercises outside the path, which are shown only when the learner saves one. */
   readonly optional: readonly CatalogueExercise[];
+  readonly counted: WatchState['counted'];
   /** The initial verdict of every exercise in the course. */
   readonly verdicts: readonly Verdict[];
   grade(exercises: readonly ExerciseId[]): Promise<readonly Verdict[]>;
@@ -26,12 +27,13 @@ export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, '
 
 /** Shows one exercise at a time, and regrades it on every save. Exits the process when the learner quits. */
 export async function runWatchMode(options: WatchModeOptions): Promise<never> {
-  const { root, exercises, optional, path } = options;
+  const { root, exercises, optional, path, counted } = options;
   const verdicts = new Map(options.verdicts.map((verdict) => [verdict.exercise, verdict]));
   const state: WatchState = {
     exercises,
     verdicts,
     path,
+    counted,
     current: startingExercise({ exercises, verdicts }, root),
     help: {},
     backups: [],

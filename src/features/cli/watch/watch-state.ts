@@ -9,8 +9,9 @@ export interface WatchState {
   readonly exercises: readonly CatalogueExercise[];
   /** The latest verdict of every exercise in the course. */
   readonly verdicts: Map<ExerciseId, Verdict>;
-  /** The progress bar counts the exercises on this path. */
   readonly path: PathName;
+  /** The exercises on the path, which the progress bar counts. */
+  readonly counted: readonly CatalogueExercise[];
   current: CatalogueExercise;
   /** The hints revealed for the current exercise. */
   help: RevealedHints;
@@ -47,12 +48,16 @@ export interface ExerciseListState {
 export const hasSolvedVerdict = ({ verdicts }: Pick<WatchState, 'verdicts'>, id: ExerciseId): boolean =>
   verdicts.get(id)?.outcome === 'solved';
 
-/** The first unsolved exercise after `from`, wrapping around at the end. Never `from` itself. */
+/** The first unsolved, required exercise after `from`, wrapping around at the end. Never `from` itself. */
 export function nextUnsolvedExercise(
   state: Pick<WatchState, 'exercises' | 'verdicts'>,
   from: CatalogueExercise,
 ): CatalogueExercise | undefined {
-  return nextUnsolved(state.exercises, from, ({ id }) => hasSolvedVerdict(state, id));
+  return nextUnsolved(
+    state.exercises,
+    from,
+    ({ id, isOptional }) => isOptional || hasSolvedVerdict(state, id),
+  );
 }
 
 /** The exercises that match the list's filter and search. */

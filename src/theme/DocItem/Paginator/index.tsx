@@ -5,14 +5,14 @@ import { useExercises } from '../../../components/progress/useCourseOverview.ts'
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { PartEnd } from '../../../components/lessons/Core/PartEnd.tsx';
 import { ContinueLink } from '../../../components/progress/ContinueLink.tsx';
-import { useNextCoreStep, usePagePath } from '../../../components/progress/usePath.ts';
+import { useNextCoreStep, usePagePath, useToSitePath } from '../../../components/progress/usePath.ts';
 import {
   coreFinishPath,
   coreModulePath,
   coreReviewPath,
 } from '../../../features/course/core-module-constants.ts';
 import { nextStep, type PathStep } from '../../../features/course/course-path.ts';
-import { coreSteps } from '../../../components/progress/course-data.ts';
+import { coreSteps, optionalLessons } from '../../../components/progress/course-data.ts';
 import styles from './styles.module.css';
 
 /** Previous and Next, for both paths. CSS shows those of the active one. The overview always leads into the core module. */
@@ -35,8 +35,13 @@ export default function DocItemPaginator() {
 
 /** Follows the sidebar. But once one of a lesson's exercises is solved, Next leads to the others first. */
 function FullCoursePaginator({ page }: { readonly page: string }) {
-  const { previous, next } = useDoc().metadata;
-  const exercises = useExercises().filter(({ lesson }) => lesson === page);
+  const [{ metadata }, toSitePath] = [useDoc(), useToSitePath()];
+  const [previous, next] = [metadata.previous, metadata.next].map((link) =>
+    link && optionalLessons.includes(toSitePath(link.permalink))
+      ? { ...link, title: `${link.title} (optional)` }
+      : link,
+  );
+  const exercises = useExercises().filter(({ lesson, isOptional }) => lesson === page && !isOptional);
   const unsolved = exercises.filter(({ status }) => status.kind !== 'solved');
   const exercise = unsolved.length < exercises.length ? unsolved[0] : undefined;
   return (

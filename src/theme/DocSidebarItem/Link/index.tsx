@@ -1,5 +1,6 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
+import { optionalLessons } from '../../../components/progress/course-data.ts';
 import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
 import { useActivePath, useToSitePath } from '../../../components/progress/usePath.ts';
 import { exercisesOnPath, isOptionalPage } from '../../../features/course/course-path.ts';
@@ -25,5 +26,6 @@ export default function DocSidebarItemLink(props: Props) {
     // This is the link's description, so that its name remains the lesson's title.
     title: `${exercises.length === 1 ? 'Exercise' : 'Exercises'}: ${describeExerciseStatus(status)}`,
   };
-  return <Link {...props} {...mark} {...(isOptional && { 'data-optional': '' })} />;
+  const optional = optionalLessons.includes(page) ? 'always' : isOptional ? '' : undefined;
+  return <Link {...props} {...mark} data-optional={optional} />;
 }
