@@ -310,7 +310,7 @@ export function generateExerciseRegistry(root: string): { readonly path: string;
       imports: entries
         .map(
           ({ path, alias }) =>
-            `import { ${exportName} as ${alias} } from '../..${path.slice(root.length)}';\n`,
+            `import { ${exportName} as ${alias} } from '../../..${path.slice(root.length)}';\n`,
         )
         .join(''),
       items: entries.map(({ id, alias }) => `  { exercise: '${id}', ...${alias} },\n`).join(''),

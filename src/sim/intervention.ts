@@ -61,9 +61,11 @@ export interface OneMessage {
  * it crashes between two steps.
  *
  * With `after: 2`, only the first two effects are executed. With `before: 'send'`, the node crashes before
- * its first `send`.
+ * its first `send`, or with `nth: 2`, before the second of one step.
  */
-export type CrashPoint = { readonly after: number | EffectKind } | { readonly before: EffectKind };
+export type CrashPoint =
+  | { readonly after: number | EffectKind }
+  | { readonly before: EffectKind; readonly nth?: number };
 
 export type EffectKind = Effect<never>['kind'];
 

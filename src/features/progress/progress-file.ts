@@ -204,6 +204,7 @@ const verdict = object({
       state: oneOf('passed', 'failed', 'todo', 'timed-out', 'not-run'),
       failure: maybe(failure),
       todo: maybe(text),
+      statistics: maybe(shortListOf(text)),
       reason: maybe(text),
       printed: maybe(shortListOf(text)),
     }),

@@ -67,6 +67,7 @@ const result = v.object({
   endlessLine: v.optional(v.number()),
   reportedLine: v.optional(nonNegativeIntegerSchema),
   tampered: v.optional(truncatedStringSchema),
+  statistics: v.optional(boundedArraySchema(truncatedStringSchema, 10)),
   skipped: v.optional(truncatedStringSchema),
 });
 

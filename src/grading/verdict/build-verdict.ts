@@ -79,7 +79,8 @@ function testVerdict(name: string, result: RawTestResult, solution: string): Tes
       state: 'timed-out',
       failure: { ...timeout, ...(last && { calls: [last] }), ...(steps && { steps }) },
     };
-  if (state === 'pass') return { name, state: 'passed' };
+  if (state === 'pass')
+    return { name, state: 'passed', ...(result.statistics && { statistics: result.statistics }) };
   if (state === 'skip') return { name, state: 'not-run', ...(skipped !== undefined && { reason: skipped }) };
   return { name, state: 'failed', failure: failureFromTestResult(error, result, solution) };
 }

@@ -28,3 +28,13 @@ export function solutionLineInStack(stack: string): number | undefined {
   const line = /\.answer\.js(?:\?[^:\s]*)?:(\d+)/.exec(stack)?.[1];
   return line === undefined ? undefined : Number(line);
 }
+
+/** Such as `Stack: termAt (line 80), called from append (line 41).` Empty if no frame is in the learner's file. */
+export function describeSolutionStack(stack: string): string {
+  const frames = stack.split('\n').flatMap((frame) => {
+    const line = solutionLineInStack(frame);
+    const name = /([\w#$]+)(?: \(|@)/.exec(frame)?.[1];
+    return line === undefined ? [] : [name ? `${name} (line ${line})` : `line ${line}`];
+  });
+  return frames.length > 0 ? `Stack: ${frames.join(', called from ')}.` : '';
+}

@@ -181,4 +181,16 @@ export function failRun({ message, cause, formatTrace }: FailedRun): never {
   }
 }
 
+/** Shows these sentences once the exercise is solved. */
+export const reportStatistics = ({ task }: TestContext, statistics: readonly string[]): void =>
+  void Object.assign(task.meta, { statistics });
+
+/** With `--debug`, pauses in the debugger. Call it before repeating the run that a report describes. */
+export function pauseBeforeReplay(): void {
+  // The failed run comes next. Set your breakpoints now, and then resume.
+  // oxlint-disable-next-line no-debugger
+  if (inject('isDebugging' as never)) debugger;
+}
+
+export { describeSolutionStack } from './solution-paths.ts';
 export { runLink } from './run-link.ts';

@@ -41,6 +41,8 @@ export interface RawTestResult {
   readonly reportedLine?: number;
   /** The built-in that was changed. */
   readonly tampered?: string;
+  /** What a passing test measured. */
+  readonly statistics?: readonly string[];
   /** Why the test skipped itself. */
   readonly skipped?: string;
 }

@@ -93,6 +93,8 @@ export interface TestVerdict {
   readonly failure?: Failure;
   /** The argument of `unfinished(…)`; present when `todo`. */
   readonly todo?: string;
+  /** What a passing test measured, in sentences. They're shown once the exercise is solved. */
+  readonly statistics?: readonly string[];
   /** Why it is `not-run`, if the suite gives a reason. */
   readonly reason?: string;
   /** The last lines that the solution printed during the test. A passing test has them only with `--full`. */
@@ -133,6 +135,9 @@ export interface Verdict {
   /** They never affect the outcome. Only the command line adds them: in the page, the editor checks the types. */
   readonly typeWarnings?: readonly TypeWarning[];
 }
+
+export const statisticsOf = (verdict: Verdict | undefined): readonly string[] =>
+  verdict?.tests.flatMap(({ statistics = [] }) => statistics) ?? [];
 
 /** Determines the outcome from the tests: never solved without tests, or with a test that did not run. */
 export function verdictFromTests(

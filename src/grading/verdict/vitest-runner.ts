@@ -146,6 +146,7 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
                 : 'fail',
           ...found,
           ...(error && { error: rawError(error) }),
+          ...('statistics' in test.meta && { statistics: test.meta.statistics as string[] }),
           ...(unfinished !== undefined && { unfinished }),
           ...(endlessLine !== undefined && { endlessLine }),
           ...(tampered !== undefined && { tampered }),

@@ -72,7 +72,11 @@ export default class ExerciseRunner extends TestRunner {
     const { providedContext } = Reflect.get(globalThis, '__vitest_worker__') as { providedContext: object };
     const seed = process.env['LOCKSTEP_SEED'];
     const reloadSolution = () => recorder.watch(reloaders.get(path)!());
-    Object.assign(providedContext, provided, { reloadSolution, seed: seed ? Number(seed) : undefined });
+    Object.assign(providedContext, provided, {
+      reloadSolution,
+      isDebugging: 'LOCKSTEP_DEBUG' in process.env,
+      seed: seed ? Number(seed) : undefined,
+    });
     return recorder.watch(await load());
   }
 

@@ -46,7 +46,7 @@ const describeLink = ({ from, to, ways }: Link): string =>
   ways === 'both' ? `between ${from} and ${to}` : `from ${from} to ${to}`;
 
 function describeCrashPoint(point: CrashPoint): string {
-  if ('before' in point) return `right before ${point.before}`;
+  if ('before' in point) return `right before ${point.before}${point.nth ? ` ${point.nth}` : ''}`;
   if (typeof point.after === 'string') return `right after ${point.after}`;
   return point.after === 0 ? 'before any effect' : `after ${point.after} of its effects`;
 }

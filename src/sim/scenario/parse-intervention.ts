@@ -31,6 +31,11 @@ const forms: readonly CommandSyntax[] = [
     node,
     point: { before: effect },
   })),
+  form('crash {node} before {effect} {count}', 'crash n1 before persist 2', ({ node, effect, count }) => ({
+    kind: 'crash',
+    node,
+    point: { before: effect, nth: count },
+  })),
   form('stop {node}', 'stop n1', ({ node }) => ({ kind: 'stop', node })),
   form('restart {node}', 'restart n1', ({ node }) => ({ kind: 'restart', node })),
   form('pause {node}', 'pause n1', ({ node }) => ({ kind: 'pause', node })),

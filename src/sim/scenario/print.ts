@@ -90,7 +90,7 @@ const printLink = ({ from, to, ways }: Link): string => `${from} ${ways === 'bot
 
 const printPoint = (point: CrashPoint): string =>
   'before' in point
-    ? `before ${point.before}`
+    ? `before ${point.before}${point.nth ? ` ${point.nth}` : ''}`
     : typeof point.after === 'number'
       ? `after effect ${point.after}`
       : `after ${point.after}`;

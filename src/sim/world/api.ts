@@ -12,8 +12,8 @@ export interface WorldOptions<State, Message, Command, Reply> {
   readonly clients?: ClientOptions<Reply>;
   readonly faults?: SomeFaults;
   /**
-   * Whether `duplicate` also works for a message that's no longer in flight. Its copy counts as having been in the
-   * network all along, so it arrives even if the link is cut by now.
+   * Whether `duplicate` works for any message that was ever sent. Its copy arrives `after` ms from now, even if the
+   * link is cut, because it counts as having been in the network all along.
    */
   readonly keepsMessages?: boolean;
   readonly script?: Script<Command | string>;

@@ -108,7 +108,7 @@ export function createNetwork(
       const copies =
         nth > on.sent ? [] : messagesInFlight(core).filter((each) => each.link === on && each.nth === nth);
       const old = on.kept[nth - 1];
-      if (old && copies.length === 0 && order.duplicate !== undefined) {
+      if (old && order.duplicate !== undefined) {
         recorder?.push({
           at: core.now,
           kind: 'duplicate',
@@ -117,7 +117,7 @@ export function createNetwork(
           id: old.id,
           after: order.duplicate,
         });
-        queue.push({ ...old, link: { ...on, cut: false } }, core.now + order.duplicate);
+        return queue.push({ ...old, link: { ...on, cut: false } }, core.now + order.duplicate);
       }
       for (const each of copies) {
         if (order.duplicate === undefined) each.isDropped = true;

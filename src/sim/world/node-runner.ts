@@ -169,7 +169,11 @@ const crashesHere = ({ crashPoint }: Host, effects: readonly AnyEffect[], done: 
   crashPoint !== null && isReached(crashPoint, effects, done);
 
 function isReached(point: CrashPoint, effects: readonly AnyEffect[], done: number): boolean {
-  if ('before' in point) return effects[done]?.kind === point.before;
+  if ('before' in point)
+    return (
+      effects[done]?.kind === point.before &&
+      effects.slice(0, done + 1).filter(({ kind }) => kind === point.before).length >= (point.nth ?? 1)
+    );
   return typeof point.after === 'number' ? done === point.after : effects[done - 1]?.kind === point.after;
 }
 

@@ -134,8 +134,8 @@ export function withResultDiagnostics(system: System): System {
   lastReturned = undefined;
   return {
     ...system,
-    program(node) {
-      const { init, step } = withErrorLocations(node, program(node));
+    program(node, scenario) {
+      const { init, step } = withErrorLocations(node, program(node, scenario));
       return { init: blameLastResult(init), step: blameLastResult(step) };
     },
     always: always && blameLastResult(always),

@@ -103,7 +103,7 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
   const isSolved = verdict.outcome === 'solved';
   const sections = [
     isSolved ? solvedMessage(state) : [],
-    isSolved ? formatReward(current.id, options.root) : [],
+    isSolved ? formatReward(verdict, options.root) : [],
     verdict.outcome === 'not-started'
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
       : [],

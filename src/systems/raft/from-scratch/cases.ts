@@ -4,8 +4,8 @@
  */
 import type { NodeId, Random } from '../../../sim/index.ts';
 import type { ClusterTestCase, SubmittedRequest } from '../cluster-tests/cluster-test.ts';
-import { pickRandomServers, serversExcept } from '../cluster-tests/helpers.ts';
-import { timeoutMs, type Driver } from './driver.ts';
+import { commands, pickRandomServers, serversExcept, submitAll } from '../cluster-tests/helpers.ts';
+import type { Driver, Servers } from './driver.ts';
 
 type Drive = (cluster: Driver, random: Random) => void;
 export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Drive };
@@ -13,7 +13,7 @@ export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Driv
 /** Returns at the moment of the election, before the winner has replicated anything. */
 function electAmong(cluster: Driver, ...nodes: readonly NodeId[]): NodeId {
   cluster.connect(...nodes);
-  cluster.within(timeoutMs / 5, () => nodes.some(cluster.leads));
+  cluster.within(2_000, () => nodes.some(cluster.leads));
   return cluster.leader();
 }
 
@@ -36,6 +36,38 @@ function failOverTo(cluster: Driver, ...nodes: readonly NodeId[]): void {
   cluster.read(electAmong(cluster, ...nodes));
   cluster.wait(30);
   cluster.agree();
+}
+
+/** Crashes a server in its next step that gets to an `nth` save, just before that save. */
+const failPower = (cluster: Driver, node: NodeId, nth: number) =>
+  cluster.do({ kind: 'crash', node, point: { before: 'persist', nth } });
+
+/**
+ * Lets the leader take a snapshot at `index`, before it learns that the follower has these entries and `more`. It then
+ * commits those too, and all servers are left isolated.
+ */
+function snapshotEarly(
+  cluster: Driver,
+  [leader, follower, other]: Servers,
+  index: number,
+  more: number,
+  isDelivered = false,
+): void {
+  commitMany(cluster, index - 1 - cluster.committed());
+  cluster.agree([]);
+  cluster.cut(follower, leader);
+  cluster.cut(other, leader);
+  cluster.write(leader);
+  cluster.cut(leader, other);
+  cluster.write(leader, more, 30);
+  const last = cluster.sent(follower, leader);
+  if (!isDelivered) cluster.cut(leader, follower);
+  cluster.redeliver(other, leader, 2);
+  const sent = cluster.sent(leader, follower);
+  cluster.within(110, () => cluster.sent(leader, follower) > sent);
+  if (isDelivered) cluster.wait(15);
+  cluster.connect();
+  cluster.redeliver(follower, leader, 2, last);
 }
 
 /** Holds back two candidates of one term, lets the first win, and then delivers the second one's requests. */
@@ -76,15 +108,10 @@ const bareMajority =
     const follower = serversExcept(pair, leader)[0]!;
     const oldest = cluster.sent(leader, follower) - 2;
     const survivor = disturbance !== 'old messages' && random.chance(0.3) ? leader : follower;
-    for (let n = random.integer(3); n > 0; n--) cluster.agree();
     if (disturbance === 'power failure') {
-      const point = random.pick([
-        { before: 'persist' },
-        { after: 'persist' },
-        { after: 1 + random.integer(6) },
-      ] as const);
-      cluster.do({ kind: 'crash', node: survivor, point });
-    }
+      if (missed === 0 && random.chance(0.6)) cluster.agree();
+      failPower(cluster, survivor, random.pick(missed > 0 ? [1, 2, 2, 3] : [1, 1, 2]));
+    } else for (let n = random.integer(3); n > 0; n--) cluster.agree();
     cluster.ask('add x 1', { client: 'writer', to: leader });
     nextCommit(cluster);
     cluster.connect();
@@ -118,7 +145,7 @@ const deposedLeader: Drive = (cluster, random) => {
   const [old, ...others] = cluster.settle();
   cluster.answered([cluster.ask('get x')]);
   cluster.cutOff(old);
-  cluster.write(old, random.integer(4));
+  cluster.write(old, random.pick([0, 1, 5, 5]));
   const acknowledge = (count: number) =>
     others.forEach((node) => cluster.redeliver(node, old, count, last.get(node)));
   const last = new Map(others.map((node) => [node, cluster.sent(node, old)]));
@@ -200,8 +227,8 @@ const randomFaults =
       if (action === 2) cluster.connect(...servers);
       if (action === 3) cluster.cut(node, peer);
       if (action === 5) cluster.reboot(node, ...(random.chance(0.3) ? [peer] : []));
-      if (action >= 6)
-        cluster.do({ kind: 'crash', node, point: { after: action === 6 ? 'persist' : random.integer(8) } });
+      if (action === 6) failPower(cluster, node, random.pick([1, 2, 2, 3]));
+      if (action === 7) cluster.do({ kind: 'crash', node, point: { after: random.integer(8) } });
       cluster.redeliver(node, peer, 2, cluster.sent(node, peer) - random.integer(25));
     }
     cluster.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
@@ -210,6 +237,20 @@ const randomFaults =
     cluster.agree([]);
     cluster.agree([...pending.values(), cluster.ask('get x')]);
   };
+
+/** The run that the statistics measure. Returns what `probe` gave before the load, at the crash and at the end. */
+export function loadAndFailOver<Value>(cluster: Driver, probe: () => Value): [Value, Value, Value] {
+  cluster.settle();
+  const start = probe();
+  for (let round = 0; round < steadyLoad.rounds; round++)
+    cluster.answered(submitAll(cluster, commands(steadyLoad.clients)));
+  cluster.crash(cluster.leader());
+  const crash = probe();
+  cluster.answered([cluster.ask('add x 1')]);
+  return [start, crash, probe()];
+}
+
+export const steadyLoad = { rounds: 8, clients: 5 };
 
 const define = (title: string, drive: Drive, servers = 3): HostedCase => ({ title, servers, drive });
 
@@ -294,40 +335,44 @@ export const hostedCases: readonly HostedCase[] = [
   }),
   define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
   define('keeps the acknowledged entries that follow a snapshot', (cluster) => {
-    const [leader, follower, other] = cluster.settle();
-    commitMany(cluster, 8 - cluster.committed());
-    // The leader compacts entries without knowing that the follower has them, and more.
-    cluster.cut(follower, leader);
-    cluster.cut(other, leader);
-    cluster.write(leader, 2);
-    cluster.cut(leader, other);
-    cluster.write(leader, 2);
-    const last = cluster.sent(follower, leader);
-    cluster.redeliver(other, leader, 3);
-    cluster.wait(110);
-    cluster.connect();
-    cluster.redeliver(follower, leader, 3, last);
-    failOverTo(cluster, follower, other);
+    const servers = cluster.settle();
+    snapshotEarly(cluster, servers, 10, 2, true);
+    failOverTo(cluster, ...servers.slice(1));
+  }),
+  define('ignores a snapshot of entries that it has applied, but not compacted', (cluster) => {
+    // The follower takes its snapshot at entry 14, so it has none when the leader's next one is due.
+    for (const [index, more] of [
+      [10, 4],
+      [20, 2],
+    ] as const) {
+      const servers = cluster.settle();
+      const [leader, follower] = servers;
+      snapshotEarly(cluster, servers, index, more);
+      const last = cluster.sent(leader, follower);
+      cluster.connect(...servers);
+      cluster.agree([]);
+      cluster.redeliver(leader, follower, 4, last);
+    }
+    cluster.agree();
   }),
   define('loses nothing if the power fails while it takes a snapshot', (cluster, random) => {
-    const [leader, ...others] = cluster.settle();
-    commitMany(cluster, random.pick([8, 18]) - cluster.committed());
-    // The entries are saved before they can commit, so that the next save is the snapshot's.
-    for (const node of others) cluster.cut(node, leader);
-    cluster.write(leader, 4);
-    for (const node of pickRandomServers(random, cluster.servers, 2))
-      cluster.do({
-        kind: 'crash',
-        node,
-        point: { after: random.chance(0.6) ? 'persist' : 4 + random.integer(10) },
-      });
-    cluster.connect(...cluster.servers);
-    cluster.wait(250);
-    cluster.reboot(...cluster.servers);
-    cluster.agree();
+    const [leader, follower, other] = cluster.settle();
+    const victim = random.pick([leader, follower]);
+    cluster.cutOff(other);
+    commitMany(cluster, random.pick([9, 9, 19]) - cluster.committed());
+    // The victim saves the entries first, so that its next saves are for the snapshot.
+    cluster.write(leader, random.pick([1, 3]), 15);
+    if (victim === follower) nextCommit(cluster);
+    failPower(cluster, victim, random.pick([1, 2, 2, 2, 3]));
+    cluster.wait(200);
+    cluster.reboot(victim);
+    failOverTo(cluster, victim, other);
   }),
   define('loses nothing if the power fails while it installs a snapshot', bareMajority('power failure', 12)),
   define('replaces a long log that has diverged with a snapshot', longBacklog),
   define('stays linearizable through random faults, with three servers', randomFaults(true)),
   define('stays linearizable through random faults, with five servers', randomFaults(true), 5),
+  define('commits a steady load, and recovers when its leader crashes', (cluster) =>
+    loadAndFailOver(cluster, () => {}),
+  ),
 ];

@@ -5,11 +5,13 @@ import { countRpcs } from '../cluster-tests/rpc-counts.ts';
 import { observe } from '../server-view.ts';
 import type { HostedSystem } from './judge.ts';
 import type { HostedState } from './program.ts';
-
-export const timeoutMs = 10_000;
+import { timeoutMs } from './stall.ts';
 
 /** The run violated an invariant or linearizability. */
 export class Violation extends Error {}
+
+/** The leader, and then as many others as the cluster has. */
+export type Servers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
 
 export type Driver = ReturnType<typeof createDriver>;
 
@@ -65,13 +67,7 @@ export function createDriver(system: HostedSystem, world: World<HostedState, str
       cluster.agree();
       cluster.expect(system.committed() > 0, 'A write received a response, but no server applied an entry.');
       const leader = cluster.leader();
-      return [leader, ...serversExcept(world.nodes, leader)] as unknown as [
-        NodeId,
-        NodeId,
-        NodeId,
-        NodeId,
-        NodeId,
-      ];
+      return [leader, ...serversExcept(world.nodes, leader)] as unknown as Servers;
     },
     /** Sends distinct writes that are never retried. */
     write(to: NodeId, count = 1, waitMs = 45) {

@@ -15,19 +15,22 @@ import {
   type HostedState,
   type ServerProcess,
 } from './program.ts';
+import { findStall, withoutRetries } from './stall.ts';
 
 /** The title of a scenario of milestones 1 to 3, which a bug in snapshots must not fail. */
 export const withoutSnapshots = 'Without snapshots';
 
 /** A cluster of the learner's servers, for one run at a time. `processes` belongs to the latest. */
-export function hostedSystem(loadClass: () => ServerClass, { recordsConsole = true } = {}) {
+export function hostedSystem(
+  loadClass: () => ServerClass,
+  { recordsConsole = true, findsStalls = true } = {},
+) {
   const processes = new Map<NodeId, ServerProcess>();
   let monitor = createMonitor();
   const system: System<HostedState, unknown, string, Reply> = {
     nodes: ['n1', 'n2', 'n3'],
     keepsMessages: true,
-    // A retry would repair the damage that some cases look for.
-    clients: { ...retryingClients, retryAfter: 300, tries: 1_000, withoutRetries: ['writer', 'reader'] },
+    clients: { ...retryingClients, retryAfter: 300, tries: 1_000, withoutRetries },
     program(node, scenario) {
       monitor = createMonitor();
       const snapshotEvery = scenario?.title === withoutSnapshots ? 1_000_000 : snapshotThresholdEntries;
@@ -52,7 +55,9 @@ export function hostedSystem(loadClass: () => ServerClass, { recordsConsole = tr
       };
     },
     always: (world) => monitor.check(world),
-    inTheEnd(trace) {
+    inTheEnd(trace, world) {
+      const sentence = findsStalls && findStall(trace, world, monitor.log.length);
+      if (sentence) return { kind: 'broken', sentence };
       const entries = Array.from(monitor.log, (each) => (each?.request ? entryOf(each.request) : undefined));
       return checkLinearizability(trace, { entries, isCertain: false });
     },

@@ -17,28 +17,35 @@ import type { ServerClass } from './host.ts';
 import { hostedSystem, type HostedSystem } from './judge.ts';
 import type { HostedState, ServerProcess } from './program.ts';
 import type { FailedCase } from './run-case.ts';
+import { lastFaultAt, timeoutMs } from './stall.ts';
 
 /** How many events all attempts to shrink a run can have together, which takes about two seconds. */
 const shrinkBudget = 150_000;
 /** The grader cuts off a longer message. */
-const maxReportLength = 7_500;
+const maxReportLength = 7_300;
 
 /** Removes script lines as long as the run fails in the same way. Yields before each attempt. */
 export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCase): Steps<FailedCase> {
-  // Without some of its lines, a run could lack a majority, and time out with any server.
-  if (failed.error instanceof ClusterTestError) return failed;
   const system = hostedSystem(loadClass, { recordsConsole: false });
   let [best, budget] = [failed, shrinkBudget];
   function run(scenario: Scenario) {
-    const { world, failure, error } = runScenario(system, scenario, {
+    const { world, failure } = runScenario(system, scenario, {
       checks: false,
       trace: 'clients',
       budget: 2 * failed.events + 500,
     });
     budget -= world.events + 200;
-    return { world, kind: failure && `${failure.of} ${(error?.cause as Error | undefined)?.name}` };
+    // Each check's sentences start with their own words, apart from names and numbers.
+    return {
+      world,
+      kind: failure?.sentence
+        .replace(/“.*?”|\w*\d+|reader/g, '')
+        .split(' ', 2)
+        .join(),
+    };
   }
   const expected = run(failed.scenario).kind;
+  if (!expected) return failed;
   function* fails(script: Script): Steps<boolean> {
     if (budget < 0) return false;
     yield;
@@ -64,16 +71,23 @@ export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCa
 }
 
 /** Repeats a failed run, and describes what happened in it. */
-export function reportFailedCase(loadClass: () => ServerClass, { scenario, error, events }: FailedCase) {
+export function reportFailedCase(
+  loadClass: () => ServerClass,
+  { scenario, error, events }: FailedCase,
+  describeStack: (stack: string) => string,
+) {
   const system = hostedSystem(loadClass);
   const options = { checks: false, budget: events + 100 };
   const { trace, world, failure, error: thrown } = runScenario(system, scenario, options);
   const isTimeout = error instanceof ClusterTestError;
-  const head = [`With seed ${scenario.seed}: ${isTimeout || !failure ? error.message : failure.sentence}`];
+  const head = [
+    `With seed ${scenario.seed}: ${failure && (!thrown || thrown.cause) ? failure.sentence : error.message}`,
+  ];
   if (!isTimeout && !failure)
     head.push(
       'This didn’t happen again when the run was repeated. Look for state outside the instance, such as a top-level variable.',
     );
+  if (thrown?.cause) head.push(describeStack(thrown.stack ?? ''));
   const ends = world.nodes.map((node) => {
     const running = system.processes.get(node)!;
     const { role, currentTerm, lastApplied } = world.state(node);
@@ -86,6 +100,12 @@ export function reportFailedCase(loadClass: () => ServerClass, { scenario, error
     );
   });
   const steps = timeline(trace, system).map((line) => truncateWithEllipsis(line, 300));
+  // A stalled cluster repeats itself, which would push the cause out of the report.
+  const quietFrom = Math.max(lastFaultAt(trace.script), world.now - 3 * timeoutMs);
+  const repeats = steps.findIndex((line) => parseInt(line) > quietFrom) + 20;
+  const omitted = steps.length - 6 - repeats;
+  if (isTimeout && world.now >= quietFrom + timeoutMs && omitted > 1)
+    steps.splice(repeats, omitted, `(${omitted} steps are left out)`);
   let room = maxReportLength - [...head, ...ends].join('\n').length;
   const first = steps.findLastIndex(({ length }) => (room -= length + 1) < 0) + 1;
   const title = first > 0 ? `What happened, after ${first} earlier steps:` : 'What happened:';

@@ -25,7 +25,7 @@ export function runHostedCase(
   const { servers, network, drive } = [...hostedCases, ...clusterTestCases, ...snapshotCases].find(
     (each) => each.title === title,
   )!;
-  const system = hostedSystem(loadClass, { recordsConsole: false });
+  const system = hostedSystem(loadClass, { recordsConsole: false, findsStalls: false });
   const script = network ? [{ at: 0, intervention: { kind: 'network', faults: network } as const }] : [];
   const nodes = serverIdsForCount(servers);
   const scenario = {

@@ -1,0 +1,49 @@
+import { historyOf, type Script, type Trace, type World } from '../../../sim/index.ts';
+import type { HostedState } from './program.ts';
+
+/** How long a connected majority can take to elect a leader or to respond. */
+export const timeoutMs = 10_000;
+
+/** A retry would repair the damage that some cases look for. */
+export const withoutRetries = ['writer', 'reader'];
+
+export const lastFaultAt = (script: Script): number =>
+  script.findLast(({ intervention }) => intervention.kind !== 'request')?.at ?? 0;
+
+/**
+ * Recognizes a case's timeout in a finished run, so that the run can be shrunk and drawn. It says nothing unless a
+ * majority has been fully connected for `timeoutMs`.
+ */
+export function findStall(
+  trace: Trace,
+  world: World<HostedState, string>,
+  committed: number,
+): string | undefined {
+  const since = lastFaultAt(trace.script);
+  const faults = trace.script.map(({ intervention }) => intervention);
+  let connected = world.nodes.filter((node) => world.status(node) === 'up');
+  for (const fault of faults.slice(faults.findLastIndex(({ kind }) => kind === 'heal-all') + 1)) {
+    if (fault.kind === 'cut') return undefined;
+    if (fault.kind !== 'partition') continue;
+    const [largest] = fault.groups.toSorted((one, other) => other.length - one.length);
+    connected = connected.filter((node) => largest!.includes(node));
+  }
+  const isUnreliable = faults.some(
+    (each) => each.kind === 'random-faults' || (each.kind === 'network' && (each.faults.loss ?? 0) > 0.1),
+  );
+  if (isUnreliable || world.now < since + timeoutMs || 2 * connected.length <= world.nodes.length)
+    return undefined;
+
+  const although = `at ${world.now} ms, although [${connected.join(' ')}] have been connected since ${since} ms.`;
+  if (connected.every((node) => world.state(node).role.kind !== 'leader'))
+    return `The majority has no leader ${although}`;
+  const requests = historyOf<string, unknown>(trace).filter(
+    ({ client, asked }) => !withoutRetries.includes(client) && asked.at + timeoutMs <= world.now,
+  );
+  const waiting = requests.find(({ answered }) => !answered);
+  if (waiting) return `No response to “${waiting.command}” has reached ${waiting.client} ${although}`;
+  const behind = connected.find((node) => world.state(node).lastApplied < committed);
+  // Without a no-op, a leader needs a new write to learn what's committed.
+  if (!behind || !requests.some(({ asked }) => asked.at >= since + 500)) return undefined;
+  return `Entry ${committed} is committed, but ${behind} hasn’t applied it ${although}`;
+}

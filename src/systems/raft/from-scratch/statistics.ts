@@ -1,0 +1,55 @@
+import { RaftServer } from '#solution/raft/from-scratch';
+import { startScenario } from '../../../sim/index.ts';
+import { loadAndFailOver, steadyLoad } from './cases.ts';
+import { createDriver } from './driver.ts';
+import type { ServerClass } from './host.ts';
+import { hostedSystem } from './judge.ts';
+
+const runs = 9;
+const { rounds, clients } = steadyLoad;
+
+/** Describes the cost of a correct server beside the reference's, one sentence per line. */
+export function compareWithReference(own: ServerClass): string[] {
+  const results = [own, RaftServer].map((Server) =>
+    Array.from({ length: runs }, (_, at) => measure(Server, at + 1)),
+  );
+  function both(name: keyof ReturnType<typeof measure>, digits: number, unit = '') {
+    const [yours, ours] = results.map((all) =>
+      all
+        .map((run) => run[name])
+        .sort((a, b) => a - b)
+        [runs >> 1]!.toFixed(digits),
+    );
+    return `${yours}${unit} (reference: ${ours}${unit})`;
+  }
+  return [
+    `Failover, from the leader’s crash to the next committed write: ${both('failoverMs', 0, ' ms')}.`,
+    `Messages per commit: ${both('messages', 1)}.`,
+    `Bytes of JSON per commit: ${both('bytes', 0)}.`,
+    `These are medians of ${runs} runs with 3 servers and ${clients} clients, and aren’t graded.`,
+  ];
+}
+
+function measure(Server: ServerClass, seed: number) {
+  const system = hostedSystem(() => Server, { recordsConsole: false });
+  const world = startScenario(
+    system,
+    { title: '', system: 'raft', seed, nodes: [], script: [], until: null },
+    { checks: false },
+  );
+  const [start, crash, end] = loadAndFailOver(createDriver(system, world), () => ({
+    at: world.now,
+    event: world.recorded,
+  }));
+  const sent = world
+    .trace()
+    .events.slice(start.event, crash.event)
+    .flatMap((event) =>
+      event.kind === 'send' && event.role === 'message' ? [JSON.stringify(event.message)] : [],
+    );
+  return {
+    failoverMs: end.at - crash.at,
+    messages: sent.length / (rounds * clients),
+    bytes: sent.join('').length / (rounds * clients),
+  };
+}
