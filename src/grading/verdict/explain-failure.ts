@@ -72,7 +72,8 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
 }
 
 /** A test's full name, which reads as one sentence. */
-export const testSentence = (testName: string): string => capitalize(testName.replaceAll(' › ', ' '));
+export const testSentence = (testName: string): string =>
+  capitalize(testName.replace(/^(Milestone \d+:) .+? ›/, '$1').replaceAll(' › ', ' '));
 
 /** Separates the lines of a test's text from its command to repeat a seed and its link. */
 function splitText(message = '') {
