@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { lessonPath } from '../../features/course/catalogue-types-and-paths.ts';
-import { isChapterLesson, lessonFiles } from '../../catalogue/catalogue.ts';
+import { isChapterLesson, lessonFiles, pageFields } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readExercisePageData, continuesAfter } from './exercise-sources.ts';
 
 describe('the Next link of an exercise', () => {
   const pages = readExercisePageData();
-  /** Without the chapters' overviews. */
-  const lessons = lessonFiles(repoRoot).filter(isChapterLesson).map(lessonPath);
+  /** Without the chapters' overviews and the optional lessons. */
+  const lessons = lessonFiles(repoRoot)
+    .filter((file) => isChapterLesson(file) && !pageFields(file, repoRoot).optional)
+    .map(lessonPath);
 
   it('leads to the next exercise in the same lesson', () => {
     const [first, second] = pages.filter(({ lesson }) => lesson.to === '/raft/leader-election/');
