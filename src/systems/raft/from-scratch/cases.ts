@@ -5,7 +5,7 @@
 import type { NodeId, Random } from '../../../sim/index.ts';
 import type { ClusterTestCase, SubmittedRequest } from '../cluster-tests/cluster-test.ts';
 import { commands, pickRandomServers, serversExcept, submitAll } from '../cluster-tests/helpers.ts';
-import type { Driver, Servers } from './driver.ts';
+import type { Driver } from './driver.ts';
 
 type Drive = (cluster: Driver, random: Random) => void;
 export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Drive };
@@ -46,28 +46,30 @@ const failPower = (cluster: Driver, node: NodeId, nth: number) =>
  * Lets the leader take a snapshot at `index`, before it learns that the follower has these entries and `more`. It then
  * commits those too, and all servers are left isolated.
  */
-function snapshotEarly(
-  cluster: Driver,
-  [leader, follower, other]: Servers,
-  index: number,
-  more: number,
-  isDelivered = false,
-): void {
+function snapshotEarly(cluster: Driver, random: Random, index: number, more: number, isDelivered = false) {
+  const [leader, follower, other] = cluster.settle();
   commitMany(cluster, index - 1 - cluster.committed());
   cluster.agree([]);
-  cluster.cut(follower, leader);
-  cluster.cut(other, leader);
-  cluster.write(leader);
-  cluster.cut(leader, other);
-  cluster.write(leader, more, 30);
-  const last = cluster.sent(follower, leader);
-  if (!isDelivered) cluster.cut(leader, follower);
-  cluster.redeliver(other, leader, 2);
-  const sent = cluster.sent(leader, follower);
-  cluster.within(110, () => cluster.sent(leader, follower) > sent);
-  if (isDelivered) cluster.wait(15);
   cluster.connect();
+  const start = cluster.sent(leader, follower);
+  const nextMessage = (sent = cluster.sent(leader, follower)) => cluster.within(110, () => cluster.sent(leader, follower) > sent);
+  cluster.write(leader, 1, 25);
+  cluster.redeliver(leader, other, 2);
+  cluster.redeliver(leader, follower, 1, start);
+  cluster.write(leader, more, 25);
+  // A stop-and-wait leader sends these only with its next heartbeat.
+  if (random.chance(0.5)) nextMessage();
+  // A pipelining leader sends a snapshot only after a rejection, so the last message arrives first.
+  const rejection = cluster.sent(follower, leader) + 1;
+  cluster.redeliver(leader, follower, 1);
+  cluster.redeliver(leader, follower, cluster.sent(leader, follower) - start);
+  const last = cluster.sent(follower, leader);
+  cluster.redeliver(other, leader, 2);
+  if (random.chance(0.5)) cluster.redeliver(follower, leader, 1, rejection);
+  else nextMessage();
+  if (isDelivered) cluster.redeliver(leader, follower, 1);
   cluster.redeliver(follower, leader, 2, last);
+  return [leader, follower, other] as const;
 }
 
 /** Holds back two candidates of one term, lets the first win, and then delivers the second one's requests. */
@@ -81,7 +83,7 @@ function rivalCandidates(cluster: Driver, random: Random, restarts = false): voi
   const second = serversExcept(candidates(), first)[0]!;
   const voter = serversExcept(cluster.servers, first, second)[0]!;
   cluster.connect();
-  if (restarts && random.chance(0.3)) cluster.do({ kind: 'crash', node: voter, point: { after: 'send' } });
+  if (restarts && random.chance(0.5)) cluster.do({ kind: 'crash', node: voter, point: { after: 'send' } });
   cluster.redeliver(first, voter, 1);
   cluster.redeliver(voter, first, 1);
   if (random.chance(0.5)) cluster.redeliver(first, voter, 1);
@@ -98,10 +100,10 @@ const bareMajority =
   (cluster, random) => {
     const [first, second] = cluster.settle();
     // A deposed leader has entries to replace, and a follower only lacks some.
-    const behind = random.pick([first, second]);
+    const behind = random.pick([first, first, second]);
     cluster.cutOff(behind);
-    if (behind === first) cluster.write(first, random.pick([1, 2, 3, 6 + 2 * missed]));
-    commitMany(cluster, missed + random.integer(2));
+    if (behind === first) cluster.write(first, random.pick([1, 3, 8, 8 + 2 * missed]));
+    commitMany(cluster, missed + random.pick([0, 1, 1]));
     const pair = [cluster.leader(), behind];
     const other = serversExcept(cluster.servers, ...pair)[0]!;
     const leader = electAmong(cluster, ...pair);
@@ -109,7 +111,7 @@ const bareMajority =
     const oldest = cluster.sent(leader, follower) - 2;
     const survivor = disturbance !== 'old messages' && random.chance(0.3) ? leader : follower;
     if (disturbance === 'power failure') {
-      if (missed === 0 && random.chance(0.6)) cluster.agree();
+      if (missed === 0 && random.chance(0.7)) cluster.agree();
       failPower(cluster, survivor, random.pick(missed > 0 ? [1, 2, 2, 3] : [1, 1, 2]));
     } else for (let n = random.integer(3); n > 0; n--) cluster.agree();
     cluster.ask('add x 1', { client: 'writer', to: leader });
@@ -187,13 +189,14 @@ const reelectedLeader: Drive = (cluster) => {
 /** A deposed leader's log has a long part that matches the next leader's, and then a part that doesn't. */
 const longBacklog: Drive = (cluster, random) => {
   const [old, ...others] = cluster.settle();
-  commitMany(cluster, random.pick([0, 12, 70]));
+  commitMany(cluster, random.pick([0, 12, 110]));
   for (const node of others) cluster.cut(node, old);
   cluster.write(old, random.pick([0, 9, 20]));
   cluster.connect(...others);
   cluster.write(old, random.pick([2, 30]));
   commitMany(cluster, random.pick([3, 35]));
   // Another leader has to search for the point at which the logs diverge.
+  cluster.agree([]);
   cluster.connect(old, ...(random.chance(0.7) ? serversExcept(others, cluster.leader()) : others));
   cluster.agree([]);
   cluster.agree();
@@ -334,22 +337,19 @@ export const hostedCases: readonly HostedCase[] = [
     failOverTo(cluster, random.pick([leader, follower]), other);
   }),
   define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
-  define('keeps the acknowledged entries that follow a snapshot', (cluster) => {
-    const servers = cluster.settle();
-    snapshotEarly(cluster, servers, 10, 2, true);
+  define('keeps the acknowledged entries that follow a snapshot', (cluster, random) => {
+    const servers = snapshotEarly(cluster, random, 10, 2, true);
     failOverTo(cluster, ...servers.slice(1));
   }),
-  define('ignores a snapshot of entries that it has applied, but not compacted', (cluster) => {
+  define('ignores a snapshot of entries that it has applied, but not compacted', (cluster, random) => {
     // The follower takes its snapshot at entry 14, so it has none when the leader's next one is due.
     for (const [index, more] of [
       [10, 4],
       [20, 2],
     ] as const) {
-      const servers = cluster.settle();
-      const [leader, follower] = servers;
-      snapshotEarly(cluster, servers, index, more);
+      const [leader, follower] = snapshotEarly(cluster, random, index, more);
       const last = cluster.sent(leader, follower);
-      cluster.connect(...servers);
+      cluster.connect(...cluster.servers);
       cluster.agree([]);
       cluster.redeliver(leader, follower, 4, last);
     }

@@ -11,7 +11,7 @@ import { timeoutMs } from './stall.ts';
 export class Violation extends Error {}
 
 /** The leader, and then as many others as the cluster has. */
-export type Servers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
+type Servers = readonly [NodeId, NodeId, NodeId, NodeId, NodeId];
 
 export type Driver = ReturnType<typeof createDriver>;
 
@@ -56,6 +56,7 @@ export function createDriver(system: HostedSystem, world: World<HostedState, str
     leads,
     within,
     connect,
+    now: () => world.now,
     sent: world.sent,
     committed: system.committed,
     termOf: (node: NodeId) => world.state(node).currentTerm,

@@ -30,7 +30,8 @@ export interface ServerProcess {
   readonly host: Host;
   readonly disk: Map<string, unknown>;
   server?: InstanceType<ServerClass>;
-  calls: HostCall[];
+  /** The calls of the current step, which stay here if it throws. */
+  readonly calls: HostCall[];
   lastApplied: number;
   replicated: ReplicatedState<unknown>;
 }
@@ -52,22 +53,22 @@ export function hostedProgram(
         `status() must return { term, isLeader } with a whole number, but the term is ${status?.term}.`,
       );
     const role = { kind: status.isLeader ? 'leader' : 'follower' } as const;
-    return { id: host.id, role, currentTerm: status.term, lastApplied, machine: replicated.machine, calls };
+    return { id: host.id, role, currentTerm: status.term, lastApplied, machine: replicated.machine, calls: calls.splice(0) };
   }
   return {
     init: (id, nodes) =>
       stateOf(processes.set(id, createProcess(id, nodes, machine, snapshotEvery)).get(id)!),
     step({ id }, input) {
       const running = processes.get(id)!;
-      running.calls = [];
       if (input.kind === 'start') {
         for (const [key, value] of Object.entries(input.disk))
           if (value !== deleted) running.disk.set(key, value);
         running.server = new (loadClass())(running.host);
       } else if (handle(running.server!, input) instanceof Promise)
         throw new Error('A handler can’t be async. Handle the reply to a message in onMessage.');
+      const state = stateOf(running);
       // Crash points count effects, so a note among them would let logging change the run.
-      return { state: stateOf(running), effects: running.calls.filter(({ kind }) => kind !== 'note') };
+      return { state, effects: state.calls.filter(({ kind }) => kind !== 'note') };
     },
   };
 }

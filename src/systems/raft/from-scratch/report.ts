@@ -4,12 +4,8 @@ import {
   printScenario,
   runScenario,
   type NodeId,
-  type Scenario,
-  type Script,
-  type Steps,
   type Trace,
 } from '../../../sim/index.ts';
-import { ddmin } from '../../../sim/shrink/ddmin.ts';
 import { ClusterTestError } from '../cluster-tests/cluster-test.ts';
 import type { Reply } from '../types.ts';
 import { formatCall, formatData, formatResult } from './format.ts';
@@ -19,56 +15,8 @@ import type { HostedState, ServerProcess } from './program.ts';
 import type { FailedCase } from './run-case.ts';
 import { lastFaultAt, timeoutMs } from './stall.ts';
 
-/** How many events all attempts to shrink a run can have together, which takes about two seconds. */
-const shrinkBudget = 150_000;
 /** The grader cuts off a longer message. */
 const maxReportLength = 7_300;
-
-/** Removes script lines as long as the run fails in the same way. Yields before each attempt. */
-export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCase): Steps<FailedCase> {
-  const system = hostedSystem(loadClass, { recordsConsole: false });
-  let [best, budget] = [failed, shrinkBudget];
-  function run(scenario: Scenario) {
-    const { world, failure } = runScenario(system, scenario, {
-      checks: false,
-      trace: 'clients',
-      budget: 2 * failed.events + 500,
-    });
-    budget -= world.events + 200;
-    // Each check's sentences start with their own words, apart from names and numbers.
-    return {
-      world,
-      kind: failure?.sentence
-        .replace(/“.*?”|\w*\d+|reader/g, '')
-        .split(' ', 2)
-        .join(),
-    };
-  }
-  const expected = run(failed.scenario).kind;
-  if (!expected) return failed;
-  function* fails(script: Script): Steps<boolean> {
-    if (budget < 0) return false;
-    yield;
-    const { world, kind } = run({ ...failed.scenario, script, until: failed.scenario.until! + 100 });
-    if (!kind || kind !== expected) return false;
-    const scenario = {
-      ...failed.scenario,
-      script: script.filter(({ at }) => at <= world.now),
-      until: world.now,
-    };
-    best = { ...failed, scenario, events: world.events };
-    return true;
-  }
-  // Event numbers would shift when lines are removed, so the lines are placed by time.
-  for (const delay of [1, 0]) {
-    const script = failed.scenario.script.map(({ at, intervention }) => ({
-      at: at && at + delay,
-      intervention,
-    }));
-    if (best === failed && (yield* fails(script))) yield* ddmin(script, fails);
-  }
-  return best;
-}
 
 /** Repeats a failed run, and describes what happened in it. */
 export function reportFailedCase(
@@ -79,11 +27,10 @@ export function reportFailedCase(
   const system = hostedSystem(loadClass);
   const options = { checks: false, budget: events + 100 };
   const { trace, world, failure, error: thrown } = runScenario(system, scenario, options);
-  const isTimeout = error instanceof ClusterTestError;
   const head = [
     `With seed ${scenario.seed}: ${failure && (!thrown || thrown.cause) ? failure.sentence : error.message}`,
   ];
-  if (!isTimeout && !failure)
+  if (!failure && !(error instanceof ClusterTestError))
     head.push(
       'This didn’t happen again when the run was repeated. Look for state outside the instance, such as a top-level variable.',
     );
@@ -104,7 +51,7 @@ export function reportFailedCase(
   const quietFrom = Math.max(lastFaultAt(trace.script), world.now - 3 * timeoutMs);
   const repeats = steps.findIndex((line) => parseInt(line) > quietFrom) + 20;
   const omitted = steps.length - 6 - repeats;
-  if (isTimeout && world.now >= quietFrom + timeoutMs && omitted > 1)
+  if (world.now >= quietFrom + timeoutMs && omitted > 1)
     steps.splice(repeats, omitted, `(${omitted} steps are left out)`);
   let room = maxReportLength - [...head, ...ends].join('\n').length;
   const first = steps.findLastIndex(({ length }) => (room -= length + 1) < 0) + 1;
@@ -162,6 +109,7 @@ function timeline(
     events.filter((event) => event.kind === 'deliver' && nodes.includes(event.node)).slice(-4),
   );
   const [states, cuts, delivered] = [new Map<NodeId, HostedState>(), new Set<string>(), new Set<number>()];
+  const arrived = new Set(events.map((event) => event.kind === 'deliver' && event.id));
   const lines: string[] = [];
   let links = describeLinks(nodes, cuts);
   for (const [index, event] of events.entries()) {
@@ -179,7 +127,8 @@ function timeline(
       add(
         `${event.node} receives the result of #${event.request} from ${event.from}: ${formatResult(event.reply as Reply)}`,
       );
-    if (event.kind === 'lose' && changes)
+    // A copy of a lost message can still arrive.
+    if (event.kind === 'lose' && changes && !arrived.has(event.id))
       add(`  what ${event.node} sent to ${event.to} at ${sent.get(event.id)!.at}ms is lost`);
     if (event.kind === 'crash') {
       const calls = states.get(event.node)?.calls.filter(({ kind }) => kind !== 'note') ?? [];
@@ -228,9 +177,11 @@ function timeline(
     if (event.kind === 'timer') input = `handles timer ${event.timer}`;
     else if (event.kind === 'deliver') {
       const { at, message, request } = sent.get(event.id)!;
-      const isLate = event.at - at > 60;
-      isNotable ||= isLate || cuts.has(`${event.from}→${node}`);
-      input = `receives${delivered.has(event.id) ? ' again' : ''} from ${event.from}${request ? ` #${request}` : ''}${isLate || changes || cuts.has(`${event.from}→${node}`) ? ` (${cuts.has(`${event.from}→${node}`) ? 'a delayed copy, ' : ''}sent at ${at}ms)` : ''}: ${formatData(message, changes ? 6 : 1)}`;
+      const isLate = event.at - at > 60 || cuts.has(`${event.from}→${node}`);
+      isNotable ||= isLate;
+      const sender = `${delivered.has(event.id) ? 'again ' : ''}from ${event.from}${request ? ` #${request}` : ''}`;
+      const delay = isLate ? ` (delayed, sent at ${at}ms)` : '';
+      input = `receives ${sender}${delay}: ${formatData(message, changes ? 6 : 1)}`;
       delivered.add(event.id);
     } else if (before)
       [isNotable, input] = [true, `restarts with ${formatData(event.disk, changes ? 6 : 2)} on disk`];

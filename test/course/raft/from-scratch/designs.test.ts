@@ -1,0 +1,190 @@
+/** Runs the cases of `raft/from-scratch` on three designs and their bugs, without the cost of the grader. */
+import { describe, expect, it } from 'vitest';
+import { readReferenceSolution } from '../../../../src/catalogue/catalogue.ts';
+import { gradeSubmissions } from '../../../../src/grading/cli/grade.ts';
+import { readText } from '../../../../src/lib/node/read-text.ts';
+import { repoRoot } from '../../../../src/lib/node/repo-root.ts';
+import { buildSequence } from '../../../../src/figures/sequence/build-sequence.ts';
+import { readTrace, runToCompletion } from '../../../../src/sim/index.ts';
+import {
+  compareWithReference,
+  descriptionOf,
+  reportFailedCase,
+  runHostedCase,
+  runSolution,
+  shrinkFailedCase,
+} from '../../../../src/systems/harness/index.ts';
+import type { ServerClass } from '../../../../src/systems/raft/from-scratch/host.ts';
+import { evaluateSolution } from '../../simulate-solution.ts';
+import { RaftServer as PullServer } from './pull.ts';
+import { RaftServer as TunedServer } from './tuned.ts';
+
+const exercise = 'raft/from-scratch';
+const suite = readText(`${repoRoot}/test/exercises/${exercise}/suite.test.ts`);
+const cases = [...suite.matchAll(/\bit\(\s*'(.*?)',.*?withSeeds\((\d+)/gs)].map(
+  ({ 1: title, 2: seeds, index }) => ({
+    title: title!,
+    seeds: Number(seeds),
+    hasSnapshots: index > suite.indexOf('Milestone 4'),
+  }),
+);
+
+/** The failures in the suite's own seeds, for the cases whose titles include `part`. */
+const failuresOf = (Server: ServerClass, part = '') =>
+  cases
+    .filter(({ title }) => title.includes(part))
+    .flatMap(({ title, seeds, hasSnapshots }) =>
+      Array.from(
+        { length: seeds },
+        (_, at) => runHostedCase(() => Server, title, at + 1, hasSnapshots) ?? [],
+      ).flat(),
+    );
+
+type Edit = readonly [from: string | RegExp, to: string];
+
+const sourceOf = (design: string, ...edits: readonly Edit[]) =>
+  edits.reduce(
+    (text, [from, to]) => {
+      expect(text).toMatch(from);
+      return text.replace(from, to);
+    },
+    design === 'plain'
+      ? readReferenceSolution(exercise, repoRoot)
+      : readText(`${repoRoot}/test/course/raft/from-scratch/${design}.ts`),
+  );
+
+const load = async (design: string, ...edits: readonly Edit[]) =>
+  (await evaluateSolution(sourceOf(design, ...edits)))['RaftServer'] as ServerClass;
+
+// exercises.test.ts grades the third design, which is the reference.
+it.each([
+  ['pull', PullServer],
+  ['tuned', TunedServer],
+])('accepts the design %s', (_, Server) => {
+  expect(failuresOf(Server).map(({ error }) => error.message)).toEqual([]);
+});
+
+const saveEntries = 'if (entries.length > 0) this.save();';
+const isNewSnapshot = 'snapshot.index > this.commitIndex';
+const saveState = "this.host.save('state', { term, votedFor, snapshot, log });";
+const acknowledgesFirst: Edit = [saveEntries, 'this.ack(from, true, index); $&'];
+
+it.each<[design: string, bug: string, caughtBy: string, ...Edit[]]>([
+  ['plain', 'acknowledges before saving', 'between two calls', acknowledgesFirst],
+  ['plain', 'counts duplicate votes', 'duplicated votes', ['add(from)', 'add(from + this.votes.size)']],
+  [
+    'plain',
+    'commits by counting old entries',
+    'take turns',
+    ['if (this.termAt(n) !== this.term) break;', ''],
+  ],
+  ['plain', 'takes half for a majority', 'in half', ['2 * count >', '2 * count >=']],
+  ['plain', 'installs any snapshot', 'arrives late', [isNewSnapshot, 'true']],
+  [
+    'plain',
+    'installs an applied snapshot',
+    'not compacted',
+    [isNewSnapshot, 'snapshot.index > this.snapshot.index'],
+  ],
+  [
+    'plain',
+    'reads locally',
+    'stale read',
+    [
+      'this.log.push({',
+      "if (request.command.startsWith('get ')) return this.host.respond(request, this.host.read(request)); $&",
+    ],
+  ],
+  ['plain', 'never compacts', 'growing', ['this.host.snapshotEvery', 'Infinity']],
+  ['plain', 'has no election restriction', 'bare majority', [' && isCurrent', '']],
+  [
+    'plain',
+    'saves its snapshot separately',
+    'takes a snapshot',
+    ["host.load('state')", "$&, host.load('snapshot')"],
+    [
+      saveState,
+      "this.host.save('state', { term, votedFor, log }); this.host.save('snapshot', { snapshot });",
+    ],
+  ],
+  [
+    'plain',
+    'counts old acknowledgments',
+    'elected again',
+    ["'leader' || term !== this.term) return;", "'leader') return; index = Math.min(index, this.lastIndex);"],
+  ],
+  ['plain', 'counts old votes', 'duplicated votes', ['term !== this.term || !granted', '!granted']],
+  [
+    'plain',
+    'truncates on an old message',
+    'old messages',
+    [saveEntries, 'this.log.length = Math.max(index, this.commitIndex) - this.snapshot.index; this.save();'],
+  ],
+  ['plain', 'doesn’t save its vote', 'voters restart', ["'state', { term, votedFor,", "'state', { term,"]],
+  ['pull', 'doesn’t save its vote', 'voters restart', ['this.promise(term, from)', 'this.vote = from']],
+  ['tuned', 'commits by counting old entries', 'take turns', [' && at >= this.opening', '']],
+  [
+    'tuned',
+    'sends before saving',
+    'between two calls',
+    ['private flush() {', '$& for (const [to, packet] of this.outbox.splice(0)) this.io.send(to, packet);'],
+  ],
+])('rejects %s in several seeds if it %s', async (design, _, caughtBy, ...edits) => {
+  expect(failuresOf(await load(design, ...edits), caughtBy).length).toBeGreaterThan(1);
+});
+
+describe('a report', () => {
+  async function reportOf(part: string, ...edits: readonly Edit[]) {
+    const RaftServer = await load('plain', ...edits);
+    const failed = failuresOf(RaftServer, part)[0]!;
+    const shrunk = runToCompletion(shrinkFailedCase(() => RaftServer, failed));
+    expect(shrunk.scenario.script.length).toBeLessThan(failed.scenario.script.length);
+    const report = reportFailedCase(() => RaftServer, shrunk, String);
+    const { checkResult, trace } = runSolution(exercise, { RaftServer }, report.scenario);
+    expect(report.message, 'The link shows the same failure').toContain(
+      checkResult.kind === 'broken' && checkResult.sentence,
+    );
+    return { ...report, trace };
+  }
+
+  it('names the lost save, and replays with Math.random() and with logging', async () => {
+    const random: Edit = ['150, 300', '150 + Math.random() * 150'];
+    const quiet = await reportOf('between two calls', acknowledgesFirst, random);
+    expect(quiet.message).toMatch(/the crash comes before n\d saves state/);
+    expect(quiet.message).toMatch(/At the end, n3 .* votedFor=.*$/);
+    const { scenario, formatTrace, trace } = await reportOf('between two calls', acknowledgesFirst, random, [
+      saveState,
+      "console.log('time', Date.now()); $&",
+    ]);
+    expect(scenario).toBe(quiet.scenario);
+    for (const line of [
+      /^(\d+)ms +n\d logs: time \1$/m,
+      'sets timer election',
+      'sends to n2',
+      'now has role=leader',
+    ])
+      expect(formatTrace()).toMatch(line);
+    const diagram = JSON.stringify(buildSequence(readTrace(trace), descriptionOf(exercise)).rows);
+    expect(diagram).toContain('kind=RequestVoteReply term=1 granted=true');
+    expect(diagram).not.toContain('follower');
+  });
+
+  it('shrinks a timeout', async () => {
+    const { message } = await reportOf('was disconnected', ['if (!ok) {', '$& return;']);
+    expect(message).toMatch(/^With seed \d+: .* have been connected since/);
+  });
+
+  it('has the line and the stack of an exception', async () => {
+    const text = sourceOf('plain', ['1]?.term', '1]!.term']);
+    const [graded] = await gradeSubmissions([{ exercise, text, seed: 1 }], repoRoot);
+    const { line, testMessage } = graded!.verdict.tests.find(({ failure }) => failure)!.failure!;
+    expect(text.split('\n')[line! - 1]).toContain('1]!.term');
+    expect(testMessage).toContain(`Stack: termAt (line ${line}), called from append (line`);
+  });
+});
+
+it('measures more messages for a server that sends each one twice', async () => {
+  const [, messages] = compareWithReference(await load('plain', ['this.host.send(to, message);', '$& $&']));
+  const [own, reference] = messages!.match(/\d+\.\d/g)!.map(Number);
+  expect(own).toBeGreaterThan(2 * reference!);
+});
