@@ -123,7 +123,8 @@ export function formatScoreboard(
   out.push(
     `${solved} of ${all.length} ${all.length === 1 ? 'exercise' : 'exercises'} solved. ${formatNextStep(nextOnScoreboard(chapters, following))}`,
   );
-  return wordWrap(out.join('\n'), columns);
+  // An event of a trace stays on one line, so that it can be searched for.
+  return out.join('\n').replace(/^(?! *\d+ms {2}).+/gm, (line) => wordWrap(line, columns));
 }
 
 type Row = ScoreboardChapter['exercises'][number];

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import { readReferenceSolution } from '../../catalogue/catalogue.ts';
-import { readStub } from '../../catalogue/catalogue.ts';
+import { readReferenceSolution, readStub } from '../../catalogue/catalogue.ts';
 import { readSourcesAsWritten } from '../../grading/cli/read-sources-as-written.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { compileAndSmokeTestRaft } from './build.ts';

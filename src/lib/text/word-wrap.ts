@@ -5,7 +5,7 @@ const escapeSequences = /\u001b\[[\d;]*m|\u001b\]8;[^\u0007]*\u0007/g;
 const stripEscapes = (text: string): string => text.replace(escapeSequences, '');
 
 /** A word with the spaces before it. A command of npm counts as one word, so that it can be copied. */
-const words = / *(?:npm (?:test|run [\w:]+)(?: -- \S+(?: --\w+ \d+)?)?[^ ]*|[^ ]+)/g;
+const words = / *(?:npm (?:test|run [\w:]+)(?: -- \S+(?: --\w+ \d+(?: --full)?)?)?[^ ]*|[^ ]+)/g;
 
 /**
  * Wraps text at word boundaries. A word that's longer than a line, such as a URL, stays whole. Continuations

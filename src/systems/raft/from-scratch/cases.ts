@@ -50,15 +50,18 @@ function snapshotEarly(cluster: Driver, random: Random, index: number, more: num
   const [leader, follower, other] = cluster.settle();
   commitMany(cluster, index - 1 - cluster.committed());
   cluster.agree([]);
+  cluster.wait(15);
   cluster.connect();
   const start = cluster.sent(leader, follower);
-  const nextMessage = (sent = cluster.sent(leader, follower)) => cluster.within(110, () => cluster.sent(leader, follower) > sent);
+  const nextMessage = (sent = cluster.sent(leader, follower)) =>
+    cluster.within(110, () => cluster.sent(leader, follower) > sent);
   cluster.write(leader, 1, 25);
   cluster.redeliver(leader, other, 2);
   cluster.redeliver(leader, follower, 1, start);
+  const before = cluster.sent(leader, follower);
   cluster.write(leader, more, 25);
   // A stop-and-wait leader sends these only with its next heartbeat.
-  if (random.chance(0.5)) nextMessage();
+  nextMessage(before);
   // A pipelining leader sends a snapshot only after a rejection, so the last message arrives first.
   const rejection = cluster.sent(follower, leader) + 1;
   cluster.redeliver(leader, follower, 1);
@@ -188,8 +191,8 @@ const reelectedLeader: Drive = (cluster) => {
 
 /** A deposed leader's log has a long part that matches the next leader's, and then a part that doesn't. */
 const longBacklog: Drive = (cluster, random) => {
+  commitMany(cluster, random.pick([110, 12, 0]));
   const [old, ...others] = cluster.settle();
-  commitMany(cluster, random.pick([0, 12, 110]));
   for (const node of others) cluster.cut(node, old);
   cluster.write(old, random.pick([0, 9, 20]));
   cluster.connect(...others);
@@ -237,7 +240,9 @@ const randomFaults =
     cluster.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
     cluster.connect(...servers);
     if (crashes) cluster.reboot(...servers);
-    cluster.agree([]);
+    // A leader with small batches can have a long backlog by now.
+    pending.set('c1', cluster.ask('add x 1'));
+    cluster.within(30_000, () => [...pending.values()].every(cluster.isAnswered));
     cluster.agree([...pending.values(), cluster.ask('get x')]);
   };
 
@@ -314,6 +319,18 @@ export const hostedCases: readonly HostedCase[] = [
     cluster.agree();
   }),
   define('keeps an entry when one of the two servers that have it restarts', bareMajority('restart')),
+  define('keeps the entries that replaced others when it restarts', (cluster, random) => {
+    const [old, ...others] = cluster.settle();
+    cluster.cutOff(old);
+    cluster.write(old, random.pick([1, 2, 6]));
+    const leader = electAmong(cluster, ...others);
+    cluster.connect();
+    cluster.write(leader, 1, 25);
+    cluster.connect(leader, old);
+    nextCommit(cluster);
+    cluster.reboot(old);
+    failOverTo(cluster, ...serversExcept(cluster.servers, leader));
+  }),
   define('keeps a committed entry when the power fails between two calls', bareMajority('power failure')),
   define('stays linearizable through random crashes', randomFaults(true)),
   define('stops its disks from growing', (cluster) => {
@@ -335,6 +352,19 @@ export const hostedCases: readonly HostedCase[] = [
     cluster.agree([]);
     if (random.chance(0.5)) cluster.reboot(leader, follower);
     failOverTo(cluster, random.pick([leader, follower]), other);
+  }),
+  define('continues after a snapshot that ends in an earlier term', (cluster) => {
+    const [leader, follower, other] = cluster.settle();
+    commitMany(cluster, 9 - cluster.committed());
+    cluster.cutOff(other);
+    cluster.write(leader, 1, 0);
+    nextCommit(cluster);
+    // The follower learns only from the next leader that entry 10 is committed.
+    cluster.crash(follower);
+    cluster.rejoin(other);
+    cluster.agree([]);
+    cluster.restart(follower);
+    failOverTo(cluster, follower, other);
   }),
   define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
   define('keeps the acknowledged entries that follow a snapshot', (cluster, random) => {

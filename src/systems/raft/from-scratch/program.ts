@@ -53,7 +53,14 @@ export function hostedProgram(
         `status() must return { term, isLeader } with a whole number, but the term is ${status?.term}.`,
       );
     const role = { kind: status.isLeader ? 'leader' : 'follower' } as const;
-    return { id: host.id, role, currentTerm: status.term, lastApplied, machine: replicated.machine, calls: calls.splice(0) };
+    return {
+      id: host.id,
+      role,
+      currentTerm: status.term,
+      lastApplied,
+      machine: replicated.machine,
+      calls: calls.splice(0),
+    };
   }
   return {
     init: (id, nodes) =>

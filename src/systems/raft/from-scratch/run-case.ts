@@ -22,7 +22,12 @@ const cases = [...hostedCases, ...clusterTestCases, ...snapshotCases];
 const shrinkBudget = 200_000;
 
 /** Runs the case that has this title. */
-export function runHostedCase(loadClass: () => ServerClass, title: string, seed: number, hasSnapshots: boolean): FailedCase | undefined {
+export function runHostedCase(
+  loadClass: () => ServerClass,
+  title: string,
+  seed: number,
+  hasSnapshots: boolean,
+): FailedCase | undefined {
   const { servers, network, drive } = cases.find((each) => each.title === title)!;
   const system = hostedSystem(loadClass, { recordsConsole: false, findsStalls: false });
   const setup = { title: hasSnapshots ? '' : withoutSnapshots, seed, nodes: serverIdsForCount(servers) };
@@ -46,7 +51,11 @@ export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCa
       cluster.wait(failed.scenario.until! + 100 - cluster.now());
     });
   // Each check's sentences start with their own words, apart from names and numbers.
-  const kindOf = (run: FailedCase | undefined) => run?.error.message.replace(/“.*?”|\w*\d+|reader/g, '').split(' ', 2).join();
+  const kindOf = (run: FailedCase | undefined) =>
+    run?.error.message
+      .replace(/“.*?”|\w*\d+|reader/g, '')
+      .split(' ', 2)
+      .join();
   const expected = kindOf(replay(failed.scenario.script));
   if (expected === undefined) return failed;
   yield* ddmin(failed.scenario.script, function* (script) {
@@ -60,7 +69,11 @@ export function* shrinkFailedCase(loadClass: () => ServerClass, failed: FailedCa
 }
 
 /** For speed, this records only what's needed to repeat the run if it fails. */
-function attempt(system: HostedSystem, setup: Pick<Scenario, 'title' | 'seed' | 'nodes'>, drive: (cluster: Driver) => void): FailedCase | undefined {
+function attempt(
+  system: HostedSystem,
+  setup: Pick<Scenario, 'title' | 'seed' | 'nodes'>,
+  drive: (cluster: Driver) => void,
+): FailedCase | undefined {
   const scenario = { ...setup, system: 'raft', script: [], until: null };
   const world = startScenario(system, scenario, { checks: false, trace: 'clients' });
   try {
