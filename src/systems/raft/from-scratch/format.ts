@@ -68,18 +68,20 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
     term: currentTerm,
     text: `applied ${lastApplied}`,
   }),
-  caption: ({ node, before, after, effects }) => [
+  caption: ({ before, after, effects }, { name, verb }) => [
     before.role.kind !== after.role.kind && after.role.kind === 'leader'
-      ? `${node} leads term ${after.currentTerm}.`
-      : before.currentTerm !== after.currentTerm && `${node} is in term ${after.currentTerm}.`,
+      ? `${name} ${verb('leads')} term ${after.currentTerm}.`
+      : before.currentTerm !== after.currentTerm &&
+        `${name} ${verb('is', 'are')} in term ${after.currentTerm}.`,
     effects
       .filter((effect) => effect.kind === 'write')
       .slice(0, 3)
-      .map(({ key }) => `${node} saves “${key}”.`),
+      .map(({ key }) => `${name} ${verb('saves')} “${key}”.`),
     effects
       .filter((effect) => effect.kind === 'apply')
       .slice(-3)
-      .map((call) => `${node} ${formatCall(call)}.`),
-    after !== before && after.calls.map((call) => call.kind === 'note' && `${node} logs “${call.text}”.`),
+      .map((call) => `${name} ${formatCall(call).replace('applies', verb('applies', 'apply'))}.`),
+    after !== before &&
+      after.calls.map((call) => call.kind === 'note' && `${name} ${verb('logs')} “${call.text}”.`),
   ],
 };

@@ -166,7 +166,7 @@ describe('a report', () => {
       expect(formatTrace()).toMatch(line);
     const diagram = JSON.stringify(buildSequence(readTrace(trace), descriptionOf(exercise)).rows);
     expect(diagram).toContain('kind=RequestVoteReply term=1 granted=true');
-    expect(diagram).not.toContain('follower');
+    expect(diagram).not.toContain('"role":"follower"');
   });
 
   it('shrinks a timeout', async () => {
