@@ -73,10 +73,9 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
       ? `${name} ${verb('leads')} term ${after.currentTerm}.`
       : before.currentTerm !== after.currentTerm &&
         `${name} ${verb('is', 'are')} in term ${after.currentTerm}.`,
-    effects
-      .filter((effect) => effect.kind === 'write')
+    [...new Set(effects.flatMap((effect) => (effect.kind === 'write' ? [effect.key] : [])))]
       .slice(0, 3)
-      .map(({ key }) => `${name} ${verb('saves')} “${key}”.`),
+      .map((key) => `${name} ${verb('saves')} “${key}”.`),
     effects
       .filter((effect) => effect.kind === 'apply')
       .slice(-3)
