@@ -115,6 +115,10 @@ describe('in the solutions of the hunts', () => {
   it.each([
     ['crane', 'although n2’s message confirms the log only up to entry 1'],
     ['customs', 'although its log is longer'],
+    ['dry-dock', 'although the configuration n1 n2 n3 n4 isn’t committed yet'],
+    ['pilot-boat', 'n3 doesn’t get the client sessions'],
+    ['tide-table', 'doesn’t first confirm that it’s the leader, and n2 has committed more'],
+    ['toll-bridge', 'n1 executes entry 3, although it’s a retry'],
     ['ferry', 'although it has only 2 of 5 votes'],
     ['harbour-master', 'although it’s from the earlier term'],
     ['lighthouse', 'n2 votes for n3, although it already voted for n1 in term 1'],

@@ -58,14 +58,21 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   kind: 'service',
   wide,
   narrow,
-  show: ({ machine, applied, receiver }: Replica) => ({
+  show: ({ machine, applied, receiver }: Replica, _, now) => ({
     status: `x = ${machine}`,
+    // Without a sequencer, no order is the right one, so every replica that disagrees with another is marked.
+    isWrong: running(now).some(
+      (other) => applied.length > 1 && other.applied.length === applied.length && other.machine !== machine,
+    ),
     sections: [
       {
         storage: 'memory',
         label: 'Received',
         rows: [
-          ...applied.map((entry) => ({ text: entryText(entry) })),
+          ...applied.map((entry, at) => ({
+            text: entryText(entry),
+            isWrong: !!receiver && entry.sequence !== at + 1,
+          })),
           // A learner's buffer can deliver a message early.
           ...(receiver?.waiting ?? [])
             .filter(({ sequence }) => !applied.some((entry) => entry.sequence === sequence))

@@ -49,13 +49,16 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   kind: 'service',
   wide,
   narrow,
-  show: ({ machine, applied }: Replica) => ({
+  show: ({ machine, applied }: Replica, _, now) => ({
     status: `balance: €${machine}`,
     sections: [
       {
         storage: 'memory',
         label: 'Applied',
-        rows: applied.map((each) => ({ text: entryText(each) })),
+        rows: applied.map((each, at) => ({
+          text: entryText(each),
+          isWrong: running(now).some((other) => (other.applied[at] ?? each).command !== each.command),
+        })),
       },
     ],
   }),

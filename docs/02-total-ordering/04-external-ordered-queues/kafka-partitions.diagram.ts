@@ -50,13 +50,16 @@ const consumer = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   kind: 'service',
   wide,
   narrow,
-  show: ({ positions, processed }: GroupConsumerState) => ({
+  show: ({ positions, processed }: GroupConsumerState, _, now) => ({
     status: assignment(partitionsIn(positions)),
     sections: [
       {
         storage: 'memory',
         label: 'Processed',
-        rows: processed.map((text) => ({ text })),
+        rows: processed.map((text) => ({
+          text,
+          isWrong: repeatedIn(now).some(({ by, value }) => by === id && value === text),
+        })),
       },
     ],
   }),

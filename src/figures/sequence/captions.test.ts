@@ -48,7 +48,7 @@ at 55ms client ben sends set y 2 to n1
 until 150ms`;
   const captions = format(buildSequence(runRaftCluster(3, script), raftDescription));
   expect(captions).toContain('n2 responds to Ana’s “x=1” with “redirect to n1”.');
-  expect(captions).toContain('Ana follows a redirect, and sends “x=1” to n1.');
+  expect(captions).toContain('Ana has no result yet, and retries “x=1” at n1.');
   expect(captions).toContain('n1 responds to Ana’s “x=1” with “result 1”.');
   expect(captions).toContain('n1 responds to Ben’s “y=2” with “result 2”.');
 });

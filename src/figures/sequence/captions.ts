@@ -82,6 +82,8 @@ function describeStep(
   return captionText([
     cause ?? ((!declared || event.kind === 'synced') && describeInput(context, step, who, senders)),
     declared,
+    step.repeats.length > 1 &&
+      `This happens ${step.repeats.length} more times, until ${step.repeats.at(-1)} ms.`,
     sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
   ]);
 }
@@ -128,11 +130,9 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
 function describeRequest(context: Context, request: MessageFlight): string {
   const [client, server] = [context.nameOf(request.from), context.nameOf(request.to)];
   const command = `“${context.row.kind === 'message' ? context.row.label : labelOf(context.description, request).text}”`;
-  const [previous, cause] = [2, 1].map((back) => context.indexedTrace.trace.events[request.sent - back]);
-  if (cause?.kind !== 'retry') return `${client} sends ${command} to ${server}.`;
-  return previous?.kind === 'deliver' && previous.node === request.from && previous.at === cause.at
-    ? `${client} follows a redirect, and sends ${command} to ${server}.`
-    : `${client} has no result yet, and retries ${command} at ${server}.`;
+  return context.indexedTrace.trace.events[request.sent - 1]?.kind === 'retry'
+    ? `${client} has no result yet, and retries ${command} at ${server}.`
+    : `${client} sends ${command} to ${server}.`;
 }
 
 function describeInput(context: Context, step: NodeStep, who: Subject, senders: readonly NodeId[]): string {
@@ -149,6 +149,12 @@ function describeInput(context: Context, step: NodeStep, who: Subject, senders: 
     (each) => each.role === 'request' && each.from === message.to && each.request === message.request,
   );
   const command = request ? `“${labelOf(description, request).text}”` : 'request';
+  const result = indexedTrace.trace.events.find(
+    (each, at) =>
+      at < row.id && each.kind === 'return' && each.node === message.to && each.request === message.request,
+  );
+  if (result)
+    return `${name} has had a response to ${command} since ${result.at} ms, and ignores this one from ${sender}.`;
   return `${sender} ${subjectOf(senders).verb('responds')} to ${name.includes('’') ? command : `${name}’s ${command}`} with “${label}”.`;
 }
 

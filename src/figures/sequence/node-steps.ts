@@ -1,5 +1,5 @@
 import { subjectOf } from '../../lib/text/subject.ts';
-import type { Disk, NodeId, TraceEvent } from '../../sim/index.ts';
+import type { Disk, NodeId, Time, TraceEvent } from '../../sim/index.ts';
 import { effectsOf, sentencesOf, type SystemDescription } from '../../sim/trace/description.ts';
 import { hasThrown, observedSteps, tryDescribing } from '../describe-run.ts';
 import { messageFlightOfEvent, type IndexedTrace } from '../trace-index.ts';
@@ -27,7 +27,7 @@ export function nodeStepsOf(
   const { events } = indexedTrace.trace;
   const columns = new Map<number, ColumnState>();
   const disks = new Map<NodeId, Disk>();
-  const marked = new Set<string>();
+  const marked = new Map<string, Time[]>();
   const steps: NodeStep[] = [];
   for (const { at, start: index, end } of indexedTrace.steps) {
     const event = events[index]!;
@@ -60,15 +60,32 @@ export function nodeStepsOf(
     // A node can repeat its mistake with every heartbeat, and once is enough to show it.
     const sentences = sentencesOf(
       needsCaption && tryDescribing(() => description.caption?.(observed, subjectOf([nameOf(node)]), nameOf)),
-    ).filter((each) => typeof each === 'string' || !marked.has(node + each.sentence));
-    const mistake = marksWrongValues ? sentences.find((each) => typeof each !== 'string') : undefined;
-    if (mistake) marked.add(node + mistake.sentence);
-    const wrongValue = typeof mistake?.value === 'string' ? mistake.value : undefined;
+    ).filter((each) => {
+      const times = typeof each === 'string' ? undefined : marked.get(node + each.sentence);
+      times?.push(at);
+      return !times;
+    });
+    const mistakes = marksWrongValues ? sentences.filter((each) => typeof each !== 'string') : [];
+    const repeats: Time[] = [];
+    mistakes.forEach(({ sentence }, nth) => marked.set(node + sentence, nth === 0 ? repeats : []));
+    const wrongValue = tryDescribing(() => mistakes.map(({ value }) => value).join(', ')) || undefined;
     const isDeclaredRelevant =
       (observed && tryDescribing(() => description.isRelevant?.(observed))) ?? sentences.length > 0;
-    const isRelevant = before !== after || isLast || mistake !== undefined || isDeclaredRelevant;
+    const isRelevant = before !== after || isLast || mistakes.length > 0 || isDeclaredRelevant;
     const message = kind === 'deliver' ? messageFlightOfEvent(indexedTrace, index) : undefined;
-    steps.push({ node, event, index, effects, message, observed, before, after, isRelevant, wrongValue });
+    steps.push({
+      node,
+      event,
+      index,
+      effects,
+      message,
+      observed,
+      before,
+      after,
+      isRelevant,
+      wrongValue,
+      repeats,
+    });
   }
   return steps;
 }

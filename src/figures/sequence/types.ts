@@ -119,4 +119,6 @@ export interface NodeStep {
   /** Whether it gets a row even if its message isn't drawn. */
   readonly isRelevant: boolean;
   readonly wrongValue: string | undefined;
+  /** When the node makes the same mistake again. Those steps aren't marked. */
+  readonly repeats: readonly Time[];
 }

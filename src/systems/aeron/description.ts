@@ -1,8 +1,11 @@
+import { diffValues } from '../../lib/data/diff.ts';
 import { formatValueCompactly } from '../../lib/text/describe-value.ts';
+import { capitalize } from '../../lib/text/capitalize.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import type { Subject } from '../../lib/text/subject.ts';
 import {
   effectsOf,
+  wrong,
   type Caption,
   type MessageLabel,
   type ObservedStep,
@@ -10,7 +13,7 @@ import {
 } from '../../sim/trace/description.ts';
 import type { AeronClientState } from './client.ts';
 import { isMember, type AeronNodeState } from './cluster.ts';
-import { isLeading, type AeronMemberState } from './consensus/state.ts';
+import { formatTimer, isLeading, type AeronMemberState } from './consensus/state.ts';
 import type { AeronLog } from './log.ts';
 import type { ClusterMessage } from './messages.ts';
 import { deepEqual } from '../../lib/data/deep-equal.ts';
@@ -53,12 +56,10 @@ export const aeronDescription = {
     }
   },
   state(state) {
-    if (!isMember(state)) return {};
+    if (!isMember(state)) return { text: state.open.map(({ user }) => `for ${capitalize(user)}`).join(', ') };
     return {
       role: isLeading(state) ? 'leader' : 'follower',
-      text: state.timers
-        .map(({ correlationId, deadline }) => `timer ${correlationId} due at ${deadline}`)
-        .join(', '),
+      text: state.timers.map(formatTimer).join(', '),
       cells: state.log.flatMap((entry) =>
         entryLabels([entry]).map((label) => ({ label, isCommitted: entry.position <= state.commitPosition })),
       ),
@@ -98,16 +99,39 @@ export const appliedIn = ({ input, before, after }: AeronStep): AeronLog =>
         ({ position }) => before.commitPosition < position && position <= after.commitPosition,
       );
 
-/** A learner can design a service's fields, so they're shown literally. */
-export const serviceFields = ({ service }: AeronMemberState): string => formatValueCompactly(service, 140);
+/** A learner can design a service's fields, so their names and values are shown literally. */
+const serviceFields = ({ service }: AeronMemberState): string =>
+  formatList(
+    Object.entries(service as object).map(([name, value]) => `${name} = ${formatValueCompactly(value)}`),
+  );
+
+function serviceChanges({ before, after }: AeronStep): string {
+  const changes = [...diffValues(before.service, after.service)].map(({ kind, path, before, after }) => {
+    const field = path.findLast((each) => typeof each === 'string');
+    if (typeof path.at(-1) === 'string' || kind === 'replaced')
+      return `sets ${field} to ${formatValueCompactly(after)}`;
+    return kind === 'added'
+      ? `adds ${formatValueCompactly(after)} to ${field}`
+      : `removes ${formatValueCompactly(before)} from ${field}`;
+  });
+  return formatList(changes.length > 5 ? [...changes.slice(0, 4), 'makes more changes'] : changes);
+}
+
+/** The service's calls of `scheduleTimer` and `cancelTimer` in a step, without the failed ones that it repeats. */
+export const timerCalls = (step: AeronStep): readonly string[] =>
+  effectsOf(step, 'note')
+    .map(({ text }) => text)
+    .filter(
+      (text, at, all) => /^\w+Timer\(/.test(text) && !all.includes(text.replace(/false$/, 'true'), at + 1),
+    );
 
 function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
   const { input, before, after } = step;
-  const service = `${verb('Its', 'Their')} service’s state`;
+  const service = `${verb('Its', 'Their')} service`;
   if (input.kind === 'start')
     return (
       step.previous &&
-      `${after.commitPosition > 0 ? 'After loading the snapshot' : 'Without a snapshot'}, ${its} service’s state is ${serviceFields(after)}.`
+      `${after.commitPosition > 0 ? 'After loading the snapshot' : 'Without a snapshot'}, ${its} service has ${serviceFields(after) || 'no public fields'}.`
     );
   const [added, applied] = [after.log.slice(before.log.length), appliedIn(step)];
   const [stores, applies] = [
@@ -119,11 +143,9 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
   const expired = before.timers.find(({ correlationId }) =>
     added.some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === correlationId),
   );
-  const scheduled = after.timers.find((timer) => !before.timers.some((old) => deepEqual(old, timer)));
   const matchesLeader =
     !isLeading(after) &&
     Object.values(step.states).some((other) => isLeading(other) && deepEqual(other.service, after.service));
-  const isUnchanged = deepEqual(before.service, after.service);
   return [
     isLeading(before) !== isLeading(after) &&
       (isLeading(after)
@@ -136,11 +158,17 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
     applies && !isLeading(before) && `${name} ${verb('applies', 'apply')} ${applies} from the log.`,
     // The trace can't see private fields.
     applies &&
-      serviceFields(after) !== '{}' &&
+      serviceFields(after) &&
       !matchesLeader &&
-      `${service} ${isUnchanged ? 'is still' : 'is now'} ${serviceFields(after)}.`,
-    scheduled &&
-      `${verb('It schedules', 'They schedule')} timer ${scheduled.correlationId} for ${scheduled.deadline} ms.`,
+      `${service} ${serviceChanges(step) || 'changes none of its fields'}.`,
+    timerCalls(step).map((call) =>
+      call.endsWith('true')
+        ? `The call ${call}.`
+        : wrong(
+            'call not retried',
+            `The call ${call} because of back pressure, and the service doesn’t retry it.`,
+          ),
+    ),
     snapshot &&
       `The snapshot request is committed, so ${name} ${verb('takes')} a snapshot at position ${snapshot.position}.`,
   ];

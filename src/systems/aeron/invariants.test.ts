@@ -66,13 +66,13 @@ describe('the invariants of a cluster', () => {
 
   it('require one state of the service at every position', () => {
     expect(violationOf({ ...leader, service: { sum: 1 } }, { ...follower, service: { sum: 2 } })).toBe(
-      'Member 1 differs from member 0 at log position 96, after NewLeadershipTermEvent: sum is 2 on member 1, and 1 on member 0. Both applied the same log, so the service depends on something outside the log: a clock, random numbers, its role, or an unspecified iteration order.',
+      'Member 1 differs from member 0 at log position 96, after NewLeadershipTermEvent: sum is 2 on member 1, and 1 on member 0. Both applied the same log, so the service depends on something outside the log.',
     );
   });
 
   it('require the same timers and sessions on every member', () => {
     expect(violationOf(leader, { ...follower, timers: [{ correlationId: 7, deadline: 900 }] })).toMatch(
-      /timers\[0\] is \{"correlationId":7,"deadline":900\} on member 1, and missing on member 0\./,
+      'member 1 has timer 7 due at 900, and member 0 has no timer.',
     );
   });
 

@@ -1,7 +1,8 @@
 import { describeFirstDifference } from '../../lib/text/describe-value.ts';
+import { formatList } from '../../lib/text/format-list.ts';
 import type { World } from '../../sim/index.ts';
 import { isMember, type AeronNodeState } from './cluster.ts';
-import type { AeronMemberState } from './consensus/state.ts';
+import { formatTimer, type AeronMemberState } from './consensus/state.ts';
 import { entriesBetween, type AeronLogEntry } from './log.ts';
 import type { SnapshotEntry } from './recording-log.ts';
 
@@ -91,15 +92,16 @@ function createRunCheck(): InvariantCheck {
     const difference = inService ?? describeFirstDifference(other.module, current.module);
     if (difference === undefined) return undefined;
     const [restarted] = [current, other].filter(({ starts }) => starts > 1);
-    const isTimer = inService === undefined && difference.path.startsWith('timers');
+    const timersOf = ({ module }: ReplicatedState) =>
+      formatList(module.timers.map(formatTimer)) || 'no timer';
+    if (inService === undefined && difference.path.startsWith('timers'))
+      return `The members’ timers differ ${describeEntry(log, commitPosition)}: member ${memberId} has ${timersOf(current)}, and member ${other.memberId} has ${timersOf(other)}.`;
     return [
       `Member ${memberId} differs from member ${other.memberId} at log position ${commitPosition}, ${describeEntry(log, commitPosition)}:`,
       `${difference.path} is ${difference.other} on member ${memberId}, and ${difference.one} on member ${other.memberId}.`,
-      isTimer
-        ? 'A timer exists on only one of them. There are three likely causes: the service didn’t schedule it on every member, reused the ID of a canceled timer, or moved a timer and didn’t reschedule it when the old one fired.'
-        : restarted
-          ? `Member ${restarted.memberId} had been restarted, from ${restarted.snapshotPosition > 0 ? `the snapshot at position ${restarted.snapshotPosition} and ` : ''}the log. Any state that the snapshot omits, or that onStart doesn’t load, is lost.`
-          : 'Both applied the same log, so the service depends on something outside the log: a clock, random numbers, its role, or an unspecified iteration order.',
+      restarted
+        ? `Member ${restarted.memberId} had been restarted, from ${restarted.snapshotPosition > 0 ? `the snapshot at position ${restarted.snapshotPosition} and ` : ''}the log.`
+        : 'Both applied the same log, so the service depends on something outside the log.',
     ].join(' ');
   }
 }
@@ -107,18 +109,13 @@ function createRunCheck(): InvariantCheck {
 interface ReplicatedState {
   readonly memberId: number;
   readonly service: unknown;
-  readonly module: unknown;
+  readonly module: ReturnType<typeof moduleOf>;
   readonly starts: number;
   readonly snapshotPosition: number;
 }
 
 /** What the consensus module stores for the service. It is the same on every member, so it is part of the snapshot. */
-const moduleOf = ({
-  sessions,
-  timers,
-  serviceMessages,
-  nextServiceMessageId,
-}: AeronMemberState): unknown => ({
+const moduleOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: AeronMemberState) => ({
   sessions: sessions.map(({ id, responseChannel, isClosing }) => ({ id, responseChannel, isClosing })),
   timers,
   serviceMessages,
@@ -136,7 +133,7 @@ const isUnchanged = (one: AeronMemberState, other: AeronMemberState): boolean =>
 
 function describeEntry(log: readonly AeronLogEntry[], position: number): string {
   const entry = log.find((each) => each.position === position);
-  if (!entry) return 'the position of a snapshot';
+  if (!entry) return 'at a snapshot';
   if (entry.kind === 'SessionMessage' || entry.kind === 'ServiceMessage')
     return `after “${entry.payload.says}”`;
   return `after ${entry.kind}`;

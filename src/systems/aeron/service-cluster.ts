@@ -15,6 +15,8 @@ import {
 export type ServiceCall =
   | { readonly kind: 'schedule'; readonly correlationId: number; readonly deadline: Time }
   | { readonly kind: 'cancel'; readonly correlationId: number }
+  /** An attempt to schedule or cancel a timer, even a rejected one: `cancelTimer(7) returns false`. */
+  | { readonly kind: 'attempt'; readonly text: string }
   | { readonly kind: 'close'; readonly clusterSessionId: number }
   | { readonly kind: 'offer'; readonly payload: Payload }
   | { readonly kind: 'egress'; readonly clusterSessionId: number; readonly payload: Payload };
@@ -93,6 +95,14 @@ export function createServiceCluster({
       throw new Error(`Sending messages or scheduling timers is not allowed from ${callback}.`);
   }
 
+  function attempt(method: string, args: readonly number[], call: ServiceCall): boolean {
+    assertAllowed(method);
+    const isAccepted = !isBackPressured();
+    calls.push({ kind: 'attempt', text: `${method}(${args.join(', ')}) returns ${isAccepted}` });
+    if (isAccepted) calls.push(call);
+    return isAccepted;
+  }
+
   const payloadOf = (buffer: DirectBuffer, offset: number, length: number): Payload => {
     const bytes = bytesOf(buffer, offset, length);
     return { bytes, says: describe(bytes) };
@@ -152,18 +162,10 @@ export function createServiceCluster({
       calls.push({ kind: 'close', clusterSessionId: id });
       return true;
     },
-    scheduleTimer(correlationId, deadline) {
-      assertAllowed('scheduleTimer');
-      if (isBackPressured()) return false;
-      calls.push({ kind: 'schedule', correlationId, deadline });
-      return true;
-    },
-    cancelTimer(correlationId) {
-      assertAllowed('cancelTimer');
-      if (isBackPressured()) return false;
-      calls.push({ kind: 'cancel', correlationId });
-      return true;
-    },
+    scheduleTimer: (correlationId, deadline) =>
+      attempt('scheduleTimer', [correlationId, deadline], { kind: 'schedule', correlationId, deadline }),
+    cancelTimer: (correlationId) =>
+      attempt('cancelTimer', [correlationId], { kind: 'cancel', correlationId }),
     offer(buffer, offset, length) {
       assertAllowed('offer');
       const result = toConsensusModule.claim(sessionHeaderLength + length);

@@ -42,9 +42,7 @@ describe('the failure report of a run', () => {
   it('describes a duplicate payment with its amount', () => {
     const { property, report } = duplicatePayment;
     expect(property).toBe('idempotency');
-    expect(report).toMatch(
-      /^With seed \d+: (Ana|Ben|Cleo) .+ once and was (charged|credited) twice, because request [abc]\d+ came from \S+/,
-    );
+    expect(report).toMatch(/^With seed \d+: The bank executed request [abc]\d+, .+, twice/);
   });
 
   it('contains a scenario that violates the same property', () => {

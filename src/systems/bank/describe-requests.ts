@@ -17,12 +17,6 @@ export function describeCommand(command: Command): string {
   }
 }
 
-/** Describes the effect of executing a command twice: `was charged twice`. */
-export function describeDuplicateEffect(command: Command): string {
-  if (command.kind === 'deposit') return 'was credited twice';
-  return command.kind === 'open' || command.kind === 'close' ? 'was debited twice' : 'was charged twice';
-}
-
 /** Describes a request as a noun phrase: `the payment of 40.00 from Ana to Ben`. */
 export function describeRequest({ command }: Pick<PaymentRequest, 'command'>): string {
   switch (command.kind) {

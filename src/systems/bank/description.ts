@@ -4,14 +4,16 @@ import { raftDescription } from '../raft/description/index.ts';
 import { readRaftState, readRaftStep, type RaftStep } from '../raft/description/server-state.ts';
 import { formatEntry } from '../raft/server-view.ts';
 import type { Reply } from '../raft/types.ts';
-import { formatMoney } from './fees.ts';
+import { toBankMachine } from './components.ts';
+import { feeRules, formatMoney } from './fees.ts';
+import { balanceOf, referenceBank } from './reference.ts';
 import type { AuditTrailMessage } from './statement-node.ts';
 import type { BankSnapshot } from './types.ts';
 
 /** The bank as the leader has it. The bugs of this exercise are in the state machine, so Raft is left out. */
 export const bankDescription: SystemDescription<unknown, AuditTrailMessage, string, Reply> = {
   legend:
-    'A request starts with its idempotency key, such as a1. Only the leader’s bank is shown, without Raft’s messages.',
+    'A request starts with its idempotency key, such as a1. Fee rule 1 is free, and rule 2 charges 1%. Only the leader’s bank is shown, without Raft’s messages.',
   names: {
     statement: 'the read model',
     clock: 'the clock',
@@ -37,6 +39,8 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
   caption(observed) {
     const step = readRaftStep(observed);
     if (!step || step.input.kind === 'start') return '';
+    if (observed.input.kind === 'message' && observed.input.message.kind === 'TrailRequest')
+      return checkBatches(step, observed.input.message.position, observed.sent);
     const [wasLeader, isLeader] = [step.before.role === 'leader', step.after.role === 'leader'];
     if (wasLeader !== isLeader)
       return `${step.node} ${isLeader ? 'is elected as the leader' : 'steps down'}.`;
@@ -45,28 +49,73 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
   },
 };
 
+function checkBatches(
+  { node, after }: RaftStep,
+  position: number,
+  sent: readonly AuditTrailMessage[],
+): Caption {
+  const next = (after.machine as BankSnapshot).trail.find((entry) => entry.position === position + 1);
+  const entries = sent.flatMap((message) => (message.kind === 'TrailBatch' ? message.entries : []));
+  return (
+    next &&
+    !entries.some((entry) => entry.position === next.position) &&
+    wrong(
+      `omits ${next.key}`,
+      `The read model asks for the audit trail after position ${position}. ${node} leaves out entry ${next.position}, which is ${next.key} from day ${next.day}.`,
+    )
+  );
+}
+
+/** Compares a command's effect with the one that the rules of the bank require. */
+function checkEffect(old: BankSnapshot, bank: BankSnapshot, command: string): Caption {
+  const expected = toBankMachine(referenceBank, feeRules).apply(old, command).state;
+  const name = Object.keys(bank.accounts).findLast(
+    (each) => balanceOf(bank.accounts, each) !== balanceOf(expected.accounts, each),
+  );
+  return [
+    name &&
+      wrong(
+        `${name}’s balance`,
+        `Under fee rule ${old.feeRule}, ${name} should now have ${formatMoney(balanceOf(expected.accounts, name))}, and the fees account ${formatMoney(balanceOf(expected.accounts, 'fees'))}.`,
+      ),
+    bank.feeRule !== expected.feeRule &&
+      wrong(
+        `fee rule ${bank.feeRule}`,
+        `The bank’s feeRule is ${bank.feeRule}, but should be ${expected.feeRule}.`,
+      ),
+    bank.trail.length < old.trail.length &&
+      wrong('entries deleted', 'The bank deletes entries of its audit trail.'),
+  ];
+}
+
 function explainApply({ node, before, after }: RaftStep): Caption {
   const commands = after.log.entries
     .slice(before.lastApplied - after.log.after.index, after.lastApplied - after.log.after.index)
-    .flatMap((entry) => (entry.kind === 'no-op' ? [] : `“${formatEntry(entry)}”`));
+    .flatMap((entry) => (entry.kind === 'no-op' ? [] : formatEntry(entry)));
   if (commands.length === 0) return '';
   const [old, bank] = [before.machine, after.machine] as [BankSnapshot, BankSnapshot];
   const onlyIn = (one: BankSnapshot, other: BankSnapshot) =>
     formatList(Object.keys(one.records).filter((key) => !(key in other.records)));
   const [recorded, forgotten] = [onlyIn(bank, old), onlyIn(old, bank)];
   const entry = bank.trail[old.trail.length];
+  const keys = formatList(commands.flatMap((command) => /^\S+(?= on day)/.exec(command) ?? []));
   const isRetry =
     commands.length === 1 &&
     after.log.entries
       .slice(0, before.lastApplied - after.log.after.index)
-      .some((each) => `“${formatEntry(each)}”` === commands[0]);
+      .some((each) => formatEntry(each) === commands[0]);
   return [
-    `${node} commits and applies ${formatList(commands)}.`,
+    `${node} commits and applies ${formatList(commands.map((command) => `“${command}”`))}.`,
     forgotten && `The bank deletes its record of ${forgotten}.`,
     isRetry &&
       (recorded || entry) &&
-      wrong('executed twice', 'The same request is earlier in the log, but the bank executes it again.'),
-    recorded && `It records the outcome under the key ${recorded}.`,
+      wrong(
+        'executed twice',
+        `It’s a retry, but the bank ${keys in old.records ? '' : `has no record under the key ${keys}, and `}executes it again.`,
+      ),
+    recorded &&
+      `It records the outcome under the key ${recorded}${commands.length === 1 && recorded !== keys ? `, instead of the request’s own key, ${keys}` : ''}.`,
+    commands.length === 1 && !isRetry && checkEffect(old, bank, commands[0]!),
     entry &&
       entry.day !== old.today &&
       entry.day !== bank.today &&

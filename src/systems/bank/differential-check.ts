@@ -10,7 +10,7 @@ import { feeRules, formatMoney } from './fees.ts';
 import { parseCommand } from './parse-command.ts';
 import { toBankMachine } from './components.ts';
 import { balanceOf, referenceBank, total } from './reference.ts';
-import { describeCommand, describeRequest, describeDuplicateEffect } from './describe-requests.ts';
+import { describeCommand, describeRequest } from './describe-requests.ts';
 import type { BankCommand, BankMachine, BankSnapshot, Entry, PaymentRequest } from './types.ts';
 
 /** The properties that the bank must satisfy, in the order in which violations are reported. */
@@ -162,7 +162,10 @@ function checkRequest(
       parsed?.kind === 'request' && parsed.request.key === request.key && output === 'done',
   );
   if (name !== undefined && first && changedBalance(step.expected, referenceResult.state) === undefined)
-    return { property: 'idempotency', sentence: describeDuplicate(step, request, first) };
+    return {
+      property: 'idempotency',
+      sentence: `The bank executed request ${request.key}, ${describeRequest(request)}, twice: it didn’t recognize the retry on day ${before.today}.`,
+    };
   if (name !== undefined)
     return { property: 'balances', sentence: describeWrongBalance(step, request, name) };
   const [was, should] = [output === 'done', referenceResult.output === 'done'];
@@ -198,18 +201,6 @@ const statusOf = (bank: BankSnapshot): string =>
     .flatMap(([name, { status }]) => (status === 'new' ? [] : [`${name} ${status}`]))
     .sort()
     .join();
-
-function describeDuplicate(
-  { client, before }: AuditedCommand,
-  { key, command }: PaymentRequest,
-  first: AppliedCommand,
-): string {
-  const again =
-    first.client === client ? `from ${client} again` : `from ${first.client}, and again from ${client}`;
-  const { today } = before;
-  const day = first.parsed?.kind === 'request' && first.parsed.request.day < today ? ` on day ${today}` : '';
-  return `${describeCommand(command)} once and ${describeDuplicateEffect(command)}, because request ${key} came ${again}${day}, and the bank executed it again.`;
-}
 
 function describeWrongBalance(
   { before, after, referenceResult, output }: AuditedCommand,

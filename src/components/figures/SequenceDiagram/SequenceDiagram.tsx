@@ -60,10 +60,10 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
   const { first, end, pageSize, moveTo } = usePage(props, count);
   const hasPages = count > pageSize || props.rowCount !== undefined;
   const rows = sequence.rows.slice(first, end);
-  const isMarked = rows.some(({ steps }) => steps.some(({ wrongValue }) => wrongValue));
+  const markedRow = rows.findIndex(({ steps }) => steps.some(({ wrongValue }) => wrongValue));
   const ending =
     violation &&
-    (end === sequence.rows.length ? violation : isMarked && `By the end of the run: ${violation}`);
+    (end === sequence.rows.length ? violation : markedRow >= 0 && `By the end of the run: ${violation}`);
   const current = sequence.rows[currentRow ?? -1];
   const messages = onSelectMessage ? (current?.arrows ?? []) : [];
   const timeOf = (index: number) => {
@@ -93,6 +93,11 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
             </>
           )}
           {toolbar}
+          {toolbar && markedRow > 2 && (
+            <Button look="link" onClick={({ currentTarget }) => revealRow(currentTarget, markedRow)}>
+              Go to the ✗ in step {first + markedRow + 1}
+            </Button>
+          )}
         </ButtonRow>
       )}
       {sequence.legend && <p className={styles.legend}>{sequence.legend}</p>}
@@ -171,6 +176,13 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       )}
     </section>
   );
+}
+
+/** The steps that lead to a wrong value can push it out of view. */
+function revealRow(control: HTMLElement, row: number): void {
+  const diagram = control.closest('section')!;
+  diagram.querySelector('ol')!.children[row]!.querySelector('button')?.focus({ preventScroll: true });
+  diagram.querySelector('[data-state="wrong"]')?.scrollIntoView({ block: 'center' });
 }
 
 const selectedIn = ({ arrows }: SequenceRow, selected: number | undefined): number | undefined =>

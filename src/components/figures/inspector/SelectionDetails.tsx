@@ -313,7 +313,7 @@ function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: R
       {from > 0 && <p className={styles.aside}>And {from} earlier entries.</p>}
       {after.index > 0 && (
         <p className={styles.aside}>
-          All entries up to {after.index}, of term {after.term}, is in a snapshot.
+          All entries up to {after.index}, of term {after.term}, are in a snapshot.
         </p>
       )}
     </>

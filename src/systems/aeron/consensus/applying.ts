@@ -105,6 +105,8 @@ function executeServiceCall(
 ): void {
   const { state } = context;
   switch (call.kind) {
+    case 'attempt':
+      return addNote(context, call.text);
     case 'schedule':
       return schedule(context, { correlationId: call.correlationId, deadline: call.deadline });
     case 'cancel':

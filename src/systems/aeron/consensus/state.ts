@@ -141,3 +141,6 @@ export const isLeading = ({ role, electionState }: AeronMemberState): boolean =>
   role === 'leader' && electionState === 'CLOSED';
 
 export const quorum = ({ members }: AeronMemberState): number => majorityOf(members.length);
+
+export const formatTimer = ({ correlationId, deadline }: ClusterTimer): string =>
+  `timer ${correlationId} due at ${deadline}`;

@@ -89,7 +89,7 @@ describe('a timer of the cluster', () => {
   it('that is moved too late remains only on the leader, unless the service schedules it again', () => {
     const moved = [requestLine(500, 'schedule 7 720'), requestLine(690, 'schedule 7 1000')];
     expect(() => runCluster(timers, [...moved, 'until 900ms'])).toThrow(
-      /timers\[0\] is missing on member 1, and {"correlationId":7,"deadline":1000} on member 0\. A timer exists on only one of them/,
+      /member 1 has no timer, and member 0 has timer 7 due at 1000/,
     );
   });
 

@@ -5,7 +5,7 @@ import { isLeading } from '../../aeron/consensus/state.ts';
 import {
   aeronDescription,
   appliedIn,
-  serviceFields,
+  timerCalls,
   type AeronDescription,
   type AeronStep,
 } from '../../aeron/description.ts';
@@ -58,7 +58,7 @@ export function compareWithEarlierSelf(step: AeronStep): Caption {
     difference &&
     wrong(
       `${difference.path}: ${difference.one}`,
-      `Before the restart, the state was ${serviceFields(earlier)} at this point in the log.`,
+      `At this point in the log, ${difference.path} was ${difference.other} before the restart, but now it’s ${difference.one}.`,
     )
   );
 }
@@ -75,7 +75,7 @@ export function compareWithLeader(step: AeronStep): Caption {
   if (difference)
     return wrong(
       `${difference.path}: ${difference.one}`,
-      `After the same log, the leader’s is ${serviceFields(leader)}.`,
+      `After the same log, ${difference.path} is ${difference.other} on the leader, but ${difference.one} here.`,
     );
   const timer = leader.timers.find(
     ({ correlationId }) => !after.timers.some((own) => own.correlationId === correlationId),
@@ -84,7 +84,7 @@ export function compareWithLeader(step: AeronStep): Caption {
     timer &&
     wrong(
       `no timer ${timer.correlationId}`,
-      `It now has no timer ${timer.correlationId}, although the leader has one for ${timer.deadline} ms.`,
+      `${timerCalls(step).length === 0 ? 'On this follower, the service doesn’t call scheduleTimer. ' : ''}It has no timer ${timer.correlationId}, although the leader has one.`,
     )
   );
 }

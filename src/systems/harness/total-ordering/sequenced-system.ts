@@ -45,24 +45,24 @@ export function learnerSequencedSystem(
 
 type Replica = ReplicaState<unknown, unknown>;
 
-const nameOf = (client: string, id: number): string => `request ${id} of ${client}`;
+const nameOf = (client: string, command: unknown): string => `${client}’s “${String(command)}”`;
 
 const replicaIn = (world: World, name: string) => world.state(name) as Replica;
 
 /** The sequencer's invariant: requests and sequence numbers correspond one to one. */
 function sequencerViolation(replicas: readonly NodeId[], world: World): string | undefined {
-  const byNumber = new Map<number, string>();
+  const byNumber = new Map<number, Replica['heard'][number]>();
   const byRequest = new Map<string, number>();
-  for (const { sequence, client, id } of replicas.flatMap((name) => replicaIn(world, name).heard)) {
-    const request = nameOf(client, id);
-    const other = byNumber.get(sequence) ?? request;
-    if (other !== request)
-      return `The sequencer assigned sequence number ${sequence} to two requests: ${other} and ${request}.`;
-    const first = byRequest.get(request) ?? sequence;
+  for (const entry of replicas.flatMap((name) => replicaIn(world, name).heard)) {
+    const { sequence, client, id, command } = entry;
+    const other = byNumber.get(sequence) ?? entry;
+    if (other.client !== client || other.id !== id)
+      return `The sequencer assigned sequence number ${sequence} to two requests: ${nameOf(other.client, other.command)} and ${nameOf(client, command)}.`;
+    const first = byRequest.get(`${client} ${id}`) ?? sequence;
     if (first !== sequence)
-      return `The sequencer assigned two sequence numbers to ${request}: ${first} and ${sequence}.`;
-    byNumber.set(sequence, request);
-    byRequest.set(request, sequence);
+      return `The sequencer assigned two sequence numbers to ${nameOf(client, command)}: ${first} and ${sequence}.`;
+    byNumber.set(sequence, entry);
+    byRequest.set(`${client} ${id}`, sequence);
   }
   return undefined;
 }
@@ -93,7 +93,7 @@ function findUnappliedRequest(
       const entry = heard.find(({ client, id }) => client === event.node && id === event.request);
       return !applied.some(({ sequence }) => sequence === entry?.sequence);
     });
-    if (lagging !== undefined) return `${lagging} never applied ${nameOf(event.node, event.request)}.`;
+    if (lagging !== undefined) return `${lagging} never applied ${nameOf(event.node, event.command)}.`;
   }
   return undefined;
 }

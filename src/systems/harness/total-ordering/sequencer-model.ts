@@ -71,7 +71,7 @@ export function findUnappliedRequest(
     for (let id = 1; id <= requests; id++) {
       const entry = heard.find((each) => each.client === client && each.id === id);
       if (!applied.some(({ sequence, command }) => sequence === entry?.sequence && command === entry.command))
-        return `All messages were delivered, but ${replica} hasn’t applied request ${id} of ${client}.`;
+        return `All messages were delivered, but ${replica} hasn’t applied ${client}’s request ${id}, “${commands[id - 1]}”.`;
     }
   return null;
 }

@@ -11,7 +11,7 @@ import {
 } from '../../../sim/trace/description.ts';
 import { majorityOf } from '../../ordering/quorum/majority.ts';
 import { entryAt, lastIndex, termAt } from '../log.ts';
-import type { AppendEntries, AppendEntriesReply, Log, LogIndex, Reply } from '../types.ts';
+import type { AppendEntries, AppendEntriesReply, Log, LogIndex, Reply, Server } from '../types.ts';
 import { explainElectionTimeout, explainVote, explainVoteCount, startsElection } from './elections.ts';
 import {
   entryLabel,
@@ -36,6 +36,7 @@ export function explainRaftStep(observed: ObservedStep, who: Subject): Caption {
     checkVoteKept(step),
     explainInput(step, who),
     explainCommit(step, who),
+    checkSessions(step, who),
     checkNewLeader(step),
     checkSentEntries(step),
   ];
@@ -55,7 +56,7 @@ function explainInput(step: RaftStep, who: Subject): Caption {
     case 'PreVoteReply':
       return explainVoteCount(step, input.from, message);
     case 'AppendEntries':
-      return explainAppend(step, who, sender, message);
+      return [explainAppend(step, who, sender, message), explainTimerReset(step, who, sender)];
     case 'AppendEntriesReply':
       return explainAppendReply(step, subjectOf(input.from), message);
     case 'TimeoutNow':
@@ -73,12 +74,12 @@ function explainRestart(step: RaftStep): Caption {
   const first = firstDifference(before.log, after.log);
   const losses = formatList(
     [
-      after.currentTerm < before.currentTerm && 'its term',
-      before.votedFor !== null && after.votedFor === null && voteOf(step),
+      after.currentTerm < before.currentTerm && `term ${before.currentTerm}`,
+      before.votedFor !== null && after.votedFor === null && `a record of ${voteOf(step)}`,
       first <= lastIndex(before.log) && nameOfEntries(before.log, first, lastIndex(before.log)),
     ].filter((loss) => loss !== false),
   );
-  const sentence = `${node} has lost ${losses}.`;
+  const sentence = `${node} had ${losses} before the crash, but doesn’t get that back from its disk.`;
   const last = nameOfEntry(after.log, after.commitIndex);
   // A server can safely lose the changes of a step that it never told anyone about.
   const told = previous?.sent.length === 0 ? readRaftState(previous.before)! : before;
@@ -98,7 +99,7 @@ function explainRestart(step: RaftStep): Caption {
         `lastApplied ${after.lastApplied}`,
         `${node} treats entry ${after.lastApplied} as applied, although its commit index is ${after.commitIndex}.`,
       ),
-    losses && (isSafe ? sentence : wrong(`lost ${losses}`, sentence)),
+    losses && (isSafe ? sentence : wrong('state lost', sentence)),
     first <= lastIndex(before.log) &&
       first <= lastIndex(after.log) &&
       `Its disk has ${nameOfEntry(after.log, first)} as entry ${first}.`,
@@ -197,6 +198,15 @@ function explainAppend(
   return success && `${name} ${verb('has', 'have')} nothing new to store.`;
 }
 
+/** Says why a cluster without a leader holds no election. */
+function explainTimerReset(step: RaftStep, { name, it, its, verb }: Subject, sender: NodeId): Caption {
+  return (
+    readRaftState(step.states[sender])?.role === 'follower' &&
+    effectsOf(step, 'set-timer').some(({ timer }) => timer === 'election') &&
+    `${name} ${verb('resets')} ${its} election timer, so ${it} ${verb('starts')} no election yet.`
+  );
+}
+
 function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntriesReply): Caption {
   const { node, before, after } = step;
   if (
@@ -225,16 +235,27 @@ function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntr
   const term = termAt(after.log, matchIndex);
   return term !== undefined && term < after.currentTerm
     ? `${knows}, but doesn’t commit it: it’s from the earlier term ${term}.`
-    : wrong('not committed', `${knows}, counting itself. It doesn’t commit it, although that’s a majority.`);
+    : wrong(
+        'not committed',
+        `${knows}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.`,
+      );
 }
 
 function explainRequest(step: RaftStep, who: Subject): Caption {
-  const { node, before, after, states } = step;
+  const { node, input, before, after, states } = step;
   const reply = effectsOf(step, 'send').find(({ role }) => role === 'reply')?.message as Reply | undefined;
   if (lastIndex(after.log) > lastIndex(before.log)) {
     const appends = `appends ${nameOfEntry(after.log, lastIndex(after.log))} to its log as entry ${lastIndex(after.log)}`;
+    const pending =
+      before.log.after.index + 1 + before.log.entries.findLastIndex(({ kind }) => kind === 'configuration');
     return [
       before.role === 'leader' ? `${node} is the leader, so it ${appends}.` : `${node} ${appends}.`,
+      after.log.entries.at(-1)?.kind === 'configuration' &&
+        pending > before.commitIndex &&
+        wrong(
+          'two changes at once',
+          `It starts this change although ${nameOfEntry(before.log, pending)} isn’t committed yet.`,
+        ),
       reply?.kind === 'done' &&
         after.commitIndex < lastIndex(after.log) &&
         wrong('responds early', 'It responds, although the entry isn’t committed.'),
@@ -248,7 +269,13 @@ function explainRequest(step: RaftStep, who: Subject): Caption {
     );
     return [
       `${node} responds immediately, from its own state.`,
-      ahead && `${ahead} has committed more entries.`,
+      ahead &&
+        input.kind === 'request' &&
+        String(input.command).startsWith('get ') &&
+        wrong(
+          'stale state',
+          `It doesn’t first confirm that it’s the leader, and ${ahead} has committed more entries.`,
+        ),
     ];
   }
   return !reply && sentMessage(step, 'AppendEntries')
@@ -304,6 +331,41 @@ function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
   ];
 }
 
+/** A server without client sessions, such as a learner's, is expected to execute a retry again. */
+function checkSessions(step: RaftStep, { name, verb }: Subject): Caption {
+  const { node, before, after, states } = step;
+  const { sessions } = states[node] as Partial<Server<unknown, unknown>>;
+  if (!sessions) return '';
+  const snapshot = after.lastApplied > before.lastApplied && received(step, 'InstallSnapshot')?.snapshot;
+  if (snapshot && snapshot.sessions.length > sessions.length)
+    return wrong(
+      'sessions lost',
+      `${name} ${verb('doesn’t', 'don’t')} get the client sessions from it, which record the executed requests.`,
+    );
+  return effectsOf(step, 'apply').map(({ position }) => {
+    const entry = entryAt(after.log, position);
+    const isRetry = Object.values(states)
+      .map(readRaftState)
+      .some((other) =>
+        other?.log.entries.some(
+          (each, at) =>
+            each.kind === 'command' &&
+            entry?.kind === 'command' &&
+            each.client === entry.client &&
+            each.request === entry.request &&
+            other.log.after.index + at < Math.min(position - 1, other.commitIndex),
+        ),
+      );
+    return (
+      isRetry &&
+      wrong(
+        'executed twice',
+        `${name} ${verb('executes')} entry ${position}, although it’s a retry of a request that already took effect.`,
+      )
+    );
+  });
+}
+
 function checkNewLeader({ node, before, after, states }: RaftStep): Caption {
   if (before.role === 'leader' || after.role !== 'leader') return '';
   for (const [name, state] of Object.entries(states)) {
@@ -323,13 +385,13 @@ function checkNewLeader({ node, before, after, states }: RaftStep): Caption {
 }
 
 function checkSentEntries(step: RaftStep): Caption {
-  const { node, before, after } = step;
+  const { node, input, before, after } = step;
   const request = sentMessage(step, 'AppendEntries');
   if (!request) return '';
   if (before.role !== 'leader' && after.role !== 'leader')
     return wrong(
       'acts as leader',
-      `${node} sends AppendEntries for term ${request.term}, although it’s a ${after.role}.`,
+      `${input.kind === 'timer' ? `${node}’s ${input.timer} timer fires, and it` : node} sends ${request.entries.length > 0 ? 'entries' : 'heartbeats'} for term ${request.term}, although it’s a ${after.role}.`,
     );
   const { prevLogIndex, prevLogTerm } = request;
   const ownTerm = termAt(after.log, prevLogIndex) ?? prevLogTerm;

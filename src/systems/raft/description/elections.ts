@@ -37,9 +37,11 @@ export function explainElectionTimeout(step: RaftStep, { name, it, its, verb }: 
     before.role === 'candidate'
       ? `${verb('hasn’t', 'haven’t')} won term ${before.currentTerm}`
       : lastHeard && `last heard from a leader at ${lastHeard.at} ms`;
+  const ownVote =
+    !isPreVote && after.votedFor === node ? ` and ${verb('votes for itself', 'vote for themselves')}` : '';
   const oldVotes = formatList(after.votes.filter((voter) => voter !== node));
   return [
-    `${cause ? `${name} ${cause}. ${capitalize(its)}` : `${name}’s`} ${fires}, so ${it} ${action}.`,
+    `${cause ? `${name} ${cause}. ${capitalize(its)}` : `${name}’s`} ${fires}, so ${it} ${action}${ownVote}.`,
     !isPreVote &&
       after.votedFor !== node &&
       wrong('no vote for itself', `${node} doesn’t record a vote for itself.`),

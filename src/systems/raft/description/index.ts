@@ -39,7 +39,7 @@ export const raftDescription = {
   },
 } satisfies RaftDescription;
 
-/** Roles and terms, without the logs. */
+/** Roles, terms and votes, without the logs. */
 export const raftElectionsDescription: RaftDescription = {
   ...raftDescription,
   message(message) {
@@ -49,10 +49,7 @@ export const raftElectionsDescription: RaftDescription = {
         : message.kind === 'AppendEntriesReply' && message.success;
     return { ...messageLabel(message), ...(isReplication && { drawn: 'never' }) };
   },
-  state(state) {
-    const { role, roleName, term } = visibleState(state);
-    return { role, roleName, term };
-  },
+  state: (state, node) => ({ ...visibleState(state, node), cells: undefined }),
   isRelevant: (step) => step.input.kind === 'timer' && raftDescription.isRelevant(step),
 };
 
@@ -91,10 +88,11 @@ function messageLabel(message: RaftMessage): MessageLabel {
   }
 }
 
-function visibleState(state: unknown): VisibleState {
+function visibleState(state: unknown, node: string): VisibleState {
   const server = readRaftState(state);
   if (!server) return {};
-  const { role, currentTerm, log } = server;
+  const { role, currentTerm, votedFor, log } = server;
+  const vote = votedFor && `voted for ${votedFor === node ? 'itself' : votedFor}`;
   const snapshotIndex = log.after.index;
   return {
     role: role === 'pre-candidate' ? 'candidate' : role,
@@ -103,7 +101,7 @@ function visibleState(state: unknown): VisibleState {
     term: currentTerm,
     cells: raftCells(server),
     snapshotIndex,
-    text: snapshotIndex > 0 ? `snapshot 1–${snapshotIndex}` : undefined,
+    text: [vote, snapshotIndex > 0 && `snapshot 1–${snapshotIndex}`].filter(Boolean).join(', '),
   };
 }
 

@@ -4,14 +4,14 @@ import { auctionHouseProtocol as protocol } from '#systems/aeron/services/auctio
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 import { compareWithLeader, describeService } from '#systems/harness/aeron-cluster/description';
-import type { AeronStep } from '#systems/aeron/description';
+import { timerCalls, type AeronStep } from '#systems/aeron/description';
 import { wrong, type Caption } from '../../../../src/sim/trace/description.ts';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
   description: describeService(
     { service: () => new AuctionHouse(), protocol },
-    '“Ana 90 in 1” is Ana’s bid of €90 in auction 1, which a timer must close at its deadline. Back pressure makes the first attempt to schedule a timer fail.',
+    '“Ana 90 in 1” is Ana’s bid of €90 in auction 1, which a timer must close at its deadline. scheduleTimer takes the timer’s ID and its deadline.',
     (step) => [compareWithLeader(step), checkTimerExists(step)],
   ),
   scenario: `seed 1
@@ -36,14 +36,18 @@ until 9s`,
   },
 };
 
-function checkTimerExists({ after, sent }: AeronStep): Caption {
+function checkTimerExists(step: AeronStep): Caption {
+  const { after, sent } = step;
   const isAccepted = sent.some(
     (message) => message.kind === 'SessionEgress' && message.payload.says === 'accepted',
   );
   return (
     isAccepted &&
     after.timers.length === 0 &&
-    wrong('no timer', 'It accepts the bid, but no timer is scheduled to close the auction.')
+    wrong(
+      'no timer',
+      `It accepts the bid${timerCalls(step).length === 0 ? ' without calling scheduleTimer' : ''}, and has no timer to close the auction.`,
+    )
   );
 }
 

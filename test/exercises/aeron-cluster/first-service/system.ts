@@ -15,7 +15,7 @@ export const system: ExerciseSystem = {
   about: 'Three members run your auction, and the leader responds to each bid.',
   description: describeService(
     reference,
-    '“Ana 90” is Ana’s bid of €90, and the response names the highest bid. Bidding closes at 3000 ms.',
+    '“Ana 90” is Ana’s bid of €90, and the response names the highest bid. Ana’s ID is 1, and Ben’s is 2. Bidding closes at 3000 ms.',
     // A correct service can keep its role in a field, so not every difference is wrong.
     (step) => ignoresRequest(reference, step) && (compareWithEarlierSelf(step) || compareWithLeader(step)),
   ),

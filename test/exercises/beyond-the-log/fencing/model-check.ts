@@ -42,6 +42,14 @@ const description: SystemDescription<Leader | Database, Message> = {
   }),
   caption(step, { name }) {
     const { input, before, after, sent } = step;
+    const hasAcceptedToken2 = earlierSteps(step).some(
+      ({ input, effects }) => input.kind === 'message' && input.from[0] === 'n2' && effects.length > 0,
+    );
+    if (input.kind === 'start' && hasAcceptedToken2 && 'diskAtStart' in after && after.diskAtStart.token < 2)
+      return wrong(
+        'token 2 lost',
+        `It had accepted token 2, but its disk has token ${after.diskAtStart.token}.`,
+      );
     if (input.kind !== 'message') return '';
     const { message } = input;
     if (message.kind === 'response') {
@@ -57,11 +65,7 @@ const description: SystemDescription<Leader | Database, Message> = {
       .map(({ key }) => `the ${key}`)
       .join(' and then ');
     const accepts = `${name} accepts ${request}, and saves ${saved || 'nothing'} to disk.`;
-    const isStale =
-      message.token === 1 &&
-      earlierSteps(step).some(
-        ({ input, effects }) => input.kind === 'message' && input.from[0] === 'n2' && effects.length > 0,
-      );
+    const isStale = message.token === 1 && hasAcceptedToken2;
     return [accepts, isStale && wrong('accepts token 1', 'It had already accepted a request with token 2.')];
   },
 };

@@ -159,7 +159,19 @@ function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Capti
     );
   }
   const writes = effectsOf(step, 'write').map(({ value }) => value as PaymentStorage);
-  return writes.map((storage, at) => {
+  const wrongPaymentIn = ({ offsets, commits, atStart }: ConsumerState, hasReadAll: boolean) =>
+    findWrongPayment(
+      records.filter(({ partition, offset }) => offset < offsets[partition]!),
+      commits.at(-1) ?? atStart,
+      hasReadAll,
+    );
+  const isComplete = writes.length === after.commits.length - before.commits.length;
+  const unapplied =
+    isComplete &&
+    !wrongPaymentIn(before, true) &&
+    !wrongPaymentIn(after, false) &&
+    wrongPaymentIn(after, true);
+  const sentences = writes.map((storage, at) => {
     const old = writes[at - 1] ?? before.commits.at(-1) ?? before.atStart;
     const credits = storage.tables.credits.slice(old.tables.credits.length);
     const changed = (from: Record<number, number>, to: Record<number, number>) =>
@@ -185,6 +197,11 @@ function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Capti
       ),
     ];
   });
+  return [
+    sentences,
+    unapplied &&
+      wrong('not applied', `The consumer moves past a valid payment without applying it: ${unapplied}`),
+  ];
 }
 
 export const system: ExerciseSystem = {
