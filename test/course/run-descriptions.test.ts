@@ -155,3 +155,34 @@ it.each(systems.filter(({ exercise }) => ownExercises.includes(exercise)))(
     }
   },
 );
+
+it.each([
+  [
+    'aeron-cluster/auction-timers',
+    'schedules-once',
+    /scheduleTimer\(1, \d+\) returns false .+ doesn’t retry/,
+  ],
+  ['aeron-cluster/auction-timers', 'schedules-on-the-leader-only', /doesn’t call scheduleTimer/],
+  [
+    'raft/server-replication',
+    'sends-heartbeats-after-it-steps-down',
+    /heartbeat timer fires.+ \d+ more times/,
+  ],
+  [
+    'capstone/fault-injection',
+    'always-uses-the-first-fee-rule',
+    /Under fee rule 2, Ben should now have 4.80/,
+  ],
+  ['capstone/fault-injection', 'sends-one-entry-too-few', /leaves out entry 1/],
+  ['total-ordering/idempotent-consumer', 'keeps-the-last-cent-of-an-account', /without applying it/],
+])('%s marks the cause of %s, and nothing in a correct run', async (exercise, bug, cause) => {
+  const scenario = defaultScenarioOf(systems.find((each) => each.exercise === exercise)!);
+  const markedCaptions = async (text: string) => {
+    const { trace } = runSolution(exercise, await evaluateSolution(text), scenario);
+    const { rows } = buildSequence(trace, descriptionOf(exercise), { marksWrongValues: true });
+    return rows.flatMap((row) => (row.steps.some(({ wrongValue }) => wrongValue) ? row.caption : []));
+  };
+  const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
+  expect((await markedCaptions(text))[0]).toMatch(cause);
+  expect(await markedCaptions(readReferenceSolution(exercise, repoRoot))).toEqual([]);
+});

@@ -68,7 +68,7 @@ describe('in every run', () => {
         trace.events.forEach((event, index) => {
           if (!('state' in event) || event.node !== node || (event.kind === 'start' && event.at === 0))
             return;
-          const next = { ...raftDescription.state(event.state), status: undefined };
+          const next = { ...raftDescription.state(event.state, node), status: undefined };
           if (!looksSame(state, next)) expect(indexes).toContain(index);
           state = next;
         });
@@ -183,7 +183,7 @@ describe('rows', () => {
       raftDescription,
     );
     expect(rows.map(({ caption }) => caption)).toEqual([
-      'n1 and n2’s election timers fire, so they become candidates in term 1.',
+      'n1 and n2’s election timers fire, so they become candidates in term 1 and vote for themselves.',
       'n2 denies the vote: it already voted for itself in term 1.',
       'n1 denies the vote: it already voted for itself in term 1.',
     ]);

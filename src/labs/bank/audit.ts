@@ -45,7 +45,7 @@ export function auditBank(
     const parsed = parseCommand(text);
     const since = Math.max(0, bank.trail.length - 5);
     const [before, next] = [bank, after].map((each) => ({ ...each, trail: each.trail.slice(since) }));
-    const step = { client, text, parsed, before: before!, after: next!, output, expected, referenceResult };
+    const step = { text, parsed, before: before!, after: next!, output, expected, referenceResult };
     const id = parsed?.kind === 'request' ? parsed.request.key : text;
     const violation = compareWithReferenceBank(step, firstExecutions.get(id) ?? []);
     if (violation) return failed(violation.sentence);

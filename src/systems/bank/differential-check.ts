@@ -75,12 +75,12 @@ export function createDifferentialChecker(machine: BankMachine): DifferentialChe
 
   function apply(submitted: SubmittedCommand): BankViolation | undefined {
     received.push(submitted);
-    const { client, text } = submitted;
+    const { text } = submitted;
     const before = banks.at(-1)!;
     const { state: after, output } = applyGuarded(machine, before, text);
     const referenceResult = referenceMachine.apply(expected, text);
     const parsed = parseCommand(text);
-    const step: AuditedCommand = { client, text, parsed, before, after, output, expected, referenceResult };
+    const step: AuditedCommand = { text, parsed, before, after, output, expected, referenceResult };
     const violation = compareWithReferenceBank(step, applied);
     applied.push({ ...submitted, parsed, output });
     banks.push(after);
@@ -115,7 +115,6 @@ export function createDifferentialChecker(machine: BankMachine): DifferentialChe
 
 /** One applied command, with the states of the learner's bank and the reference bank. */
 export interface AuditedCommand {
-  readonly client: NodeId;
   readonly text: string;
   readonly parsed: BankCommand | null;
   readonly before: BankSnapshot;

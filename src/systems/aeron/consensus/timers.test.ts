@@ -100,7 +100,7 @@ describe('a timer of the cluster', () => {
       requestLine(800, 'schedule 7 1000'),
     ];
     expect(() => runCluster(timers, [...again, 'until 900ms'])).toThrow(
-      /timers\[0\] is missing on member 1, and {"correlationId":7,"deadline":1000} on member 0\./,
+      /member 1 has no timer, and member 0 has timer 7 due at 1000/,
     );
     const another = [...again.slice(0, 2), requestLine(800, 'schedule 8 1000')];
     expect(fired(runCluster(timers, [...another, 'until 1500ms'])).map((each) => each.at(-1))).toEqual(

@@ -88,7 +88,7 @@ function messageLabel(message: RaftMessage): MessageLabel {
   }
 }
 
-function visibleState(state: unknown, node: string): VisibleState {
+function visibleState(state: unknown, node?: string): VisibleState {
   const server = readRaftState(state);
   if (!server) return {};
   const { role, currentTerm, votedFor, log } = server;
