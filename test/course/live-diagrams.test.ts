@@ -343,6 +343,19 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
   });
 });
 
+it.each([
+  ['sequencer', 'No sequencer'],
+  ['sequencer-failover', 'Without gating'],
+  ['kafka-partitions', 'Duplicates'],
+])('%s marks a wrong value in “%s”, and none in its normal case', (name, title) => {
+  const diagram = diagrams[name]!;
+  const faulty = diagram.cases.find((each) => each.name === title)!;
+  const [start, ...actions] = faulty.goal?.solution ?? [0];
+  const isMarked = (steps: unknown) => JSON.stringify(steps).includes('"isWrong":true');
+  expect(isMarked(stepsAfter(diagram, faulty, start, actions))).toBe(true);
+  expect(isMarked(buildDiagramSteps(diagram, diagram.cases[0]!))).toBe(false);
+});
+
 it('explains the decisions after a fault', async () => {
   const runs: readonly (readonly [name: string, scenario: string, step: number, ...actions: string[]])[] = [
     ['aeron-cluster', 'Normal case', 2, 'crash m0'],

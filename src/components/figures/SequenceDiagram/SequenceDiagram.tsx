@@ -94,7 +94,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           )}
           {toolbar}
           {toolbar && markedRow > 2 && (
-            <Button look="link" onClick={({ currentTarget }) => revealRow(currentTarget, markedRow)}>
+            <Button variant="link" onClick={({ currentTarget }) => revealRow(currentTarget, markedRow)}>
               Go to the ✗ in step {first + markedRow + 1}
             </Button>
           )}
