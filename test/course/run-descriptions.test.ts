@@ -162,6 +162,12 @@ it.each([
     'schedules-once',
     /scheduleTimer\(1, \d+\) returns false .+ doesn’t retry/,
   ],
+  ['aeron-cluster/auction-timers', 'sells-at-any-timer-event', /has since moved that timer/],
+  [
+    'aeron-cluster/auction-timers',
+    'asks-its-own-clock-whether-a-bid-is-late',
+    /reads the member’s own clock/,
+  ],
   ['aeron-cluster/auction-timers', 'schedules-on-the-leader-only', /doesn’t call scheduleTimer/],
   [
     'raft/server-replication',

@@ -56,10 +56,19 @@ export function createContainer({
     context: CallbackContext,
     run: () => void,
   ): readonly ServiceCall[] {
+    const clockReads: ServiceCall[] = [];
+    function now() {
+      clockReads[0] = {
+        kind: 'note',
+        text: `reads the member’s own clock, ${context.clock} ms, for an entry with the timestamp ${context.timestamp} ms`,
+      };
+      return context.clock;
+    }
     try {
-      return withFakeGlobals({ now: () => context.clock, random: () => random.next() }, () =>
+      const calls = withFakeGlobals({ now, random: () => random.next() }, () =>
         host.during(callback, context, run),
       );
+      return [...clockReads, ...calls];
     } catch (error) {
       if (error instanceof WorldError) throw error;
       const reason = error instanceof Error ? error.message : inWords(error);

@@ -156,6 +156,7 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
     stores && `${name} ${verb('appends')} ${stores} to ${its} log.`,
     applies && isLeading(before) && `A majority has ${applies}, so ${name} commits and applies it.`,
     applies && !isLeading(before) && `${name} ${verb('applies', 'apply')} ${applies} from the log.`,
+    applies && effectsOf(step, 'note').map(({ text }) => text.startsWith('reads ') && `${service} ${text}.`),
     // The trace can't see private fields.
     applies &&
       serviceFields(after) &&

@@ -15,8 +15,8 @@ import {
 export type ServiceCall =
   | { readonly kind: 'schedule'; readonly correlationId: number; readonly deadline: Time }
   | { readonly kind: 'cancel'; readonly correlationId: number }
-  /** An attempt to schedule or cancel a timer, even a rejected one: `cancelTimer(7) returns false`. */
-  | { readonly kind: 'attempt'; readonly text: string }
+  /** For the trace: a read of the clock, or a timer call such as `cancelTimer(7) returns false`. */
+  | { readonly kind: 'note'; readonly text: string }
   | { readonly kind: 'close'; readonly clusterSessionId: number }
   | { readonly kind: 'offer'; readonly payload: Payload }
   | { readonly kind: 'egress'; readonly clusterSessionId: number; readonly payload: Payload };
@@ -98,7 +98,7 @@ export function createServiceCluster({
   function attempt(method: string, args: readonly number[], call: ServiceCall): boolean {
     assertAllowed(method);
     const isAccepted = !isBackPressured();
-    calls.push({ kind: 'attempt', text: `${method}(${args.join(', ')}) returns ${isAccepted}` });
+    calls.push({ kind: 'note', text: `${method}(${args.join(', ')}) returns ${isAccepted}` });
     if (isAccepted) calls.push(call);
     return isAccepted;
   }

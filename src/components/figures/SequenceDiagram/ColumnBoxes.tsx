@@ -60,7 +60,7 @@ export function StateChange({
           {term && <span>term {after.term}</span>}
         </span>
       )}
-      {after.text && after.text !== before.text && (
+      {after.text && (after.text !== before.text || after.term !== before.term) && (
         <span className={styles.text}>{breakable(after.text)}</span>
       )}
       <Cells cells={deleted} isDeleted />

@@ -105,7 +105,7 @@ function executeServiceCall(
 ): void {
   const { state } = context;
   switch (call.kind) {
-    case 'attempt':
+    case 'note':
       return addNote(context, call.text);
     case 'schedule':
       return schedule(context, { correlationId: call.correlationId, deadline: call.deadline });

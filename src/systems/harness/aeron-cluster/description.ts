@@ -84,7 +84,7 @@ export function compareWithLeader(step: AeronStep): Caption {
     timer &&
     wrong(
       `no timer ${timer.correlationId}`,
-      `${timerCalls(step).length === 0 ? 'On this follower, the service doesn’t call scheduleTimer. ' : ''}It has no timer ${timer.correlationId}, although the leader has one.`,
+      `${timerCalls(step).length === 0 ? 'Its service doesn’t call scheduleTimer in this step. ' : ''}It has no timer ${timer.correlationId}, although the leader has one.`,
     )
   );
 }

@@ -4,7 +4,7 @@ import { auctionHouseProtocol as protocol } from '#systems/aeron/services/auctio
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 import { compareWithLeader, describeService } from '#systems/harness/aeron-cluster/description';
-import { timerCalls, type AeronStep } from '#systems/aeron/description';
+import { appliedIn, timerCalls, type AeronStep } from '#systems/aeron/description';
 import { wrong, type Caption } from '../../../../src/sim/trace/description.ts';
 
 export const system: ExerciseSystem = {
@@ -12,7 +12,7 @@ export const system: ExerciseSystem = {
   description: describeService(
     { service: () => new AuctionHouse(), protocol },
     '“Ana 90 in 1” is Ana’s bid of €90 in auction 1, which a timer must close at its deadline. scheduleTimer takes the timer’s ID and its deadline.',
-    (step) => [compareWithLeader(step), checkTimerExists(step)],
+    (step) => [compareWithLeader(step), checkTimerExists(step), checkSaleIsDue(step)],
   ),
   scenario: `seed 1
 latency 10ms
@@ -47,6 +47,24 @@ function checkTimerExists(step: AeronStep): Caption {
     wrong(
       'no timer',
       `It accepts the bid${timerCalls(step).length === 0 ? ' without calling scheduleTimer' : ''}, and has no timer to close the auction.`,
+    )
+  );
+}
+
+function checkSaleIsDue(step: AeronStep): Caption {
+  const event = appliedIn(step).find((entry) => entry.kind === 'TimerEvent');
+  const timer = step.before.timers.find(({ correlationId }) => correlationId === event?.correlationId);
+  const isSold = step.sent.some(
+    (message) => message.kind === 'SessionEgress' && message.payload.says.includes('is sold'),
+  );
+  return (
+    event &&
+    timer &&
+    isSold &&
+    event.timestamp < timer.deadline &&
+    wrong(
+      'sold early',
+      `It sells at the timer event of ${event.timestamp} ms, although it has since moved that timer to ${timer.deadline} ms.`,
     )
   );
 }
