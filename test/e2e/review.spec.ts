@@ -11,10 +11,11 @@ import { storedItem } from './support/saved-work.ts';
 const card = readDecks(repoRoot)
   .flatMap(({ cards }) => cards)
   .find(({ id }) => id.startsWith('raft/') && brokenByRun.includes(id))!;
-const cardUrl = `review/${cardUrlHash(card.id)}`;
+test.skip(!card, 'The Raft chapter is disabled.');
+const cardUrl = () => `review/${cardUrlHash(card.id)}`;
 
 test('a linked review card is answered by keyboard, and shows the failing run', async ({ page }) => {
-  await page.goto(cardUrl);
+  await page.goto(cardUrl());
   await expect(page.getByRole('button', { name: 'Request changes' })).toBeVisible();
   // An effect adds the key listener after the card is painted.
   await waitForIdle(page);
@@ -34,7 +35,7 @@ test('a linked review card is answered by keyboard, and shows the failing run', 
 
 test('a review card fits a phone, in the dark theme', async ({ newSession }) => {
   const page = await newSession({ ...phone, colorScheme: 'dark' });
-  await page.goto(cardUrl);
+  await page.goto(cardUrl());
   await page.getByRole('button', { name: 'Approve' }).tap();
   await expect(page.getByText('Not quite.')).toBeVisible();
   expect(await horizontalOverflow(page)).toBe(0);

@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { escapeMarkup } from '../../lib/text/escape-markup.ts';
+import { omitDisabledLines } from '../navigation/disabled-pages.ts';
 import { readLessonFiles } from './glossary.ts';
 
 /**
@@ -14,7 +15,9 @@ export function expandChapterSummaryTag(text: string, path: string): string {
     const recaps = readLessonFiles()
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
       .flatMap(({ file, title }) => {
-        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(readText(`${repoRoot}/${file}`))?.[1];
+        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(
+          omitDisabledLines(readText(`${repoRoot}/${file}`)),
+        )?.[1];
         return recap
           ? [`### [${escapeMarkup(title)}](./${encodeURI(file.split('/').slice(2).join('/'))})`, recap.trim()]
           : [];

@@ -25,15 +25,18 @@ export const excludedDocs = ['**/_*', '**/_*/**', ...disabledFolders.map((folder
 export const isDisabledPage = (file: string): boolean =>
   disabledFolders.some((folder) => file.startsWith(`docs/${folder}/`));
 
-const isMissing = (needed: string) =>
+const isDisabledPart = (needed: string) =>
   needed === 'final-review' ? !hasFinalReview : isInDisabledChapter(needed);
 
 /**
  * Removes each line that has a comment of the form `needs: raft`, if that chapter or `final-review` is disabled. A
- * `##` heading takes its section with it.
+ * `##` heading takes its section with it. `<Needs chapter="raft events">` does the same for a part of a line.
  */
-export const omitDisabledLines = (mdx: string): string =>
+export const omitDisabledLines = (mdx: string, isMissing = isDisabledPart): string =>
   mdx
+    .replace(/(?<!`)<Needs chapter="([^"]+)">([\s\S]*?)<\/Needs>/g, (_, needed: string, text: string) =>
+      needed.split(' ').some(isMissing) ? '' : text,
+    )
     .replace(/^## .* \{\/\* needs: ([\w-]+) \*\/\}\n(?:(?!## ).*\n)*/gm, (section, needed: string) =>
       isMissing(needed) ? '' : section,
     )
