@@ -41,10 +41,13 @@ export const nodesIn = (node: MarkdownNode): MarkdownNode[] => [
   ...(node.children ?? []).flatMap(nodesIn),
 ];
 
-/** A JSX attribute's value, if it's a string. */
+/** A JSX attribute's value, if it's a string, or a literal one in braces. */
 export function attributeOf({ attributes }: MarkdownNode, name: string): string | undefined {
-  const value: unknown = Array.isArray(attributes) && attributes.find((each) => each.name === name)?.value;
-  return typeof value === 'string' ? value : undefined;
+  const value = Array.isArray(attributes) && attributes.find((each) => each.name === name)?.value;
+  const expression = value?.data?.estree?.body[0]?.expression;
+  const literal: unknown =
+    expression?.quasis?.length === 1 ? expression.quasis[0].value.cooked : (expression?.value ?? value);
+  return typeof literal === 'string' ? literal : undefined;
 }
 
 /** The text that a heading, a paragraph or a table's row shows. */

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { resolve } from 'node:path';
 import type { Options } from '@docusaurus/mdx-loader';
-import type { LoadedContent } from '@docusaurus/plugin-content-docs';
+import type { DocMetadata, LoadedContent } from '@docusaurus/plugin-content-docs';
 import type { Props } from '@docusaurus/types';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
 import { describeCauses } from '../../lib/node/content-error.ts';
@@ -11,9 +11,13 @@ import { attributeOf, nodesIn, type MarkdownNode } from '../../lib/node/parse-ma
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { findMermaidError } from '../figures/mermaid-syntax.ts';
+import { authoredFiles } from '../markdown/authored-files.ts';
 import { importedPartials } from '../search/plain-text-lessons.ts';
+import { diagramsInScript, findRenderProblems, readGlobalComponents } from './check-jsx.ts';
 
 const load = createRequire(import.meta.url);
+
+type Page = Pick<DocMetadata, 'source' | 'frontMatter' | 'permalink'>;
 
 interface CompiledNode extends MarkdownNode {
   readonly data?: { readonly id?: string };
@@ -24,10 +28,8 @@ export async function findSiteProblems(): Promise<string[]> {
   const { props } = (await load('@docusaurus/core/lib/server/site.js').loadSite({ siteDir: repoRoot })) as {
     props: Props;
   };
-  const plugin = props.plugins.find(({ name }) => name === 'docusaurus-plugin-content-docs')!;
-  const config = plugin.configureWebpack!({}, false, {} as never, plugin.content);
-  const [loader] = (config as unknown as { module: { rules: [{ use: [{ options: Options }] }] } }).module
-    .rules[0].use;
+  const components = readGlobalComponents();
+  const problems: string[] = [];
   let tree: MarkdownNode;
   let diagrams: MarkdownNode[];
   const keepDiagrams = () => (root: MarkdownNode) => {
@@ -37,15 +39,26 @@ export async function findSiteProblems(): Promise<string[]> {
       .filter(({ lang, name }) => lang === 'mermaid' || name === 'Mermaid')
       .map((node) => ({ ...node }));
   };
-  const options = {
-    ...loader.options,
-    processors: undefined,
-    beforeDefaultRemarkPlugins: [...loader.options.beforeDefaultRemarkPlugins!, keepDiagrams],
-  };
-  const problems: string[] = [];
+  const [docsPlugin, pagesPlugin] = ['docs', 'pages'].map((kind) => {
+    const plugin = props.plugins.find(({ name }) => name === `docusaurus-plugin-content-${kind}`)!;
+    const config = plugin.configureWebpack!({}, false, {} as never, plugin.content);
+    const [{ options }] = (config as unknown as { module: { rules: [{ use: [{ options: Options }] }] } })
+      .module.rules[0].use;
+    const beforeDefaultRemarkPlugins = [...options.beforeDefaultRemarkPlugins!, keepDiagrams];
+    return {
+      content: plugin.content,
+      options: { ...options, processors: undefined, beforeDefaultRemarkPlugins },
+    };
+  });
+
+  async function checkDiagram(file: string, line: number | undefined, source: string | undefined) {
+    const error = source !== undefined && (await findMermaidError(source));
+    if (error) problems.push(`${file}:${line}: the Mermaid diagram is invalid. ${error}`);
+  }
 
   /** @returns the nodes of the page and its partials, after all plugins have run */
   async function compile(file: string, frontMatter: object): Promise<CompiledNode[]> {
+    const { options } = file.startsWith('docs/') ? docsPlugin! : pagesPlugin!;
     const filePath = resolve(repoRoot, file);
     try {
       await load('@docusaurus/mdx-loader/lib/utils.js').compileToJSX({
@@ -61,12 +74,10 @@ export async function findSiteProblems(): Promise<string[]> {
       return [];
     }
     const nodes = nodesIn(tree);
-    for (const node of diagrams) {
-      const source = node.value ?? attributeOf(node, 'value');
-      const error = source !== undefined && (await findMermaidError(source));
-      if (error)
-        problems.push(`${file}:${node.position?.start.line}: the Mermaid diagram is invalid. ${error}`);
-    }
+    for (const node of diagrams)
+      await checkDiagram(file, node.position?.start.line, node.value ?? attributeOf(node, 'value'));
+    for (const { line, message } of findRenderProblems(tree, components))
+      problems.push(`${file}:${line}: ${message}`);
     for (const { type, value = '' } of nodes)
       if (type === 'mdxjsEsm')
         for (const [, path] of value.matchAll(/^import .*['"](\.[^'"]*\.\w+)['"]/gm))
@@ -76,12 +87,22 @@ export async function findSiteProblems(): Promise<string[]> {
     return nodes;
   }
 
+  for (const file of authoredFiles().filter((file) => !/\.mdx?$/.test(file))) {
+    const code = readText(`${repoRoot}/${file}`);
+    if (code.includes('<Mermaid'))
+      for (const { line, source } of diagramsInScript(code)) await checkDiagram(file, line, source);
+  }
+
   const collectedLinks: Record<string, { links: string[]; anchors: string[] }> = {};
-  const { docs } = (plugin.content as LoadedContent).loadedVersions[0]!;
-  for (const { source, frontMatter, permalink } of docs) {
+  const { docs } = (docsPlugin!.content as LoadedContent).loadedVersions[0]!;
+  const otherPages = (pagesPlugin!.content as Page[]).filter(({ source }) => /\.mdx?$/.test(source));
+  for (const { source, frontMatter, permalink } of [...docs, ...otherPages]) {
     const nodes = await compile(source.replace('@site/', ''), frontMatter);
     if (nodes.length > 0)
-      collectedLinks[permalink] = { links: nodes.flatMap(internalLinkOf), anchors: nodes.flatMap(anchorOf) };
+      collectedLinks[permalink.replace(/\/?$/, '/')] = {
+        links: nodes.flatMap(internalLinkOf),
+        anchors: nodes.flatMap(anchorOf),
+      };
   }
   for (const [page, collected] of Object.entries(collectedLinks))
     collected.links = collected.links.map((link) => {
