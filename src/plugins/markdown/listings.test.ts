@@ -56,3 +56,8 @@ it('names the page and the tag in an error', () => {
     'docs/a/index.mdx: <Listing file="Gone.java" from="a" />: Gone.java doesn’t exist.',
   );
 });
+
+it('leaves a tag in a code block alone', () => {
+  const page = '```xml\n<Listing id="1" />\n```\n';
+  expect(expandListingTags(page, 'docs/x.md')).toBe(page);
+});

@@ -3,6 +3,9 @@ import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 
+const listingOrCodeBlock =
+  /^( *)(<Listing\s(?:"[^"]*"|[^">])*\/>)$|^ *(?:(?:[-*]|\d+\.) )?(`{3,}|~{3,})[^`\n]*\n[\s\S]*?^ *\3/gm;
+
 /**
  * Replaces each `<Listing file="…" from="…" to="…" />` with a code fence that quotes the file, so that a lesson
  * can't drift from code that's compiled and run. `file` is relative to the page. Without `from`, the whole file is
@@ -12,7 +15,8 @@ import { repoRoot } from '../../lib/node/repo-root.ts';
  * @throws Error with the page and the tag, if the file or the lines can't be found
  */
 export const expandListingTags = (text: string, page: string): string =>
-  text.replace(/^( *)(<Listing\s(?:"[^"]*"|[^">])*\/>)$/gm, (_, indent: string, tag: string) => {
+  text.replace(listingOrCodeBlock, (match, indent: string, tag: string | undefined) => {
+    if (tag === undefined) return match;
     const [file, from, to] = ['file', 'from', 'to'].map(
       (name) => new RegExp(`\\s${name}="([^"]+)"`).exec(tag)?.[1],
     );

@@ -2,6 +2,7 @@ import type { Node, Parent } from 'unist';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { figureFile } from '../figures/figure-files.ts';
+import { ownComponents } from './own-components.ts';
 
 interface Element extends Parent {
   readonly name?: string | null;
@@ -30,7 +31,9 @@ const taskTags: readonly unknown[] = ['Predict', 'Exercise', 'ClusterLab', 'Demo
 export default function remarkAnswers() {
   return (tree: Parent, file: MdxFile) => {
     let predictionId: unknown;
+    const own = ownComponents(tree);
     for (const [index, node] of (tree.children as Element[]).entries()) {
+      if (own.includes(node.name)) continue;
       if (node.name === 'Predict') predictionId = attribute(node, 'id');
       if (node.name === 'Demo') predictionId = predictionOf(String(attribute(node, 'name')));
       if (node.name === 'Answer' && attribute(node, 'answers') === undefined) {

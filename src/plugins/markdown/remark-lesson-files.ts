@@ -22,6 +22,7 @@ import { sectionNumberOf } from '../navigation/sidebar.ts';
 import { readClusterLabPreset } from '../figures/cluster-lab-presets.ts';
 import { describedSystems } from '../../systems/described-systems.ts';
 import { formatConsoleOutput } from '../../grading/sandbox/format-console-output.ts';
+import { ownComponents } from './own-components.ts';
 
 interface Element extends Parent {
   name: string | null;
@@ -47,8 +48,10 @@ export default function remarkLessonFiles() {
     const exercises: TimedExercise[] = [];
     const { term } = pageFields(page, repoRoot);
     let { task } = pageFields(page, repoRoot);
+    const own = ownComponents(tree as Parent);
     visit(tree, ['mdxJsxFlowElement', 'mdxJsxTextElement'], (node) => {
       const element = node as Element;
+      if (own.includes(element.name)) return;
       const valueOf = (name: string) =>
         element.attributes.find((attribute) => attribute.name === name)?.value;
       const read = (name: string) => {

@@ -9,6 +9,7 @@ import {
   type LessonFile,
   type TermOccurrence,
 } from './glossary.ts';
+import { ownComponents } from './own-components.ts';
 
 interface Options {
   readonly terms: readonly Term[];
@@ -37,6 +38,7 @@ export default function remarkTerms(
   const find = createTermFinder(terms);
   const lessonIndexOf = (name: string) => lessons.findIndex((lesson) => lesson.name === name);
   return (tree: Parent, file: { readonly path: string }) => {
+    if (ownComponents(tree).includes('Term')) return;
     const path = file.path.replaceAll('\\', '/');
     const currentIndex = lessons.findIndex((lesson) => path.endsWith(lesson.file));
     const explained = new Set(boldTexts(tree).flatMap((text) => find(text).map(({ term }) => term)));
