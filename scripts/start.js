@@ -5,7 +5,8 @@
  * This is JavaScript, so that starting doesn't wait for a TypeScript loader.
  */
 import { spawn } from 'node:child_process';
-import { existsSync, watch, watchFile } from 'node:fs';
+import { existsSync, lstatSync, readdirSync, watchFile } from 'node:fs';
+import { setTimeout } from 'node:timers/promises';
 import { restoreNpmOptions } from './npm-options.js';
 
 /** Relative to the repository's root, where npm runs its scripts. */
@@ -31,30 +32,45 @@ try {
 
 /** Undefined while a mistake keeps it from starting. */
 let server;
-let contentWatchers = [];
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
   process.on(signal, () => (server ? server.kill(signal) : process.exit(1)));
 
 // Docusaurus reads the settings only once.
 let haveSettingsChanged = false;
-watchFile(process.env.LOCKSTEP_SETTINGS ?? 'docs/course.json', { interval: 500 }, (now, before) => {
-  if (now.mtimeMs === before.mtimeMs) return;
-  if (!server) return start(0);
+const settingsFile = process.env.LOCKSTEP_SETTINGS ?? 'docs/course.json';
+watchFile(settingsFile, { interval: 500 }, (now, before) => {
+  if (now.mtimeMs === before.mtimeMs || !server) return;
   haveSettingsChanged = true;
   server.kill();
 });
 
-function startAfterCorrection() {
+/** When a file of the site was last written, added or removed, in milliseconds since the epoch. */
+function lastEditTime() {
+  try {
+    return ['docs', 'src', 'static', 'test/exercises']
+      .filter(existsSync)
+      .flatMap((folder) =>
+        ['', ...readdirSync(folder, { recursive: true })].map((name) => `${folder}/${name}`),
+      )
+      .concat([settingsFile, 'docusaurus.config.ts', 'sidebars.ts'].filter(existsSync))
+      .reduce((latest, path) => Math.max(latest, Math.floor(lstatSync(path).ctimeMs)), 0);
+  } catch (error) {
+    if (error.code === 'ENOENT') return Date.now();
+    throw error;
+  }
+}
+
+async function waitForCorrection(startedAt) {
   server = undefined;
+  const lastEdit = lastEditTime();
+  // The correction might have been saved while the server was starting.
+  if (lastEdit > startedAt && lastEdit <= Date.now()) return;
   console.error('\nCorrect the mistake above, and the dev server will start again. To stop, press Ctrl+C.\n');
-  const retry = () => server ?? start(0);
-  contentWatchers = ['docs', 'test/exercises', 'docusaurus.config.ts']
-    .filter(existsSync)
-    .map((path) => watch(path, { recursive: true }, retry).on('error', () => {}));
+  while (lastEditTime() === lastEdit) await setTimeout(1000);
 }
 
 function start(restarts, isFirst = false) {
-  for (const watcher of contentWatchers.splice(0)) watcher.close();
+  const startedAt = Date.now();
   // After a restart, the open page reconnects by itself.
   const options = [...args, ...(isFirst ? [] : ['--no-open'])];
   server = spawn(process.execPath, [docusaurus, 'start', ...options], { stdio: 'inherit' });
@@ -64,8 +80,8 @@ function start(restarts, isFirst = false) {
       console.error('\nThe settings have changed, so the dev server is starting again.\n');
       return start(restarts);
     }
-    // Invalid settings exit with 2. On the first start, 1 can also mean a wrong option or a missing package.
-    if (code === 2 || (code === 1 && !isFirst)) return startAfterCorrection();
+    // See src/plugins/dev-server/exit-code.ts.
+    if (code === 2) return waitForCorrection(startedAt).then(() => start(0, isFirst));
     if (!isNativeCrash(code, signal)) process.exit(code ?? 1);
     if (restarts < maxRestarts) {
       console.error('\nThe dev server crashed, and is starting again. Your solutions aren’t affected.\n');

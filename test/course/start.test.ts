@@ -1,12 +1,16 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { transformSync } from 'esbuild';
 import { expect, it, onTestFinished } from 'vitest';
+import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
-/** Runs `npm start` with a stand-in for Docusaurus, which prints its arguments and then runs `code`. */
-function start(code: string) {
+/** A folder with a stand-in for Docusaurus, which prints its arguments and then runs `code`. */
+function createSite(code: string) {
   const cwd = mkdtempSync(join(tmpdir(), 'lockstep-start-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const bin = join(cwd, 'node_modules/@docusaurus/core/bin');
@@ -15,6 +19,11 @@ function start(code: string) {
     join(bin, 'docusaurus.mjs'),
     `import { writeFileSync, writeSync } from 'node:fs'; writeSync(1, process.argv.slice(2).join(' ') + '\\n'); ${code}`,
   );
+  return cwd;
+}
+
+function start(code: string) {
+  const cwd = createSite(code);
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
     [`${repoRoot}/scripts/start.js`, '--port', '4000'],
@@ -42,8 +51,8 @@ it('starts the dev server again when the settings change', () => {
   expect(start(code).starts).toEqual(['start --port 4000', 'start --port 4000 --no-open']);
 });
 
-it('passes on an ordinary error', () => {
-  expect(start('process.exit(3);')).toEqual({ status: 3, starts: ['start --port 4000'], stderr: '' });
+it('passes on an error that no edit can correct, such as a wrong option', () => {
+  expect(start('process.exit(1);')).toEqual({ status: 1, starts: ['start --port 4000'], stderr: '' });
 });
 
 it.skipIf(process.platform === 'win32')('stops the server when it is stopped itself', () => {
@@ -51,12 +60,17 @@ it.skipIf(process.platform === 'win32')('stops the server when it is stopped its
   expect(start(code)).toMatchObject({ status: 7, starts: ['start --port 4000'] });
 });
 
-// Windows can't delete the folder while the editing process is in it.
-it.skipIf(process.platform === 'win32')('waits for invalid settings to be corrected', () => {
-  const edit = `const pid = \${process.ppid}; setInterval(() => { process.kill(pid, 0); fs.writeFileSync('settings.json', ''); }, 2000)`;
-  const code = `if (!process.argv.includes('--no-open')) { (await import('node:child_process')).spawn(process.execPath, ['-e', \`${edit}\`], { stdio: 'ignore', detached: true }); process.exit(2); }`;
-  expect(start(code)).toMatchObject({
-    status: 0,
-    starts: expect.arrayContaining(['start --port 4000 --no-open']),
+it('shows a mistake at the first start, and starts again once it’s corrected', async () => {
+  const cwd = createSite(
+    `${transformSync(readText(`${repoRoot}/src/plugins/dev-server/exit-code.ts`), { loader: 'ts' }).code}
+    markLaterErrorsAsCorrectable();
+    process.exit((await import('node:fs')).existsSync('docs/corrected.md') ? 0 : 1);`,
+  );
+  mkdirSync(join(cwd, 'docs'));
+  const child = spawn(process.execPath, [`${repoRoot}/scripts/start.js`], { cwd });
+  child.stderr.on('data', (message) => {
+    if (String(message).includes('Correct the mistake')) writeFileSync(join(cwd, 'docs/corrected.md'), '');
   });
+  // No tab is open yet, so the second start has no --no-open.
+  expect(await Promise.all([text(child.stdout), once(child, 'exit')])).toEqual(['start\nstart\n', [0, null]]);
 });

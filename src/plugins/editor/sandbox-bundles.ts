@@ -105,6 +105,8 @@ const blockedNotice = (baseUrl: string) =>
 export default function sandboxBundlesPlugin({
   baseUrl,
 }: LoadContext): Plugin<Awaited<ReturnType<typeof buildInlineBootstrapScripts>>> {
+  // If a content mistake ends the process during a bundle, esbuild would bury the message under a deadlock trace.
+  process.off('exit', esbuild.stop).on('exit', esbuild.stop);
   return {
     name: 'lockstep-runtime',
     ...lazyJsonPluginHooks('lockstep-runtime', 'src/grading/sandbox', async (id) =>
