@@ -18,13 +18,15 @@ it.each(chapterFolders(repoRoot))('without %s, no page sends the reader there', 
       return [];
     const neighbor = { 1: 'next', '-1': 'previous' }[number - parseInt(own)];
     const pointers = [
+      ...(id === 'capstone' ? [/\bcapstone\b/] : []),
       new RegExp(`\\b(chapters?|lessons?) (\\d+ (to|and) )?${number}\\b|${neighbor ?? '(?!)'} chapter`, 'i'),
       /\b([Ss]ee|seen|read|subject of|chapter|lesson)( \w+)? LINK|LINK (explains|shows|covers|describes|used)|\| LINK \|$/,
     ];
     return omitDisabledLines(readText(`${repoRoot}/${file}`), (needed) => needed === id)
       .replace(/<Sources>[\s\S]*?<\/Sources>/, '')
       .replace(/\[[^\]]*\]\(([^)]*)\)/g, (link, url: string) =>
-        posix.join(file, '..', url).startsWith(`docs/${folder}/`) && !/\b(chapter|lesson) \d/i.test(link)
+        posix.join(file, '..', url).startsWith(`docs/${folder}/`) &&
+        !/\b(chapter|lesson) \d|the capstone/i.test(link)
           ? 'LINK'
           : link,
       )
