@@ -66,6 +66,11 @@ describe('a page', () => {
     expect(() => checkPages(root)).toThrow(/index.mdx: "slug".*\n.*a.md: "draft".*\n.*b.md: its URL/);
   });
 
+  it('is reported if the router can’t match its URL', () => {
+    write('docs/03-raft/Fees (old).md', page('Fees'));
+    expect(() => checkPages(root)).toThrow('has parentheses');
+  });
+
   it('can be a file or a folder, with or without a number', () => {
     const names = [
       'a.md',

@@ -35,7 +35,8 @@ it.each(glossary)('“$term” is taught in a lesson that exists and uses it', (
 });
 
 it('the page has every term, in alphabetical order', () => {
-  const page = expandGlossaryTag(readText(`${repoRoot}/docs/glossary/index.mdx`));
+  const file = 'docs/glossary/index.mdx';
+  const page = expandGlossaryTag(readText(`${repoRoot}/${file}`), file);
   const headings = [...page.matchAll(/^### (.+)$/gm)].map(([, term]) => term!);
   expect(headings).toEqual(
     glossary.map(({ term }) => term).sort((a, b) => (a.toLowerCase() < b.toLowerCase() ? -1 : 1)),

@@ -39,6 +39,9 @@ export function checkPages(root = repoRoot): void {
     if (taken.has(url))
       return `${file}: its URL ${url} belongs to ${taken.get(url)}. Change its name or its "slug".`;
     taken.set(url, file);
+    // The router takes them for a pattern, so the page would be published as “Page not found”.
+    if (/\(.+\)/.test(url))
+      return `${file}: Docusaurus can’t serve its URL ${url}, which has parentheses. Change its name or its "slug".`;
     try {
       return unsupportedFields(file, root).map((problem) => `${file}: ${problem}`);
     } catch (error) {

@@ -57,8 +57,9 @@ export const readLessonFiles = (): readonly LessonFile[] =>
       return { name: lessonPath(file).slice(1, -1), file, title, term };
     });
 
-/** Replaces `<Glossary />` with the glossary's entries, as Markdown. */
-export const expandGlossaryTag = (text: string): string => text.replace('<Glossary />', glossaryText);
+/** Replaces `<Glossary />` with the glossary's entries, as Markdown. On another page, the tag is the owner's. */
+export const expandGlossaryTag = (text: string, path: string): string =>
+  /docs[\\/]glossary[\\/]/.test(path) ? text.replace('<Glossary />', glossaryText) : text;
 
 /** The entries in alphabetical order, with a heading for each letter and each term. */
 function glossaryText(): string {

@@ -42,7 +42,7 @@ export const readPlainLessons = (): readonly (PlainLesson & { readonly path: str
     .map((file) => ({
       path: pageUrl(file, repoRoot),
       ...toPlainLesson(
-        expandFactTags(expandGlossaryTag(omitDisabledLines(readText(`${repoRoot}/${file}`)))),
+        expandFactTags(expandGlossaryTag(omitDisabledLines(readText(`${repoRoot}/${file}`)), file)),
         (exercise) => readExerciseMetadata(exercise, repoRoot),
         file,
       ),
