@@ -158,7 +158,7 @@ export function parsePageFields(page: string, file: string): Partial<FrontMatter
     for (const name of ['term', 'part', 'goal', 'topics'])
       if (typeof fields[name] !== 'string') delete fields[name];
     if (typeof fields['optional'] !== 'boolean') delete fields['optional'];
-    if (!['change', 'prints'].some((name) => name in Object(fields['task']))) delete fields['task'];
+    if (!['file', 'change', 'prints'].some((name) => name in Object(fields['task']))) delete fields['task'];
   }
   return validate(frontMatterSchema, value, file);
 }
