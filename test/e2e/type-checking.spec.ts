@@ -61,6 +61,28 @@ async function enterValidCode(region: Locator, code: string) {
   await expect(typeErrors(region)).toHaveCount(0);
 }
 
+test('types are checked during the pause in typing, and underlined after it', async ({ page }) => {
+  await page.clock.install({ time: 0 });
+  const { region } = await openExample(page);
+  await enterInvalidCode(region);
+  const worker = page.workers().find((each) => workerScript.test(each.url()))!;
+  const requests = await worker.evaluateHandle(() => {
+    const requests: string[] = [];
+    addEventListener(
+      'message',
+      ({ data }) => JSON.stringify(data).includes('early:') && requests.push(data.method),
+    );
+    return requests;
+  });
+  await page.clock.pauseAt(3_600_000);
+  await page.keyboard.insertText('const early: string = 1;');
+  await expect.poll(() => requests.jsonValue()).toEqual(['diagnose']);
+  await expect(typeErrors(region)).toHaveCount(1);
+  await page.clock.runFor(100);
+  await expect(typeErrors(region)).toHaveCount(2);
+  expect(await requests.jsonValue()).toEqual(['diagnose']);
+});
+
 test('the type checker loads when the pointer enters an editor, and once for all editors', async ({
   page,
   context,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { threeWayMerge, minimalChange } from './minimalChange.ts';
+import { editEndsInWord, threeWayMerge, minimalChange } from './minimalChange.ts';
 
 const text = fc.string({ unit: fc.constantFrom('a', 'b', '\n') });
 
@@ -38,4 +38,20 @@ it('never loses a typed word, whatever text replaced the old one', () => {
 it('puts a typed word where it was typed', () => {
   expect(threeWayMerge('one\ntwo\n', 'one\ntwo words\n', 'zero\none\ntwo\n')).toBe('zero\none\ntwo words\n');
   expect(threeWayMerge('one\ntwo\n', 'one more\ntwo\n', 'one\ntwo\nthree\n')).toBe('one more\ntwo\nthree\n');
+});
+
+it.each([
+  ['f(bal);', 'f(bala);', true],
+  ['f(bala);', 'f(bal);', true],
+  ['f(account);', 'f(account.);', true],
+  ["f('not');", "f('not-');", true],
+  ['caf', 'café', true],
+  ['return', 'return ', true],
+  ['a = 1\nb', 'a = 1;\nb', false],
+  ['a = 1', 'a = 1\n  ', false],
+  ['a > b', 'a >= b', false],
+  ['f(!a)', 'f(a)', false],
+  ['a', '', false],
+])('the edit from %j to %j ends in a word: %s', (before, after, expected) => {
+  expect(editEndsInWord(before, after)).toBe(expected);
 });

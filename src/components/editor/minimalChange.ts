@@ -38,3 +38,9 @@ export function threeWayMerge(base: string, mine: string, theirs: string): strin
   const to = Math.max(from, mapOffsetThroughChange(myChange.to, theirChange, theirChange.from));
   return theirs.slice(0, from) + myChange.insert + theirs.slice(to);
 }
+
+/** Whether an edit ends in a word or in the spaces after one, so that more typing is likely to follow. */
+export function editEndsInWord(before: string, after: string): boolean {
+  const { from, insert } = minimalChange(before, after);
+  return /[\p{ID_Continue}$.-] *$/u.test(after.slice(0, from + insert.length));
+}

@@ -1,10 +1,13 @@
 import type { Diagnostic } from '@codemirror/lint';
 import type { Extension, Text } from '@codemirror/state';
-import type { EditorView } from '@codemirror/view';
+import { EditorView } from '@codemirror/view';
 import type { TypeProblem } from '../../grading/verdict/type-problems.ts';
 import { sharedLanguageClient } from '../../grading/typecheck/shared-language-client.ts';
+import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
+import { sameFiles } from '../../features/progress/same-files.ts';
 import { failedTestDiagnostics, diagnosticsExtension } from './diagnostics.ts';
 import { filesWithEditorText, type LanguageSupportContext } from './languageSupportContext.ts';
+import { editEndsInWord } from './minimalChange.ts';
 
 /** Underlines type errors, moves to them by key, and announces them. */
 export function typeDiagnostics(context: LanguageSupportContext): Extension {
@@ -15,11 +18,23 @@ export function typeDiagnostics(context: LanguageSupportContext): Extension {
    */
   let checkedDoc: Text | undefined;
   let failure: string | undefined;
+  /** A check that runs during the linter's delay, so that its result is ready when the delay ends. */
+  let early: { readonly files: SourceFiles; readonly result: ReturnType<typeof diagnose> } | undefined;
+
+  const checkEarly = EditorView.updateListener.of(({ docChanged, startState, state, view }) => {
+    if (!docChanged || editEndsInWord(startState.doc.toString(), state.doc.toString())) return;
+    const files = filesWithEditorText(context, view);
+    early = { files, result: diagnose({ files }) };
+    early.result.catch(() => {}); // `find` reports the error, unless the text has changed again.
+  });
 
   async function find(view: EditorView): Promise<readonly Diagnostic[]> {
     const { doc } = view.state;
     try {
-      const found = await diagnose({ files: filesWithEditorText(context, view) });
+      const files = filesWithEditorText(context, view);
+      const result = early && sameFiles(early.files, files) ? early.result : diagnose({ files });
+      early = undefined;
+      const found = await result;
       if (!found || view.state.doc !== doc) return []; // the text has changed since
       checkedDoc = doc;
       failure = undefined;
@@ -40,7 +55,7 @@ export function typeDiagnostics(context: LanguageSupportContext): Extension {
     return checkedDoc === doc ? undefined : 'The types are still being checked.';
   }
 
-  return diagnosticsExtension({ noun: 'type error', find, whyNone });
+  return [diagnosticsExtension({ noun: 'type error', find, whyNone }), checkEarly];
 }
 
 function diagnosticOf({ severity, message, ...place }: TypeProblem, doc: Text): Diagnostic {

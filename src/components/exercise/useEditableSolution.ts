@@ -1,10 +1,13 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { solutionPathInEditor } from '../../grading/verdict/solution-paths.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
+import { editEndsInWord } from '../editor/minimalChange.ts';
 import { useSavedCode } from '../progress/History/useSavedCode.ts';
 
-/** Tests run only after typing pauses for this long, so that a half-typed line isn't reported as an error. */
+/** Results change only after typing pauses for this long, so that a half-typed line isn't reported as an error. */
 const debounceMs = 150;
+/** Edits this close together come from a key that's held down. Grading each one would start a worker for nothing. */
+const keyRepeatMs = 50;
 
 /**
  * The learner's solution to an exercise, saved as they type.
@@ -21,6 +24,8 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
   const [text, setText] = useState(stub);
   const [isTyping, setIsTyping] = useState(false);
   const [hasTyped, setHasTyped] = useState(false);
+  const [earlyText, setEarlyText] = useState<string>();
+  const lastEditAt = useRef(-Infinity);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   useEffect(() => {
     setText(code());
@@ -37,6 +42,8 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
     text,
     /** Whether the code has been edited since that pause. */
     isTyping,
+    /** The current code, or undefined while more typing is likely. It can be ahead of `text`. */
+    textToGrade: isTyping ? earlyText : text,
     /** Whether the code has been edited since the page opened. */
     hasTyped,
     /** Updates `text` without waiting for a pause. */
@@ -47,6 +54,9 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
     }, [code]),
     type: useCallback(
       (text: string) => {
+        const isKeyHeld = performance.now() - lastEditAt.current < keyRepeatMs;
+        lastEditAt.current = performance.now();
+        setEarlyText(isKeyHeld || editEndsInWord(code(), text) ? undefined : text);
         draft?.type(file, text);
         setIsTyping(true);
         setHasTyped(true);
@@ -56,7 +66,7 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
           setIsTyping(false);
         }, debounceMs);
       },
-      [draft, file],
+      [draft, file, code],
     ),
     /** Replaces the code. The previous version is kept in the history. */
     adopt: useCallback(

@@ -6,23 +6,27 @@ import type { ExercisePageData } from '../../features/exercise/page-data-types.t
 import { createBrowserGrader } from '../../features/exercise/browser-grader.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
 import type { AsYouTypeVerdict } from '../../features/exercise/workspace-state.ts';
+import type { EditableSolution } from './useEditableSolution.ts';
 
 /** A live run is stopped after this long. Slower suites, such as whole clusters, need an explicit check. */
 const timeoutMs = 8_000;
 
 /**
- * Runs the tests whenever `text` changes. The verdict isn't saved.
+ * Runs the tests as the learner types. A run can start before typing pauses, but its verdict is returned only
+ * after the pause. The verdict isn't saved.
  *
  * @param isEnabled false while the verdict is already known, or while a check runs
  */
 export function useLiveVerdict(
-  { id }: ExercisePageData,
-  text: string,
+  { id, stub }: ExercisePageData,
+  { textToGrade: text, isTyping }: EditableSolution,
   isEnabled: boolean,
 ): AsYouTypeVerdict | undefined {
-  const [live, setLive] = useState<AsYouTypeVerdict>();
+  const [latest, setLatest] = useState<AsYouTypeVerdict>();
+  const [shown, setShown] = useState<AsYouTypeVerdict>();
+  if (!isTyping && latest?.text === text && latest !== shown) setShown(latest);
   useEffect(() => {
-    if (!isEnabled) return;
+    if (!isEnabled || text === undefined || text === stub) return;
     let end = () => {};
     let isCanceled = false;
     const run = async () => {
@@ -42,7 +46,7 @@ export function useLiveVerdict(
         stop();
       };
       const found = await verdict.finally(() => clearInterval(timer));
-      if (!isCanceled) setLive({ text, verdict: found });
+      if (!isCanceled) setLatest({ text, verdict: found });
     };
     // An explicit check reports load errors.
     run().catch(() => {});
@@ -50,6 +54,6 @@ export function useLiveVerdict(
       isCanceled = true;
       end();
     };
-  }, [id, text, isEnabled]);
-  return live;
+  }, [id, stub, text, isEnabled]);
+  return shown;
 }
