@@ -50,7 +50,9 @@ const app = (bundlerURL: string, origin: string) => `
     <SandpackProvider files={files}
       customSetup={{ environment: 'create-react-app', entry: '/index.ts',
         npmRegistries: [{ enabledScopes: [], limitToScopes: false, proxyEnabled: false, registryUrl: '${origin}/registry' }] }}
-      options={{ bundlerURL: '${bundlerURL}/', activeFile: '/index.ts', recompileMode: 'immediate', initMode: 'immediate' }}>
+      options={{ bundlerURL: '${bundlerURL}/', activeFile: '/index.ts', initMode: 'immediate',
+        // The same pauses in typing as in an exercise and in a live example.
+        recompileMode: 'delayed', recompileDelay: query.has('tests') ? 150 : 50 }}>
       <SandpackLayout style={{ display: 'block' }}>
         <SandpackCodeEditor showLineNumbers style={{ height: 300 }} />
         {query.has('tests') ? <SandpackTests verbose style={{ height: 200 }} /> : <SandpackConsole standalone style={{ height: 200 }} />}

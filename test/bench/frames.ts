@@ -1,16 +1,7 @@
 import type { Page } from '@playwright/test';
-import { checkTarget } from './exit-code.ts';
 
-/** The goal is 60 frames a second. This allows for a few dropped frames. */
-const minimumFrameRate = 55;
-
-export const median = (numbers: readonly number[]) => numbers.toSorted((a, b) => a - b)[numbers.length >> 1]!;
-
-/**
- * Measures a playing page: its frames a second, and how much processor time the page's thread takes for each. That time
- * hardly depends on what else the machine does. Returns a line to print, and sets the exit code if the rate is too low.
- */
-export async function framesIn(page: Page, count = 180): Promise<string> {
+/** The CPU time of the page's main thread in each frame of an animation, in milliseconds. */
+export async function cpuMsPerFrame(page: Page, count = 90): Promise<number> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
   const worked = async () => {
@@ -18,18 +9,19 @@ export async function framesIn(page: Page, count = 180): Promise<string> {
     return 1_000 * metrics.find(({ name }) => name === 'TaskDuration')!.value;
   };
   const before = await worked();
-  const spans = await page.evaluate(async (count) => {
-    const spans: number[] = [];
-    for (let last = performance.now(); spans.length < count;) {
-      await new Promise(requestAnimationFrame);
-      const now = performance.now();
-      spans.push(now - last);
-      last = now;
-    }
-    return spans;
+  await page.evaluate(async (count) => {
+    for (let frame = 0; frame < count; frame++) await new Promise(requestAnimationFrame);
   }, count);
-  const busy = ((await worked()) - before) / spans.length;
-  const average = spans.reduce((sum, span) => sum + span, 0) / spans.length;
-  const rate = 1_000 / average;
-  return `${rate.toFixed(1)} frames a second, ${busy.toFixed(1)} ms of work in each  at least ${minimumFrameRate}  ${checkTarget(rate >= minimumFrameRate)}`;
+  return ((await worked()) - before) / count;
 }
+
+/** The baseline for the cluster lab: a plain script moves 200 SVG circles. */
+export const playCircles = (page: Page): Promise<void> =>
+  page.setContent(`<svg viewBox="0 0 800 600">${'<circle r="5"/>'.repeat(200)}</svg>
+    <script>
+      requestAnimationFrame(function move(now) {
+        document.querySelectorAll('circle').forEach((circle, at) =>
+          circle.setAttribute('transform', 'translate(' + ((now / 5 + at * 37) % 800) + ' ' + at * 3 + ')'));
+        requestAnimationFrame(move);
+      });
+    </script>`);

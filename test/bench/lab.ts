@@ -1,7 +1,7 @@
 import type { Browser, Page } from '@playwright/test';
 import { labPath, labHash } from '../../src/systems/raft/lab-link.ts';
 import { clusterLab, playButton, timeSlider } from '../e2e/support/locators.ts';
-import { framesIn, median } from './frames.ts';
+import { median } from './measure.ts';
 
 /** Seven servers, and a client with many requests: about two hundred messages on their way at a time. */
 const crowd = [
@@ -13,20 +13,15 @@ const crowd = [
   'until 3s',
 ].join('\n');
 
-/** Frames of the whole lab while it plays. */
-export async function labFrames(browser: Browser, origin: string, width: number): Promise<string> {
-  const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
+/** Opens the lab with a crowded run, and starts to play it. */
+export async function playLab(page: Page, origin: string): Promise<void> {
   await page.goto(origin + labPath + labHash({ scenario: crowd, event: 3_500 }));
   const lab = clusterLab(page);
   // The lab's default run has fewer servers.
   await lab.getByRole('button', { name: /^n7\b/ }).first().waitFor();
   // This appears once the whole run has been simulated.
   await lab.getByText('All invariants hold.').waitFor();
-  const count = await lab.locator('*').count();
   await playButton(lab).click();
-  const told = `${count} elements: ${await framesIn(page)}`;
-  await page.close();
-  return told;
 }
 
 /**

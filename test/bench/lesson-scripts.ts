@@ -1,20 +1,21 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
-import { launchChromium } from '../e2e/support/chromium.ts';
+import type { Browser } from '@playwright/test';
 import { lessons } from '../e2e/support/lessons.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
-import { lessonPath } from '../e2e/support/paths.ts';
+import { basePath, lessonPath } from '../e2e/support/paths.ts';
 import { serveCounted } from './serve.ts';
 
-/** Folders of two built sites, each for the base path /. */
+/** Folders of two built sites, each for `basePath`. */
 export interface Sites {
   readonly ours: string;
   /** The smallest site with two pages that Docusaurus can build. */
   readonly bare: string;
 }
 
-export function buildSites(): Sites {
+/** Builds `Sites.bare`. */
+export function buildBareSite(): string {
   const site = `${repoRoot}/.lockstep/bare`;
   rmSync(site, { recursive: true, force: true });
   mkdirSync(`${site}/docs`, { recursive: true });
@@ -26,7 +27,7 @@ export function buildSites(): Sites {
   writeFileSync(`${site}/docs/second.md`, '# Second\n\nHello again.\n');
   writeFileSync(
     `${site}/docusaurus.config.js`,
-    `module.exports = { title: 'Bare', url: 'https://bare.example', baseUrl: '/', future: { v4: true, faster: true },
+    `module.exports = { title: 'Bare', url: 'https://bare.example', baseUrl: '${basePath}', future: { v4: true, faster: true },
       presets: [['classic', { blog: false, docs: { routeBasePath: '/' } }]] };`,
   );
   const docusaurus = `${repoRoot}/node_modules/@docusaurus/core/bin/docusaurus.mjs`;
@@ -34,36 +35,29 @@ export function buildSites(): Sites {
     cwd: site,
     stdio: 'ignore',
   });
-  execFileSync(process.execPath, [docusaurus, 'build', '--out-dir', `${repoRoot}/.lockstep/site`], {
-    cwd: repoRoot,
-    stdio: 'ignore',
-    env: { ...process.env, LOCKSTEP_BASE_URL: '/' },
-  });
-  return { ours: `${repoRoot}/.lockstep/site`, bare: `${site}/build` };
+  return `${site}/build`;
 }
-
-export const lessonPaths = (): string[] => lessons.map((file) => `/${lessonPath(file)}`);
 
 /** The path of the first lesson with this markup. Unlike a slug, an exercise's ID or a component survives a rewrite. */
 export function lessonWith(markup: string): string {
   const file = lessons.find((file) => readText(`${repoRoot}/${file}`).includes(markup));
   if (!file) throw new Error(`No lesson contains ${markup}. Choose another lesson for this benchmark.`);
-  return `/${lessonPath(file)}`;
+  return basePath + lessonPath(file);
 }
 
 /**
  * The compressed size of the JavaScript that a page loads before the first interaction: for the largest lesson of
  * each chapter and of the course, and for a bare Docusaurus page.
  */
-export async function lessonScripts({ ours, bare }: Sites) {
-  const scripts = async (folder: string, path: string) => (await loadedBy(folder, path)).js ?? 0;
+export async function lessonScripts(browser: Browser, { ours, bare }: Sites) {
+  const scripts = async (folder: string, path: string) => (await loadedBy(browser, folder, path)).js ?? 0;
   const chapters: Record<string, number> = {};
   for (const file of lessons) {
     const chapter = file.split('/')[1]!;
-    chapters[chapter] = Math.max(chapters[chapter] ?? 0, await scripts(ours, `/${lessonPath(file)}`));
+    chapters[chapter] = Math.max(chapters[chapter] ?? 0, await scripts(ours, basePath + lessonPath(file)));
   }
   const lesson = Math.max(...Object.values(chapters));
-  return { chapters, lesson, bare: await scripts(bare, '/second') };
+  return { chapters, lesson, bare: await scripts(bare, `${basePath}second`) };
 }
 
 /**
@@ -71,9 +65,12 @@ export async function lessonScripts({ ours, bare }: Sites) {
  * bundles, which it fetches ahead (src/plugins/site/page-template.ts), but not those of linked pages, nor what is cached for
  * reading offline.
  */
-export async function loadedBy(folder: string, path: string): Promise<Readonly<Record<string, number>>> {
-  const server = await serveCounted(folder);
-  const browser = await launchChromium();
+export async function loadedBy(
+  browser: Browser,
+  folder: string,
+  path: string,
+): Promise<Readonly<Record<string, number>>> {
+  const server = await serveCounted(folder, basePath);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   const answer = await page.goto(server.origin + path, { waitUntil: 'networkidle' });
   // On a busy machine, the network can be idle before a lesson starts to prefetch its bundles.
@@ -83,7 +80,7 @@ export async function loadedBy(folder: string, path: string): Promise<Readonly<R
     ),
   );
   const html = await answer!.text();
-  await browser.close();
+  await page.close();
   server.close();
   const bytes: Record<string, number> = {};
   for (const { path, gzip, ahead } of server.takeRequests()) {

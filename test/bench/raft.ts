@@ -3,13 +3,13 @@
  * another Raft in JavaScript: `npm run maintain -- bench raft`. Each message has one entry, and 64 are uncommitted at a time.
  *
  * The loops take turns, in short rounds of about the same length, so that a busy machine slows them all down; the
- * best round of each counts. The required values are for the reference machine when it is idle. As shares of the
- * maximum in the same run, they also apply to a busy one.
+ * best round of each counts.
  */
-import { missedTargetExitCode } from './exit-code.ts';
+import { cpuMs } from './measure.ts';
+import { checkRatio } from './targets.ts';
 import { watchInvariants } from '../../src/systems/raft/invariants/checker.ts';
 import type { World } from '../../src/sim/index.ts';
-import { allCases, checkWithAllSeeds, mitTestCoverage, seedsPerCase } from '../course/raft/mit.ts';
+import { allCases, checkWithAllSeeds, seedsPerCase } from '../course/raft/mit.ts';
 import { bare } from './raft/bare.ts';
 import { ceiling } from './raft/ceiling.ts';
 import { inWorld } from './raft/world.ts';
@@ -64,9 +64,8 @@ for (const loops of phases) {
   for (let round = 0; round < rounds; round++) {
     for (const [name, [count, run]] of Object.entries(loops)) {
       globalThis.gc?.();
-      const begin = performance.now();
-      const delivered = run();
-      const seconds = (performance.now() - begin) / 1_000;
+      let delivered = 0;
+      const seconds = cpuMs(() => (delivered = run())) / 1_000;
       if (count / seconds > (best.get(name)?.perSecond ?? 0))
         best.set(name, { perSecond: count / seconds, messages: delivered / seconds });
     }
@@ -84,43 +83,18 @@ for (const [name, { perSecond, messages }] of best) {
   );
 }
 
-/** The required commits per second, and their share of the maximum on the reference machine when it is idle. */
-const bars = [
-  { name: 'bare core', perSecond: 250_000, share: 0.24 },
-  { name: 'in a world with trace and invariants', perSecond: 50_000, share: 0.05 },
-];
-for (const { name, perSecond, share } of bars) {
-  const measured = best.get(name)!.perSecond;
-  if (measured >= perSecond || measured >= highest * share) continue;
-  console.log(`\n${name}: ${Math.round(measured)} commits a second, but ${perSecond} are required.`);
-  process.exitCode = missedTargetExitCode;
-}
+console.log();
+for (const [name, atLeast] of Object.entries({
+  'bare core': 0.24,
+  'in a world with trace and invariants': 0.05,
+}))
+  checkRatio(name, { ours: best.get(name)!.perSecond, baseline: highest }, { atLeast }, 'commits/s');
 
-/**
- * Ten seconds on the reference machine when it is idle, which commits this many entries with the maximum in that time.
- * The maximum runs after each trial, so that a busy machine slows both down.
- */
-const mostSeconds = 10;
-const mostCommits = 10_400_000;
-const secondsOf = (work: () => void): number => {
-  const began = process.cpuUsage();
-  work();
-  const { user, system } = process.cpuUsage(began);
-  return (user + system) / 1e6;
-};
-let seconds = 0;
-let atMaximum = 0;
+const mit = { ours: 0, baseline: 0 };
 for (const trial of allCases) {
-  seconds += secondsOf(() => checkWithAllSeeds(trial));
-  atMaximum += secondsOf(() => ceiling(4 * commits, outstanding));
+  mit.ours += cpuMs(() => checkWithAllSeeds(trial));
+  mit.baseline += cpuMs(() => ceiling(4 * commits, outstanding));
 }
-const worth = (seconds / atMaximum) * allCases.length * 4 * commits;
-console.log(
-  `\nMIT’s list of ${Object.keys(mitTestCoverage).length} tests, ${allCases.length} trials, ${seedsPerCase} seeds of each: ${seconds.toFixed(1)} s of a processor, in which the maximum commits ${(worth / 1e6).toFixed(1)} M entries`,
-);
-if (seconds > mostSeconds && worth > mostCommits) {
-  console.log(`The limit is ${mostSeconds} s, or ${mostCommits / 1e6} M entries on a slower machine.`);
-  process.exitCode = missedTargetExitCode;
-}
+checkRatio(`${allCases.length} MIT cases, ${seedsPerCase} seeds each`, mit, { atMost: 5 });
 // The nodes of liferaft would keep the process alive.
 process.exit();

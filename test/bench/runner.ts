@@ -7,15 +7,14 @@ import type { Browser, Page } from '@playwright/test';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { codeEditor } from '../e2e/support/locators.ts';
 import { openAnchor } from './anchor.ts';
-import { checkTarget } from './exit-code.ts';
-import { median } from './frames.ts';
-import { buildSites, lessonScripts } from './lesson-scripts.ts';
+import { compare, typeUntil } from './measure.ts';
 import { openOurs } from './ours.ts';
-import { program } from './program.ts';
+import { checkRatio } from './targets.ts';
 
 const RUNS = Number(process.argv[2] ?? 7);
+const EDITS = 9;
 type Side = Awaited<ReturnType<typeof openAnchor>>;
-const sides: Record<'ours' | 'anchor', Side> = { ours: await openOurs(), anchor: await openAnchor() };
+const sides = { ours: await openOurs(), baseline: await openAnchor() };
 
 /** Resolves with the milliseconds since navigation, measured in the page when the text appears. */
 const appears = (page: Page, pattern: string, count = 1): Promise<number> =>
@@ -44,9 +43,9 @@ async function fresh<Result>(use: (page: Page, browser: Browser) => Promise<Resu
   }
 }
 
-const measures: Record<string, { bound: number; measure: (side: Side) => Promise<number> }> = {
+const measures: Record<string, { atMost: number; measure: (side: Side) => Promise<number> }> = {
   'cold page to first output': {
-    bound: 0.4,
+    atMost: 0.4,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''), { waitUntil: 'commit' });
@@ -54,7 +53,7 @@ const measures: Record<string, { bound: number; measure: (side: Side) => Promise
       }),
   },
   'warm page to first output': {
-    bound: 0.25,
+    atMost: 0.25,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''));
@@ -64,33 +63,8 @@ const measures: Record<string, { bound: number; measure: (side: Side) => Promise
         return appears(page, output);
       }),
   },
-  // As a reader has it: with the pause in typing before a run.
-  'keystroke to output': {
-    bound: 2.5,
-    measure: (side) =>
-      fresh(async (page) => {
-        await page.goto(side.url(''));
-        await appears(page, output);
-        const editor = codeEditor(page).first();
-        await editor.waitFor();
-        await editor.click();
-        // The type checker loads.
-        await page.waitForTimeout(4_000);
-        await page.keyboard.press('ControlOrMeta+Home');
-        await page.evaluate(() => {
-          document.addEventListener(
-            'beforeinput',
-            () => ((window as unknown as { typed: number }).typed = performance.now()),
-            true,
-          );
-        });
-        await page.keyboard.insertText("console.log('edited ' + (40 + 2));\n");
-        const seen = await appears(page, 'edited 42');
-        return seen - (await page.evaluate(() => (window as unknown as { typed: number }).typed));
-      }),
-  },
   'cold page to a verdict on 20 tests': {
-    bound: 0.3,
+    atMost: 0.3,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('tests'), { waitUntil: 'commit' });
@@ -98,7 +72,7 @@ const measures: Record<string, { bound: number; measure: (side: Side) => Promise
       }),
   },
   'six editors, all outputs': {
-    bound: 0.2,
+    atMost: 0.2,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('n=6'), { waitUntil: 'commit' });
@@ -107,49 +81,35 @@ const measures: Record<string, { bound: number; measure: (side: Side) => Promise
   },
 };
 
-const show = (name: string, ours: number, anchor: number, bound: number, unit: string) =>
-  console.log(
-    `${name.padEnd(38)} ours ${ours.toFixed(0).padStart(6)} ${unit}  reference ${anchor.toFixed(0).padStart(6)} ${unit}  ratio ${(ours / anchor).toFixed(3)}  bound ${bound}  ${checkTarget(ours / anchor <= bound)}`,
-  );
+for (const [name, { atMost, measure }] of Object.entries(measures))
+  checkRatio(name, await compare(RUNS, (side) => measure(sides[side])), { atMost });
 
-for (const [name, { bound, measure }] of Object.entries(measures)) {
-  const times = { ours: [] as number[], anchor: [] as number[] };
-  for (let run = 0; run < RUNS; run++) {
-    // Take turns, so that a busy moment of the machine affects both.
-    times.ours.push(await measure(sides.ours));
-    times.anchor.push(await measure(sides.anchor));
-  }
-  show(name, median(times.ours), median(times.anchor), bound, 'ms');
-}
+/** Opens both sides, waits for the text `ready`, and edits the end of their code in turns. */
+const compareEdits = (query: string, ready: string, edit: (page: Page, round: number) => Promise<number>) =>
+  fresh(async (ours, browser) => {
+    const pages = { ours, baseline: await browser.newPage() };
+    for (const side of ['ours', 'baseline'] as const) {
+      await pages[side].setViewportSize({ width: 1440, height: 900 });
+      await pages[side].goto(sides[side].url(query));
+      await appears(pages[side], ready);
+      await codeEditor(pages[side]).first().press('ControlOrMeta+End');
+    }
+    // The type checker loads.
+    await ours.waitForTimeout(4_000);
+    return compare(EDITS, (side, round) => edit(pages[side], round));
+  });
 
-/** From the last key to the dots of the small tests, with the pause in typing. The reference shows no tests while one types. */
-const verdicts: number[] = [];
-for (let run = 0; run < RUNS; run++)
-  verdicts.push(
-    await fresh(async (page) => {
-      await page.goto(sides.ours.url('tests'));
-      await appears(page, passed);
-      const editor = codeEditor(page).first();
-      await editor.click();
-      // The type checker loads.
-      await page.waitForTimeout(4_000);
-      await page.keyboard.press('ControlOrMeta+a');
-      await page.evaluate(() => {
-        document.addEventListener(
-          'beforeinput',
-          () => ((window as unknown as { typed: number }).typed = performance.now()),
-          true,
-        );
-      });
-      await page.keyboard.insertText(program.replace('return table[state]', "return 'START'"));
-      const seen = await appears(page, '19 failed');
-      return seen - (await page.evaluate(() => (window as unknown as { typed: number }).typed));
-    }),
-  );
-const keystroke = median(verdicts);
-console.log(
-  `${'keystroke to verdict'.padEnd(38)} ours ${keystroke.toFixed(0).padStart(6)} ms  bound 300 ms  ${checkTarget(keystroke <= 300)}`,
+const outputs = await compareEdits('', output, (page, round) =>
+  typeUntil(page, `console.log('edit ' + ${round});`, 'body > div', new RegExp(`edit ${round}`)),
 );
+checkRatio('keystroke to output', outputs, { atMost: 1.5 });
+
+const verdicts = await compareEdits('tests', passed, (page, round) =>
+  round % 2 === 0
+    ? typeUntil(page, "table.START = 'START';", 'body > div', /19 failed/)
+    : typeUntil(page, "table.START = 'STATE1';", 'body > div', new RegExp(passed)),
+);
+checkRatio('keystroke to verdict', verdicts, { atMost: 1 });
 
 for (const [name, query, done, parts] of [
   ['bytes to run, gzip', '', output, ['compiler', 'core']],
@@ -175,10 +135,9 @@ for (const [name, query, done, parts] of [
     sides.ours,
     parts.map((part) => (path) => path.startsWith(`/app/${part}.lazy-`)),
   );
-  const anchor = await bytes(sides.anchor, [(path, server) => server === 1 || path.startsWith('/registry')]);
-  show(name, ours, anchor, 0.15, 'B ');
+  const baseline = await bytes(sides.baseline, [
+    (path, server) => server === 1 || path.startsWith('/registry'),
+  ]);
+  checkRatio(name, { ours, baseline }, { atMost: 0.15 }, 'B');
 }
-
-const { lesson, bare } = await lessonScripts(buildSites());
-show('JavaScript of a lesson page, gzip', lesson, bare, 1.2, 'B ');
 process.exit();

@@ -1,6 +1,21 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
+import { buildFolder } from '../e2e/support/paths.ts';
+
+/** The folder of the built site. @throws if the site isn't built */
+export function builtSite(): string {
+  if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
+  return buildFolder;
+}
+
+const sizes = new Map<string, number>();
+
+/** The compressed size of a file, in bytes. */
+export function gzipSize(file: string): number {
+  if (!sizes.has(file)) sizes.set(file, gzipSync(readFileSync(file), { level: 9 }).length);
+  return sizes.get(file)!;
+}
 
 export interface Counted extends StaticServer {
   /** Files served since the last call, each with its compressed size; `ahead` marks a prefetch for another page. */
@@ -13,8 +28,7 @@ export interface Counted extends StaticServer {
  * @param allowedOrigin the only other origin that can read the files
  */
 export async function serveCounted(folder: string, base = '/', allowedOrigin?: string): Promise<Counted> {
-  let requests: ReturnType<Counted['takeRequests']> = [];
-  const sizes = new Map<string, number>();
+  const requests: { path: string; file: string; ahead: boolean }[] = [];
   const served = await serveFolder(folder, {
     base,
     first(request, response, next) {
@@ -27,17 +41,14 @@ export async function serveCounted(folder: string, base = '/', allowedOrigin?: s
       return request.method === 'OPTIONS' ? response.writeHead(204).end() : next();
     },
     onFile(file, request) {
-      if (!sizes.has(file)) sizes.set(file, gzipSync(readFileSync(file), { level: 9 }).length);
       const purpose = request.headers['sec-purpose'] ?? request.headers['purpose'];
-      requests.push({ path: request.originalUrl, gzip: sizes.get(file)!, ahead: purpose === 'prefetch' });
+      requests.push({ path: request.originalUrl, file, ahead: purpose === 'prefetch' });
     },
   });
   return {
     ...served,
-    takeRequests() {
-      const taken = requests;
-      requests = [];
-      return taken;
-    },
+    // Compressing a file while it's served would add to the time that's being measured.
+    takeRequests: () =>
+      requests.splice(0).map(({ file, ...request }) => ({ ...request, gzip: gzipSize(file) })),
   };
 }

@@ -1,11 +1,10 @@
 /**
  * How many messages per second a world delivers, compared with the maximum in JavaScript: `npm run maintain -- bench sim`.
  *
- * The loops take turns in one process, so that a busy machine slows them all down; the best round of each counts. The
- * required values are for the reference machine when it is idle (1,000,000 messages per second bare, 500,000 with a
- * trace). As shares of the maximum in the same run, they also apply to a busy one.
+ * The loops take turns in one process, so that a busy machine slows them all down; the best round of each counts.
  */
-import { missedTargetExitCode } from './exit-code.ts';
+import { cpuMs } from './measure.ts';
+import { checkRatio } from './targets.ts';
 import { createWorld, send, type Program, type WorldOptions } from '../../src/sim/index.ts';
 import { fifoCeiling, heapCeiling, replicationCeiling } from './sim-ceiling.ts';
 
@@ -89,9 +88,7 @@ const best = new Map<string, number>();
 for (let round = 0; round < rounds; round++) {
   for (const [name, loop] of Object.entries(loops)) {
     globalThis.gc?.();
-    const begin = performance.now();
-    loop();
-    const perSecond = messages / ((performance.now() - begin) / 1000);
+    const perSecond = messages / (cpuMs(loop) / 1000);
     best.set(name, Math.max(best.get(name) ?? 0, perSecond));
   }
 }
@@ -103,14 +100,10 @@ for (const [name, perSecond] of best) {
   console.log(`${name.padEnd(38)}${`${(perSecond / 1e6).toFixed(2)} M/s`.padStart(12)}${share.padStart(8)}`);
 }
 
-/** The required messages per second, and their share of the maximum on the reference machine when it is idle. */
-const bars = [
-  { name: 'bare world', perSecond: 1_000_000, share: 1 / 4 },
-  { name: 'world with a trace', perSecond: 500_000, share: 1 / 8 },
-];
-for (const { name, perSecond, share } of bars) {
-  const measured = best.get(name)!;
-  if (measured >= perSecond || measured >= ceiling * share) continue;
-  console.log(`\n${name}: ${Math.round(measured)} messages a second, but ${perSecond} are required.`);
-  process.exitCode = missedTargetExitCode;
-}
+console.log();
+for (const [name, atLeast] of Object.entries({
+  'bare world': 0.25,
+  'world with a trace': 0.125,
+  'world with trace and checks': 0.05,
+}))
+  checkRatio(name, { ours: best.get(name)!, baseline: ceiling }, { atLeast }, 'messages/s');

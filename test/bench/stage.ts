@@ -1,27 +1,22 @@
 /**
- * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frame rate of the cluster lab with seven
+ * `npm run maintain -- bench stage`: measures indexing a trace, seeking in it, and the frames of the cluster lab with seven
  * servers and over 200 messages in flight. It needs Chromium and the built site (run `npm run build` first, with the same
- * LOCKSTEP_BASE_URL). Headless Chromium renders without a GPU, so a reader's browser can reach a higher frame rate.
+ * LOCKSTEP_BASE_URL).
  */
-import { existsSync } from 'node:fs';
 import { serveFolder } from '../../scripts/serve-folder.ts';
 import { clusterFrameAt } from '../../src/figures/cluster/frame.ts';
 import { playheadAfterEvents } from '../../src/figures/playhead.ts';
 import { describeLatestStep, runRaftCluster } from '../../src/figures/testing.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { launchChromium } from '../e2e/support/chromium.ts';
-import { basePath, buildFolder } from '../e2e/support/paths.ts';
-import { checkTarget } from './exit-code.ts';
-import { median } from './frames.ts';
-import { labFrames } from './lab.ts';
+import { basePath } from '../e2e/support/paths.ts';
+import { cpuMsPerFrame, playCircles } from './frames.ts';
+import { playLab } from './lab.ts';
+import { compare, cpuMs } from './measure.ts';
+import { builtSite } from './serve.ts';
+import { checkRatio } from './targets.ts';
 
-if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
-
-const timed = (work: () => unknown) => {
-  const start = performance.now();
-  work();
-  return performance.now() - start;
-};
+const served = await serveFolder(builtSite(), { base: basePath });
 
 const requests = Array.from(
   { length: 300 },
@@ -35,20 +30,23 @@ const moments = Array.from({ length: 1_000 }, (_, at) =>
 );
 
 console.log(`a run of ${trace.events.length} events, medians`);
-const rows: readonly (readonly [name: string, ms: number, targetMs: number])[] = [
-  ['index', median(Array.from({ length: 15 }, () => timed(() => indexTrace(trace)))), 100],
-  ['seek', median(moments.map((moment) => timed(() => clusterFrameAt(frames, moment)))), 1],
-  ['caption', median(moments.map(({ event }) => timed(() => describeLatestStep(frames, event)))), 1],
+const rows: readonly (readonly [name: string, work: () => unknown, atMost: number])[] = [
+  ['index', () => indexTrace(trace), 1],
+  ['1,000 seeks', () => moments.map((moment) => clusterFrameAt(frames, moment)), 2],
+  ['1,000 captions', () => moments.map(({ event }) => describeLatestStep(frames, event)), 3],
 ];
-for (const [name, ms, targetMs] of rows)
-  console.log(
-    `  ${name.padEnd(10)}${ms.toFixed(2)} ms  at most ${targetMs} ms  ${checkTarget(ms <= targetMs)}`,
-  );
+const copyEvents = () => structuredClone(trace.events);
+for (const [name, work, atMost] of rows)
+  checkRatio(name, await compare(7, (side) => cpuMs(side === 'ours' ? work : copyEvents)), { atMost });
 
 const browser = await launchChromium();
-const served = await serveFolder(buildFolder, { base: basePath });
-const site = served.origin + basePath.slice(0, -1);
-for (const width of [1_440, 390])
-  console.log(`${width} px, cluster lab, ${await labFrames(browser, site, width)}`);
+for (const width of [1_440, 390]) {
+  const frame = await compare(1, async (side) => {
+    const page = await browser.newPage({ viewport: { width, height: 900 }, serviceWorkers: 'block' });
+    await (side === 'ours' ? playLab(page, served.origin + basePath.slice(0, -1)) : playCircles(page));
+    return cpuMsPerFrame(page).finally(() => page.close());
+  });
+  checkRatio(`a frame of the cluster lab, ${width} px`, frame, { atMost: 8 });
+}
 await browser.close();
 served.close();

@@ -1,110 +1,50 @@
 /**
- * `npm run maintain -- bench types`: types in the editor, on the built site (run `npm run build` first, with the same
- * LOCKSTEP_BASE_URL), in headless Chromium, medians. Cold means a new browser, with nothing cached or compiled.
+ * `npm run maintain -- bench types`: compares type checking in a live example with a plain editor, in headless Chromium.
+ * Run `npm run build` first, with the same LOCKSTEP_BASE_URL.
  */
-import { existsSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { launchChromium } from '../e2e/support/chromium.ts';
 import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { loadEditor } from '../e2e/support/actions.ts';
-import { liveExample, typeErrorSelector } from '../e2e/support/locators.ts';
-import { basePath, buildFolder, lessonPath } from '../e2e/support/paths.ts';
-import { checkTarget } from './exit-code.ts';
-import { median } from './frames.ts';
-import { serveCounted } from './serve.ts';
+import { codeEditor, liveExample, typeErrorSelector } from '../e2e/support/locators.ts';
+import { basePath, lessonPath } from '../e2e/support/paths.ts';
+import { compare, typeUntil } from './measure.ts';
+import { buildPlainEditor } from './plain-editor.ts';
+import { builtSite, serveCounted } from './serve.ts';
+import { checkRatio } from './targets.ts';
 
 const RUNS = Number(process.argv[2] ?? 5);
-const EDITS = 9;
+const EDITS = 15;
 
-if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
-const server = await serveCounted(buildFolder, basePath);
-const url = server.origin + basePath + lessonPath(readExamples()[0]!.lesson);
+const { lesson, files } = readExamples()[0]!;
+const site = await serveCounted(builtSite(), basePath);
+const plain = await serveCounted(await buildPlainEditor(Object.values(files)[0]!));
+const urls = { ours: site.origin + basePath + lessonPath(lesson), baseline: plain.origin };
+const browser = await launchChromium();
+const pages: { ours?: Page; baseline?: Page } = {};
 
-/** Times in milliseconds, sizes in bytes after gzip. */
-async function once() {
-  const browser = await launchChromium();
-  try {
-    const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
-    await page.addInitScript(watch);
-    await page.goto(url, { waitUntil: 'networkidle' });
-    const editor = await loadEditor(liveExample(page));
-    await page.waitForTimeout(1_500);
-    server.takeRequests();
+const typeError = (page: Page, name: string) =>
+  typeUntil(page, `const ${name}: number = 'one';\n`, typeErrorSelector, new RegExp(`^${name}$`));
 
-    await page.evaluate(() => (window as unknown as Watched).begin());
-    await editor.focus();
-    await page.keyboard.press('ControlOrMeta+Home');
-    await page.keyboard.insertText("const first: number = 'one';\n");
-    const cold = await underlined(page, 1, 'focusedAt');
-    const longestTask = await page.evaluate(() => (window as unknown as Watched).longestTask);
-    const requests = server.takeRequests();
-    const weigh = (ofWorker: boolean) =>
-      requests
-        .filter(({ path }) => path.includes('/language/') === ofWorker)
-        .reduce((sum, { gzip }) => sum + gzip, 0);
+const cold = await compare(RUNS, async (side) => {
+  await pages[side]?.close();
+  // Each page has its own context, with nothing cached or compiled.
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
+  pages[side] = page;
+  await page.goto(urls[side], { waitUntil: 'networkidle' });
+  const editor = side === 'ours' ? await loadEditor(liveExample(page)) : codeEditor(page);
+  await page.waitForTimeout(1_500);
+  if (side === 'ours') site.takeRequests();
+  await editor.press('ControlOrMeta+Home');
+  return typeError(page, 'cold');
+});
+checkRatio('first keystroke to type error, cold', cold, { atMost: 2 });
+const bytes = site.takeRequests().reduce((sum, { gzip }) => sum + gzip, 0);
+console.log(`loaded for that keystroke: ${bytes} bytes after gzip`);
 
-    const edits: number[] = [];
-    for (let edit = 0; edit < EDITS; edit++) {
-      await page.waitForTimeout(600);
-      await page.keyboard.insertText(`const n${edit}: number = 'one';\n`);
-      edits.push(await underlined(page, edit + 2, 'typedAt'));
-    }
-    return { cold, edit: median(edits), longestTask, worker: weigh(true), page: weigh(false) };
-  } finally {
-    await browser.close();
-  }
-}
+const warm = await compare(EDITS, (side, edit) => typeError(pages[side]!, `edit${edit}`));
+checkRatio('keystroke to type error', warm, { atMost: 1.6 });
 
-interface Watched {
-  focusedAt: number;
-  typedAt: number;
-  longestTask: number;
-  begin(): void;
-}
-
-/** Runs in the page, and records the times there. */
-function watch() {
-  const watched = window as unknown as Watched;
-  Object.assign(watched, { focusedAt: 0, typedAt: 0, longestTask: 0 });
-  watched.begin = () => {
-    new PerformanceObserver((list) => {
-      for (const { duration } of list.getEntries())
-        watched.longestTask = Math.max(watched.longestTask, duration);
-    }).observe({ type: 'longtask' });
-    document.addEventListener('focusin', () => (watched.focusedAt ||= performance.now()), true);
-    document.addEventListener('beforeinput', () => (watched.typedAt = performance.now()), true);
-  };
-}
-
-/** Resolves with the milliseconds since then, once this many errors are underlined. */
-async function underlined(page: Page, count: number, since: 'focusedAt' | 'typedAt'): Promise<number> {
-  const handle = await page.waitForFunction(
-    ([count, since, selector]) => {
-      const lines = document.querySelectorAll(selector).length;
-      return lines >= (count as number)
-        ? performance.now() - (window as unknown as Watched)[since as 'typedAt']
-        : 0;
-    },
-    [count, since, typeErrorSelector] as const,
-    { polling: 'raf', timeout: 60_000 },
-  );
-  return (await handle.jsonValue()) as number;
-}
-
-const all: Awaited<ReturnType<typeof once>>[] = [];
-for (let run = 0; run < RUNS; run++) all.push(await once());
-server.close();
-
-function show(name: string, figure: keyof (typeof all)[number], unit: string, bound?: number) {
-  const value = median(all.map((each) => each[figure]));
-  console.log(
-    `${name.padEnd(44)} ${value.toFixed(0).padStart(8)} ${unit}` +
-      (bound === undefined ? '' : `  bound ${bound}  ${checkTarget(value <= bound)}`),
-  );
-}
-
-show('focus to the first diagnostics, cold', 'cold', 'ms', 2_500);
-show('keystroke to its diagnostics', 'edit', 'ms', 150);
-show('longest task while the service loads', 'longestTask', 'ms');
-show('bytes of the language worker, gzip', 'worker', 'B ');
-show('bytes of the page’s part of it, gzip', 'page', 'B ');
+await browser.close();
+site.close();
+plain.close();
