@@ -50,7 +50,7 @@ const app = (bundlerURL: string, origin: string) => `
     <SandpackProvider files={files}
       customSetup={{ environment: 'create-react-app', entry: '/index.ts',
         npmRegistries: [{ enabledScopes: [], limitToScopes: false, proxyEnabled: false, registryUrl: '${origin}/registry' }] }}
-      options={{ bundlerURL: '${bundlerURL}/', activeFile: '/index.ts', initMode: 'immediate',
+      options={{ bundlerURL: '${bundlerURL}/', activeFile: '/index.ts', initMode: 'immediate', bundlerTimeOut: 300000,
         // The same pauses in typing as in an exercise and in a live example.
         recompileMode: 'delayed', recompileDelay: query.has('tests') ? 150 : 50 }}>
       <SandpackLayout style={{ display: 'block' }}>

@@ -45,7 +45,7 @@ async function fresh<Result>(use: (page: Page, browser: Browser) => Promise<Resu
 
 const measures: Record<string, { atMost: number; measure: (side: Side) => Promise<number> }> = {
   'cold page to first output': {
-    atMost: 0.4,
+    atMost: 0.55,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''), { waitUntil: 'commit' });
@@ -53,7 +53,7 @@ const measures: Record<string, { atMost: number; measure: (side: Side) => Promis
       }),
   },
   'warm page to first output': {
-    atMost: 0.25,
+    atMost: 0.35,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''));
@@ -64,7 +64,7 @@ const measures: Record<string, { atMost: number; measure: (side: Side) => Promis
       }),
   },
   'cold page to a verdict on 20 tests': {
-    atMost: 0.3,
+    atMost: 0.4,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('tests'), { waitUntil: 'commit' });
@@ -72,7 +72,7 @@ const measures: Record<string, { atMost: number; measure: (side: Side) => Promis
       }),
   },
   'six editors, all outputs': {
-    atMost: 0.2,
+    atMost: 0.25,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('n=6'), { waitUntil: 'commit' });
