@@ -37,3 +37,17 @@ it('compares a class instance by its fields', () => {
     false,
   ]);
 });
+
+it.each<[unknown[], unknown[], boolean]>([
+  [[{ a: 1 }], [{ a: 2 }], false],
+  [[{ a: 1 }, { a: 2 }, 3], [3, { a: 2 }, { a: 1 }], true],
+  [[{}, {}], [{}, { a: 1 }], false],
+  [[1], ['1'], false],
+  [[1, '1'], ['1', 1], true],
+  [[1], [1, 2], false],
+])('compares %j and %j as the items of a Set, and as the keys of a Map: %s', (one, other, same) => {
+  const mapOf = (keys: unknown[], value?: number) => new Map(keys.map((key) => [key, value]));
+  expect(deepEqual(new Set(one), new Set(other))).toBe(same);
+  expect(deepEqual(mapOf(one), mapOf(other))).toBe(same);
+  expect(deepEqual(mapOf(one, 1), mapOf(other, 2))).toBe(false);
+});

@@ -37,8 +37,8 @@ export function deepEqual(one: unknown, other: unknown): boolean {
     return true;
   }
   if (isPlainObject(one) && isPlainObject(other)) return isSameFields(one, other);
-  if (one instanceof Map && other instanceof Map) return deepEqual(entriesOf(one), entriesOf(other));
-  if (one instanceof Set && other instanceof Set) return deepEqual(itemsOf(one), itemsOf(other));
+  if (one instanceof Map && other instanceof Map) return isSameEntries(one, other);
+  if (one instanceof Set && other instanceof Set) return isSameEntries(asMap(one), asMap(other));
   if (isView(one) && isView(other)) return String(one) === String(other);
   if (isDate(one) && isDate(other)) return Number(one) === Number(other);
   return isComparedByFields(one) && isComparedByFields(other) && isSameFields(one, other);
@@ -67,7 +67,17 @@ function isSameFields(one: Fields, other: Fields): boolean {
   return true;
 }
 
-/** Sorted by key, because insertion order is irrelevant. */
-const entriesOf = (map: ReadonlyMap<unknown, unknown>) =>
-  [...map].sort(([one], [other]) => (String(one) < String(other) ? -1 : 1));
-const itemsOf = (set: ReadonlySet<unknown>) => [...set].map(String).sort();
+const asMap = (set: ReadonlySet<unknown>) => new Map([...set].map((item) => [item, true]));
+const isObject = (value: unknown) => typeof value === 'object' && value !== null;
+
+function isSameEntries(one: ReadonlyMap<unknown, unknown>, other: ReadonlyMap<unknown, unknown>): boolean {
+  if (one.size !== other.size) return false;
+  // A key that is an object can't be looked up, and several can be equal, so each needs its own match.
+  const unmatched = [...other].filter(([key]) => isObject(key));
+  return [...one].every(([key, value]) => {
+    if (!isObject(key)) return other.has(key) && deepEqual(value, other.get(key));
+    const match = unmatched.findIndex((entry) => deepEqual([key, value], entry));
+    if (match >= 0) unmatched.splice(match, 1);
+    return match >= 0;
+  });
+}
