@@ -1,4 +1,5 @@
-/** Which file of src may import which. `npx depcruise src` checks it, and so does `npm run check`. Types count, too. */
+/** Which file may import which. `npx depcruise src scripts` checks it, and so does `npm run check`. Types count, too. */
+import { readFileSync } from 'node:fs';
 
 /**
  * The layers, from the top. A folder may import from its own layer and from those below it. A subfolder that is
@@ -38,6 +39,11 @@ const within = (folders) => `^src/(${folders.join('|')})(/|$)`;
 const server = '^src/systems/raft/[^/]+$';
 const react = '(^|/)(react|react-dom|@docusaurus|@theme)(/|$)';
 
+const { scripts } = JSON.parse(readFileSync(new URL('package.json', import.meta.url), 'utf8'));
+const learnerScripts = Object.values(scripts).flatMap(
+  (command) => /scripts\/(?!maintain)\S+/.exec(command) ?? [],
+);
+
 export default {
   forbidden: [
     ...[
@@ -58,6 +64,16 @@ export default {
       severity: 'error',
       from: { path: within(layer) },
       to: { path: within(layers.slice(0, nth + 1).flat()), pathNot: within(layers.slice(nth + 1).flat()) },
+    })),
+    ...[
+      { from: { path: '^src/' }, to: { path: '^test/course/' } },
+      { from: { path: learnerScripts }, to: { path: '^test/course/', reachable: true } },
+    ].map((imports) => ({
+      name: 'course-tests',
+      comment:
+        'The site and the learner’s commands must not depend on test/course. Move what they need to src.',
+      severity: 'error',
+      ...imports,
     })),
     {
       name: 'no-layer',

@@ -21,7 +21,6 @@ if (fresh) {
   rmSync(`${repoRoot}/${cacheFolder}`, { recursive: true, force: true });
   process.env['LOCKSTEP_FRESH'] = '1';
 }
-process.env['LOCKSTEP_AUTHOR'] = '1';
 
 /** Format and lint are house style, so they leave out the content once a company has added its own. */
 const skipped = isUnadapted ? [] : ['docs/**', 'exercises/**', 'test/exercises/**'];
@@ -45,11 +44,11 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
       'Imports',
       'dependency-cruiser/bin/dependency-cruise.mjs',
       [
-        'src',
+        ...['src', 'scripts'],
         ...['--output-type', 'err-long'],
         ...['--cache', `${cacheFolder}/imports`, '--cache-strategy', 'content'],
       ],
-      'npx depcruise src after each fix.',
+      'npx depcruise src scripts after each fix.',
     ),
     // TypeScript 7 is ten times as fast as the one that the page uses, which is still written in JavaScript.
     await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npx tsc -p . after each fix.'),

@@ -62,6 +62,11 @@ describe('an import', () => {
     'src/systems/raft/of-types.ts': ["import type { context } from './step-context.ts';", undefined],
     'src/systems/raft/step-context.ts': ["import { types } from './of-types.ts';", undefined],
     'src/systems/aeron/below.ts': ["import { seededRandom } from '../../sim/index.ts';", undefined],
+    'src/features/tests.ts': ["import '../../test/course/helper.ts';", 'course-tests'],
+    'scripts/example.ts': ["await import('./cards.ts');", 'course-tests'],
+    'scripts/maintain.ts': ["import './cards.ts';", undefined],
+    'scripts/cards.ts': ["import '../test/course/helper.ts';", undefined],
+    'test/course/helper.ts': ['', undefined],
     'src/sim/index.ts': ['', undefined],
     'src/systems/raft/index.ts': ['', undefined],
     'src/grading/sandbox/runner-types.ts': ['', undefined],
@@ -74,7 +79,7 @@ describe('an import', () => {
       Object.fromEntries(Object.entries(planted).map(([path, [code]]) => [path, code])),
     );
     const options = await extractDepcruiseOptions(`${repoRoot}/.dependency-cruiser.js`);
-    const { output } = await cruise(['src'], { ...options, baseDir: folder });
+    const { output } = await cruise(['src', 'scripts'], { ...options, baseDir: folder });
     rmSync(folder, { recursive: true });
     const { violations } = (output as ICruiseResult).summary;
     violatedRules = new Map(
