@@ -1,3 +1,4 @@
+import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer } from 'vitest/node';
 import { SummaryReporter } from './test/summary-reporter.ts';
@@ -35,6 +36,12 @@ export default defineConfig({
           name: 'course',
           include: ['test/course/**/*.test.ts', labs],
           exclude: [fixture, '**/node_modules/**'],
+          setupFiles: ['test/course/sampler.ts'],
+          tags: [{ name: 'sampled', description: 'Slow, so each commit runs only a fifth of these in CI.' }],
+          // Each concurrent test keeps a process busy.
+          maxConcurrency: availableParallelism(),
+          // Vitest would shorten `$lesson` in a test's name to 40 characters, and `-t` couldn't select it.
+          chaiConfig: { truncateThreshold: 300 },
         },
       },
     ],

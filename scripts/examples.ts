@@ -10,7 +10,7 @@ import { recordClusterMetrics } from '../src/systems/alert-data/record-metrics.t
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { demoFiles, recordCaptions } from '../test/course/demos.ts';
 import { readExamples } from '../src/features/cli/lesson-examples.ts';
-import { loadSystem, readScenarios } from '../test/course/scenarios.ts';
+import { loadSystem, readScenario, scenarioPaths } from '../test/course/scenarios.ts';
 import { parseScenario, runScenario, formatRun } from '../src/sim/index.ts';
 import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
 import { lessonFiles } from '../src/catalogue/catalogue.ts';
@@ -41,8 +41,7 @@ for (const { lesson, title, files, entry, expectation } of readExamples(lessons)
   const printed = formatConsoleOutput(await workers.run(files, entry));
   write(expectation, printed, `${lesson}: "${title}" prints`);
 }
-for (const file of readScenarios()) {
-  if (!isSelected(file.path)) continue;
+for (const file of scenarioPaths().filter(isSelected).map(readScenario)) {
   const system = await loadSystem(file);
   write(file.transcript, formatRun(runScenario(system, parseScenario(file.text, system))), file.path);
 }

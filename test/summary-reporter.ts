@@ -1,13 +1,20 @@
-import type { Reporter, TestCase, TestModule } from 'vitest/node';
+import { parseCLI, type Reporter, type TestCase, type TestModule, type Vitest } from 'vitest/node';
 import { tally } from '../scripts/tally.ts';
 
 /**
  * Prints a summary at the end of a run: the slowest files, flaky tests with their first errors, and failures.
  * People read a log from the end, and a retry must not hide a bug.
+ *
+ * It also fails a run with a filter that selects nothing, which Vitest would report as a success.
  */
 export class SummaryReporter implements Reporter {
   readonly #failed: string[] = [];
   readonly #triedAgain: string[] = [];
+  #vitest!: Vitest;
+
+  onInit(vitest: Vitest): void {
+    this.#vitest = vitest;
+  }
 
   onTestCaseResult(test: TestCase): void {
     const { state, errors = [] } = test.result();
@@ -20,7 +27,7 @@ export class SummaryReporter implements Reporter {
     if (test.diagnostic()?.flaky) this.#triedAgain.push(format(12));
   }
 
-  onTestRunEnd(modules: readonly TestModule[]): void {
+  async onTestRunEnd(modules: readonly TestModule[]): Promise<void> {
     const states = modules
       .flatMap((module) => [...module.children.allTests()])
       .map((test) => (test.meta().cached ? 'cached' : test.result().state));
@@ -38,7 +45,17 @@ export class SummaryReporter implements Reporter {
       console.log(`\nCached, so counted as skipped: ${count('cached')}. Set LOCKSTEP_FRESH=1 to run them.`);
     printSection('Passed only when tried again', this.#triedAgain);
     printSection('Failed', this.#failed);
+    for (const filter of parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true }).filter)
+      if ((await this.#vitest.globTestSpecifications([filter])).length === 0)
+        failRun(`No test file has “${filter}” in its path. Check the spelling.`);
+    if (count('skipped') === states.length && modules.every((module) => module.ok()))
+      failRun('No test ran. Check the files, and the name after -t.');
   }
+}
+
+function failRun(message: string): void {
+  console.error(`\n${message}`);
+  process.exitCode = 1;
 }
 
 const firstLines = (lines: number, text: string) =>

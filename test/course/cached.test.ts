@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { sampleTests } from './cached.ts';
 
 const folder = '.lockstep/cached-test';
 let runs: number;
@@ -36,7 +35,7 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  rmSync(`${repoRoot}/${folder}`, { recursive: true });
+  rmSync(`${repoRoot}/${folder}`, { recursive: true, force: true });
 });
 
 it('a cached test runs again only when a file that its sources import has changed', async () => {
@@ -61,8 +60,7 @@ it('every cached test runs when LOCKSTEP_FRESH is set', async () => {
   expect(runs).toBe(2);
 });
 
-describe('in a real run of Vitest,', () => {
-  sampleTests();
+describe('in a real run of Vitest,', { tags: 'sampled' }, () => {
   const write = (file: string, text: string) => writeFileSync(`${repoRoot}/${folder}/${file}`, text);
   const writeTests = (tests: string) =>
     write(
@@ -113,53 +111,5 @@ describe('in a real run of Vitest,', () => {
       it('b', () => cachedTest('same', [], () => expect(sum).toBe(2)));`);
     expect(run()).toEqual({ passed: 0, failed: 2, cached: 0 });
     expect(run()).toEqual({ passed: 0, failed: 2, cached: 0 });
-  });
-});
-
-it('samples only on request, and five samples cover every item once', async () => {
-  const { sampleOf } = await import('./cached.ts');
-  const sample = (setting: string | undefined, items = [1, 2, 3, 4, 5, 6, 7]) => {
-    vi.stubEnv('LOCKSTEP_SAMPLE', setting);
-    return sampleOf(items);
-  };
-  expect(sample(undefined)).toHaveLength(7);
-  expect(['5', '6', '7', '8', '9'].map((setting) => sample(setting))).toEqual([
-    [1, 6],
-    [2, 7],
-    [3],
-    [4],
-    [5],
-  ]);
-  expect(sample('4', [1, 2])).toEqual([1]);
-  expect(() => sample('fifth')).toThrow('LOCKSTEP_SAMPLE must be an integer');
-});
-
-describe('of a hundred seeds,', () => {
-  const seedsTried = async (seedsOption?: string) => {
-    vi.resetModules();
-    vi.stubEnv('LOCKSTEP_SEEDS', seedsOption);
-    const { cachedSeedTest } = await import('./cached.ts');
-    const seeds: number[] = [];
-    await cachedSeedTest('seeds of a test', [`${folder}/gate.ts`], 100, (seed) => seeds.push(seed));
-    return seeds;
-  };
-
-  it('the same sources try the same tenth, and different sources eventually cover all seeds', async () => {
-    vi.stubEnv('LOCKSTEP_FRESH', '1');
-    const first = await seedsTried();
-    expect(first).toHaveLength(10);
-    expect(await seedsTried()).toEqual(first);
-    const all = new Set(first);
-    for (let version = 0; version < 500 && all.size < 100; version++) {
-      writeFileSync(`${repoRoot}/${folder}/sum.ts`, `export const sum = ${version};\n`);
-      for (const seed of await seedsTried()) all.add(seed);
-    }
-    expect([...all].sort((a, b) => a - b)).toEqual(Array.from({ length: 100 }, (_, index) => index + 1));
-  });
-
-  it('a run can ask for all, or for a single one', async () => {
-    expect(await seedsTried('all')).toHaveLength(100);
-    expect(await seedsTried('17')).toEqual([17]);
-    await expect(seedsTried('al')).rejects.toThrow('LOCKSTEP_SEEDS must be “all” or a seed');
   });
 });

@@ -1,8 +1,7 @@
 import { createHash } from 'node:crypto';
 import { relative } from 'node:path';
-import { beforeEach, expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished } from 'vitest';
 import { openBuildCache } from '../../src/grading/cli/build-cache.ts';
-import { hashSources } from '../../src/grading/cli/hash-sources.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 declare module '@vitest/runner' {
@@ -39,13 +38,7 @@ export async function cachedTest(
   if (!testPath || !currentTestName) throw new Error(`Call cachedTest('${name}') inside a test.`);
   const testFile = relative(repoRoot, testPath).replaceAll('\\', '/');
   // Two tests must never share an entry, even if their names differ only in punctuation.
-  const id = createHash('sha256')
-    .update(
-      [testFile, currentTestName, name, process.env['LOCKSTEP_SEEDS'], process.env['LOCKSTEP_SAMPLE']].join(
-        '\0',
-      ),
-    )
-    .digest('hex');
+  const id = createHash('sha256').update([testFile, currentTestName, name].join('\0')).digest('hex');
   const cache = openBuildCache(`passed-${id.slice(0, 16)}`, [testFile, ...configuration, ...sources]);
   if (!('LOCKSTEP_FRESH' in process.env) && cache.read() !== undefined) {
     // Skip only at the end, so that the test's other assertions still run and can fail.
@@ -63,56 +56,4 @@ export async function cachedTest(
   });
   await check();
   hasFinished = true;
-}
-
-/**
- * Runs a cached test on a tenth of the seeds from 1 to `count`. The tenth changes with the sources, so
- * successive commits cover all seeds. `LOCKSTEP_SEEDS=all` runs them all, as the nightly workflow does, and
- * `LOCKSTEP_SEEDS=17` runs only that one.
- *
- * @param check must throw an error that names the seed and the command that reproduces the failure
- */
-export function cachedSeedTest(
-  name: string,
-  sources: readonly string[],
-  count: number,
-  check: (seed: number) => unknown,
-): Promise<void> {
-  const [first, size] = seedsToTry(sources, count);
-  return cachedTest(`${name}-${first}-${size}`, sources, async () => {
-    for (let seed = first; seed < first + size; seed++) await check(seed);
-  });
-}
-
-/**
- * The items on which to run a slow check. That's all of them, unless `LOCKSTEP_SAMPLE` is set to an integer, which
- * selects every fifth item. `.ci/run` derives it from the commit, because CI has no cache and would otherwise check
- * everything every time. The result is empty only if `items` is.
- *
- * @throws Error if `LOCKSTEP_SAMPLE` is invalid
- */
-export function sampleOf<T>(items: readonly T[]): readonly T[] {
-  const sample = process.env['LOCKSTEP_SAMPLE'];
-  if (!sample) return items;
-  if (!/^\d+$/.test(sample))
-    throw new Error(`LOCKSTEP_SAMPLE must be an integer, such as 3, not “${sample}”.`);
-  const offset = Number(sample) % Math.min(5, items.length);
-  return items.filter((_, index) => index % 5 === offset);
-}
-
-/** Applies `sampleOf` to the tests of the calling file or `describe` block, for tests that each start processes. */
-export function sampleTests(): void {
-  const chosen = sampleOf([0, 1, 2, 3, 4]);
-  let index = 0;
-  beforeEach(({ skip }) => skip(!chosen.includes(index++ % 5), 'not in this commit’s sample'));
-}
-
-/** The range of seeds for this run. @throws Error if `LOCKSTEP_SEEDS` is invalid */
-function seedsToTry(sources: readonly string[], count: number): readonly [first: number, size: number] {
-  const requested = process.env['LOCKSTEP_SEEDS'];
-  if (requested === 'all') return [1, count];
-  if (!requested)
-    return [1 + (parseInt(hashSources(sources).slice(0, 8), 16) % 10) * (count / 10), count / 10];
-  if (/^\d+$/.test(requested)) return [Number(requested), 1];
-  throw new Error(`LOCKSTEP_SEEDS must be “all” or a seed, such as 17, not “${requested}”.`);
 }

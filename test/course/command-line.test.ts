@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -8,9 +9,6 @@ import { solutionPathInEditor } from '../../src/grading/verdict/solution-paths.t
 import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { emptyProgress, toProgressFile } from '../../src/features/progress/progress-file.ts';
-import { sampleTests } from './cached.ts';
-
-sampleTests();
 
 /** Runs a script from package.json directly, without npm's overhead. */
 function run(command: keyof typeof packageJson.scripts, ...args: readonly string[]) {

@@ -9,7 +9,7 @@ import { linkToCounterexample } from '../../src/features/exercise/counterexample
 import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { evaluateSolution } from './simulate-solution.ts';
 import { pathsIn, loadPatchableSolution, replaceAtPath, type PropertyPath } from './patchable-solution.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
 
 const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> = {
@@ -29,8 +29,9 @@ const misbehaviors: Readonly<Record<string, readonly [() => unknown, RegExp]>> =
   'generates a random number': [() => Math.random(), / called Math\.random\. /],
 };
 
-describe.each(sampleOf(systems).map((system) => [system.exercise, system] as const))(
+describe.each(systems.map((system) => [system.exercise, system] as const))(
   'a solution to %s',
+  { tags: 'sampled' },
   (exercise, system) => {
     const cachedCheck = (name: string, check: () => Promise<void>) => {
       const sources = [`test/exercises/${exercise}`, 'test/course/corrupt-results.test.ts'];
@@ -48,7 +49,7 @@ describe.each(sampleOf(systems).map((system) => [system.exercise, system] as con
             for (const path of pathsIn(result)) paths.add(JSON.stringify(path));
             return result;
           });
-          for (const path of sampleOf([...paths]))
+          for (const path of paths)
             for (const value of [undefined, 'text', null, ...(path === '[]' ? [Promise.resolve()] : [])]) {
               // An error that the simulator doesn't turn into a message propagates and fails the test.
               const message = failureWith(part, (original) =>

@@ -1,6 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Demo, DemoInput, DemoResult, PrecomputedDemoData } from '../../src/figures/demos/demo.ts';
-import { importDemos } from './figure-definitions.ts';
+import { importFigure } from './figure-definitions.ts';
 import {
   extractDisplayedCode,
   seedsPerDemo,
@@ -21,9 +21,8 @@ import { expectTrueCaptions, expectWellFormedCaptions } from './demo-captions.ts
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { demoFiles, recordCaptions } from './demos.ts';
-import { cachedTest, sampleOf } from './cached.ts';
-
-const demos = await importDemos();
+import { cachedTest } from './cached.ts';
+import { describeContent } from './describe-content.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 
@@ -50,11 +49,11 @@ function memoizeRuns(demo: Demo): (input: DemoInput) => Run {
   };
 }
 
-/** Replaying a demo's stored runs takes longer than all of its other tests together. */
-const replayed = sampleOf(demoFiles()).map(({ name }) => name);
+const files = new Map(demoFiles().map((file) => [file.name, file]));
 
-describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) => {
-  const demo = demos[name]!;
+describeContent(files.keys(), async (name) => {
+  const { source, json, captions } = files.get(name)!;
+  const demo = await importFigure<Demo>('demo', name);
   const { prediction, choice, fault, seedVariation, time } = demo;
   const positions = faultHandlePositions(demo);
   const play = memoizeRuns(demo);
@@ -62,12 +61,13 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
   const firstRun = (at: number, isFixed = false) => play({ at, isFixed, seed: 0 });
   const failsAt = (at: number) => seedFailureFlagsAt(demo, at, false).reduce((sum, each) => sum + each, 0);
   const hasCode = demo.precomputed.code !== '';
-  /** The first run at every position, and three of the others at some, without and with the fix. */
-  const inputs = (seedVariation === undefined ? [0] : [0, 1, 50, seedsPerDemo]).flatMap((seed) =>
-    (hasCode ? [false, true] : [false]).flatMap((isFixed) =>
-      (seed === 0 ? positions : sampleOf(positions)).map((at) => ({ at, isFixed, seed })),
-    ),
-  );
+  /** These runs at every position, without and with the fix. */
+  const inputsOf = (seeds: readonly number[]) =>
+    seeds.flatMap((seed) =>
+      (hasCode ? [false, true] : [false]).flatMap((isFixed) =>
+        positions.map((at) => ({ at, isFixed, seed })),
+      ),
+    );
 
   it('fails at first, and passes with the fix', () => {
     expect(positions).toContain(start);
@@ -107,12 +107,22 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
     },
   );
 
-  it('has up-to-date stored runs, all of which pass with the fix', async () => {
+  const stored = JSON.parse(read(json)) as PrecomputedDemoData;
+  const advice = 'Run npm run maintain -- generate examples, and read the difference';
+
+  it('has up-to-date stored code and positions', () => {
+    const { failingSeeds, ...code } = stored;
+    expect(code, advice).toEqual(extractDisplayedCode(read(source)));
+    expect(Object.keys(failingSeeds).toSorted(), advice).toEqual(
+      seedVariation === undefined ? [] : positions.map(String).toSorted(),
+    );
+  });
+
+  it('has up-to-date stored runs, all of which pass with the fix', { tags: 'sampled' }, async () => {
     await cachedTest(
       `seeds-of-${name}`,
       [source, json, 'src/figures/demos/failing-seeds.ts', 'src/systems', 'src/sim'],
       () => {
-        const sample = replayed.includes(name) ? sampleOf(positions) : [];
         // These runs are played anyway, so their captions cost nothing to check.
         const results: Omit<DemoResult, 'draw'>[] = [];
         const recording: Demo = {
@@ -123,17 +133,9 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
             return { isBroken, headline, why, draw };
           },
         };
-        const stored = JSON.parse(read(json)) as PrecomputedDemoData;
-        const advice = 'Run npm run maintain -- generate examples, and read the difference';
-        expect(stored, advice).toEqual({
-          ...extractDisplayedCode(read(source)),
-          failingSeeds: { ...stored.failingSeeds, ...findFailingSeeds(recording, false, sample) },
-        });
-        expect(Object.keys(stored.failingSeeds).toSorted(), advice).toEqual(
-          seedVariation === undefined ? [] : positions.map(String).toSorted(),
-        );
+        expect(findFailingSeeds(recording, false), advice).toEqual(stored.failingSeeds);
         if (hasCode)
-          for (const [at, fails] of Object.entries(findFailingSeeds(recording, true, sample)))
+          for (const [at, fails] of Object.entries(findFailingSeeds(recording, true)))
             expect(fails, `with the fix, moved to ${at}`).toMatch(/^0*$/);
         expectWellFormedCaptions(results);
       },
@@ -209,18 +211,20 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
   });
 
   it('has the recorded captions', () => {
-    expect(
-      recordCaptions({ ...demo, play }),
-      'Run npm run maintain -- generate examples, and read the difference',
-    ).toBe(read(captions));
+    expect(recordCaptions({ ...demo, play }), advice).toBe(read(captions));
   });
 
-  it('has captions that agree with the figure, at every handle position', () => {
+  it('has true captions and well-formed lanes at every handle position', () => checkRuns(inputsOf([0])));
+
+  it.runIf(seedVariation !== undefined)(
+    'has true captions and well-formed lanes in three other runs',
+    { tags: 'sampled' },
+    () => checkRuns(inputsOf([0, 1, 50, seedsPerDemo])),
+  );
+
+  function checkRuns(inputs: readonly DemoInput[]): void {
     expectWellFormedCaptions(inputs.map(play));
     for (const input of inputs) expectTrueCaptions(demo, input, play(input));
-  });
-
-  it('has well-formed lanes at every handle position, and a time axis that stays in place', () => {
     const axisStarts = new Set<number>();
     for (const { picture } of inputs.map(play)) {
       if ('rows' in picture) continue;
@@ -237,5 +241,5 @@ describe.each(demoFiles())('the demo $name', ({ name, source, json, captions }) 
       axisStarts.size,
       'Some runs have a status beside a lane’s name, and others have none',
     ).toBeLessThan(2);
-  });
+  }
 });

@@ -14,7 +14,6 @@ import { runInDiagram } from '../../src/systems/harness/diagrams.ts';
 import type { SandboxProgramRunner } from '../../src/features/exercise/run-in-sandbox.ts';
 import { runSolutionInDiagram, type DiagramRunResult } from '../../src/features/exercise/run-in-diagram.ts';
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
-import { sampleOf } from './cached.ts';
 
 const diagrams = await importDiagrams();
 
@@ -48,17 +47,21 @@ describe.each(Object.keys(diagrams).filter((name) => diagrams[name]!.solution))(
   const { exercise, boxes, system } = diagram.solution!;
   const cases = diagram.cases.filter((each) => each.system === system);
 
-  it.each(cases)('has the same messages with the reference, after any one fault: $name', (of) => {
-    const faults = buildDiagramSteps(diagram, of).flatMap((step) =>
-      availableFaultActions(step.frame).map((action) => faultsAfterAction(step, action)),
-    );
-    for (const each of [[], ...sampleOf(faults)]) {
-      const run = runInDiagram(exercise, {}, scenarioWithFaults(of, each));
-      const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
-      expect(run.violation ?? run.error).toBeUndefined();
-      expect(sent(run.trace)).toEqual(sent(simulateDiagramCase(of, each)));
-    }
-  });
+  it.each(cases)(
+    'has the same messages with the reference, after any one fault: $name',
+    { tags: 'sampled' },
+    (of) => {
+      const faults = buildDiagramSteps(diagram, of).flatMap((step) =>
+        availableFaultActions(step.frame).map((action) => faultsAfterAction(step, action)),
+      );
+      for (const each of [[], ...faults]) {
+        const run = runInDiagram(exercise, {}, scenarioWithFaults(of, each));
+        const sent = ({ events }: typeof run.trace) => events.filter(({ kind }) => kind === 'send');
+        expect(run.violation ?? run.error).toBeUndefined();
+        expect(sent(run.trace)).toEqual(sent(simulateDiagramCase(of, each)));
+      }
+    },
+  );
 
   it('gives the built-in outcome with the reference solution after a drop and a crash, and marks its boxes', async () => {
     const of = cases[0]!;

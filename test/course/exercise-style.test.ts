@@ -1,7 +1,7 @@
 /** The rules of AUTHORING.md for writing an exercise, as far as a program can check them. */
 import { readdirSync } from 'node:fs';
 import { getLineInfo, type AnyNode } from 'acorn';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { splitTaskAtRequirements } from '../../src/features/exercise/task-requirements.ts';
 import {
   exerciseFilePaths,
@@ -18,6 +18,7 @@ import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts'
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { ownExercises } from './house-style.ts';
+import { describeContent } from './describe-content.ts';
 
 /** Each is one indivisible rule of a paper, so it can have a fifth requirement. */
 const rulesFromPapers = ['raft/request-vote', 'raft/append-entries'];
@@ -37,7 +38,7 @@ function linesOfAssertionsWithoutMessage(source: string, path: string): number[]
   return visit(parseModule(code, path, source));
 }
 
-describe.each(ownExercises)('%s', (id) => {
+describeContent(ownExercises, (id) => {
   const folder = `test/exercises/${id}`;
 
   it('has a title and a summary', () => {
@@ -69,56 +70,59 @@ describe.each(ownExercises)('%s', (id) => {
   });
 });
 
-describe.each(ownExercises.filter((id) => !isScenarioExercise(id)))('%s', (id) => {
-  const stub = readStub(id, repoRoot);
-  const task = renderTaskHtml(stub);
-  const { suite } = exerciseFilePaths(id, repoRoot);
+describeContent(
+  ownExercises.filter((id) => !isScenarioExercise(id)),
+  (id) => {
+    const stub = readStub(id, repoRoot);
+    const task = renderTaskHtml(stub);
+    const { suite } = exerciseFilePaths(id, repoRoot);
 
-  it('has a stub of at most 100 lines', () => {
-    expect(
-      stub.trimEnd().split('\n').length,
-      'Split the exercise into steps, or give the learner a part of it',
-    ).toBeLessThanOrEqual(100);
-  });
+    it('has a stub of at most 100 lines', () => {
+      expect(
+        stub.trimEnd().split('\n').length,
+        'Split the exercise into steps, or give the learner a part of it',
+      ).toBeLessThanOrEqual(100);
+    });
 
-  it('has at most four requirements', () => {
-    expect(
-      splitTaskAtRequirements(task).points.length,
-      'Teach one idea. Move the others to a later exercise',
-    ).toBeLessThanOrEqual(rulesFromPapers.includes(id) ? 5 : 4);
-  });
+    it('has at most four requirements', () => {
+      expect(
+        splitTaskAtRequirements(task).points.length,
+        'Teach one idea. Move the others to a later exercise',
+      ).toBeLessThanOrEqual(rulesFromPapers.includes(id) ? 5 : 4);
+    });
 
-  it('has tests that refer to its requirements', () => {
-    expect(
-      readTests(id, repoRoot).some(({ meta }) => meta.requirement !== undefined),
-      `${suite}: give each test that checks one requirement its number, as in { meta: { requirement: 1 } }`,
-    ).toBe(true);
-  });
+    it('has tests that refer to its requirements', () => {
+      expect(
+        readTests(id, repoRoot).some(({ meta }) => meta.requirement !== undefined),
+        `${suite}: give each test that checks one requirement its number, as in { meta: { requirement: 1 } }`,
+      ).toBe(true);
+    });
 
-  it('has an example in its task', () => {
-    expect(task, 'Show one example in a ```text block, before the requirements').toContain('<pre');
-  });
+    it('has an example in its task', () => {
+      expect(task, 'Show one example in a ```text block, before the requirements').toContain('<pre');
+    });
 
-  it('has an estimated time', () => {
-    expect(
-      readExerciseMetadata(id, repoRoot).minutes ?? 0,
-      `Write "minutes" in test/exercises/${id}/about.json`,
-    ).toBeGreaterThan(0);
-  });
+    it('has an estimated time', () => {
+      expect(
+        readExerciseMetadata(id, repoRoot).minutes ?? 0,
+        `Write "minutes" in test/exercises/${id}/about.json`,
+      ).toBeGreaterThan(0);
+    });
 
-  it('has a message for every assertion', () => {
-    expect(
-      linesOfAssertionsWithoutMessage(readText(suite), suite),
-      `State the consequence, as in assert(isOk, 'Order 7 was shipped twice.'), in these lines of ${suite}`,
-    ).toEqual([]);
-  });
+    it('has a message for every assertion', () => {
+      expect(
+        linesOfAssertionsWithoutMessage(readText(suite), suite),
+        `State the consequence, as in assert(isOk, 'Order 7 was shipped twice.'), in these lines of ${suite}`,
+      ).toEqual([]);
+    });
 
-  it('doesn’t test keys that every JavaScript object inherits', () => {
-    expect(readText(suite), `${suite} tests the language, not the subject`).not.toMatch(
-      /['"`](constructor|__proto__|toString)['"`]/,
-    );
-  });
-});
+    it('doesn’t test keys that every JavaScript object inherits', () => {
+      expect(readText(suite), `${suite} tests the language, not the subject`).not.toMatch(
+        /['"`](constructor|__proto__|toString)['"`]/,
+      );
+    });
+  },
+);
 
 it('finds an assertion without a message', () => {
   expect(linesOfAssertionsWithoutMessage("assert(a, 'Why.');\nexpect(b).toBe(1);", 'a.ts')).toEqual([2]);

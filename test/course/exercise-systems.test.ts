@@ -23,7 +23,7 @@ import {
   defaultFaultsOf,
   simulateSolution,
 } from './simulate-solution.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 
 /**
@@ -45,23 +45,26 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
   (exercise, system) => {
     const solutions = { solution: readReferenceSolution(exercise, repoRoot), 'empty file': '' };
 
-    it.each(Object.entries(solutions))('keeps its invariants under all faults, with the %s', (name, text) =>
-      cachedTest(
-        `invariants-${exercise}-${name}-${seedsPerCombination}`,
-        [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
-        async () => {
-          const answer = await evaluateSolution(text);
-          for (const [index, faults] of sampleOf([...faultCombinationsOf(system).entries()]))
-            for (
-              let seed = index * seedsPerCombination + 1;
-              seed <= (index + 1) * seedsPerCombination;
-              seed++
-            ) {
-              const { sentence } = simulateSolution(system, answer, faults, seed);
-              expect(sentence, `seed ${seed}, ${faults.map(({ name }) => name).join(', ')}`).toBeNull();
-            }
-        },
-      ),
+    it.each(Object.entries(solutions))(
+      'keeps its invariants under all faults, with the %s',
+      { tags: 'sampled' },
+      (name, text) =>
+        cachedTest(
+          `invariants-${exercise}-${name}-${seedsPerCombination}`,
+          [`test/exercises/${exercise}`, 'test/course/exercise-systems.test.ts'],
+          async () => {
+            const answer = await evaluateSolution(text);
+            for (const [index, faults] of faultCombinationsOf(system).entries())
+              for (
+                let seed = index * seedsPerCombination + 1;
+                seed <= (index + 1) * seedsPerCombination;
+                seed++
+              ) {
+                const { sentence } = simulateSolution(system, answer, faults, seed);
+                expect(sentence, `seed ${seed}, ${faults.map(({ name }) => name).join(', ')}`).toBeNull();
+              }
+          },
+        ),
     );
 
     it('falls back to the reference only for unfinished functions', async () => {
@@ -97,8 +100,9 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
   },
 );
 
-describe.each(sampleOf(systems).map((system) => [system.exercise, system] as const))(
+describe.each(systems.map((system) => [system.exercise, system] as const))(
   'the page of %s',
+  { tags: 'sampled' },
   (exercise, system) => {
     it('first shows how far the system gets without the learner’s code', async () => {
       const { fallbacks } = runWithoutFaults(

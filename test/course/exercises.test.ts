@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import {
+  exerciseFolders,
   exerciseIds,
   exerciseFilePaths,
   exercisesInPage,
@@ -14,8 +15,8 @@ import {
   readTests,
   readDependencySources,
 } from '../../src/catalogue/catalogue.ts';
-import { findBrokenExercises } from '../../src/catalogue/exercise-problems.ts';
-import { gradeSubmissions, type GradedSubmission } from '../../src/grading/cli/grade.ts';
+import { checkExercise } from '../../src/catalogue/exercise-problems.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { dependencySourcesByPath } from '../../src/grading/verdict/exercise-dependencies.ts';
@@ -29,49 +30,33 @@ import { splitTaskAtRequirements } from '../../src/features/exercise/task-requir
 import packageJson from '../../package.json' with { type: 'json' };
 import { readBuggySolutions, readVariants } from '../../src/catalogue/solution-patches.ts';
 import { clusterTestCases } from '../../src/systems/raft/index.ts';
-import { sampleOf } from './cached.ts';
 import { ownExercises } from './house-style.ts';
+import { describeContent } from './describe-content.ts';
 
 /** Checks the requirements that every exercise must meet. Each failure message says how to fix it. */
-const broken = findBrokenExercises(repoRoot, { thorough: true }); // content.test.ts reports these.
-const ids = exerciseIds(repoRoot).filter((id) => !broken.has(id));
 const tags = lessonFiles(repoRoot).flatMap((file) => exercisesInPage(readText(`${repoRoot}/${file}`)));
-
-/** The reference solutions of the exercises that this one may import. */
-const dependencySolutions = (id: string) => readDependencySources(id, repoRoot);
 
 const testsNotInState = (verdict: Verdict, state: string) => [
   ...(verdict.failure ? [`the whole file: ${verdict.failure.message}`] : []),
   ...verdict.tests.filter((test) => test.state !== state).map((test) => `${test.name} (${test.state})`),
 ];
 
-describe.each(ids)('%s', (id) => {
+describeContent(exerciseFolders(repoRoot), (id) => {
+  checkExercise(id, repoRoot);
   const solution = readReferenceSolution(id, repoRoot);
   const starterBug = readStarterBug(id, repoRoot);
-  const allBugs = readBuggySolutions(id, repoRoot);
-  const bugs = sampleOf(allBugs);
-  // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
-  const variants = sampleOf(
-    readVariants(id, repoRoot).map((variant, index) => ({ ...variant, seed: index + 1 })),
-  );
+  const bugs = readBuggySolutions(id, repoRoot);
+  const dependencies = readDependencySources(id, repoRoot);
   let stubVerdict: Verdict;
   let solutionVerdict: Verdict;
-  let gradedBugs: readonly GradedSubmission[];
-  let gradedVariants: readonly GradedSubmission[];
+
+  async function grade(text: string, options?: { checkTypes?: boolean; seed?: number }): Promise<Verdict> {
+    const submission = { exercise: id, dependencies, text, ...options };
+    return (await gradeSubmissions([submission], repoRoot, { reuse: true }))[0]!.verdict;
+  }
 
   beforeAll(async () => {
-    const answer = { exercise: id, dependencies: dependencySolutions(id) };
-    const submissions = [
-      { ...answer, text: readStub(id, repoRoot) },
-      { ...answer, text: solution },
-      // test/e2e/grading-parity.spec.ts reuses the first bug's verdict, with its type warnings.
-      ...bugs.map(({ text }) => ({ ...answer, text, checkTypes: text === allBugs[0]!.text })),
-      ...variants.map(({ text, seed }) => ({ ...answer, text, seed })),
-    ];
-    const [stub, reference, ...others] = await gradeSubmissions(submissions, repoRoot, { reuse: true });
-    [stubVerdict, solutionVerdict] = [stub!.verdict, reference!.verdict];
-    gradedBugs = others.slice(0, bugs.length);
-    gradedVariants = others.slice(bugs.length);
+    [stubVerdict, solutionVerdict] = await Promise.all([grade(readStub(id, repoRoot)), grade(solution)]);
   });
 
   it('is in at most one lesson', () => {
@@ -104,13 +89,11 @@ describe.each(ids)('%s', (id) => {
     const diagnose = await loadTypeChecker();
     const file = solutionPathInEditor(id);
     for (const text of [readStub(id, repoRoot), solution])
-      expect(diagnose({ ...dependencySourcesByPath(dependencySolutions(id)), [file]: text }, file)).toEqual(
-        [],
-      );
+      expect(diagnose({ ...dependencySourcesByPath(dependencies), [file]: text }, file)).toEqual([]);
   });
 
   it.runIf(starterBug)('has a stub that fails only the test that catches its bug', () => {
-    const { caughtBy } = allBugs.find(({ name }) => name === starterBug!.name)!;
+    const { caughtBy } = bugs.find(({ name }) => name === starterBug!.name)!;
     const failed = stubVerdict.tests.filter(({ failure }) => failure).map(({ name }) => name);
     // A part that is left to do can keep that test from reaching the bug.
     const isToDo = stubVerdict.tests.some(({ name, state }) => name === caughtBy && state === 'todo');
@@ -138,26 +121,29 @@ describe.each(ids)('%s', (id) => {
     expect(solutionVerdict.outcome).toBe('solved');
   });
 
-  it('has buggy solutions that are each caught by exactly the test that they name', () => {
-    const names = allBugs.map(({ name }) => name);
-    expect(names, 'Two buggy solutions have the same name').toEqual([...new Set(names)]);
-    const caught = gradedBugs.map(({ verdict }, index) => ({
-      mistake: bugs[index]!.name,
-      failure: verdict.failure?.message,
-      // A test that's skipped because an earlier step failed doesn't count as catching the bug.
-      by: verdict.tests
-        .filter(({ state }) => state !== 'passed' && state !== 'not-run')
-        .map(({ name }) => name),
-    }));
-    expect(caught).toEqual(bugs.map(({ name, caughtBy }) => ({ mistake: name, by: [caughtBy] })));
+  it('has a different name for each buggy solution', () => {
+    const names = bugs.map(({ name }) => name);
+    expect(names).toEqual([...new Set(names)]);
   });
 
-  it('accepts every correct variant of its solution', () => {
-    const rejected = variants.flatMap(({ name }, index) => {
-      const { verdict } = gradedVariants[index]!;
-      return verdict.outcome === 'solved' ? [] : [{ name, failed: testsNotInState(verdict, 'passed') }];
-    });
-    expect(rejected, `test/exercises/${id}/variants.diff`).toEqual([]);
+  it.concurrent.each(bugs)(
+    'catches $name with exactly the test that it names',
+    { tags: 'sampled' },
+    async (bug) => {
+      // test/e2e/grading-parity.spec.ts reuses the first bug's verdict, with its type warnings.
+      const { failure, tests } = await grade(bug.text, { checkTypes: bug === bugs[0] });
+      // A test that's skipped because an earlier step failed doesn't count as catching the bug.
+      const failed = tests.filter(({ state }) => state !== 'passed' && state !== 'not-run');
+      expect(failure?.message).toBeUndefined();
+      expect(failed.map(({ name }) => name)).toEqual([bug.caughtBy]);
+    },
+  );
+
+  const variants = readVariants(id, repoRoot);
+  it.concurrent.each(variants)('accepts the variant $name', { tags: 'sampled' }, async (variant) => {
+    // The reference runs every seed. Each variant runs only one, which saves about 90 seconds.
+    const verdict = await grade(variant.text, { seed: variants.indexOf(variant) + 1 });
+    expect(verdict.outcome, testsNotInState(verdict, 'passed').join('\n')).toBe('solved');
   });
 
   it('may not import a module that exports what the learner should write', async () => {
@@ -174,21 +160,19 @@ describe.each(ids)('%s', (id) => {
     }
   });
 
-  // A learner's file differs from the stub as soon as they start, so only authors run this test.
-  it.runIf(process.env['LOCKSTEP_AUTHOR'])(
-    'has the stub in exercises/ that is generated from its solution',
-    () => {
-      const { answer } = exerciseFilePaths(id, repoRoot);
-      expect(
-        existsSync(answer) && readText(answer),
-        `The solution or its lesson has changed. Run: npm run reset -- ${id}`,
-      ).toBe(readStub(id, repoRoot));
-    },
-  );
+  it('has the stub in exercises/ that is generated from its solution', () => {
+    const { answer } = exerciseFilePaths(id, repoRoot);
+    expect(
+      existsSync(answer) && readText(answer),
+      `The solution or its lesson has changed. Run: npm run reset -- ${id}`,
+    ).toBe(readStub(id, repoRoot));
+  });
 });
 
 it('no solution runs the bug in another exercise’s starter code', () => {
-  for (const id of ids.filter((each) => !readExerciseMetadata(each, repoRoot).fallsBackToReference))
+  for (const id of exerciseIds(repoRoot).filter(
+    (each) => !readExerciseMetadata(each, repoRoot).fallsBackToReference,
+  ))
     expect(
       transitiveExerciseDependencies(id, repoRoot).filter((dependency) =>
         readStarterBug(dependency, repoRoot),

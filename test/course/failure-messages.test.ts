@@ -10,14 +10,15 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { isScenarioExercise } from '../../src/grading/verdict/solution-paths.ts';
 import { failureFeedback } from '../../src/features/exercise/feedback.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 
 /** How many buggy solutions of each exercise are checked. */
 const bugsPerExercise = 3;
 
-describe.each(sampleOf(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id))))(
+describe.each(exerciseIds(repoRoot).filter((id) => !isScenarioExercise(id)))(
   'a failure in %s',
+  { tags: 'sampled' },
   (exercise) => {
     it.runIf(ownExercises.includes(exercise))(
       'leads with the exception or the test’s words, and marks no line for a wrong result',

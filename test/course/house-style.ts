@@ -16,12 +16,12 @@ import original from './default-settings.json' with { type: 'json' };
 
 export const isRenamed = settings.title !== original.title;
 
-/** Invalid metadata fails content.test.ts, and shouldn't fail every test that imports this module. */
+/** Content with invalid metadata counts as ours, so that its tests fail instead of disappearing. */
 function isMarked(read: () => { readonly houseStyle?: boolean }): boolean {
   try {
     return !isRenamed && read().houseStyle === true;
   } catch (error) {
-    if (error instanceof ContentError) return false;
+    if (error instanceof ContentError) return true;
     throw error;
   }
 }

@@ -6,7 +6,7 @@ import { exerciseIds } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { importPatchedHunts, countInRaftSource } from './patched-hunts.ts';
 import { hardHunts, solutionOf, countChanceSolutions, solves } from './hunts.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 /** Fewer than one in 20 of this many random scenarios may solve a hard hunt. */
 const tries = 200;
@@ -18,7 +18,7 @@ it('every hunt is an exercise', () => {
   expect(hunts).toHaveLength(12);
 });
 
-describe.each(sampleOf(hunts))('the hunt $name', (hunt) => {
+describe.each(hunts)('the hunt $name', { tags: 'sampled' }, (hunt) => {
   it('is solved by its reference scenario, which has no unnecessary line', () => {
     const lines = solutionOf(hunt).split('\n');
     const isCommand = (line: string) => !/^(#|system|until|$)/.test(line);

@@ -16,6 +16,7 @@ import { omitDisabledLines } from '../../src/plugins/navigation/disabled-pages.t
 import { readingMinutesOfLesson } from '../../src/plugins/navigation/reading-time.ts';
 import { ownPages } from './house-style.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { describeContent } from './describe-content.ts';
 
 const read = (file: string) => readText(`${repoRoot}/${file}`);
 const pages = lessonFiles(repoRoot);
@@ -43,7 +44,7 @@ const normalized = (text: string) =>
 const bulletsIn = (tag: string, text: string) =>
   new RegExp(`<${tag}>([\\s\\S]*?)</${tag}>`).exec(text)?.[1]!.match(/^- /gm)?.length ?? 0;
 
-describe.each(lessons)('the structure of %s', (file) => {
+describeContent(lessons, (file) => {
   const text = read(file);
   const terms = (readFrontMatter(`${repoRoot}/${file}`).term ?? '').split(', ');
   const prose = withoutCode(text).replace(/^import .*$|<Sources>[\s\S]*|\]\([^)]*\)/gm, '');
@@ -86,10 +87,6 @@ describe.each(lessons)('the structure of %s', (file) => {
   it('has a diagram of its subject', () => {
     expect(text).toMatch(/<(LiveDiagram|LogGrid|Demo|Scene|ScenarioFigure)\s|^```mermaid /m);
   });
-});
-
-describe.each(lessons)('%s', (file) => {
-  const text = read(file);
 
   it('lets the reader predict or change something', () => {
     expect(text).toMatch(

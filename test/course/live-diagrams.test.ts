@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { figureFile } from '../../src/plugins/figures/figure-files.ts';
+import { figureFile, figureFiles } from '../../src/plugins/figures/figure-files.ts';
 import { readExerciseMetadata } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { importDiagrams } from './figure-definitions.ts';
+import { importDiagrams, importFigure } from './figure-definitions.ts';
 import { describeFrame, sectionTexts, messageText } from '../../src/figures/diagram/describe.ts';
 import {
   architectureOf,
@@ -24,18 +24,7 @@ import { snapshotAt } from '../../src/figures/diagram/system-snapshot.ts';
 import { buildDiagramSteps, faultsAfterAction, type DiagramStep } from '../../src/figures/diagram/steps.ts';
 import { indexTrace } from '../../src/figures/trace-index.ts';
 import { runScenario, type Trace } from '../../src/sim/index.ts';
-import { sampleOf } from './cached.ts';
-
-const diagrams = await importDiagrams();
-
-it('an exercise offers the diagram that can run its solution', () => {
-  for (const [name, { solution }] of Object.entries(diagrams))
-    if (solution)
-      expect(
-        readExerciseMetadata(solution.exercise, repoRoot).diagram,
-        `"diagram" in the about.json of ${solution.exercise}`,
-      ).toBe(name);
-});
+import { describeContent } from './describe-content.ts';
 
 /** The texts in a box, or on a link such as `n1>n2`. */
 function textsAt({ boxes, messages }: DiagramFrame, place: string): readonly string[] {
@@ -146,17 +135,15 @@ interface Attempt {
   readonly steps: readonly DiagramStep[];
 }
 
-/** Every single action in every step. Each crash is also followed by a restart: immediately, and at the end. */
-function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
+/** Every single action in one step. Each crash is also followed by a restart: immediately, and at the end. */
+function attemptsOn(diagram: Diagram, of: DiagramCase, index: number): Attempt[] {
   const attempt = (name: string, faults: readonly InjectedFault[]) => ({
     name,
     faults,
     steps: buildDiagramSteps(diagram, of, faults),
   });
-  const actions = buildDiagramSteps(diagram, of).flatMap((step, index) =>
-    availableFaultActions(step.frame).map((action) => ({ step, index, action })),
-  );
-  return sampleOf(actions).flatMap(({ step, index, action }) => {
+  const step = buildDiagramSteps(diagram, of)[index]!;
+  return availableFaultActions(step.frame).flatMap((action) => {
     const first = attempt(`step ${index + 1}, ${action.id}`, faultsAfterAction(step, action));
     if (action.kind !== 'crash') return [first];
     const restarts = [first.steps[index + 1]!, first.steps.at(-1)!].map((later) => {
@@ -167,11 +154,86 @@ function attemptsOn(diagram: Diagram, of: DiagramCase): Attempt[] {
   });
 }
 
+function expectSettledAsClaimed(diagram: Diagram, of: DiagramCase, { name, faults, steps }: Attempt): void {
+  const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
+  const last = steps.at(-1)!;
+  expect([...last.frame.messages, ...unsupportedClaims(last)], `${name}: ${last.caption}`).toEqual([]);
+  const scenario = scenarioWithFaults(of, faults);
+  const until = scenario.until + 1_000;
+  const later = snapshotAt(indexTrace(runScenario(system, { ...scenario, until }).trace), until);
+  expect(diagram.outcome(later), name).toEqual(last.outcome);
+  // A server without a majority starts elections forever.
+  const contentOf = (frame: DiagramFrame) =>
+    describeBoxes(frame).map((box) => box.replace(/Candidate, term \d+/, 'Candidate'));
+  expect(contentOf(buildDiagramFrame(architectureOf(diagram, of), later)), name).toEqual(
+    contentOf(last.frame),
+  );
+}
+
+function expectOutcome(of: DiagramCase, { name, faults, steps }: Attempt): void {
+  expect(steps.at(-1)!.outcome?.text, name).toMatch(/\.$/);
+  expect(steps.length, name).toBeLessThan(24);
+  expect(steps.filter((step) => step.faults.length === faults.length).length, name).toBeGreaterThan(1);
+  const captions = steps.map(({ caption }) => caption);
+  expect(
+    captions.filter((text) => text.length > 300 || /undefined|NaN|\[object/.test(text)),
+    name,
+  ).toEqual([]);
+  const { events } = simulateDiagramCase(of, faults);
+  expect(
+    events.filter(({ kind }) => kind === 'broke'),
+    name,
+  ).toEqual([]);
+  // The script's own faults stop when the reader takes over.
+  expect(events.filter(({ kind, at }) => kind === 'crash' && at >= faults[0]!.at).length, name).toBe(
+    faults.filter(({ kind }) => kind === 'crash').length,
+  );
+}
+
+/** No data is lost, and the system recovers once every service runs again. */
+function expectRecovery({ name, steps }: Attempt): void {
+  const { frame, outcome } = steps.at(-1)!;
+  const expected = frame.boxes.some(({ isDown }) => isDown) ? ['ok', 'stalled'] : ['ok'];
+  expect(expected, `${name}: ${outcome!.text}`).toContain(outcome!.kind);
+}
+
+function expectLostMessagesStayLost({ name, steps }: Attempt): void {
+  const lost = new Set<string>();
+  for (const { id, isLost } of steps.flatMap(({ frame }) => frame.messages)) {
+    if (isLost) lost.add(id);
+    else if (lost.has(id)) expect.fail(`${name}: message ${id} was lost, and is in flight again.`);
+  }
+}
+
+/** No step has an overlap, an overflow or an unexplained symbol. */
+function expectReadable(diagram: Diagram, attempts: readonly Attempt[]): void {
+  const problems = new Map<string, string>();
+  const checked = new Set<string>();
+  for (const { name, steps } of attempts)
+    steps.forEach(({ frame }, index) => {
+      const key = describeFrame(frame).join();
+      if (checked.has(key)) return;
+      checked.add(key);
+      for (const problem of [...layoutProblems(frame), ...legendProblems(diagram, frame)])
+        if (!problems.has(problem)) problems.set(problem, `${problem} (${name}; see step ${index + 1})`);
+    });
+  expect([...problems.values()]).toEqual([]);
+}
+
 it('rejects an unknown name', () => {
   expect(() => figureFile('diagram', 'cqsr')).toThrow(/no diagram "cqsr"\. Write cqsr\.diagram\.ts .*cqrs/);
 });
 
-describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
+describeContent(figureFiles('diagram').keys(), async (name) => {
+  const diagram = await importFigure<Diagram>('diagram', name);
+
+  it.runIf(diagram.solution)(
+    'is the "diagram" in the about.json of the exercise whose solution it can run',
+    () => {
+      expect(readExerciseMetadata(diagram.solution!.exercise, repoRoot).diagram).toBe(name);
+    },
+  );
+
   it('has a normal case and one or two others, with a prediction or a goal', () => {
     expect([2, 3]).toContain(diagram.cases.length);
     expect(diagram.cases.some(({ goal, steps }) => goal ?? steps.some(({ predict }) => predict))).toBe(true);
@@ -185,9 +247,6 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
   });
 
   describe.each(diagram.cases)('$name', (of) => {
-    let cached: Attempt[] | undefined;
-    const attempts = () => (cached ??= attemptsOn(diagram, of));
-
     it('shows what each caption claims', () => {
       buildDiagramSteps(diagram, of).forEach(({ frame }, index) => {
         const { at, shows, predict } = of.steps[index]!;
@@ -225,26 +284,8 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
         expect(describeBoxes(later)).toEqual(describeBoxes(frame));
     });
 
-    it('has settled by the outcome of any fault, and shows what the outcome claims', () => {
-      const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
-      for (const { name, faults, steps } of attempts()) {
-        const last = steps.at(-1)!;
-        expect([...last.frame.messages, ...unsupportedClaims(last)], `${name}: ${last.caption}`).toEqual([]);
-        const scenario = scenarioWithFaults(of, faults);
-        const until = scenario.until + 1_000;
-        const later = snapshotAt(indexTrace(runScenario(system, { ...scenario, until }).trace), until);
-        expect(diagram.outcome(later), name).toEqual(last.outcome);
-        // A server without a majority starts elections forever.
-        const contentOf = (frame: DiagramFrame) =>
-          describeBoxes(frame).map((box) => box.replace(/Candidate, term \d+/, 'Candidate'));
-        expect(contentOf(buildDiagramFrame(architectureOf(diagram, of), later)), name).toEqual(
-          contentOf(last.frame),
-        );
-      }
-    });
-
     it('keeps the steps that the reader has seen when a fault is added', () => {
-      const { faults, steps } = attempts().at(-1)!;
+      const { faults, steps } = attemptsOn(diagram, of, of.steps.length - 1).at(-1)!;
       steps.forEach((step, index) => {
         if (step.outcome || step.faults.length < faults.length) return;
         const [action] = availableFaultActions(step.frame);
@@ -263,66 +304,24 @@ describe.each(Object.entries(diagrams))('%s', (_name, diagram) => {
           );
     });
 
-    it('ends with an outcome after any crash, restart or drop', () => {
-      expect(attempts().length).toBeGreaterThan(0);
-      for (const { name, faults, steps } of attempts()) {
-        expect(steps.at(-1)!.outcome?.text, name).toMatch(/\.$/);
-        expect(steps.length, name).toBeLessThan(24);
-        expect(steps.filter((step) => step.faults.length === faults.length).length, name).toBeGreaterThan(1);
-        const captions = steps.map(({ caption }) => caption);
-        expect(
-          captions.filter((text) => text.length > 300 || /undefined|NaN|\[object/.test(text)),
-          name,
-        ).toEqual([]);
-        const { events } = simulateDiagramCase(of, faults);
-        expect(
-          events.filter(({ kind }) => kind === 'broke'),
-          name,
-        ).toEqual([]);
-        // The script's own faults stop when the reader takes over.
-        expect(events.filter(({ kind, at }) => kind === 'crash' && at >= faults[0]!.at).length, name).toBe(
-          faults.filter(({ kind }) => kind === 'crash').length,
-        );
-      }
+    it('has no overlap, no overflow and no unexplained symbol in any step', () => {
+      expectReadable(diagram, [{ name: 'no faults', faults: [], steps: buildDiagramSteps(diagram, of) }]);
     });
 
-    it.runIf(of === diagram.cases[0])(
-      'loses no data after one fault, and recovers once every service runs again',
-      () => {
-        for (const { name, steps } of attempts()) {
-          const { frame, outcome } = steps.at(-1)!;
-          const expected = frame.boxes.some(({ isDown }) => isDown) ? ['ok', 'stalled'] : ['ok'];
-          expect(expected, `${name}: ${outcome!.text}`).toContain(outcome!.kind);
+    it.each(of.steps.map((_, index) => index + 1))(
+      'handles any crash, restart or drop in step %i',
+      { tags: 'sampled' },
+      (number) => {
+        const attempts = attemptsOn(diagram, of, number - 1);
+        for (const attempt of attempts) {
+          expectOutcome(of, attempt);
+          expectSettledAsClaimed(diagram, of, attempt);
+          expectLostMessagesStayLost(attempt);
+          if (of === diagram.cases[0]) expectRecovery(attempt);
         }
+        expectReadable(diagram, attempts);
       },
     );
-
-    it('never revives a message that it has shown as lost', () => {
-      for (const { name, steps } of attempts()) {
-        const lost = new Set<string>();
-        for (const { id, isLost } of steps.flatMap(({ frame }) => frame.messages)) {
-          if (isLost) lost.add(id);
-          else if (lost.has(id)) expect.fail(`${name}: message ${id} was lost, and is in flight again.`);
-        }
-      }
-    });
-
-    it('has no overlap, no overflow and no unexplained symbol in any step', () => {
-      const problems = new Map<string, string>();
-      const checked = new Set<string>();
-      for (const { name, steps } of [
-        { name: 'no faults', steps: buildDiagramSteps(diagram, of) },
-        ...attempts(),
-      ])
-        steps.forEach(({ frame }, index) => {
-          const key = describeFrame(frame).join();
-          if (checked.has(key)) return;
-          checked.add(key);
-          for (const problem of [...layoutProblems(frame), ...legendProblems(diagram, frame)])
-            if (!problems.has(problem)) problems.set(problem, `${problem} (${name}; see step ${index + 1})`);
-        });
-      expect([...problems.values()]).toEqual([]);
-    });
 
     it('generates all captions for a trace that was produced elsewhere', () => {
       const steps = buildDiagramSteps(
@@ -381,6 +380,7 @@ it('explains the decisions after a fault', async () => {
     ['state-machine-replication', 'Faulty replica', 0, 'drop log>r1'],
     ['transactional-outbox', 'Normal case', 8, 'drop provider>relay'],
   ];
+  const diagrams = await importDiagrams();
   const transcripts = runs.map(([name, scenario, start, ...actions]) => {
     const diagram = diagrams[name]!;
     const of = diagram.cases.find((each) => each.name === scenario)!;

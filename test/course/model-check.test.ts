@@ -8,7 +8,7 @@ import type { ModelAction } from '../../src/sim/model-check/global-state.ts';
 import { stateOf } from '../../src/sim/trace/node-states.ts';
 import { startModelCheck, type ModelCheckReport } from '../../src/features/exercise/model-check.ts';
 import { evaluateSolution } from './simulate-solution.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 import misses from './model-check-misses.json' with { type: 'json' };
 import { createNodeProgramRunner } from '../../src/features/cli/node-program-runner.ts';
@@ -29,8 +29,9 @@ const expectedStates: Readonly<Record<string, number>> = {
 /** The buggy solutions that cause no violation within the model's bounds. Only the exercise's suite catches them. */
 const expectedMisses: Readonly<Record<string, readonly string[]>> = misses;
 
-describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as const))(
+describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
   'model checking %s',
+  { tags: 'sampled' },
   (exercise, spec) => {
     const prove = (name: string, prove: () => Promise<void>) =>
       cachedTest(
@@ -40,34 +41,36 @@ describe.each(sampleOf(modelCheckSpecs).map((spec) => [spec.exercise, spec] as c
       );
     const isOwn = ownExercises.includes(exercise);
 
-    it('finds no violation in correct solutions', () =>
+    it('finds no violation in the reference solution', () =>
       prove('right', async () => {
         const solution = await evaluateSolution(readReferenceSolution(exercise, repoRoot));
         const report = modelCheck(exercise, solution);
         expect(report).toMatchObject({ isComplete: true, fallbacks: [] });
         if (isOwn) expect(report.stateCount).toBe(expectedStates[exercise]);
-        for (const { name, text } of sampleOf(readVariants(exercise, repoRoot))) {
-          const report = modelCheck(exercise, await evaluateSolution(text));
-          expect(report, name).toMatchObject({ isComplete: true });
-          expect(report.broken?.sentence, name).toBeUndefined();
-        }
       }));
 
-    it.runIf(isOwn)('catches every buggy solution, except those in model-check-misses.json', () =>
-      prove('mistakes', async () => {
-        const all = readBuggySolutions(exercise, repoRoot);
-        expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining([...expectedMisses[exercise]!]));
-        for (const { name, text } of sampleOf(all)) {
-          const { broken } = modelCheck(exercise, await evaluateSolution(text));
-          const advice = broken
-            ? 'is caught. Remove it from'
-            : 'isn’t caught. Extend the model, or add it to';
-          expect
-            .soft(!broken, `${name} ${advice} test/course/model-check-misses.json`)
-            .toBe(expectedMisses[exercise]!.includes(name));
-          if (!broken) continue;
-          expect(broken.sentence, name).toMatch(/^\S.{10}/);
-        }
+    it.each(readVariants(exercise, repoRoot))('finds no violation in the variant $name', ({ name, text }) =>
+      prove(name, async () => {
+        const report = modelCheck(exercise, await evaluateSolution(text));
+        expect(report).toMatchObject({ isComplete: true });
+        expect(report.broken?.sentence).toBeUndefined();
+      }),
+    );
+
+    const bugs = isOwn ? readBuggySolutions(exercise, repoRoot) : [];
+
+    it.runIf(isOwn)('has every bug that model-check-misses.json lists', () => {
+      expect(bugs.map(({ name }) => name)).toEqual(expect.arrayContaining([...expectedMisses[exercise]!]));
+    });
+
+    it.each(bugs)('catches $name, unless model-check-misses.json lists it', ({ name, text }) =>
+      prove(name, async () => {
+        const { broken } = modelCheck(exercise, await evaluateSolution(text));
+        const advice = broken ? 'is caught. Remove it from' : 'isn’t caught. Extend the model, or add it to';
+        expect(!broken, `${name} ${advice} test/course/model-check-misses.json`).toBe(
+          expectedMisses[exercise]!.includes(name),
+        );
+        if (broken) expect(broken.sentence).toMatch(/^\S.{10}/);
       }),
     );
 

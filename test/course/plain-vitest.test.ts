@@ -11,7 +11,7 @@ import { exerciseIds, readReferenceSolution, readStub, readTests } from '../../s
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { cachedTest, sampleOf, sampleTests } from './cached.ts';
+import { cachedTest } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 
 const ids = exerciseIds(repoRoot);
@@ -73,27 +73,25 @@ async function runVitestIn(folder: string, ...filters: readonly string[]) {
   return { code, output: output(), ran: [...suites.keys()].sort(), collected, statuses, firstFailure };
 }
 
-describe('npx vitest run, for the whole course', () => {
-  sampleTests();
+describe('npx vitest run, for the whole course', { tags: 'sampled' }, () => {
   const sources = ['vitest.config.ts', 'src/grading', 'src/lib', 'src/sim', 'src/systems', 'test/exercises'];
 
-  it('passes every test of every reference solution', () =>
+  it.each([...new Set(ids.map((id) => dirname(id)))])('passes every reference solution of %s', (chapter) =>
     cachedTest('references', sources, async () => {
-      const sample = sampleOf(ids);
-      const suites = sample.map((id) => `test/exercises/${id}/suite.test.ts`);
+      const inChapter = ids.filter((id) => dirname(id) === chapter);
+      const suites = inChapter.map((id) => `test/exercises/${id}/suite.test.ts`);
       const { code, output, ran, statuses } = await runVitest(solution, ...suites);
       expect(code, output).toBe(0);
-      expect(ran).toEqual(sample.toSorted());
-      for (const id of sample) expect(statuses(id), id).toEqual(['passed']);
-    }));
+      expect(ran).toEqual(inChapter.toSorted());
+      for (const id of inChapter) expect(statuses(id), id).toEqual(['passed']);
+    }),
+  );
 
   it('skips every test on a fresh clone, and runs none of the course’s own', () =>
     cachedTest('stubs', sources, async () => {
-      const sample = sampleOf(ids);
-      const suites = sample === ids ? [] : sample.map((id) => `test/exercises/${id}/suite.test.ts`);
-      const { code, output, ran, collected, statuses } = await runVitest(stub, ...suites);
-      expect(ran).toEqual(sample.toSorted());
-      for (const id of sample) {
+      const { code, output, ran, collected, statuses } = await runVitest(stub);
+      expect(ran).toEqual(ids.toSorted());
+      for (const id of ids) {
         const declared = readTests(id, repoRoot).map(({ name, meta }) => ({ name, meta }));
         expect(declared, `The catalogue and Vitest disagree on ${id}`).toEqual(collected(id));
         // A company's suite can have a test that passes without the learner's code.
@@ -145,8 +143,7 @@ function runFixture(id: string, text: string) {
   return runVitestIn(folder, `--config=${fixture}/vitest.config.ts`, id);
 }
 
-describe('npx vitest run, for a suite with a random test', () => {
-  sampleTests();
+describe('npx vitest run, for a suite with a random test', { tags: 'sampled' }, () => {
   const id = 'fixture/total';
 
   it('reports a bug that the other tests miss', async () => {
@@ -163,8 +160,7 @@ describe('npx vitest run, for a suite with a random test', () => {
   });
 });
 
-describe('npx vitest run, for starter code with a bug and a suite with fakes', () => {
-  sampleTests();
+describe('npx vitest run, for starter code with a bug and a suite with fakes', { tags: 'sampled' }, () => {
   const id = 'fixture/ship';
   const run = (text: string) => runFixture(id, text);
 

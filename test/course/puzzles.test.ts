@@ -1,12 +1,12 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { findCounterexample } from '../../src/sim/model-check/bfs.ts';
 import type { ModelAction, GlobalState } from '../../src/sim/model-check/global-state.ts';
 import { createStateSpace, type StateSpace } from '../../src/sim/model-check/state-space.ts';
 import { isTerminalState, createPathCounter } from '../../src/sim/model-check/count-paths.ts';
-import { importPuzzles } from './figure-definitions.ts';
+import { importFigure } from './figure-definitions.ts';
 import type { Puzzle } from '../../src/figures/puzzles/puzzle.ts';
-
-const puzzles = await importPuzzles();
+import { figureFiles } from '../../src/plugins/figures/figure-files.ts';
+import { describeContent } from './describe-content.ts';
 
 /** Every transition that a reader can reach. A game ends at a violation. */
 function* everyMove(
@@ -36,7 +36,8 @@ const shape = (move: ModelAction): readonly string[] =>
 const sentences = /^(?:[A-Z]|n\d)[^*]*[.?!]$/;
 const noGaps = /^(?!.*(undefined|null|NaN)).+$/;
 
-describe.each(Object.entries<Puzzle>(puzzles))('%s', (_, puzzle) => {
+describeContent(figureFiles('puzzle').keys(), async (name) => {
+  const puzzle = await importFigure<Puzzle>('puzzle', name);
   it('says what to do, and what has come of it', () => {
     expect(puzzle.goal).toMatch(sentences);
     expect(puzzle.story).toMatch(sentences);
@@ -100,7 +101,8 @@ it.each<[name: string, round: number, shortest: number, broken: number, all: num
   ['election', 2, Infinity, 0, 1_158],
   ['fencing', 1, 3, 1, 3],
   ['fencing', 2, Infinity, 0, 266],
-])('%s, round %i: %d moves win, and %d of %d games', (name, round, nearest, broken, all) => {
-  const space = createStateSpace(puzzles[name]!.rounds[round - 1]!.rules);
+])('%s, round %i: %d moves win, and %d of %d games', async (name, round, nearest, broken, all) => {
+  const { rounds } = await importFigure<Puzzle>('puzzle', name);
+  const space = createStateSpace(rounds[round - 1]!.rules);
   expect(createPathCounter(space).count(space.start)).toEqual({ all, broken, nearest });
 });

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import {
   exerciseIds,
@@ -9,9 +10,6 @@ import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import type { DependencySources } from '../../src/grading/verdict/exercise-dependencies.ts';
 import { fallbackExercise, fallbackCases } from './reference-fallback.ts';
-import { sampleTests } from './cached.ts';
-
-sampleTests();
 
 const course = `${repoRoot}/test/course/fixture`;
 

@@ -1,10 +1,13 @@
 import { existsSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { parseScenario, printScenario, runScenario, formatRun } from '../../src/sim/index.ts';
-import { loadSystem, readScenarios } from './scenarios.ts';
+import { loadSystem, readScenario, scenarioPaths } from './scenarios.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { describeContent } from './describe-content.ts';
 
-describe.each(readScenarios())('$path', (file) => {
+describeContent(scenarioPaths(), (path) => {
+  const file = readScenario(path);
+
   it('matches its .out transcript', async () => {
     expect(existsSync(file.transcript), 'Run: npm run maintain -- generate examples').toBe(true);
     const system = await loadSystem(file);

@@ -16,19 +16,15 @@ export interface ScenarioFile {
   readonly transcript: string;
 }
 
-/**
- * Reads every `.scenario` file in src.
- *
- * @throws ScenarioError if it can't be parsed
- */
-export function readScenarios(): ScenarioFile[] {
-  return filesUnder(`${repoRoot}/src`, '.scenario').map((file) => {
-    const path = `src/${file}`;
-    const text = readText(`${repoRoot}/${path}`);
-    const { system } = parseScenario(text);
-    const module = path.includes('/fixtures/') ? `${dirname(path)}/${system}.ts` : 'src/systems/registry.ts';
-    return { path, text, module, transcript: `${repoRoot}/${path}.out` };
-  });
+/** Every `.scenario` file in src, relative to the repository root. */
+export const scenarioPaths = () => filesUnder(`${repoRoot}/src`, '.scenario').map((file) => `src/${file}`);
+
+/** @throws ScenarioError if it can't be parsed */
+export function readScenario(path: string): ScenarioFile {
+  const text = readText(`${repoRoot}/${path}`);
+  const { system } = parseScenario(text);
+  const module = path.includes('/fixtures/') ? `${dirname(path)}/${system}.ts` : 'src/systems/registry.ts';
+  return { path, text, module, transcript: `${repoRoot}/${path}.out` };
 }
 
 export async function loadSystem({ text, module }: ScenarioFile): Promise<System> {

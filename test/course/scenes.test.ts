@@ -1,10 +1,10 @@
-import { describe, expect, it } from 'vitest';
-import { importScenes } from './figure-definitions.ts';
-import { initialHandleValues, type SceneDiagram } from '../../src/figures/scenes/scene.ts';
+import { expect, it } from 'vitest';
+import { importFigure } from './figure-definitions.ts';
+import { initialHandleValues, type Scene, type SceneDiagram } from '../../src/figures/scenes/scene.ts';
 import { handlePositions, layOutScene, overlap } from '../../src/figures/scenes/layout.ts';
 import { sampleValuesOfOneHandle, sampleHandleValues } from './sample-handle-values.ts';
-
-const scenes = await importScenes();
+import { figureFiles } from '../../src/plugins/figures/figure-files.ts';
+import { describeContent } from './describe-content.ts';
 
 function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentence }: SceneDiagram): void {
   const names = actors.map(({ name }) => name);
@@ -20,7 +20,8 @@ function checkDiagram({ actors, time, arrows = [], marks = [], headline, sentenc
   for (const words of [headline, sentence]) expect(words).toMatch(/^\S.*[.?!”]$/);
 }
 
-describe.each(Object.entries(scenes))('%s', (_, scene) => {
+describeContent(figureFiles('scene').keys(), async (name) => {
+  const scene = await importFigure<Scene>('scene', name);
   const { description, goal, handles } = scene;
   const start = initialHandleValues(scene);
   const diagrams = sampleHandleValues(scene).map((at) => scene.play(at));

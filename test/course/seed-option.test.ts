@@ -1,11 +1,9 @@
+// @module-tag sampled
 import { expect, it } from 'vitest';
 import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readReferenceSolution, readDependencySources } from '../../src/catalogue/catalogue.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
-import { sampleTests } from './cached.ts';
-
-sampleTests();
 
 /** `npm test -- raft/raft-node --seed 7` runs the suite with this seed only. */
 const exercise = 'raft/raft-node';

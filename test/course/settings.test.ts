@@ -8,7 +8,6 @@ import { chapterFolders, withoutNumber } from '../../src/catalogue/catalogue.ts'
 import { parseSettings, type CourseSettings } from '../../src/catalogue/parse-settings.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { sampleTests } from './cached.ts';
 import defaults from './default-settings.json' with { type: 'json' };
 import { isRenamed, isUnadapted } from './house-style.ts';
 
@@ -143,9 +142,7 @@ it.each([
 });
 
 // A company's content can depend on a chapter that these tests disable, or be named like one.
-describe.runIf(isUnadapted)('with disabled chapters, the command line', () => {
-  sampleTests();
-
+describe.runIf(isUnadapted)('with disabled chapters, the command line', { tags: 'sampled' }, () => {
   it.each([
     ['--import tsx scripts/grade.ts --json', 'raft/request-vote', disabledName],
     ['node_modules/vitest/vitest.mjs list --filesOnly', 'raft/request-vote', disabledName],

@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '../../src/sim/index.ts';
 import type { ShopArchitecture, ShopFault } from '../../src/systems/shop/architecture.ts';
@@ -9,9 +10,6 @@ import {
   shortWorkload,
   randomFaultScript,
 } from '../../src/systems/shop/testing.ts';
-import { sampleTests } from './cached.ts';
-
-sampleTests();
 
 const seeds = [1, 2, 3, 4, 5, 6];
 

@@ -1,10 +1,8 @@
+// @module-tag sampled
 import { beforeAll, describe, expect, it } from 'vitest';
 import { openWorkerPool, type WorkerPool } from '../../src/grading/sandbox/process/worker-pool.ts';
 import { formatConsoleOutput } from '../../src/grading/sandbox/format-console-output.ts';
-import { sampleTests } from './cached.ts';
 import { simulatorMisuses } from './simulator-misuse.ts';
-
-sampleTests();
 
 /**
  * Runs programs that misuse the simulator in the same worker as a live example. Each error message must name

@@ -18,7 +18,7 @@ import packageJson from '../../package.json' with { type: 'json' };
 import { badSubmissions } from './bad-submissions.ts';
 import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import { openLanguageHost } from './typecheck-worker-host.ts';
-import { cachedTest, sampleOf } from './cached.ts';
+import { cachedTest } from './cached.ts';
 
 /**
  * The browser's worker uses a trimmed TypeScript, and Node the complete one. They must give the same results.
@@ -67,7 +67,7 @@ it.each([...badSubmissions, { name: 'a suite in a live example', answer: suiteIn
   ({ answer }) => expectSameResponse('diagnose', { files: { '/calculator.ts': answer } }),
 );
 
-describe.each(sampleOf(programs))('$name', ({ name, files, sources }) => {
+describe.each(programs)('$name', { tags: 'sampled' }, ({ name, files, sources }) => {
   it('has the same problems in the page and in Node', () => expectSameResponse('diagnose', { files }));
 
   it('has the same types, definitions and completions at many positions', () =>

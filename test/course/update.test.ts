@@ -1,3 +1,4 @@
+// @module-tag sampled
 import { execFileSync, spawnSync } from 'node:child_process';
 import {
   existsSync,
@@ -18,11 +19,8 @@ import { exerciseFilePaths, readStub } from '../../src/catalogue/catalogue.ts';
 import { generateScenarioStub, generateStub } from '../../src/grading/verdict/generate-stub.ts';
 import { learnerSolutionPath } from '../../src/grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { sampleOf, sampleTests } from './cached.ts';
 import { ownExercises } from './house-style.ts';
 import { canCreateLinks } from '../machine-probes.ts';
-
-sampleTests();
 
 /** Path → content, or null to delete the file. */
 type Files = Readonly<Record<string, string | null>>;
@@ -650,14 +648,13 @@ describe('after an interruption', () => {
     return learner.shell('node --require ../kill.cjs scripts/update.js').status !== 0;
   }
 
-  it('finishes, wherever it was killed', () => {
+  // An odd step reaches both copies and renames, which alternate.
+  it.each([1, 4, 7, 10, 13])('finishes if killed at every 15th write from number %i', (first) => {
     const { learner } = setUp({ before: moved('old', 'moved\n'), after });
     learner.commit(solutions);
     const start = learner.git('rev-parse', 'HEAD');
-    // A step of three, or of 15 in a sample, still reaches both copies and renames, which alternate.
-    const starts = sampleOf([1, 4, 7, 10, 13]);
-    let nth = starts[0]!;
-    for (; killAt(learner, nth); nth += 15 / starts.length) {
+    let nth = first;
+    for (; killAt(learner, nth); nth += 15) {
       expect(learner.update()).toMatchObject({ status: 0 });
       learner.expectFiles({ ...newRelease, ...after, ...solutions });
       expect(learner.git('status', '--porcelain')).toBe('');

@@ -1,11 +1,11 @@
 import { build } from 'esbuild';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { hashesInNode, seedsPerScenario } from '../course/hash-cache.ts';
-import { readScenarios, scenariosModule } from '../course/scenarios.ts';
+import { readScenario, scenarioPaths, scenariosModule } from '../course/scenarios.ts';
 import { expect, smoke, test } from './support/fixtures.ts';
 
 test('every scenario produces the same events in Chromium as in Node', smoke, async ({ page }) => {
-  const files = readScenarios();
+  const files = scenarioPaths().map(readScenario);
   const bundle = await build({
     stdin: {
       contents: `

@@ -17,15 +17,11 @@ export function faultHandlePositions({ fault, choice }: Pick<Demo, 'fault' | 'ch
  * Runs seeds 1 to `seedsPerDemo` at each position. @returns for each position, a hexadecimal bitmap in which 1
  * marks a failing seed
  */
-export const findFailingSeeds = (
-  demo: Demo,
-  isFixed: boolean,
-  positions = faultHandlePositions(demo),
-): PrecomputedDemoData['failingSeeds'] =>
+export const findFailingSeeds = (demo: Demo, isFixed: boolean): PrecomputedDemoData['failingSeeds'] =>
   demo.seedVariation === undefined
     ? {}
     : Object.fromEntries(
-        positions.map((at) => {
+        faultHandlePositions(demo).map((at) => {
           const fails = Array.from({ length: seedsPerDemo }, (_, index) =>
             Number(demo.play({ at, isFixed, seed: index + 1 }).isBroken),
           );

@@ -1,8 +1,9 @@
 import { it } from 'vitest';
 import { transitiveExerciseDependencies } from '../../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
-import { cachedSeedTest } from '../cached.ts';
+import { cachedTest } from '../cached.ts';
 import { checkSeed, describeFailure } from './fault-injection.ts';
+import { seedRanges } from '../seed-ranges.ts';
 
 const exercise = 'capstone/fault-injection';
 const sources = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)].map(
@@ -10,12 +11,12 @@ const sources = [exercise, ...transitiveExerciseDependencies(exercise, repoRoot)
 );
 
 /** `npm run maintain -- fuzz --bank` runs more, if there is time. */
-it('the bank of the reference solutions satisfies every property under random faults', () =>
-  cachedSeedTest(
-    'bank-fault-injection',
-    [...sources, 'test/course/bank/fault-injection.test.ts'],
-    150,
-    (seed) => {
-      if (checkSeed(seed).kind !== 'kept') throw new Error(describeFailure(seed));
-    },
-  ));
+it.each(seedRanges(150))(
+  'the bank of the reference solutions satisfies every property under random faults, with seeds %i to %i',
+  { tags: 'sampled' },
+  (first, last) =>
+    cachedTest('seeds', sources, () => {
+      for (let seed = first; seed <= last; seed++)
+        if (checkSeed(seed).kind !== 'kept') throw new Error(describeFailure(seed));
+    }),
+);

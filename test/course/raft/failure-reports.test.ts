@@ -11,7 +11,6 @@ import { readBuggySolutions } from '../../../src/catalogue/solution-patches.ts';
 import { maxClusterTestEvents } from '../../../src/systems/raft/cluster-tests/failure-message.ts';
 import { withLaterStages } from '../../../src/systems/harness/raft/staged-server.ts';
 import type { Handlers } from '../../../src/systems/raft/staged-server/index.ts';
-import { sampleOf } from '../cached.ts';
 import { evaluateSolution } from '../simulate-solution.ts';
 
 /** These bugs violate no invariant under the tested seeds. Other tests of their exercises catch them. */
@@ -104,8 +103,8 @@ const maxTotalSteps = 100_000;
 const load = async ({ text, handlers }: (typeof bugs)[number]): Promise<AnyServer> =>
   withLaterStages((await evaluateSolution(text))[handlers] as Handlers);
 
-describe('the failure report for the bug', () => {
-  it.each(sampleOf(bugs))('$name is produced within the step limits', async (bug) => {
+describe('the failure report for the bug', { tags: 'sampled' }, () => {
+  it.each(bugs)('$name is produced within the step limits', async (bug) => {
     const { told } = firstFailure(await load(bug));
     expect(told.story).toMatch(
       /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?(At the end, n\d .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
@@ -114,7 +113,7 @@ describe('the failure report for the bug', () => {
     expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
   });
 
-  it.each(sampleOf(bugs.slice(0, 3)))('$name is deterministic', async (bug) => {
+  it.each(bugs.slice(0, 3))('$name is deterministic', async (bug) => {
     const { told, again } = firstFailure(await load(bug));
     expect(again()).toEqual(told);
   });

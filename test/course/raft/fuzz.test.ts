@@ -1,9 +1,15 @@
 import { it } from 'vitest';
-import { cachedSeedTest } from '../cached.ts';
+import { cachedTest } from '../cached.ts';
 import { runFuzzCase, describeFuzzFailure } from './fuzz.ts';
+import { seedRanges } from '../seed-ranges.ts';
 
 /** `npm run maintain -- fuzz` runs more seeds. */
-it('Raft keeps its invariants after every event of a fuzz case, and recovers', () =>
-  cachedSeedTest('raft-fuzz', ['test/course/raft/fuzz.test.ts'], 4_000, (seed) => {
-    if (runFuzzCase(seed).kind !== 'kept') throw new Error(describeFuzzFailure(seed));
-  }));
+it.each(seedRanges(4_000))(
+  'Raft keeps its invariants after every event, and recovers, with seeds %i to %i',
+  { tags: 'sampled' },
+  (first, last) =>
+    cachedTest('seeds', [], () => {
+      for (let seed = first; seed <= last; seed++)
+        if (runFuzzCase(seed).kind !== 'kept') throw new Error(describeFuzzFailure(seed));
+    }),
+);

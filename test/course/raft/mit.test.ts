@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { cachedTest, sampleOf } from '../cached.ts';
+import { cachedTest } from '../cached.ts';
 import { allCases, checkWithAllSeeds, mitTestCoverage, seedsPerCase } from './mit.ts';
 
 describe(`the course’s own server, under ${seedsPerCase} seeds,`, () => {
-  it.each(sampleOf(allCases))('$title', (testCase) =>
+  it.each(allCases)('$title', { tags: 'sampled' }, (testCase) =>
     cachedTest(`raft-${testCase.title}`, ['test/course/raft/mit.test.ts'], () =>
       expect(() => checkWithAllSeeds(testCase)).not.toThrow(),
     ),

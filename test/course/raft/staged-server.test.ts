@@ -6,7 +6,6 @@ import { readBuggySolutions, readVariants } from '../../../src/catalogue/solutio
 import { explainFailure } from '../../../src/grading/verdict/explain-failure.ts';
 import { readLabHash } from '../../../src/features/cluster-lab/lab-hash-codec.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
-import { sampleOf } from '../cached.ts';
 
 const [server, capstone] = ['raft/raft-node', 'capstone/fault-injection'];
 
@@ -22,8 +21,9 @@ async function firstFailure(exercise: string, text: string, seed: number, isFull
   };
 }
 
-it.each(sampleOf(['sends-one-entry-at-a-time', 'advances-nextIndex-when-it-sends']))(
+it.each(['sends-one-entry-at-a-time', 'advances-nextIndex-when-it-sends'])(
   'accepts a server with a no-op that announces commits and %s, in every stage and the capstone',
+  { tags: 'sampled' },
   async (name) => {
     const designs: Record<string, string> = {
       'raft/replicate-log': name,
