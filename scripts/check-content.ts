@@ -1,19 +1,7 @@
 /** `npm run check:content`: an owner's check of the settings and the enabled pages, examples and exercises. */
 import { existsSync } from 'node:fs';
-import {
-  readDependencySources,
-  readReferenceSolution,
-  readStub,
-  isUntouchedStub,
-} from '../src/catalogue/catalogue.ts';
-import {
-  disabledChapters,
-  enabledExerciseIds,
-  enabledLessonFiles,
-  settingsFile,
-} from '../src/catalogue/course-settings.ts';
-import { findBrokenExercises } from '../src/catalogue/exercise-problems.ts';
-import { gradeSubmissions } from '../src/grading/cli/grade.ts';
+import { disabledChapters, enabledLessonFiles, settingsFile } from '../src/catalogue/course-settings.ts';
+import { findExerciseProblems } from '../src/features/cli/check-exercises.ts';
 import { formatConsoleOutput } from '../src/grading/sandbox/format-console-output.ts';
 import { openWorkerPool } from '../src/grading/sandbox/process/worker-pool.ts';
 import { describeCauses } from '../src/lib/node/content-error.ts';
@@ -45,43 +33,13 @@ async function findExampleProblems(): Promise<string[]> {
   return problems;
 }
 
-async function findExerciseProblems(): Promise<string[]> {
-  const broken = findBrokenExercises(repoRoot, { thorough: true });
-  const ids = enabledExerciseIds(repoRoot).filter((id) => !broken.has(id));
-  const grade = (read: typeof readStub) =>
-    gradeSubmissions(
-      ids.map((exercise) => ({
-        exercise,
-        text: read(exercise, repoRoot),
-        dependencies: readDependencySources(exercise, repoRoot),
-        checkTypes: false,
-      })),
-      repoRoot,
-      { reuse: true },
-    );
-  const [solutions, stubs] = [await grade(readReferenceSolution), await grade(readStub)];
-  const problems = [...broken.values()];
-  for (const [index, id] of ids.entries()) {
-    const report = (problem: string) => problems.push(`test/exercises/${id}: ${problem}`);
-    const { failure, tests } = solutions[index]!.verdict;
-    const failed = tests.find(({ state }) => state !== 'passed');
-    if (failure) report(`the solution can’t run. ${failure.message}`);
-    else if (failed) report(`the solution doesn’t pass “${failed.name}”. Correct the solution or the test.`);
-    if (stubs[index]!.verdict.outcome === 'solved')
-      report('the starter code passes. Test the code between the SOLUTION markers.');
-    if (!isUntouchedStub(id, repoRoot))
-      report(`its file in exercises/ isn’t the current starter code. Run: npm run reset -- ${id}`);
-  }
-  return problems;
-}
-
 printLine('Settings: passed');
 if (disabledChapters.length > 0)
   printLine(`Not enabled in ${settingsFile}, and not checked: ${disabledChapters.join(', ')}`);
 const checks = {
   'Pages, links and diagrams': findSiteProblems,
   'Live examples': findExampleProblems,
-  Exercises: findExerciseProblems,
+  Exercises: () => findExerciseProblems(repoRoot),
 };
 let hasFailed = false;
 for (const [name, check] of Object.entries(checks)) {

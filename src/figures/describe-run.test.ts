@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { literalDescription } from '../sim/trace/description.ts';
+import { literalDescription, wrong, type SystemDescription } from '../sim/trace/description.ts';
 import { raftDescription } from '../systems/raft/description/index.ts';
 import { labelOf } from './describe-run.ts';
 import { buildSequence } from './sequence/build-sequence.ts';
@@ -28,4 +28,15 @@ it('draws a command that a scenario parses as a number', () => {
   expect(buildSequence(trace, quorumDescription).rows.at(-1)!.after[1]!.cells).toMatchObject([
     { label: '-80' },
   ]);
+});
+
+it('marks a repeated mistake once for each node', () => {
+  const description: SystemDescription = {
+    caption: ({ previous }) => previous && wrong('stale', 'Its value is stale.'),
+  };
+  const { rows } = buildSequence(runRaftCluster(2, 'fire election of n1\nuntil 200ms'), description, {
+    marksWrongValues: true,
+  });
+  const marked = rows.flatMap(({ steps }) => steps.filter(({ wrongValue }) => wrongValue));
+  expect(marked.map(({ node }) => node)).toEqual(['n1', 'n2']);
 });

@@ -30,6 +30,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 import { escapeMarkup } from '../../src/lib/text/escape-markup.ts';
 import { sectionNumberOf } from '../../src/plugins/navigation/sidebar.ts';
 import { checkPages } from '../../src/plugins/markdown/front-matter.ts';
+import { findExerciseProblems } from '../../src/features/cli/check-exercises.ts';
 
 let root: string;
 const write = (path: string, text: string) => replaceFilesAtomically([{ path: `${root}/${path}`, text }]);
@@ -268,4 +269,20 @@ describe('a mistake in an exercise', () => {
     expect((await grade({ strict: true }, root)).code).toBe(1);
     expect(JSON.stringify(exportProgressFromDisk(root))).toContain('// My code');
   });
+});
+
+it.each([
+  ['a wrong solution', 'solution.ts', 'balance + cents', 'balance - cents', 'the solution doesn’t pass'],
+  ['outdated starter code', 'solution.ts', 'Write', 'Implement', 'npm run reset -- raft/our-rule'],
+  [
+    'a suite that tests nothing',
+    'suite.test.ts',
+    /^it\([^]*/m,
+    "it('exists', () => void deposit);",
+    'the starter code passes',
+  ],
+])('the content check reports %s', async (_, file, before, after, problem) => {
+  const path = `test/exercises/${createExercise('raft/our-rule', root).id}/${file}`;
+  write(path, read(path).replace(before, after));
+  expect(await findExerciseProblems(root)).toEqual([expect.stringContaining(problem)]);
 });

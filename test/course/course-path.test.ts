@@ -11,6 +11,7 @@ import {
 import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readCoreSteps, readExercisePageData } from '../../src/plugins/exercises/exercise-sources.ts';
+import { formatLessonsToReadFirst } from '../../src/features/cli/core-path-status.ts';
 
 const steps = readCoreSteps();
 const [account, payments] = coreExercises as [string, string];
@@ -119,4 +120,11 @@ describe('the step at which a learner continues the core module', () => {
     expect(suggest(coreExercises)).toBe(coreReviewPath);
     expect(suggest(coreExercises, undefined, true)).toBe(coreFinishPath);
   });
+});
+
+it('the terminal names the file of a core lesson that has no exercise', () => {
+  expect(formatLessonsToReadFirst('raft/request-vote', repoRoot)).toEqual([
+    expect.stringMatching(/^Read first: docs\/.+what-consensus-is\/index\.mdx$/),
+  ]);
+  expect(formatLessonsToReadFirst('raft/append-entries', repoRoot)).toEqual([]);
 });

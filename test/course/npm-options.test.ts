@@ -16,6 +16,7 @@ it.each([
   ['raft', { npm_config_open: '' }, 'raft --no-open'],
   ['raft', { npm_config_json: 'true' }, 'raft --json'],
   ['raft', { npm_config_times: '3' }, 'raft --times 3'],
+  ['raft', { npm_config_times: '' }, 'raft'],
   ['raft --times=2', { npm_config_times: '3' }, 'raft --times=2'],
   ['900 etcd', { npm_config_slow_disk: 'true' }, 'etcd --slow-disk 900'],
   [

@@ -132,6 +132,20 @@ describe('in the solutions of the hunts', () => {
   });
 });
 
+it('marks the first entry that a follower acknowledges without storing it', async () => {
+  const exercise = 'raft/append-entries';
+  const text = readReferenceSolution(exercise, repoRoot).replace('follower.log.push(entry);', '');
+  const { trace } = runSolution(
+    exercise,
+    await evaluateSolution(text),
+    defaultScenarioOf(systems.find((system) => system.exercise === exercise)!),
+  );
+  const { rows } = buildSequence(trace, descriptionOf(exercise));
+  expect(rows.map(({ caption }) => caption).join('\n')).toContain(
+    'entry 1, although its log doesn’t have it',
+  );
+});
+
 it.each(systems.filter(({ exercise }) => ownExercises.includes(exercise)))(
   'the diagram of $exercise opens on a wrong value for each bug in system.json',
   async (system) => {

@@ -44,6 +44,15 @@ it.each([
   });
 });
 
+it('doesn’t blame shared state for an exception in a second instance', async () => {
+  const exercise = 'state-machines/deduplicate-payments';
+  const text = `let count = 0;\n${readReferenceSolution(exercise, repoRoot)}`.replace(
+    /export class .*\{/,
+    "$& id = ++count > 1 && (() => { throw new Error('Oops'); })();",
+  );
+  expect((await grade(exercise, text)).failure).toMatchObject({ kind: 'threw', message: 'Oops' });
+});
+
 it('accepts a top-level `await` in a solution that its suite reloads', async () => {
   const exercise = 'events/charge-once';
   const text = `await Promise.resolve();\n${readReferenceSolution(exercise, repoRoot)}`;

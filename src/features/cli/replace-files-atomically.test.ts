@@ -19,10 +19,16 @@ it('gives each file its new text, and leaves no other files', () => {
 
 it('restores the files that it has replaced when it cannot replace the next one', () => {
   writeFileSync(`${folder}/a`, 'grün', 'latin1');
+  writeFileSync(`${folder}/empty`, '');
   // The same file twice: the second time, its temporary file no longer exists.
   expect(() =>
-    replaceFilesAtomically([change('a', 'new'), change('b', 'new'), change('b', 'again')]),
+    replaceFilesAtomically([
+      change('a', 'new'),
+      change('empty', 'new'),
+      change('b', 'new'),
+      change('b', 'again'),
+    ]),
   ).toThrow(/ENOENT/);
-  expect(readdirSync(folder)).toEqual(['a']);
+  expect(files()).toEqual({ a: expect.any(String), empty: '' });
   expect(readFileSync(`${folder}/a`, 'latin1')).toBe('grün');
 });

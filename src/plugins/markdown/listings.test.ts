@@ -45,6 +45,10 @@ it('quotes a whole file, indented like the tag', () => {
   ).toMatch(/^1\. A\n\n {3}```json title="package.json"\n {3}\{\n( {5}.+\n)+ {3}\}\n {3}```$/);
 });
 
+it('rejects a tag without a file', () => {
+  expect(() => expandListingTags('<Listing from="a" />', 'docs/a.mdx')).toThrow('Give it file');
+});
+
 it('rejects an end without a start', () => {
   expect(() =>
     expandListingTags('<Listing file="listings.ts" to="a" />', 'src/plugins/markdown/a.mdx'),
