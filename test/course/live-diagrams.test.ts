@@ -346,8 +346,8 @@ it.each([
   ['sequencer', 'No sequencer'],
   ['sequencer-failover', 'Without gating'],
   ['kafka-partitions', 'Duplicates'],
-])('%s marks a wrong value in “%s”, and none in its normal case', (name, title) => {
-  const diagram = diagrams[name]!;
+])('%s marks a wrong value in “%s”, and none in its normal case', async (name, title) => {
+  const diagram = await importFigure<Diagram>('diagram', name);
   const faulty = diagram.cases.find((each) => each.name === title)!;
   const [start, ...actions] = faulty.goal?.solution ?? [0];
   const isMarked = (steps: unknown) => JSON.stringify(steps).includes('"isWrong":true');
