@@ -2,8 +2,14 @@ import { modelCheckSpecs, systems, modelCheck } from '../../src/systems/harness/
 import { exerciseIdOfCard } from '../../src/features/review/card.ts';
 import { evaluateSolution, defaultFaultsOf, simulateSolution } from './simulate-solution.ts';
 
-/** Their runs fail, but the bug is in how one function reads its arguments, which a diagram doesn't show. */
-const withoutDiagram = ['aeron-cluster/first-service#ignores-the-offset'];
+/** Their runs fail, but the bug is in what one function computes, which the card's diff shows better. */
+const withoutDiagram = [
+  'total-ordering/in-order-delivery#recognizes-a-duplicate-by-its-command',
+  'raft/request-vote#counts-its-log-from-0',
+  'raft/run-election#leaves-its-vote-to-the-candidate-before',
+  'raft/persist-before-reply#only-appends',
+  'aeron-cluster/auction-timers#asks-its-own-clock-whether-a-bid-is-late',
+];
 
 /**
  * Whether the page can show this buggy solution violating an invariant, in a simulation with the default

@@ -21,7 +21,6 @@ const expectedStates: Readonly<Record<string, number>> = {
   'raft/persist-before-reply': 4_451,
   'raft/run-election': 4_142,
   'total-ordering/idempotent-consumer': 4_646,
-  'total-ordering/gap-detection': 2_165,
   'total-ordering/in-order-delivery': 7_339,
   'total-ordering/sequencer': 16_498,
 };

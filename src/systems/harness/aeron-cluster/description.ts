@@ -1,5 +1,5 @@
 import { describeFirstDifference } from '../../../lib/text/describe-value.ts';
-import { earlierSteps, wrong, type Caption } from '../../../sim/trace/description.ts';
+import { wrong, type Caption } from '../../../sim/trace/description.ts';
 import { isMember, type Application } from '../../aeron/cluster.ts';
 import { isLeading } from '../../aeron/consensus/state.ts';
 import {
@@ -10,7 +10,6 @@ import {
   type AeronStep,
 } from '../../aeron/description.ts';
 import { replay } from '../../aeron/replay.ts';
-import { deepEqual } from '../../../lib/data/deep-equal.ts';
 
 /**
  * Describes a cluster that runs a learner's service, and marks a wrong response.
@@ -35,7 +34,8 @@ function checkResponse(reference: Application, step: AeronStep): Caption {
   const { before, sent } = step;
   const request = appliedIn(step).findLast((entry) => entry.kind === 'SessionMessage');
   if (!request || !isLeading(before)) return '';
-  const { answers } = replayUpTo(reference, step, request.position);
+  const log = step.after.log.filter(({ position }) => position <= request.position);
+  const { answers } = replay(reference, log);
   const expected = answers.get(request.payload.says)!;
   const responses = sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.says : []));
   if (expected.length === 0 || responses.some((response) => expected.includes(response))) return '';
@@ -43,23 +43,6 @@ function checkResponse(reference: Application, step: AeronStep): Caption {
   return wrong(
     actual ?? 'no response',
     `It ${actual ? `responds “${actual}”` : 'doesn’t respond'}, but after the requests in its log, the response must be “${expected.at(-1)}”.`,
-  );
-}
-
-/** Reports a restarted member whose service differs from what it had at the same log position before. */
-export function compareWithEarlierSelf(step: AeronStep): Caption {
-  const { input, after } = step;
-  if (after.commitPosition === 0 || (input.kind !== 'start' && !callsService(step))) return '';
-  const earlier = earlierSteps(step).findLast(
-    (each) => each.after.commitPosition === after.commitPosition,
-  )?.after;
-  const difference = earlier && describeFirstDifference(after.service, earlier.service);
-  return (
-    difference &&
-    wrong(
-      `${difference.path}: ${difference.one}`,
-      `At this point in the log, ${difference.path} was ${difference.other} before the restart, but now it’s ${difference.one}.`,
-    )
   );
 }
 
@@ -91,22 +74,3 @@ export function compareWithLeader(step: AeronStep): Caption {
 
 const callsService = (step: AeronStep): boolean =>
   appliedIn(step).some(({ kind }) => kind === 'SessionMessage' || kind === 'TimerEvent');
-
-/** Whether a member applies requests that must change its service, and the service stays the same. */
-export function ignoresRequest(reference: Application, step: AeronStep): boolean {
-  const { before, after } = step;
-  return (
-    callsService(step) &&
-    deepEqual(before.service, after.service) &&
-    !deepEqual(
-      replayUpTo(reference, step, before.commitPosition).service,
-      replayUpTo(reference, step, after.commitPosition).service,
-    )
-  );
-}
-
-const replayUpTo = (reference: Application, { after }: AeronStep, end: number) =>
-  replay(
-    reference,
-    after.log.filter(({ position }) => position <= end),
-  );

@@ -26,10 +26,7 @@ const protocol: ClientMessageCodec = {
   decode: (buffer) => ({ correlationId: buffer.getLong(0), words: 'pong' }),
 };
 
-function failureWith(
-  options: { refusals?: number; checksOnlyResponses?: boolean },
-  Service = Echo,
-): string | undefined {
+function failureWith(options: { refusals?: number }, Service = Echo): string | undefined {
   const system = clusteredServiceSystem(
     { Echo: Service },
     { name: 'Echo', Reference: Echo, protocol, ...options },
@@ -44,7 +41,7 @@ it('applies back pressure only if the exercise asks for it', () => {
   expect(failureWith({ refusals: 1 })).toContain('never received a response');
 });
 
-it('can accept a service that remembers its role', () => {
+it('reports a service that remembers its role', () => {
   class RoleAwareEcho extends Echo {
     isLeader = false;
     override onRoleChange(role: Role) {
@@ -52,5 +49,4 @@ it('can accept a service that remembers its role', () => {
     }
   }
   expect(failureWith({}, RoleAwareEcho)).toContain('isLeader');
-  expect(failureWith({ checksOnlyResponses: true }, RoleAwareEcho)).toBeUndefined();
 });

@@ -15,8 +15,6 @@ interface ServiceExercise<Service extends ClusteredService> {
   readonly protocol: ClientMessageCodec;
   /** Applies back pressure, for an exercise that requires retrying an offer. See `ContainerOptions`. The default is 0. */
   readonly refusals?: number;
-  /** Whether the members' fields may differ, such as one that holds the role. Then only the responses are checked. */
-  readonly checksOnlyResponses?: boolean;
 }
 
 /**
@@ -25,7 +23,7 @@ interface ServiceExercise<Service extends ClusteredService> {
  */
 export function clusteredServiceSystem<Service extends ClusteredService>(
   learnerExports: LearnerExports,
-  { name, Reference, protocol, refusals = 0, checksOnlyResponses }: ServiceExercise<Service>,
+  { name, Reference, protocol, refusals = 0 }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {
   const reportFallback = dedupeFallbackReports(onFallback);
@@ -40,7 +38,7 @@ export function clusteredServiceSystem<Service extends ClusteredService>(
   return {
     ...clusterSystem({ service, protocol }, { clients: ['c1', 'c2'], retries: true, refusals }),
     clients: { retryAfter: 1_000, insists: true },
-    ...(!checksOnlyResponses && { always: clusterInvariants() }),
+    always: clusterInvariants(),
     inTheEnd: (trace, world) =>
       keptUnless(checkResponses(reference, trace, world as World<AeronNodeState, string>)),
   };

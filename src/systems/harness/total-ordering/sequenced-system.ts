@@ -8,26 +8,24 @@ import { keptUnless, type NodeId, type System, type Trace, type World } from '..
 import { withReferenceFallback } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 import { findUnansweredRequest } from '../liveness.ts';
-import { withLearnerBuffer, withLearnerGapDetector } from './learner-receiver.ts';
+import { withLearnerBuffer } from './learner-receiver.ts';
 
 type FallbackListener = (name: string) => void;
 
 /**
- * Builds a system that runs the learner's sequencer, hold-back buffer and gap detector. Fallbacks to the
+ * Builds a system that runs the learner's sequencer and hold-back buffer. Fallbacks to the
  * reference are reported separately for each.
  */
 export function learnerSequencedSystem(
   learnerExports: LearnerExports,
-  onFallback: Partial<Record<'sequencer' | 'buffer' | 'gapDetector', FallbackListener>>,
+  onFallback: Partial<Record<'sequencer' | 'buffer', FallbackListener>>,
   replicas: readonly NodeId[] = ['r1', 'r2', 'r3'],
 ): System {
-  const { sequencer = () => {}, buffer, gapDetector } = onFallback;
+  const { sequencer = () => {}, buffer } = onFallback;
   // A learner's class adds its calls to the state, which a model check of another exercise can't afford.
   let receiver = receiverSolution;
   if (buffer || 'HoldBackBuffer' in learnerExports)
     receiver = withLearnerBuffer(receiver, learnerExports, buffer ?? (() => {}));
-  if (gapDetector || 'GapDetector' in learnerExports)
-    receiver = withLearnerGapDetector(receiver, learnerExports, gapDetector ?? (() => {}));
   return {
     ...sequencedSystem({
       replicas,

@@ -4,6 +4,7 @@ import type { Subject } from '../../../lib/text/subject.ts';
 import {
   earlierSteps,
   effectsOf,
+  sentencesOf,
   wrong,
   type Caption,
   type ObservedStep,
@@ -135,26 +136,17 @@ function explainReplica(step: Step<Replica>, who: Subject): Caption {
     { length: Math.min(after.receiver.highest - first + 1, 100) },
     (_, at) => first + at,
   ).filter((number) => !after.heard.some(({ sequence }) => sequence === number));
-  const unrequested = numbers(
-    missing.filter(
-      (number) => !sent.some((each) => each.kind === 'ask' && each.from <= number && number <= each.to),
-    ),
-  );
   const subject = entry
     ? verb('It', 'They')
     : message
       ? `The heartbeat shows that ${name}`
       : `When the retry timer fires, ${name} still`;
   const lacks = `${subject} ${verb('lacks')} ${numbers(missing)}`;
-  return [
-    entry && explainDelivery(step, who, entry),
-    unrequested
-      ? wrong(
-          `${unrequested} not requested`,
-          `${lacks}, but ${it} ${verb('doesn’t', 'don’t')} request ${unrequested}.`,
-        )
-      : missing.length > 0 && `${lacks}, so ${it} ${verb('requests')} a resend.`,
-  ];
+  const delivery = entry && explainDelivery(step, who, entry);
+  // A wrong delivery can end the run before the request arrives, and then it has no arrow.
+  const isCorrect = sentencesOf(delivery).every((each) => typeof each === 'string');
+  const asks = missing.length > 0 && sent.some(({ kind }) => kind === 'ask');
+  return [delivery, isCorrect && asks && `${lacks}, so ${it} ${verb('requests')} a resend.`];
 }
 
 function explainDelivery(
