@@ -82,8 +82,7 @@ function describeStep(
   return captionText([
     cause ?? ((!declared || event.kind === 'synced') && describeInput(context, step, who, senders)),
     declared,
-    step.repeats.length > 1 &&
-      `This happens ${step.repeats.length} more times, until ${step.repeats.at(-1)} ms.`,
+    step.repeats.length > 1 && `This happens ${step.repeats.length} more times, which aren’t marked.`,
     sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
   ]);
 }
@@ -105,7 +104,7 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
           ? 'after sending but before writing to disk'
           : 'before sending or writing anything';
       const when = isInterrupted
-        ? ` in the middle of a step, ${progress}${has('write') && !has('send') ? ' but before sending anything' : ''}`
+        ? ` in the middle of a step, ${progress}${before.role && has('write') && !has('send') ? ' but before sending anything' : ''}`
         : '';
       const loss = lost.length > 0 ? `, and ${verb('loses')} the writes that ${it} hadn’t synced` : '';
       return `${leader} ${verb('crashes', 'crash')}${when}${loss}.`;

@@ -33,7 +33,7 @@ const quote = (labels: readonly string[]) => formatList(labels.map((label) => `�
 
 /** The requests, and what the service does with them. An election appears only as its result. */
 export const aeronDescription = {
-  legend: 'A member’s boxes are its log. The messages of elections and sessions are left out.',
+  legend: 'A member’s boxes are its log. Votes and the messages that open sessions are left out.',
   names: { client: 'the client', c1: 'Client 1', c2: 'Client 2' },
   hidesClients: true,
   message(message): MessageLabel {
@@ -143,13 +143,14 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
   const expired = before.timers.find(({ correlationId }) =>
     added.some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === correlationId),
   );
+  const isAck = input.kind === 'message' && input.message.kind === 'AppendPosition';
   const matchesLeader =
     !isLeading(after) &&
     Object.values(step.states).some((other) => isLeading(other) && deepEqual(other.service, after.service));
   return [
     isLeading(before) !== isLeading(after) &&
       (isLeading(after)
-        ? `${name} has won an election, and takes over as the leader.`
+        ? `${name} has won an election, and takes over as the leader${isAck ? ' once its log is acknowledged' : ''}.`
         : `${name} is no longer the leader.`),
     deleted && `${name} ${verb('deletes')} ${deleted}, which was never committed.`,
     isLeading(after) && expired && `Timer ${expired.correlationId} was due at ${expired.deadline} ms.`,
@@ -170,8 +171,7 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
             `The call ${call} because of back pressure, and the service doesn’t retry it.`,
           ),
     ),
-    snapshot &&
-      `The snapshot request is committed, so ${name} ${verb('takes')} a snapshot at position ${snapshot.position}.`,
+    snapshot && `The snapshot request is committed, so ${name} ${verb('takes')} a snapshot.`,
   ];
 }
 

@@ -1,3 +1,4 @@
+import { RETENTION_DAYS } from '#solution/capstone/idempotency-keys';
 import { formatList } from '../../lib/text/format-list.ts';
 import { wrong, type Caption, type SystemDescription } from '../../sim/trace/description.ts';
 import { raftDescription } from '../raft/description/index.ts';
@@ -12,8 +13,7 @@ import type { BankSnapshot } from './types.ts';
 
 /** The bank as the leader has it. The bugs of this exercise are in the state machine, so Raft is left out. */
 export const bankDescription: SystemDescription<unknown, AuditTrailMessage, string, Reply> = {
-  legend:
-    'A request starts with its idempotency key, such as a1. Fee rule 1 is free, and rule 2 charges 1%. Only the leader’s bank is shown, without Raft’s messages.',
+  legend: `A request starts with its idempotency key, such as a1. To recognize a retry, the bank must keep a record of each key for ${RETENTION_DAYS} more days. Only the leader’s bank is shown, without Raft’s messages.`,
   names: {
     statement: 'the read model',
     clock: 'the clock',
@@ -32,7 +32,7 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
     return {
       role: 'leader',
       text: Object.entries(accounts)
-        .map(([name, { balance }]) => `${name}: ${formatMoney(balance)}`)
+        .map(([name, { balance }]) => `${name}:\u00a0${formatMoney(balance)}`)
         .join(', '),
     };
   },
@@ -72,11 +72,14 @@ function checkEffect(old: BankSnapshot, bank: BankSnapshot, command: string): Ca
   const name = Object.keys(bank.accounts).findLast(
     (each) => balanceOf(bank.accounts, each) !== balanceOf(expected.accounts, each),
   );
+  const early = Object.keys(old.records).filter((key) => key in expected.records && !(key in bank.records));
   return [
+    early.length > 0 &&
+      wrong('records deleted', `On day ${bank.today}, ${formatList(early)} can still be retried.`),
     name &&
       wrong(
         `${name}’s balance`,
-        `Under fee rule ${old.feeRule}, ${name} should now have ${formatMoney(balanceOf(expected.accounts, name))}, and the fees account ${formatMoney(balanceOf(expected.accounts, 'fees'))}.`,
+        `Under fee rule ${old.feeRule} (${old.feeRule === 1 ? 'no fee' : 'a fee of 1%'}), ${name} should now have ${formatMoney(balanceOf(expected.accounts, name))}, and the fees account ${formatMoney(balanceOf(expected.accounts, 'fees'))}.`,
       ),
     bank.feeRule !== expected.feeRule &&
       wrong(

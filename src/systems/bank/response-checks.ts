@@ -96,7 +96,7 @@ export function checkLiveness({ events }: Trace): BankViolation | undefined {
       : `“${pending.text}”`;
   return {
     property: 'liveness',
-    sentence: `${pending.client} never received a response to ${what}, although the faults stopped long before the run ended.`,
+    sentence: `${pending.client} never received the result of ${what}, although the faults stopped long before the run ended.`,
   };
 }
 

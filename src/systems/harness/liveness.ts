@@ -2,7 +2,7 @@ import type { Trace } from '../../sim/index.ts';
 import { commandLabel } from '../raft/description/server-state.ts';
 
 /**
- * A liveness check: describes the first request that never got a response. Faults must end early enough for
+ * A liveness check: describes the first request that never got a result. Faults must end early enough for
  * every client to retry.
  */
 export function findUnansweredRequest({ events }: Trace): string | undefined {
@@ -11,6 +11,6 @@ export function findUnansweredRequest({ events }: Trace): string | undefined {
   );
   for (const event of events)
     if (event.kind === 'invoke' && !answered.has(`${event.node} ${event.request}`))
-      return `${event.node} never received a response to “${commandLabel(event.command)}”.`;
+      return `${event.node}’s request “${commandLabel(event.command)}” never completed.`;
   return undefined;
 }

@@ -74,10 +74,11 @@ export function StateChange({
   );
 }
 
-const maxCells = 3;
+/** A short log is shown whole, because logs can differ anywhere. A longer one shows only its end. */
+const [maxCells, lastCells] = [5, 3];
 
 function Cells({ cells, isDeleted }: { readonly cells: readonly VisibleCell[]; readonly isDeleted?: true }) {
-  const shown = cells.length > maxCells ? cells.slice(1 - maxCells) : cells;
+  const shown = cells.length > maxCells ? cells.slice(-lastCells) : cells;
   if (cells.length === 0) return null;
   return (
     <span className={styles.cells}>

@@ -1,12 +1,14 @@
 import type { SequenceRow } from '../../../figures/sequence/types.ts';
+import { cellChanges } from '../../../figures/sequence/visible-state.ts';
 import styles from './SequenceDiagram.module.css';
 
 /** Explains the marks that these rows use. */
 export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
   const arrows = rows.flatMap((row) => row.arrows);
   const cells = (rows.at(-1)?.after ?? []).flatMap((state) => state.cells ?? []);
-  const hasNoOp = (rows.at(-1)?.after ?? []).some((state) =>
-    state.cells?.slice(-2).some(({ label }) => label === 'no-op'),
+  const hasNoOp = cells.some(({ label }) => label === 'no-op');
+  const hasDeletion = rows.some(({ steps }) =>
+    steps.some(({ before, after }) => cellChanges(before, after).deleted.length > 0),
   );
   const arrowMarks = [
     { name: 'message', end: 'arrived', isUsed: arrows.some(({ isReply }) => !isReply) },
@@ -29,6 +31,7 @@ export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
           committed
         </span>
       )}
+      {hasDeletion && <span>A struck-out entry is deleted or lost.</span>}
       {hasNoOp && <span>A no-op is a new leader’s empty entry.</span>}
       {arrows.length > 0 && <span>Times are arrival times.</span>}
     </p>

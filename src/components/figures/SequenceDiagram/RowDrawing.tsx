@@ -126,7 +126,8 @@ function Labels({ row, columnOf }: RowDrawingProps) {
     const ends = columnsOf(linksOf(row).flat());
     const [from, to] = linksOf(row)[0]!.map(displayName);
     const direction = linksOf(row).length === 1 ? '→' : '–';
-    const many = kind === 'cut' ? 'links cut' : 'links healed';
+    const shared = linksOf(row)[0]!.find((node) => linksOf(row).every((link) => link.includes(node)));
+    const many = `${shared ? `${displayName(shared)}’s ` : ''}links ${kind === 'cut' ? 'cut' : 'healed'}`;
     return (
       <div className={styles.labels}>
         <i className={styles.link} style={between(...ends)} />

@@ -63,7 +63,9 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
   const markedRow = rows.findIndex(({ steps }) => steps.some(({ wrongValue }) => wrongValue));
   const ending =
     violation &&
-    (end === sequence.rows.length ? violation : markedRow >= 0 && `By the end of the run: ${violation}`);
+    (end === sequence.rows.length
+      ? violation
+      : markedRow >= 0 && `By the end of the run, in step ${sequence.rows.length}: ${violation}`);
   const current = sequence.rows[currentRow ?? -1];
   const messages = onSelectMessage ? (current?.arrows ?? []) : [];
   const timeOf = (index: number) => {

@@ -63,13 +63,12 @@ export function compareWithLeader(step: AeronStep): Caption {
   const timer = leader.timers.find(
     ({ correlationId }) => !after.timers.some((own) => own.correlationId === correlationId),
   );
-  return (
-    timer &&
-    wrong(
-      `no timer ${timer.correlationId}`,
-      `${timerCalls(step).length === 0 ? 'Its service doesn’t call scheduleTimer in this step. ' : ''}It has no timer ${timer.correlationId}, although the leader has one.`,
-    )
-  );
+  if (!timer) return '';
+  const id = timer.correlationId;
+  const cause = appliedIn(step).some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === id)
+    ? `Applying the event removes its timer ${id}.`
+    : timerCalls(step).length === 0 && 'Its service doesn’t call scheduleTimer in this step.';
+  return [cause, wrong(`no timer ${id}`, `It has no timer ${id}, although the leader has one.`)];
 }
 
 const callsService = (step: AeronStep): boolean =>

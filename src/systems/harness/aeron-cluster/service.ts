@@ -74,7 +74,7 @@ function checkResponses(
     open.delete(`${event.node} ${event.request}`);
   }
   const [unanswered] = open.values();
-  return unanswered && `“${unanswered}” never received a response.`;
+  return unanswered && `“${unanswered}” never received a response with its correlation ID.`;
 }
 
 /** Faults that every clustered service must survive. They end before the run does. */

@@ -91,7 +91,8 @@ function findUnappliedRequest(
       const entry = heard.find(({ client, id }) => client === event.node && id === event.request);
       return !applied.some(({ sequence }) => sequence === entry?.sequence);
     });
-    if (lagging !== undefined) return `${lagging} never applied ${nameOf(event.node, event.command)}.`;
+    if (lagging !== undefined)
+      return `${lagging} never applied ${event.node}’s request ${event.request}, “${String(event.command)}”.`;
   }
   return undefined;
 }

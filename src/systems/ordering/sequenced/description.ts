@@ -53,9 +53,11 @@ export const sequencerDescription: SystemDescription<
   state(state) {
     if ('sequencer' in state)
       return { role: 'leader', roleName: 'Active', cells: cellsOf(state.sequencer.entries) };
-    return 'applied' in state
-      ? { cells: cellsOf(state.applied) }
-      : { role: 'follower', roleName: 'Passive', cells: cellsOf(state.entries) };
+    if (!('applied' in state))
+      return { role: 'follower', roleName: 'Passive', cells: cellsOf(state.entries) };
+    const applied = new Set(state.applied.map(({ sequence }) => sequence));
+    const waiting = numbers(state.heard.map(({ sequence }) => sequence).filter((each) => !applied.has(each)));
+    return { cells: cellsOf(state.applied), text: waiting && `received ${waiting}` };
   },
   caption(step, who) {
     const { before, after } = step;
@@ -73,9 +75,11 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
   const { input, before, after } = step;
   const sent = entriesIn(step.sent);
   const sentNumbers = numbers(sent.map(({ sequence }) => sequence));
+  const last = (input.kind === 'start' ? after : before).sequencer.entries.at(-1)?.sequence;
   if (input.kind === 'start')
     return (
-      step.previous && `It reads its log from disk, and continues with #${after.sequencer.nextSequence}.`
+      step.previous &&
+      `It recovers ${last ? `its log up to #${last}` : 'an empty log'}, and will give the next request #${after.sequencer.nextSequence}.`
     );
   if (input.kind === 'message')
     return (
@@ -117,12 +121,15 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
       `${number} reused`,
       `${name} assigns it ${number}, although it has already published “${other.command}” as ${number}.`,
     );
-  const last = before.sequencer.entries.at(-1)?.sequence ?? Infinity;
-  if (entry.sequence > last + 1)
+  if (last && entry.sequence > last + 1)
     return wrong(`skips #${last + 1}`, `${name} assigns it ${number}, although its log ends at #${last}.`);
+  const equal = published.find(({ command }) => command === entry.command);
   return sent.length > 0 && effectsOf(step, 'write').length === 0
     ? wrong(`${number} not on disk`, `${name} publishes it as ${number} without having written it to disk.`)
-    : `${name} assigns it ${number}.`;
+    : [
+        equal && `It’s a new request with the same command as #${equal.sequence}.`,
+        `${name} assigns it ${number}.`,
+      ];
 }
 
 function explainReplica(step: Step<Replica>, who: Subject): Caption {

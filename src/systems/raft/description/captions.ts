@@ -102,7 +102,7 @@ function explainRestart(step: RaftStep): Caption {
     losses && (isSafe ? sentence : wrong('state lost', sentence)),
     first <= lastIndex(before.log) &&
       first <= lastIndex(after.log) &&
-      `Its disk has ${nameOfEntry(after.log, first)} as entry ${first}.`,
+      `From entry ${first} on, its disk has ${formatList(after.log.entries.slice(first - after.log.after.index - 1).map((entry) => `“${entryLabel(entry)}”`))}.`,
   ];
 }
 
@@ -218,10 +218,7 @@ function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntr
   if (after.role !== 'leader') return `${node} is no longer the leader, so the reply changes nothing.`;
   if (!reply.success) {
     const retry = sentMessage(step, 'AppendEntries');
-    return (
-      retry &&
-      `${node} tries again, and sends ${follower.name} its log from entry ${retry.prevLogIndex + 1} on.`
-    );
+    return retry && `${node} tries ${follower.name} again, starting at entry ${retry.prevLogIndex + 1}.`;
   }
   const { matchIndex } = reply;
   if (!(matchIndex > after.commitIndex) || after.matchIndex === null || reply.term !== after.currentTerm)
@@ -388,17 +385,18 @@ function checkSentEntries(step: RaftStep): Caption {
   const { node, input, before, after } = step;
   const request = sentMessage(step, 'AppendEntries');
   if (!request) return '';
+  const sender = input.kind === 'timer' ? `${node}’s ${input.timer} timer fires, and it` : node;
   if (before.role !== 'leader' && after.role !== 'leader')
     return wrong(
       'acts as leader',
-      `${input.kind === 'timer' ? `${node}’s ${input.timer} timer fires, and it` : node} sends ${request.entries.length > 0 ? 'entries' : 'heartbeats'} for term ${request.term}, although it’s a ${after.role}.`,
+      `${sender} sends ${request.entries.length > 0 ? 'entries' : 'heartbeats'} for term ${request.term}, although it’s a ${after.role}.`,
     );
   const { prevLogIndex, prevLogTerm } = request;
   const ownTerm = termAt(after.log, prevLogIndex) ?? prevLogTerm;
   if (ownTerm !== prevLogTerm)
     return wrong(
       `prevLogTerm ${prevLogTerm}`,
-      `${node} sends prevLogTerm ${prevLogTerm}, although its log has term ${ownTerm} at prevLogIndex ${prevLogIndex}.`,
+      `${sender} sends prevLogTerm ${prevLogTerm}, although its log has term ${ownTerm} at prevLogIndex ${prevLogIndex}.`,
     );
   const index = prevLogIndex + 1;
   const [sent, own] = [request.entries[0], entryAt(after.log, index)].map(
@@ -410,7 +408,7 @@ function checkSentEntries(step: RaftStep): Caption {
     sent !== own &&
     wrong(
       `sends ${sent} as entry ${index}`,
-      `${node} sends “${sent}” as entry ${index}, although its own entry ${index} is “${own}”.`,
+      `${sender} sends “${sent}” as entry ${index}, although its own entry ${index} is “${own}”.`,
     )
   );
 }

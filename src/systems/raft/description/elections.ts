@@ -154,7 +154,11 @@ export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], repl
   if (isStale && after.votes.length === before.votes.length)
     return `${node} ignores this reply from term ${reply.term}: it’s now in term ${after.currentTerm}.`;
   const has = `${formatList(voters)} said ${reply.voteGranted ? 'yes' : 'no'}. ${withOwn}, ${node} has ${tally}`;
+  const counted = after.votes.length < count && formatList(after.votes);
   return count < majority || step.effects.some(({ kind }) => kind === 'syncing')
     ? `${has}. A majority is ${majority}.`
-    : wrong('not leader', `${has}, a majority, but it remains a candidate.`);
+    : wrong(
+        'not leader',
+        `${has}, a majority, but it ${counted ? `has recorded only ${counted} as voting for it, and ` : ''}remains a candidate.`,
+      );
 }

@@ -11,7 +11,7 @@ export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
   description: describeService(
     { service: () => new AuctionHouse(), protocol },
-    '“Ana 90 in 1” is Ana’s bid of €90 in auction 1, which a timer must close at its deadline. scheduleTimer takes the timer’s ID and its deadline.',
+    '“Ana 90 in 1” is Ana’s bid of €90 in auction 1. A higher bid counts if it’s logged before the deadline, and moves the deadline to 300 ms after its timestamp. A timer must then close the auction. scheduleTimer takes the timer’s ID and its deadline.',
     (step) => [compareWithLeader(step), checkTimerExists(step), checkSaleIsDue(step)],
   ),
   scenario: `seed 1

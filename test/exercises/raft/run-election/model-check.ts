@@ -31,7 +31,12 @@ export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
   description: {
     ...raftDescription,
-    state: ({ role, currentTerm }: State) => ({ role: role.kind, term: currentTerm }),
+    legend: '“votes” is the set in which a candidate counts its votes.',
+    state: ({ role, currentTerm, votes }: State) => ({
+      role: role.kind,
+      term: currentTerm,
+      text: role.kind === 'follower' ? '' : `votes: ${votes.join(', ') || 'none'}`,
+    }),
   },
   within: 'three or four servers, and one duplicated message',
   worlds(own, onFallback) {

@@ -112,7 +112,7 @@ const balanceOf = ({ tables }: PaymentStorage, account: string) =>
 
 const description: SystemDescription<Log | ConsumerState, Message, Payment> = {
   legend:
-    'A record has its payment ID in parentheses. Each account has its own partition. The balances are those in the consumer’s database.',
+    'A record has its payment ID in parentheses. Each account has its own partition. The consumer’s column has the balances and offsets that it has saved.',
   names: { log: 'Kafka', consumer: 'the consumer' },
   request: paymentLabel,
   response: () => ({ text: 'stored' }),
@@ -122,11 +122,12 @@ const description: SystemDescription<Log | ConsumerState, Message, Payment> = {
       : { text: message.records.map(recordLabel).join(', ') },
   state(state, _, { storage = emptyPaymentStorage }) {
     if (!('commits' in state)) return { cells: state.map((record) => ({ label: recordLabel(record) })) };
-    return {
-      text: accounts
-        .map((account) => `${account}:\u00a0€${balanceOf(storage as PaymentStorage, account)}`)
-        .join(', '),
-    };
+    const saved = storage as PaymentStorage;
+    const rows = accounts.map((account, partition) => {
+      const offset = saved.tables.offsets[partition] ?? saved.committedOffsets[partition] ?? 0;
+      return `${account}:\u00a0€${balanceOf(saved, account)}, offset\u00a0${offset}`;
+    });
+    return { text: rows.join('; ') };
   },
   caption(step) {
     if ('commits' in step.after)
@@ -189,7 +190,7 @@ function explainConsumer(step: ObservedStep<ConsumerState>, records: Log): Capti
     ];
     return [
       actions.length > 0 &&
-        `${at === 0 ? 'In one write, the consumer' : 'In another, it'} ${formatList(actions)}.`,
+        `${at === 0 ? 'The consumer' : 'In a separate write, it then'} ${formatList(actions)}${actions.length > 1 ? ', in one transaction' : ''}.`,
       credits.map(({ paymentId, account }) =>
         old.tables.credits.some((each) => each.paymentId === paymentId)
           ? wrong(`${paymentId} applied twice`, `It had already applied payment ${paymentId}.`)
