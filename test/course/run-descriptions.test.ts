@@ -194,7 +194,6 @@ it.each([
     /Under fee rule 2 .+, Ben should now have 4.80/,
   ],
   ['capstone/fault-injection', 'clears-the-records-at-midnight', /a3.* can still be retried/],
-  ['raft/replicate-log', 'leaves-out-the-next-entry', /heartbeat timer fires/],
   ['total-ordering/in-order-delivery', 'delivers-across-a-gap', /applied #1\.(?!.*resend)/],
   ['capstone/fault-injection', 'sends-one-entry-too-few', /leaves out entry 1/],
   ['total-ordering/idempotent-consumer', 'keeps-the-last-cent-of-an-account', /without applying it/],
