@@ -157,6 +157,6 @@ it('the auction house shows a service that ignores its timers', async () => {
   const ignores = solution.replace(/(onTimerEvent\([^)]*\): void \{)/, '$1 if (correlationId >= 0) return;');
   const system = exerciseSystemOf(exercise);
   expect(simulateSolution(system, await evaluateSolution(ignores), defaultFaultsOf(system)).sentence).toMatch(
-    /didn’t reschedule it when the old one fired/,
+    /timers differ after TimerEvent: member \d has no timer/,
   );
 });

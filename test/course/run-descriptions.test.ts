@@ -9,7 +9,13 @@ import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { stateOf, type Trace } from '../../src/sim/index.ts';
-import { defaultScenarioOf, descriptionOf, runSolution, systems } from '../../src/systems/harness/index.ts';
+import {
+  defaultScenarioOf,
+  descriptionOf,
+  modelCheck,
+  runSolution,
+  systems,
+} from '../../src/systems/harness/index.ts';
 import { raftDescription } from '../../src/systems/raft/description/index.ts';
 import { hunts } from '../../src/systems/raft/hunts/index.ts';
 import { lastIndex, lastTerm, termAt } from '../../src/systems/raft/log.ts';
@@ -146,29 +152,27 @@ it('marks the first entry that a follower acknowledges without storing it', asyn
   );
 });
 
-it.each(systems.filter(({ exercise }) => ownExercises.includes(exercise)))(
-  'the diagram of $exercise opens on a wrong value for each bug in system.json',
-  async (system) => {
-    const { exercise } = system;
-    const listed = JSON.parse(readText(`${repoRoot}/test/exercises/${exercise}/system.json`)) as object;
-    for (const { name, text } of readBuggySolutions(exercise, repoRoot).filter(
-      ({ name }) => name in listed,
-    )) {
-      const { trace } = runSolution(exercise, await evaluateSolution(text), defaultScenarioOf(system));
-      const { sequence, initialRow, pageSize } = excerptOf(indexTrace(trace), descriptionOf(exercise), {
-        marksWrongValues: true,
-        violation: name,
-      });
-      const page = sequence.rows.slice(initialRow, initialRow + pageSize);
-      expect
-        .soft(
-          page.some(({ kind, steps }) => kind === 'broke' || steps.some(({ wrongValue }) => wrongValue)),
-          name,
-        )
-        .toBe(true);
-    }
-  },
-);
+// The learner designs the messages and the state of raft/from-scratch, so its diagram marks nothing.
+it.each(
+  systems.filter(({ exercise }) => ownExercises.includes(exercise) && exercise !== 'raft/from-scratch'),
+)('the diagram of $exercise opens on a wrong value for each bug in system.json', async (system) => {
+  const { exercise } = system;
+  const listed = JSON.parse(readText(`${repoRoot}/test/exercises/${exercise}/system.json`)) as object;
+  for (const { name, text } of readBuggySolutions(exercise, repoRoot).filter(({ name }) => name in listed)) {
+    const { trace } = runSolution(exercise, await evaluateSolution(text), defaultScenarioOf(system));
+    const { sequence, initialRow, pageSize } = excerptOf(indexTrace(trace), descriptionOf(exercise), {
+      marksWrongValues: true,
+      violation: name,
+    });
+    const page = sequence.rows.slice(initialRow, initialRow + pageSize);
+    expect
+      .soft(
+        page.some(({ kind, steps }) => kind === 'broke' || steps.some(({ wrongValue }) => wrongValue)),
+        name,
+      )
+      .toBe(true);
+  }
+});
 
 it.each([
   [
@@ -207,4 +211,16 @@ it.each([
   const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
   expect((await markedCaptions(text))[0]).toMatch(cause);
   expect(await markedCaptions(readReferenceSolution(exercise, repoRoot))).toEqual([]);
+});
+
+it('doesn’t blame a leader for counting a server that a model check leaves out', async () => {
+  const exercise = 'raft/append-entries';
+  const { text } = readBuggySolutions(exercise, repoRoot).find(
+    ({ name }) => name === 'cuts-its-log-at-a-heartbeat',
+  )!;
+  const { trace } = modelCheck(exercise, await evaluateSolution(text)).broken!;
+  const { rows } = buildSequence(trace, raftDescription, { marksWrongValues: true });
+  expect(rows.flatMap(({ steps }) => steps.flatMap(({ wrongValue }) => wrongValue ?? []))).toEqual([
+    'deletes “y=5”',
+  ]);
 });

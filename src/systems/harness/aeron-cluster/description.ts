@@ -66,7 +66,7 @@ export function compareWithLeader(step: AeronStep): Caption {
   if (!timer) return '';
   const id = timer.correlationId;
   const cause = appliedIn(step).some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === id)
-    ? `Applying the event removes its timer ${id}.`
+    ? `On a follower, the event removes timer ${id} even if it has been moved since, unless the service schedules it again.`
     : timerCalls(step).length === 0 && 'Its service doesn’t call scheduleTimer in this step.';
   return [cause, wrong(`no timer ${id}`, `It has no timer ${id}, although the leader has one.`)];
 }

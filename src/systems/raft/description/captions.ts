@@ -453,6 +453,8 @@ const holds = (log: Log<unknown>, index: LogIndex, term: number | undefined): bo
 /** The servers whose logs really have this server's entry, whatever it believes. */
 const holdersOf = (step: RaftStep, index: LogIndex, servers = membersOf(step)): readonly NodeId[] =>
   servers.filter((server) => {
+    // A model check can leave a server out, and give the leader its acknowledgments.
+    if (!(server in step.states)) return (step.after.matchIndex?.[server] ?? 0) >= index;
     const log = readRaftState(step.states[server])?.log;
     return log && holds(log, index, termAt(step.after.log, index));
   });
