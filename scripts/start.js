@@ -1,3 +1,4 @@
+// @ts-check
 /**
  * `npm start` runs Docusaurus's dev server, and starts it again if it crashes in native code. Rspack has aborted the
  * whole process in the middle of a lesson, and nothing inside that process can catch it.
@@ -13,12 +14,17 @@ import { restoreNpmOptions } from './npm-options.js';
 const docusaurus = 'node_modules/@docusaurus/core/bin/docusaurus.mjs';
 const maxRestarts = 5;
 
-/** Windows has no signals. There, a native crash exits with 134 or with an NTSTATUS error other than Ctrl+C. */
+/**
+ * Windows has no signals. There, a native crash exits with 134 or with an NTSTATUS error other than Ctrl+C.
+ *
+ * @type {(code: number | null, signal: string | null) => boolean}
+ */
 const isNativeCrash = (code, signal) =>
-  ['SIGABRT', 'SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGTRAP'].includes(signal) ||
+  ['SIGABRT', 'SIGSEGV', 'SIGBUS', 'SIGILL', 'SIGTRAP'].includes(signal ?? '') ||
   code === 134 ||
-  (code >= 0xc0000000 && code !== 0xc000013a);
+  (code !== null && code >= 0xc0000000 && code !== 0xc000013a);
 
+/** @type {string[]} */
 let args;
 try {
   args = restoreNpmOptions(
@@ -26,13 +32,13 @@ try {
     process.argv.slice(2),
   );
 } catch (error) {
-  console.error(error.message);
+  console.error(/** @type {Error} */ (error).message);
   process.exit(2);
 }
 
-/** Undefined while a mistake keeps it from starting. */
+/** @type {import('node:child_process').ChildProcess | undefined} Undefined while a mistake keeps it from starting. */
 let server;
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
   process.on(signal, () => (server ? server.kill(signal) : process.exit(1)));
 
 // Docusaurus reads the settings only once.
@@ -55,11 +61,12 @@ function lastEditTime() {
       .concat([settingsFile, 'docusaurus.config.ts', 'sidebars.ts'].filter(existsSync))
       .reduce((latest, path) => Math.max(latest, Math.floor(lstatSync(path).ctimeMs)), 0);
   } catch (error) {
-    if (error.code === 'ENOENT') return Date.now();
+    if (/** @type {NodeJS.ErrnoException} */ (error).code === 'ENOENT') return Date.now();
     throw error;
   }
 }
 
+/** @param {number} startedAt */
 async function waitForCorrection(startedAt) {
   server = undefined;
   const lastEdit = lastEditTime();
@@ -69,6 +76,7 @@ async function waitForCorrection(startedAt) {
   while (lastEditTime() === lastEdit) await setTimeout(1000);
 }
 
+/** @param {number} restarts */
 function start(restarts, isFirst = false) {
   const startedAt = Date.now();
   // After a restart, the open page reconnects by itself.

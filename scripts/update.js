@@ -1,3 +1,4 @@
+// @ts-check
 /**
  * `npm run update` gets the newest release of the course and keeps the learner's solutions.
  *
@@ -11,6 +12,20 @@ import { spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
 
+/**
+ * @typedef {object} Source A remote branch to merge.
+ * @property {string} remote
+ * @property {string} name such as `origin/main`
+ * @property {string} commit
+ * @property {boolean} [isCourse] unless this is set, it can be a fork
+ * @property {string} [forkOf] the course's newest commit, if the source is known to be a fork
+ * @property {string} [startedAt] in the journal, the learner's commit when the update started
+ */
+/** @typedef {{ head: string, bases: string[], source: Source }} Merge */
+/** @typedef {{ mode: string, id: string }} Entry A file in a commit or an index. */
+/** @typedef {Map<string, Entry>} Entries By path. */
+/** @typedef {Omit<import('node:child_process').SpawnSyncOptions, 'encoding'>} GitOptions */
+
 const usage = `npm run update               gets the newest release of the course
 npm run update -- <remote>   gets it from this Git remote, now and in the future
 
@@ -21,7 +36,7 @@ you haven't, and runs npm install if the dependencies have changed.`;
 class UpdateError extends Error {}
 
 const gitFolder = memoize(() => git(['rev-parse', '--absolute-git-dir']));
-/** Holds an update's source, and the commit that it `startedAt`, from its first change until its last. */
+/** Holds an update's source from its first change until its last. */
 const journal = () => join(gitFolder(), 'lockstep-update.json');
 /** Exists until npm install has succeeded, so that the next update repeats an interrupted install. */
 const installMarker = () => join(gitFolder(), 'lockstep-needs-install');
@@ -37,6 +52,7 @@ const inScratch = () => ({
   },
 });
 
+/** @param {string} [chosenRemote] */
 function update(chosenRemote) {
   const branch = checkRepository();
   const oldVersion = versionAt(git(['rev-parse', 'HEAD']));
@@ -44,7 +60,7 @@ function update(chosenRemote) {
   try {
     if (fs.existsSync(journal())) {
       console.log('Finishing the update that was interrupted.');
-      isUpdated = merge(JSON.parse(readFile(journal())));
+      isUpdated = merge(JSON.parse(fs.readFileSync(journal(), 'utf8')));
     }
     if (chosenRemote !== undefined) git(['config', 'lockstep.remote', chosenRemote]);
     const tracked = fetchTrackedBranch(branch);
@@ -102,18 +118,17 @@ function checkRepository() {
   return branch;
 }
 
-// A source is a remote branch to merge: `{ remote, name, commit, isCourse, forkOf }`. Unless `isCourse` is set, it can be
-// a fork. If it's known to be one, `forkOf` is the course's newest commit.
-
+/** @param {string} branch */
 function fetchTrackedBranch(branch) {
   const format = '--format=%(upstream:remotename) %(upstream:lstrip=2)';
-  const [remote, name] = git(['for-each-ref', format, branch]).split(' ');
+  const [remote = '', name] = git(['for-each-ref', format, branch]).split(' ');
   if (!remotes().includes(remote)) return undefined;
   if (!download(remote)) throw downloadError(remote);
   const [source, course] = [toSource(remote, name), namedCourse() ?? remote];
   return source && course !== remote ? { ...source, forkOf: fetchDefaultBranch(course)?.commit } : source;
 }
 
+/** @param {string} remote */
 function fetchDefaultBranch(remote) {
   if (!download(remote)) return undefined;
   const name = () => tryGit(['symbolic-ref', `refs/remotes/${remote}/HEAD`])?.replace('refs/remotes/', '');
@@ -121,6 +136,7 @@ function fetchDefaultBranch(remote) {
   return toSource(remote, name()) ?? toSource(remote, `${remote}/main`);
 }
 
+/** @type {(remote: string, name?: string) => Source | undefined} */
 function toSource(remote, name) {
   const commit = name && tryGit(['rev-parse', '--verify', `refs/remotes/${name}`]);
   return commit ? { remote, name, commit } : undefined;
@@ -129,7 +145,7 @@ function toSource(remote, name) {
 /** The remote that the learner chose, or one with a conventional name, unless origin is a company's adaptation of it. */
 const namedCourse = memoize(() => {
   const [all, chosen] = [remotes(), tryGit(['config', 'lockstep.remote'])];
-  if (all.includes(chosen)) return chosen;
+  if (chosen && all.includes(chosen)) return chosen;
   const named = ['upstream', 'course', 'lockstep'].find((name) => all.includes(name));
   if (named === undefined || !all.includes('origin')) return named;
   // A company's network can block the original.
@@ -146,6 +162,8 @@ const namedCourse = memoize(() => {
 /**
  * A company's fork has its own settings, pages or exercises. A personal one has solutions, or leaves the course as it is.
  *
+ * @param {Source} fork
+ * @param {Source} original
  * @throws UpdateError that asks the learner, if the fork could be either
  */
 function isAdaptation(fork, original) {
@@ -168,13 +186,18 @@ function isAdaptation(fork, original) {
   );
 }
 
+/** @type {(reason: string, sources: Source[]) => UpdateError} */
 const choiceError = (reason, sources) =>
   new UpdateError(
     `${reason} Which remote is the course? Your choice is remembered.\n` +
       list(sources.map((each) => `npm run update -- ${each.remote}   for ${describe(each)}`)),
   );
 
-/** The course has no fixed URL, so its remote is recognized by its name or by its commits. */
+/**
+ * The course has no fixed URL, so its remote is recognized by its name or by its commits.
+ *
+ * @param {Source} [tracked]
+ */
 function findCourse(tracked) {
   const [all, named] = [remotes(), namedCourse()];
   const remote = named ?? tracked?.remote ?? (all.includes('origin') ? 'origin' : all[0]);
@@ -186,6 +209,7 @@ function findCourse(tracked) {
   if (source === undefined) throw downloadError(remote);
   if (named) return { ...source, isCourse: true };
 
+  /** @param {Source} source */
   const hasRelease = ({ commit }) =>
     ['HEAD', source.commit].every((known) =>
       tryGit(['diff', '--name-only', `${known}...${commit}`, '--', ':!exercises', ':!package-lock.json']),
@@ -196,36 +220,47 @@ function findCourse(tracked) {
     .filter(hasRelease);
   if (ahead.length === 0) return source;
   // Updating runs the remote's code, so don't guess: it could be a colleague's. A fork has solutions, and the course has none.
+  /** @type {(one: Source, other: Source) => boolean} */
   const hasSolutions = (one, other) => committedSolutions(other.commit, one.commit).size > 0;
-  const courses = ahead.filter((other) => hasSolutions(source, other) && !hasSolutions(other, source));
-  if (courses.length === 1) {
-    git(['config', 'lockstep.remote', courses[0].remote]);
-    return { ...courses[0], isCourse: true };
+  const [course, ...others] = ahead.filter(
+    (other) => hasSolutions(source, other) && !hasSolutions(other, source),
+  );
+  if (course && others.length === 0) {
+    git(['config', 'lockstep.remote', course.remote]);
+    return { ...course, isCourse: true };
   }
   throw choiceError(`Other remotes have changes that ${source.name} doesn't have.`, [...ahead, source]);
 }
 
 const remotes = () => git(['remote']).split('\n').filter(Boolean);
 /** Git can have to ask for a password, so it gets the terminal. */
-const download = memoize((remote) => run(['fetch', '--quiet', remote], { stdio: 'inherit' }).status === 0);
+const download = memoize(
+  (/** @type {string} */ remote) => run(['fetch', '--quiet', remote], { stdio: 'inherit' }).status === 0,
+);
+/** @param {string} remote */
 const downloadError = (remote) =>
   new UpdateError(
     `The release couldn't be downloaded from ${remote}. Check your connection and git remote -v, and try again.`,
   );
-/** The URL can contain a password. */
+/**
+ * The URL can contain a password.
+ *
+ * @param {Source} source
+ */
 const describe = ({ remote, name }) =>
   `${name} (${tryGit(['remote', 'get-url', remote])?.replace(/\/\/[^/]*@/, '//')})`;
 
 /**
  * Merges a source into the current branch and the learner's files. Every check comes before the first change.
  *
+ * @param {Source} source
  * @returns whether the source had new commits
  */
 function merge(source) {
   const [head, release] = [git(['rev-parse', 'HEAD']), source.commit];
   // There are two if two machines have each merged the same release.
   const bases = tryGit(['merge-base', '--all', head, release])?.split('\n');
-  if (bases === undefined)
+  if (bases?.[0] === undefined)
     throw new UpdateError(
       `Your branch has no commit in common with ${source.name}. If this is a shallow clone, run git fetch --unshallow and try again. Otherwise, clone the course again and copy your solutions into it.`,
     );
@@ -263,8 +298,8 @@ function merge(source) {
   for (const path of exercises)
     if (isReplaceable(path, readFile(path))) replaceExercise(path, release, [...bases, head]);
     else kept.push(path);
-  const hasStagedSolution = (path) =>
-    isExercise(path) && index.has(path) && !isReplaceable(path, blobText(index.get(path).id));
+  /** @param {string} path */
+  const hasStagedSolution = (path) => isExercise(path) && !isReplaceable(path, readEntry(index.get(path)));
   stage(
     target,
     changed.filter((path) => !hasStagedSolution(path)),
@@ -275,8 +310,13 @@ function merge(source) {
   return true;
 }
 
-/** Writing through a link would change files outside the clone, and replacing it would hide the files behind it. */
+/**
+ * Writing through a link would change files outside the clone, and replacing it would hide the files behind it.
+ *
+ * @param {string[]} files
+ */
 function checkLinks(files) {
+  /** @type {(path: string) => string[]} */
   const withFolders = (path) => (path === '.' ? [] : [...withFolders(dirname(path)), path]);
   const links = [...new Set(files.flatMap(withFolders))].filter((path) => lstat(path)?.isSymbolicLink());
   if (links.length > 0)
@@ -289,14 +329,18 @@ function checkLinks(files) {
 /**
  * Stops if both the learner and the source have changed the same solution.
  *
+ * @param {string[]} exercises
+ * @param {Merge} merge
  * @returns a function that says whether a version of an exercise has no changes of the learner's that the source lacks
  */
 function checkSolutions(exercises, { head, bases, source }) {
   const theirs = source.isCourse ? new Set() : committedSolutions(head, source.commit, source.forkOf);
   const ours = committedSolutions(source.commit, head, source.forkOf);
+  /** @type {(path: string, text: string | undefined) => boolean} */
   const isReplaceable = (path, text) => {
     const known = [source.commit, ...bases].map((commit) => readBlob(commit, path));
     if (text === undefined || known.includes(text)) return true;
+    /** @param {string} commit */
     const isReformatted = (commit) =>
       withoutFormatting(text) === withoutFormatting(readBlob(commit, path) ?? '');
     if (!theirs.has(path)) return bases.some((base) => filesIn(base).has(path) && isReformatted(base));
@@ -323,6 +367,10 @@ function checkSolutions(exercises, { head, bases, source }) {
 /**
  * The exercises that a learner has changed in the commits `from..to`, which means in those that the `course` doesn't
  * have. If the course is unknown, a commit that changes its code too counts as part of a release.
+ *
+ * @param {string} from
+ * @param {string} to
+ * @param {string} [course]
  */
 function committedSolutions(from, to, course) {
   // With -c, a merge lists the files that differ from both parents.
@@ -352,11 +400,15 @@ function committedSolutions(from, to, course) {
 /**
  * Whether the text is the commit's reference solution with every answer left out (see generate-stub.ts). Being in a
  * remote's history proves nothing, because forks contain solutions.
+ *
+ * @param {string | undefined} text
+ * @param {string} path
+ * @param {string} commit
  */
 function isGeneratedStub(text, path, commit) {
   const reference = readBlob(commit, `test/${path.replace(/\.\w+$/, '/solution$&')}`);
   if (text === undefined || reference === undefined) return false;
-  const expected = withStarterPatch(
+  const expected = withStarterBug(
     reference.replaceAll(" from '#solution/", " from '#exercise/"),
     path,
     commit,
@@ -371,18 +423,25 @@ function isGeneratedStub(text, path, commit) {
   return actual.replace(/\s/g, '') === expected.replace(/\s/g, '');
 }
 
-/** Applies the variant or mistake that the exercise starts from, if any, and unmarks the blocks that a mistake changes. */
-function withStarterPatch(reference, path, commit) {
+/**
+ * Applies the mistake that the exercise starts from, if any, and unmarks the blocks that it changes.
+ *
+ * @param {string} reference
+ * @param {string} path
+ * @param {string} commit
+ */
+function withStarterBug(reference, path, commit) {
+  /** @param {string} file */
   const read = (file) => readBlob(commit, `test/${path.replace(/\.\w+$/, '')}/${file}`) ?? '';
   const start = /"start": *"(.*?)"/.exec(read('about.json'))?.[1];
-  if (!start) return reference;
-  const [mistake, variant] = ['mistakes.diff', 'variants.diff'].map((file) =>
-    read(file)
+  const mistake =
+    start &&
+    read('mistakes.diff')
       .split(/^## /m)
-      .find((entry) => entry.startsWith(`${start}\n`)),
-  );
+      .find((entry) => entry.startsWith(`${start}\n`));
+  if (!mistake) return reference;
   let patched = reference;
-  for (const hunk of (mistake ?? variant ?? '').replace(/.*\n.*\n/, '').split(/^@@$/m)) {
+  for (const hunk of mistake.replace(/.*\n.*\n/, '').split(/^@@$/m)) {
     const lines = hunk.split('\n').filter(Boolean);
     const old = lines.filter((line) => line[0] !== '+');
     const escaped = old.map((line) =>
@@ -394,32 +453,37 @@ function withStarterPatch(reference, path, commit) {
     // A hunk doesn't list the comments between its lines. They stay, except between two removed lines.
     patched = patched.replace(new RegExp(`^ *${escaped.join('(\\s+(?://.*\\s+)*)')}$`, 'm'), (_, ...gaps) => {
       let at = -1;
+      /** @param {string} line */
       const apply = (line) => {
         if (line[0] === '+') return line.slice(1);
-        const gap = ++at === 0 || (line[0] === '-' && old[at - 1][0] === '-') ? '' : gaps[at - 1];
+        const gap = ++at === 0 || (line[0] === '-' && old[at - 1]?.[0] === '-') ? '' : gaps[at - 1];
         return line[0] === '-' ? gap : gap + line.slice(1);
       };
       return lines.map(apply).join('\n');
     });
   }
-  if (!mistake) return patched;
-  return patched.replace(/\/\/ BEGIN SOLUTION.*\n([^]*?)\/\/ END SOLUTION/g, (block, code) =>
-    reference.includes(block)
-      ? block
-      : code.replace(/^ *(\/\/.*)\n/gm, (line, comment) => (reference.includes(comment) ? '' : line)),
+  return patched.replace(
+    /\/\/ BEGIN SOLUTION.*\n([^]*?)\/\/ END SOLUTION/g,
+    (block, /** @type {string} */ code) =>
+      reference.includes(block)
+        ? block
+        : code.replace(/^ *(\/\/.*)\n/gm, (line, comment) => (reference.includes(comment) ? '' : line)),
   );
 }
 
 /**
  * Removes what formatters such as Prettier change: spacing, quotes, separators, parentheses and a union's leading bar.
  * An edit could be to only those too, so a file that matches only in this way is backed up.
+ *
+ * @param {string} text
  */
 const withoutFormatting = (text) => text.replace(/(?<=[=:<[(,>/]\s*)\||[\s'"\\;,()]/g, '');
 
 /**
  * Merges the source into the learner's own commits, without touching their branch or their files.
  *
- * @param replaced the exercises that get the source's version
+ * @param {string[]} replaced the exercises that get the source's version
+ * @param {Merge} merge
  * @returns the merge commit
  */
 function mergeCommit(replaced, { head, bases, source }) {
@@ -460,22 +524,33 @@ function mergeCommit(replaced, { head, bases, source }) {
   ]);
 }
 
-/** Checks files out into the scratch folder. Git doesn't write atomically, so it never writes the learner's files. */
+/**
+ * Checks files out into the scratch folder. Git doesn't write atomically, so it never writes the learner's files.
+ *
+ * @param {string} commit
+ * @param {string[]} files
+ */
 function prepareFiles(commit, files) {
   git(['read-tree', commit], inScratch());
   const input = files.filter((path) => filesIn(commit).has(path)).join('\0');
   git(['checkout-index', '--force', '-z', '--stdin'], { ...inScratch(), input });
 }
 
-/** Stops if the update would overwrite an uncommitted change outside exercises/. */
+/**
+ * Stops if the update would overwrite an uncommitted change outside exercises/.
+ *
+ * @param {string[]} files
+ * @param {{ head: string, target: string, index: Entries }} versions
+ */
 function checkCourseFiles(files, { head, target, index }) {
   // A missing or empty file has nothing to lose. Git normalizes the line endings of the others.
   const present = [...new Set([...files, 'package.json'])].filter(
-    (path) => lstat(path)?.isFile() && lstat(path).size > 0,
+    (path) => lstat(path)?.isFile() && lstat(path)?.size !== 0,
   );
   const ids = git(['hash-object', '--stdin-paths'], { input: present.join('\n') }).split('\n');
   const onDisk = new Map(present.map((path, at) => [path, ids[at]]));
   // An interrupted update has already written some of the target's files.
+  /** @param {string} path */
   const isEdited = (path) =>
     [onDisk.get(path), index.get(path)?.id].some(
       (id) => id !== undefined && [head, target].every((commit) => filesIn(commit).get(path)?.id !== id),
@@ -491,10 +566,17 @@ function checkCourseFiles(files, { head, target, index }) {
     );
 }
 
-/** Backs the file up first, unless it's a stub of one of the earlier commits. */
+/**
+ * Backs the file up first, unless it's a stub of one of the earlier commits.
+ *
+ * @param {string} path
+ * @param {string} release
+ * @param {string[]} earlier
+ */
 function replaceExercise(path, release, earlier) {
   const text = readFile(path);
   // Spaces within a line can matter, as in a string.
+  /** @param {string} [code] */
   const unindented = (code) => code?.replace(/\s*\n\s*/g, '\n');
   const isStub = earlier.some(
     (commit) =>
@@ -505,7 +587,11 @@ function replaceExercise(path, release, earlier) {
   else deleteFile(path);
 }
 
-/** Saves a copy beside the file, as `npm run reset` does. Its name depends on the content, so a rerun adds no other. */
+/**
+ * Saves a copy beside the file, as `npm run reset` does. Its name depends on the content, so a rerun adds no other.
+ *
+ * @param {string} path
+ */
 function backUp(path) {
   let name = `${path.replace(/\.\w+$/, '')}.saved-${git(['hash-object', path]).slice(0, 8)}`;
   while (fs.existsSync(`${name}.txt`) && readFile(`${name}.txt`) !== readFile(path)) name += '-2';
@@ -513,7 +599,9 @@ function backUp(path) {
   console.log(`The previous version of ${path} is saved as ${name}.txt.`);
 }
 
+/** @type {(kept: string[], base: string, release: string) => void} */
 function reportKeptFiles(kept, base, release) {
+  /** @type {(heading: string, lines: string[], advice: string) => void} */
   const report = (heading, lines, advice) =>
     lines.length > 0 && console.log(`${heading}\n${list(lines)}\n${advice}\n`);
   const changed = kept.filter((path) => filesIn(release).has(path));
@@ -537,7 +625,11 @@ function reportKeptFiles(kept, base, release) {
   );
 }
 
-/** The version in a commit's package.json, or `unknown`. */
+/**
+ * The version in a commit's package.json, or `unknown`.
+ *
+ * @param {string} commit
+ */
 const versionAt = (commit) =>
   /"version": *"(.+?)"/.exec(readBlob(commit, 'package.json') ?? '')?.[1] ?? 'unknown';
 
@@ -552,31 +644,55 @@ function installDependencies() {
   fs.rmSync(installMarker());
 }
 
-/** Exercises are in the chapters' folders. The files beside those, such as tsconfig.json, belong to the course. */
+/**
+ * Exercises are in the chapters' folders. The files beside those, such as tsconfig.json, belong to the course.
+ *
+ * @param {string} path
+ */
 const isExercise = (path) => /^exercises\/[^/]+\//.test(path);
+/** @param {string[]} lines */
 const list = (lines) => lines.map((line) => `  ${line}`).join('\n');
+/** @param {string} text */
 const normalize = (text) =>
   text
     .replace(/^\uFEFF/, '')
     .replaceAll('\r\n', '\n')
     .trimEnd();
+/** @param {string} path */
 const readFile = (path) => (fs.existsSync(path) ? normalize(fs.readFileSync(path, 'utf8')) : undefined);
+/** @param {string} path */
 const lstat = (path) =>
   fs.existsSync(join(dirname(path), '/')) ? fs.lstatSync(path, { throwIfNoEntry: false }) : undefined;
 
-/** Replaces a file atomically. */
+/**
+ * @param {unknown} error
+ * @returns {error is NodeJS.ErrnoException}
+ */
+const isSystemError = (error) => error instanceof Error && 'syscall' in error;
+
+/**
+ * Replaces a file atomically.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
 function copyFile(from, to) {
   fs.mkdirSync(dirname(to), { recursive: true });
   fs.copyFileSync(from, `${to}.update.tmp`);
   rename(`${to}.update.tmp`, to);
 }
 
-/** Windows can't rename or replace a file that another program, such as a virus scanner, has open. */
+/**
+ * Windows can't rename or replace a file that another program, such as a virus scanner, has open.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
 function rename(from, to, retries = 20) {
   try {
     fs.renameSync(from, to);
   } catch (error) {
-    if (!['EPERM', 'EACCES', 'EBUSY'].includes(error.code)) throw error;
+    if (!isSystemError(error) || !['EPERM', 'EACCES', 'EBUSY'].includes(error.code ?? '')) throw error;
     if (retries === 0)
       throw new UpdateError(
         `${to} can't be replaced (${error.code}). Close any program that has it open, check its permissions, and update again.`,
@@ -586,7 +702,11 @@ function rename(from, to, retries = 20) {
   }
 }
 
-/** Also deletes the folders that become empty. */
+/**
+ * Also deletes the folders that become empty.
+ *
+ * @param {string} path
+ */
 function deleteFile(path) {
   if (lstat(path)?.isFile()) fs.rmSync(path);
   for (
@@ -597,21 +717,36 @@ function deleteFile(path) {
     fs.rmdirSync(folder);
 }
 
-/** Runs `git ls-tree` or `git ls-files --stage`. @returns a map from each path to its `{ mode, id }` */
+/**
+ * Runs `git ls-tree` or `git ls-files --stage`.
+ *
+ * @type {(args: string[], options?: GitOptions) => Entries}
+ */
 const readEntries = (args, options) =>
   new Map(
     [...git(args, options).matchAll(/(\d+) (?:[a-z]+ )?(\w{40,})(?: \d)?\t([^\0]+)/g)].map(
-      ([, mode, id, path]) => [path, { mode, id }],
+      ([, mode = '', id = '', path = '']) => [path, { mode, id }],
     ),
   );
-const filesIn = memoize((commit) => readEntries(['ls-tree', '-r', '-z', commit]));
+const filesIn = memoize((/** @type {string} */ commit) => readEntries(['ls-tree', '-r', '-z', commit]));
+/** @param {GitOptions} [options] */
 const unmergedFiles = (options) => [...readEntries(['ls-files', '--unmerged', '-z'], options).keys()];
+/** @type {(from: string, to: string) => string[]} */
 const differences = (from, to) =>
   git(['diff-tree', '-r', '--name-only', '-z', from, to]).split('\0').filter(Boolean);
-const blobText = memoize((id) => normalize(git(['cat-file', 'blob', id])));
-const readBlob = (commit, path) => filesIn(commit).get(path) && blobText(filesIn(commit).get(path).id);
+const blobText = memoize((/** @type {string} */ id) => normalize(git(['cat-file', 'blob', id])));
+/** @param {Entry} [entry] */
+const readEntry = (entry) => entry && blobText(entry.id);
+/** @type {(commit: string, path: string) => string | undefined} */
+const readBlob = (commit, path) => readEntry(filesIn(commit).get(path));
 
-/** Sets files in the index to their versions in a commit, which also resolves their conflicts. */
+/**
+ * Sets files in the index to their versions in a commit, which also resolves their conflicts.
+ *
+ * @param {string} commit
+ * @param {string[]} files
+ * @param {GitOptions} [options]
+ */
 function stage(commit, files, options) {
   const input = files.map((path) => {
     const { mode, id } = filesIn(commit).get(path) ?? { mode: 0, id: '0'.repeat(commit.length) };
@@ -620,24 +755,34 @@ function stage(commit, files, options) {
   git(['update-index', '-z', '--index-info'], { ...options, input: input.join('') });
 }
 
+/** @type {<Args extends [key?: string], Result>(compute: (...args: Args) => Result) => typeof compute} */
 function memoize(compute) {
   const results = new Map();
-  return (key) => (results.has(key) ? results : results.set(key, compute(key))).get(key);
+  return (...args) => (results.has(args[0]) ? results : results.set(args[0], compute(...args))).get(args[0]);
 }
 
+/**
+ * @param {string[]} args
+ * @param {GitOptions} [options]
+ */
 function run(args, options) {
   const result = spawnSync('git', args, { encoding: 'utf8', maxBuffer: Infinity, ...options });
-  if (result.error?.code === 'ENOENT')
+  if (isSystemError(result.error) && result.error.code === 'ENOENT')
     throw new UpdateError('Updating needs Git 2.25 or newer. Install it, and try again.');
   return result;
 }
 
-/** @returns the output, or undefined if the command failed */
+/**
+ * @param {string[]} args
+ * @param {GitOptions} [options]
+ * @returns the output, or undefined if the command failed
+ */
 function tryGit(args, options) {
   const { status, stdout } = run(args, options);
   return status === 0 ? stdout.trimEnd() : undefined;
 }
 
+/** @type {(args: string[], options?: GitOptions) => string} */
 function git(args, options) {
   const { status, stdout, stderr } = run(args, options);
   if (status === 0) return stdout.trimEnd();
@@ -651,7 +796,8 @@ try {
     throw new UpdateError(`The only argument is the name of a remote, from git remote -v.\n\n${usage}`);
   else update(remote);
 } catch (error) {
-  if (!(error instanceof UpdateError) && !error.syscall) throw error;
-  console.error(error.syscall ? `${error.message}\nFix this problem, and update again.` : error.message);
+  if (isSystemError(error)) console.error(`${error.message}\nFix this problem, and update again.`);
+  else if (error instanceof UpdateError) console.error(error.message);
+  else throw error;
   process.exitCode = 2;
 }

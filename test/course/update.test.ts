@@ -312,7 +312,7 @@ describe('telling stubs from solutions', () => {
       const { solution, about, mistakes } = exerciseFilePaths(id, root);
       return [
         [`exercises/${learnerSolutionPath(id)}`, readStub(id, root)] as const,
-        ...[solution, about, mistakes, mistakes.replace(/mistakes\.diff$/, 'variants.diff')]
+        ...[solution, about, mistakes]
           .filter(existsSync)
           .map((file) => [file.slice(root.length + 1), readFileSync(file, 'utf8')] as const),
       ];
