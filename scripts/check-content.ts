@@ -1,4 +1,5 @@
 /** `npm run check:content`: an owner's check of the settings and the enabled pages, examples and exercises. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { disabledChapters, enabledLessonFiles, settingsFile } from '../src/catalogue/course-settings.ts';
 import { findExerciseProblems } from '../src/features/cli/check-exercises.ts';
@@ -33,10 +34,23 @@ async function findExampleProblems(): Promise<string[]> {
   return problems;
 }
 
+/** Figures and simulations import the course's code, which a release can change. A build ignores types. */
+async function findTypeProblems(): Promise<string[]> {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    ['node_modules/typescript-7/bin/tsc', '-p', 'scripts/tsconfig.content.json'],
+    { cwd: repoRoot, encoding: 'utf8' },
+  );
+  return status === 0
+    ? []
+    : [`${stdout}${stderr}If you’ve just merged a release, see “Upgrading a fork” in CHANGELOG.md.`];
+}
+
 printLine('Settings: passed');
 if (disabledChapters.length > 0)
   printLine(`Not enabled in ${settingsFile}, and not checked: ${disabledChapters.join(', ')}`);
 const checks = {
+  'Types of figures and simulations': findTypeProblems,
   'Pages, links and diagrams': findSiteProblems,
   'Live examples': findExampleProblems,
   Exercises: () => findExerciseProblems(repoRoot),
