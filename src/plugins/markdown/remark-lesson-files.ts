@@ -102,6 +102,8 @@ export default function remarkLessonFiles() {
         if (titles.has(title))
           fail(`"${title}" occurs twice. Give each figure and live example its own title.`);
         titles.add(title);
+        if (typeof valueOf('from') === 'string' && Number.isNaN(Number(read('from'))))
+          fail(`from="${read('from')}" isn't a time. Write a number of milliseconds, such as from="400".`);
         setAttribute('source', readScenarioText(read('scenario'), fail));
       }
       for (const [tag, kind] of Object.entries(figureKindByTag)) {
