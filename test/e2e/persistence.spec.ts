@@ -17,6 +17,7 @@ import {
   solve,
   store,
   storedText,
+  submit,
   waitForIdle,
 } from './support/actions.ts';
 import { expect, recordErrors, rendered, smoke, test } from './support/fixtures.ts';
@@ -217,4 +218,18 @@ test('a changed stub keeps the learner’s code, and shows the difference once',
   await expect(await loadEditor(workspace(page))).toHaveText('// my old code');
   await waitForIdle(page);
   await expect(notice).toHaveCount(0);
+});
+
+test('leaving an exercise during a check doesn’t save a failure', async ({ page }) => {
+  await openExercise(page, id);
+  await solve(page, solution);
+  await submit(page, `${solution}\nawait new Promise(() => {});`);
+  await expectStored(page, 'await new Promise');
+  await page
+    .locator(`a[href*="${lessonPath(lesson!)}"]:visible`)
+    .first()
+    .click();
+  await loadEditor(liveExample(page));
+  await waitForIdle(page);
+  expect(await storedText(page)).not.toContain('You stopped');
 });
