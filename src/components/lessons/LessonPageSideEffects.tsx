@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { useLocation } from '@docusaurus/router';
+import { useHistory, useLocation } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
 import { exerciseAnchor } from '../../features/course/catalogue-types-and-paths.ts';
 import { readActivePath } from '../../features/course/active-path.ts';
@@ -36,12 +36,34 @@ export function LessonPageSideEffects() {
   useEffect(() => registerLessonsForShortcuts(lessons, nextHref), [lessons, nextHref]);
   const map = useCourseOverview();
   useMarkedContents(map);
+  useStableAnchor();
   return (
     <>
       {lesson && <ReviewReminder map={map} />}
       <SharedCodeLoader />
     </>
   );
+}
+
+/**
+ * Keeps a link's target in place until the reader scrolls. Figures above it replace their placeholders after the page has
+ * scrolled there, and the browser doesn't always make up for the difference in height.
+ */
+function useStableAnchor(): void {
+  const history = useHistory();
+  useEffect(() => {
+    const target = history.action === 'PUSH' && document.getElementById(history.location.hash.slice(1));
+    if (!target) return;
+    const measure = () => ({ scrollY, top: target.getBoundingClientRect().top });
+    let last = measure();
+    const observer = new ResizeObserver(() => {
+      if (scrollY === last.scrollY) target.scrollIntoView();
+      else if (Math.abs(measure().top - last.top) > 1) observer.disconnect();
+      last = measure();
+    });
+    observer.observe(target.closest('article') ?? target);
+    return () => observer.disconnect();
+  }, [history]);
 }
 
 /**
