@@ -1,5 +1,4 @@
 /** Prints the learner's data literally, because only the learner knows what it means. */
-import { truncateWithEllipsis } from '../../../lib/text/truncate.ts';
 import type { SystemDescription } from '../../../sim/trace/description.ts';
 import type { ClientRequest } from '../staged-server/types.ts';
 import type { Reply } from '../types.ts';
@@ -19,16 +18,16 @@ export function formatResult(reply: Reply): string {
  * @param hidden objects to leave out, which include the enclosing ones
  */
 export function formatData(value: unknown, maxItems = 4, hidden: readonly unknown[] = []): string {
-  if (typeof value === 'string' && hidden.length > 0)
-    return (
-      truncateWithEllipsis(value.replace(/^\[(\d+),\{"machine.*\}\]$/, '(snapshot up to $1)'), 40) || '""'
-    );
+  if (typeof value === 'string' && hidden.length > 0) {
+    const text = value.replace(/^\[(\d+),\{"machine.*\}\]$/, '(snapshot up to $1)') || '""';
+    return text.length > 50 ? `${text.slice(0, 30)}…(${text.length} characters)` : text;
+  }
   if (typeof value !== 'object' || value === null) return String(value);
   if (hidden.length > 7 || hidden.includes(value)) return '…';
   if (Object.keys(value).join() === 'clientId,seq,command') return `“${(value as ClientRequest).command}”`;
   const format = (item: unknown) => formatData(item, maxItems, [...hidden, value]);
   const list = <Item>(items: Item[], max: number, each: (item: Item) => string) =>
-    items.length <= max + 1
+    items.length <= Math.max(max, maxItems) + 1
       ? items.map(each)
       : [each(items[0]!), `…${items.length - max} more`, ...items.slice(items.length + 1 - max).map(each)];
   if (Array.isArray(value) || value instanceof Set) {

@@ -145,7 +145,7 @@ function createProcess(id: NodeId, nodes: readonly NodeId[], machine: StateMachi
     },
     restore(snapshot) {
       if (!/^\[\d+,\{.*\}\]$/s.test(snapshot))
-        throw new Error('host.restore needs a whole string that host.snapshot returned.');
+        throw new Error('host.restore needs exactly the string that host.snapshot returned.');
       const [index, replicated] = JSON.parse(snapshot) as [number, ReplicatedState<unknown>];
       if (index < running.lastApplied)
         throw new Error(

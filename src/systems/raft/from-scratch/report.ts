@@ -42,7 +42,7 @@ export function reportFailedCase(
     const fields =
       fieldsOf(running, 3).join(' ') || `no public fields, and saved ${formatData(running.disk)}`;
     return truncateWithEllipsis(
-      `At the end, ${node} (${status}term ${currentTerm}, applied ${lastApplied}) has ${fields}`,
+      `At the end, ${node} (${status}term ${currentTerm}, applied ${lastApplied}, timers [${runningTimers(trace, node).join(' ')}]) has ${fields}`,
       Math.floor(3_300 / world.nodes.length),
     );
   });
@@ -69,10 +69,14 @@ export function reportFailedCase(
           init,
           step(state, input) {
             const result = step(state, input);
-            const after = fieldsOf(system.processes.get(node)!, 6);
+            const running = system.processes.get(node)!;
+            // A change can be in the part of a value that isn't printed.
+            const after = fieldsOf(running, Infinity);
             changes.set(
               result.state,
-              after.filter((field) => input.kind === 'start' || !before.includes(field)).join(' '),
+              fieldsOf(running, 6)
+                .filter((_, index) => input.kind === 'start' || !before.includes(after[index]!))
+                .join(' '),
             );
             before = after;
             return result;
@@ -84,6 +88,20 @@ export function reportFailedCase(
       );
     },
   };
+}
+
+function runningTimers({ events }: Trace, node: NodeId): string[] {
+  const timers = new Set<string>();
+  for (const event of events) {
+    if (!('node' in event) || event.node !== node) continue;
+    if (event.kind === 'crash') timers.clear();
+    if (event.kind === 'timer') timers.delete(event.timer);
+    for (const call of ('state' in event && (event.state as HostedState | undefined)?.calls) || []) {
+      if (call.kind === 'setTimer') timers.add(call.timer);
+      if (call.kind === 'cancelTimer') timers.delete(call.timer);
+    }
+  }
+  return [...timers];
 }
 
 const fieldsOf = ({ server, host }: ServerProcess, maxItems: number): string[] =>
@@ -158,10 +176,12 @@ function timeline(
       ({ kind }) => (kind === 'note' ? left : --left) >= 0,
     );
     const applied = calls.filter((call) => call.kind === 'apply');
+    const response = calls.find((call) => call.kind === 'reply' && call.reply.kind === 'done');
     const outcomes = [
       after && before && after.currentTerm !== before.currentTerm && `is in term ${after.currentTerm}`,
       after &&
         before &&
+        event.kind !== 'start' &&
         after.role.kind !== before.role.kind &&
         (after.role.kind === 'leader' ? `leads term ${after.currentTerm}` : 'no longer leads'),
       !changes &&
@@ -169,6 +189,8 @@ function timeline(
         (applied[1]
           ? `applies entries ${applied[0].position}–${applied.at(-1)!.position}`
           : formatCall(applied[0])),
+      // Without an entry, nothing else would show when a read was served.
+      !changes && !applied[0] && response && formatCall(response),
       !after && 'throws',
     ].filter(Boolean);
 

@@ -151,7 +151,7 @@ describe('a report', () => {
     const random: Edit = ['150, 300', '150 + Math.random() * 150'];
     const quiet = await reportOf('between two calls', acknowledgesFirst, random);
     expect(quiet.message).toMatch(/the crash comes before n\d saves state/);
-    expect(quiet.message).toMatch(/At the end, n3 .* votedFor=.*$/);
+    expect(quiet.message).toMatch(/At the end, n3 .* timers \[(election|heartbeat).* votedFor=.*$/);
     const { scenario, formatTrace, trace } = await reportOf('between two calls', acknowledgesFirst, random, [
       saveState,
       "console.log('time', Date.now()); $&",
