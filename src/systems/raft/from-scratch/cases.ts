@@ -6,6 +6,7 @@ import type { NodeId, Random } from '../../../sim/index.ts';
 import type { ClusterTestCase, SubmittedRequest } from '../cluster-tests/cluster-test.ts';
 import { commands, pickRandomServers, serversExcept, submitAll } from '../cluster-tests/helpers.ts';
 import type { Driver } from './driver.ts';
+import { timeoutMs } from './stall.ts';
 
 type Drive = (cluster: Driver, random: Random) => void;
 export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Drive };
@@ -38,6 +39,26 @@ function failOverTo(cluster: Driver, ...nodes: readonly NodeId[]): void {
   cluster.agree();
 }
 
+/** Fails over to `candidate` if it can win, by restarting its voters before their election timers fire. */
+function failOverPreferring(cluster: Driver, candidate: NodeId, ...voters: readonly NodeId[]): void {
+  cluster.connect(candidate, ...voters);
+  cluster.reboot(candidate, ...voters);
+  for (let n = 0; n < 8 && !cluster.within(140, () => cluster.leads(candidate)); n++)
+    cluster.reboot(...voters);
+  failOverTo(cluster, candidate, ...voters);
+}
+
+/** Sends no request, which would make up for a lost message. A new leader may need one, so an election ends the wait. */
+function catchUpWhileIdle(cluster: Driver, leader: NodeId, term: number, follower: NodeId): void {
+  const index = cluster.applied(leader);
+  const isOver = () =>
+    cluster.applied(follower) >= index || !cluster.look(follower) || cluster.termOf(leader) > term;
+  cluster.expect(
+    cluster.within(3 * timeoutMs, isOver),
+    `The leader ${leader} has applied entry ${index}, but ${follower} hasn’t, after ${3 * timeoutMs} ms without faults or new requests.`,
+  );
+}
+
 /** Crashes a server in its next step that gets to an `nth` save, just before that save. */
 const failPower = (cluster: Driver, node: NodeId, nth: number) =>
   cluster.do({ kind: 'crash', node, point: { before: 'persist', nth } });
@@ -46,7 +67,13 @@ const failPower = (cluster: Driver, node: NodeId, nth: number) =>
  * Lets the leader take a snapshot at `index`, before it learns that the follower has these entries and `more`. It then
  * commits those too, and all servers are left isolated.
  */
-function snapshotEarly(cluster: Driver, random: Random, index: number, more: number, isDelivered = false) {
+function snapshotEarly(
+  cluster: Driver,
+  random: Random,
+  index: number,
+  more: number,
+  deliver?: (leader: NodeId, follower: NodeId) => void,
+) {
   const [leader, follower, other] = cluster.settle();
   commitMany(cluster, index - 1 - cluster.committed());
   cluster.agree([]);
@@ -70,7 +97,7 @@ function snapshotEarly(cluster: Driver, random: Random, index: number, more: num
   cluster.redeliver(other, leader, 2);
   if (random.chance(0.5)) cluster.redeliver(follower, leader, 1, rejection);
   else nextMessage();
-  if (isDelivered) cluster.redeliver(leader, follower, 1);
+  deliver?.(leader, follower);
   cluster.redeliver(follower, leader, 2, last);
   return [leader, follower, other] as const;
 }
@@ -95,6 +122,16 @@ function rivalCandidates(cluster: Driver, random: Random, restarts = false): voi
     cluster.redeliver(second, node, 1);
     cluster.redeliver(node, second, 1);
   }
+  if (!restarts) return;
+  // The request arrives again once the voter has learned of the next term from a rejection, and has no vote in it.
+  cluster.connect(first, voter);
+  cluster.within(600, () => cluster.termOf(first) > term + 1);
+  cluster.connect();
+  const sent = cluster.sent(first, voter);
+  cluster.redeliver(voter, first, 20);
+  cluster.redeliver(first, voter, cluster.sent(first, voter) - sent);
+  cluster.redeliver(second, voter, 1);
+  cluster.redeliver(voter, second, 1);
 }
 
 /** Commits entries on the leader and one follower only, disturbs that follower, and takes the leader away. */
@@ -125,6 +162,7 @@ const bareMajority =
         cluster.redeliver(leader, follower, 1, nth);
     } else if (disturbance !== 'none') cluster.reboot(survivor);
     failOverTo(cluster, survivor, other);
+    if (disturbance === 'power failure') cluster.reboot(survivor);
     cluster.connect(...cluster.servers);
     cluster.agree();
   };
@@ -166,6 +204,50 @@ const deposedLeader: Drive = (cluster, random) => {
   acknowledge(3);
   cluster.redeliver(old, follower, random.pick([2, 20]));
   failOverTo(cluster, old, follower);
+};
+
+/** The others elect a leader and commit a write between two heartbeats, while an acknowledgment is in flight. */
+const delayedAcknowledgment: Drive = (cluster, random) => {
+  const [old, voter, rival] = cluster.settle();
+  cluster.cutOff(rival);
+  cluster.wait(610);
+  cluster.do({ kind: 'network', faults: { latency: { kind: 'constant', ms: 1 } } });
+  cluster.wait(15);
+  cluster.cut(voter, old);
+  const sent = cluster.sent(voter, old);
+  cluster.within(110, () => cluster.sent(voter, old) > sent);
+  // The later read must not share this one's round of heartbeats.
+  if (random.chance(0.5)) cluster.read(old);
+  cluster.wait(3);
+  const last = cluster.sent(voter, old);
+  cluster.connect(voter, rival);
+  // With pre-vote, a server refuses to vote while it remembers a leader.
+  cluster.reboot(voter);
+  cluster.redeliver(rival, voter, 1);
+  cluster.answered([cluster.ask('add x 1')]);
+  cluster.read(old);
+  cluster.wait(2);
+  cluster.redeliver(voter, old, last - sent, last);
+  cluster.wait(110);
+};
+
+/** If deleted entries reappear at the end of a log, its server votes for a candidate that lacks committed ones. */
+const interruptedTruncation: Drive = (cluster, random) => {
+  const [old, victim, ...others] = cluster.settle();
+  cluster.connect(old, victim);
+  cluster.write(old, 7, 140);
+  cluster.crash(old, victim);
+  const leader = electAmong(cluster, ...others);
+  const [ally, voter] = serversExcept(others, leader) as [NodeId, NodeId];
+  cluster.crash(voter);
+  cluster.connect(leader, ally, victim);
+  cluster.write(leader, 2, 15);
+  cluster.restart(victim);
+  failPower(cluster, victim, random.pick([2, 2, 3, 4]));
+  cluster.within(200, () => !cluster.look(victim));
+  cluster.reboot(victim);
+  cluster.agree();
+  failOverPreferring(cluster, old, victim, voter);
 };
 
 /** What a follower acknowledged in a leader's earlier term says nothing about its log in this one. */
@@ -293,6 +375,14 @@ export const hostedCases: readonly HostedCase[] = [
     const [, follower] = cluster.settle();
     cluster.answered([cluster.ask('get x', { to: follower })]);
   }),
+  define('resends lost entries when no more requests arrive', (cluster, random) => {
+    const term = cluster.termOf(cluster.leader());
+    const [leader, follower] = cluster.settle();
+    cluster.cutOff(follower);
+    cluster.write(leader, random.pick([1, 1, 12]), random.pick([45, 90]));
+    cluster.rejoin(follower);
+    catchUpWhileIdle(cluster, leader, term, follower);
+  }),
   define('keeps an entry that only a bare majority has', bareMajority('none')),
   define('keeps a committed entry when old messages reach a follower', bareMajority('old messages')),
   define('lets a deposed leader neither commit nor serve a stale read', deposedLeader),
@@ -332,6 +422,8 @@ export const hostedCases: readonly HostedCase[] = [
     failOverTo(cluster, ...serversExcept(cluster.servers, leader));
   }),
   define('keeps a committed entry when the power fails between two calls', bareMajority('power failure')),
+  define('loses nothing if the power fails while it replaces entries', interruptedTruncation, 5),
+  define('serves no stale read when an earlier acknowledgment arrives after it', delayedAcknowledgment),
   define('stays linearizable through random crashes', randomFaults(true)),
   define('stops its disks from growing', (cluster) => {
     const sizes = Array.from({ length: 40 }, () => {
@@ -345,6 +437,22 @@ export const hostedCases: readonly HostedCase[] = [
     );
   }),
   define('catches up a server with a snapshot, which survives a restart', bareMajority('restart', 12)),
+  define('keeps a snapshot that no entry follows', (cluster, random) => {
+    const term = cluster.termOf(cluster.leader());
+    const [leader, follower, other] = cluster.settle();
+    cluster.crash(follower);
+    commitMany(cluster, 10 - cluster.committed());
+    cluster.wait(110);
+    cluster.restart(follower);
+    if (random.chance(0.5)) failPower(cluster, follower, random.pick([1, 1, 2]));
+    catchUpWhileIdle(cluster, leader, term, follower);
+    const last = cluster.sent(leader, follower);
+    cluster.reboot(follower);
+    cluster.agree([]);
+    failOverTo(cluster, follower, other);
+    cluster.redeliver(leader, follower, 6, last);
+    cluster.agree();
+  }),
   define('elects the right leader when a snapshot has replaced a whole log', (cluster, random) => {
     const [leader, follower, other] = cluster.settle();
     cluster.cutOff(other);
@@ -366,9 +474,34 @@ export const hostedCases: readonly HostedCase[] = [
     cluster.restart(follower);
     failOverTo(cluster, follower, other);
   }),
+  define('elects the right leader after a snapshot of an earlier term’s entries', (cluster, random) => {
+    const [old, behind, other] = cluster.settle();
+    // With 10 entries, it will take its own snapshot. With 9, it will receive one.
+    commitMany(cluster, 9 - cluster.committed());
+    cluster.agree([]);
+    cluster.cutOff(random.pick([other, other, behind]));
+    cluster.write(old, 1, 0);
+    nextCommit(cluster);
+    cluster.crash(behind);
+    cluster.connect(old, other);
+    cluster.agree([]);
+    const exceedsBatch = random.chance(0.5);
+    commitMany(cluster, exceedsBatch ? 9 : 2);
+    cluster.agree([]);
+    cluster.connect(behind, other);
+    cluster.restart(behind);
+    cluster.within(2_000, () => cluster.applied(behind) >= 10);
+    if (exceedsBatch) failOverPreferring(cluster, behind, old);
+    else failOverTo(cluster, behind, old);
+  }),
   define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
   define('keeps the acknowledged entries that follow a snapshot', (cluster, random) => {
-    const servers = snapshotEarly(cluster, random, 10, 2, true);
+    const servers = snapshotEarly(cluster, random, 10, 2, (leader, follower) => {
+      const crashes = random.chance(0.6);
+      if (crashes) failPower(cluster, follower, random.pick([2, 2, 3]));
+      cluster.redeliver(leader, follower, 1);
+      if (crashes) cluster.reboot(follower);
+    });
     failOverTo(cluster, ...servers.slice(1));
   }),
   define('ignores a snapshot of entries that it has applied, but not compacted', (cluster, random) => {
@@ -397,6 +530,9 @@ export const hostedCases: readonly HostedCase[] = [
     cluster.wait(200);
     cluster.reboot(victim);
     failOverTo(cluster, victim, other);
+    // What the first recovery left on the disk has to fit the entries that were saved since.
+    cluster.reboot(victim);
+    failOverTo(cluster, leader, follower);
   }),
   define('loses nothing if the power fails while it installs a snapshot', bareMajority('power failure', 12)),
   define('replaces a long log that has diverged with a snapshot', longBacklog),

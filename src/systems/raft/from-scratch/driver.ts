@@ -60,6 +60,7 @@ export function createDriver(system: HostedSystem, world: World<HostedState, str
     sent: world.sent,
     committed: system.committed,
     termOf: (node: NodeId) => world.state(node).currentTerm,
+    applied: (node: NodeId) => world.state(node).lastApplied,
     diskBytes: (node: NodeId) =>
       JSON.stringify([...system.processes.get(node)!.disk].filter(([, value]) => value !== null)).length,
     cut: (from: NodeId, to: NodeId) => world.do({ kind: 'cut', from, to, ways: 'one' }),

@@ -68,6 +68,11 @@ const saveEntries = 'if (entries.length > 0) this.save();';
 const isNewSnapshot = 'snapshot.index > this.commitIndex';
 const saveState = "this.host.save('state', { term, votedFor, snapshot, log });";
 const acknowledgesFirst: Edit = [saveEntries, 'this.ack(from, true, index); $&'];
+const resendsNothing: Edit[] = [
+  ['const entries = ', '$& this.isIdle ? [] : '],
+  ["if (name === 'heartbeat') {", '$& this.isIdle = true;'],
+  ['this.log.push({', 'this.isIdle = false; $&'],
+];
 
 it.each<[design: string, bug: string, caughtBy: string, ...Edit[]]>([
   ['plain', 'acknowledges before saving', 'between two calls', acknowledgesFirst],
@@ -129,8 +134,49 @@ it.each<[design: string, bug: string, caughtBy: string, ...Edit[]]>([
     'between two calls',
     ['private flush() {', '$& for (const [to, packet] of this.outbox.splice(0)) this.io.send(to, packet);'],
   ],
+  [
+    'tuned',
+    'confirms a read with an earlier round',
+    'earlier acknowledgment',
+    ['round: ++this.round', 'round: this.round++'],
+  ],
+  [
+    'tuned',
+    'doesn’t save an installed snapshot',
+    'no entry follows',
+    [/this.dirty.add\('store'\);(?=\s+this.io.restore)/, ''],
+  ],
+  [
+    'tuned',
+    'gives a snapshot the current term',
+    'earlier term’s entries',
+    ['this.epochAt(this.done)!', 'this.ballot.epoch'],
+  ],
+  ['plain', 'sends entries only after a request', 'resends lost', ...resendsNothing],
+  [
+    'plain',
+    'keeps the entries after a conflict',
+    'replaces entries',
+    [/this.log.length = (.*);\s+this.log.push\(entry\)/, 'this.log[$1] = entry'],
+  ],
+  [
+    'plain',
+    'clears its log before it saves a received snapshot',
+    'follow a snapshot',
+    ['this.compact(snapshot);', 'const { log } = this; this.log = []; this.save(); this.log = log; $&'],
+  ],
 ])('rejects %s in several seeds if it %s', async (design, _, caughtBy, ...edits) => {
   expect(failuresOf(await load(design, ...edits), caughtBy).length).toBeGreaterThan(1);
+});
+
+// Few seeds show this, because the candidate must not time out before its voter has reached the next term.
+it('rejects plain if it votes in an earlier term', async () => {
+  const Server = await load(
+    'plain',
+    ['term === this.term && isFree', 'isFree'],
+    ['term: this.term, granted', 'term: granted ? term : this.term, granted'],
+  );
+  expect(failuresOf(Server, 'voters restart')).not.toEqual([]);
 });
 
 describe('a report', () => {
