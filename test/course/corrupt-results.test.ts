@@ -62,8 +62,11 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
       }));
 
     // Aeron services get only the first two cases: each member has its own clock, so the invariants detect
-    // nondeterminism as divergence.
-    const applicable = Object.entries(misbehaviors).slice(0, exercise.startsWith('aeron') ? 2 : undefined);
+    // nondeterminism as divergence. So does the Raft project, whose clock and random numbers are simulated.
+    const applicable = Object.entries(misbehaviors).slice(
+      0,
+      /^aeron|from-scratch$/.test(exercise) ? 2 : undefined,
+    );
     it.each(applicable)('that %s fails with a message', (name, [misbehave, pattern]) =>
       cachedCheck(name, async () => {
         const { parts, failureWith } = await loadPatchableSolution(system);

@@ -150,7 +150,7 @@ describe('npx vitest run, for a suite with a random test', { tags: 'sampled' }, 
     const { code, statuses, output } = await runFixture(id, readBuggySolutions(id, fixture)[0]!.text);
     expect(code).toBe(1);
     expect(statuses(id)).toEqual(['failed', 'passed']);
-    expect(output).toMatch(/FAIL .* random payments once\n[^]*totalOf\([^]*Your solution: \S+total\.ts\n/);
+    expect(output).toMatch(/FAIL .* random payments once\n[^]*totalOf\([^]*Your solution: .+total\.ts\n/);
     expect(output).toContain('1 failed | 1 passed');
   });
 

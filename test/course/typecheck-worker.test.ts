@@ -108,7 +108,7 @@ describe('trimming TypeScript', () => {
   const source = readFileSync(createRequire(import.meta.url).resolve('typescript'), 'utf8');
 
   it('fails if its structure is unknown', () => {
-    const expectedError = /the structure that src\/plugins\/trim-typescript\.ts expects/;
+    const expectedError = /the structure that src\/plugins\/editor\/trim-typescript\.ts expects/;
     expect(() => trimTypeScript('var typescript = {};', ['version'])).toThrow(expectedError);
     expect(() => trimTypeScript(source, ['neverHeardOf'])).toThrow(expectedError);
   });
