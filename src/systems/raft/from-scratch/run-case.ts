@@ -21,14 +21,14 @@ const cases = [...hostedCases, ...clusterTestCases, ...snapshotCases];
 /** How many events all attempts to shrink a run can have together, which takes about two seconds. */
 const shrinkBudget = 200_000;
 
-/** Runs the case that has this title. */
+/** Runs the case that has this title, which can start with its subject, `a cluster`. */
 export function runHostedCase(
   loadClass: () => ServerClass,
   title: string,
   seed: number,
   hasSnapshots: boolean,
 ): FailedCase | undefined {
-  const { servers, network, drive } = cases.find((each) => each.title === title)!;
+  const { servers, network, drive } = cases.find((each) => each.title === title.replace(/^a cluster /, ''))!;
   const system = hostedSystem(loadClass, { recordsConsole: false, findsStalls: false });
   const setup = { title: hasSnapshots ? '' : withoutSnapshots, seed, nodes: serverIdsForCount(servers) };
   return attempt(system, setup, (cluster) => {
