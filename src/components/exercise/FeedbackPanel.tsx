@@ -157,8 +157,7 @@ function Run({ violation, isFoldable, isOffered, children }: RunProps) {
       <div hidden={isFolded}>
         {violation && (
           <p className={styles.violation}>
-            <strong>In this simulation, which is separate from the tests:</strong>{' '}
-            <TextWithCode text={violation.sentence} />
+            <strong>In this simulation:</strong> <TextWithCode text={violation.sentence} />
           </p>
         )}
         {violation?.cause !== undefined && <p className={styles.whole}>{violation.cause}</p>}
