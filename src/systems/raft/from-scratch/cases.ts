@@ -386,6 +386,41 @@ export const hostedCases: readonly HostedCase[] = [
   define('keeps an entry that only a bare majority has', bareMajority('none')),
   define('keeps a committed entry when old messages reach a follower', bareMajority('old messages')),
   define('lets a deposed leader neither commit nor serve a stale read', deposedLeader),
+  define(
+    'serves no stale read when only a minority follows a leader',
+    (cluster) => {
+      const [old, ally, ...others] = cluster.settle();
+      cluster.cutOff(old, ally);
+      const last = others.map((node) => cluster.sent(node, old));
+      const exchange = () => {
+        // Old acknowledgments keep a leader with check-quorum from stepping down.
+        others.forEach((node, index) => cluster.redeliver(node, old, 1, last[index]));
+        cluster.redeliver(old, ally, 2);
+        cluster.redeliver(ally, old, 2);
+      };
+      for (let n = 0; n < 20 && !cluster.within(40, () => others.some(cluster.leads)); n++) exchange();
+      exchange();
+      cluster.answered([cluster.ask('add x 1')]);
+      cluster.read(old);
+      for (let n = 0; n < 6; n++) {
+        exchange();
+        cluster.wait(25);
+      }
+    },
+    5,
+  ),
+  define('catches up a server whose term is ahead of the leader’s', (cluster) => {
+    const [leader, ...others] = cluster.settle();
+    const isAhead = (node: NodeId) => cluster.termOf(node) > cluster.termOf(leader);
+    cluster.cutOff(leader);
+    const last = cluster.sent(others[0], leader);
+    for (let n = 0; n < 12 && !cluster.within(60, () => others.some(isAhead)); n++)
+      cluster.redeliver(others[0], leader, 1, last);
+    cluster.connect(leader, ...others.filter((node) => !isAhead(node)));
+    cluster.wait(110);
+    cluster.connect(...cluster.servers);
+    cluster.agree();
+  }),
   define('keeps what it applied when two old leaders take turns', figure8),
   define('commits nothing in a minority when a leader is elected again', reelectedLeader, 5),
   define('repairs a long log that has diverged', longBacklog),
@@ -437,6 +472,16 @@ export const hostedCases: readonly HostedCase[] = [
     );
   }),
   define('catches up a server with a snapshot, which survives a restart', bareMajority('restart', 12)),
+  define('catches up a server that restarts while it receives a snapshot', (cluster, random) => {
+    const [leader, follower] = cluster.settle();
+    cluster.crash(follower);
+    commitMany(cluster, 12);
+    cluster.restart(follower);
+    const replies = cluster.sent(follower, leader) + random.pick([1, 2, 3]);
+    cluster.within(500, () => cluster.sent(follower, leader) >= replies);
+    cluster.reboot(follower);
+    cluster.agree();
+  }),
   define('keeps a snapshot that no entry follows', (cluster, random) => {
     const term = cluster.termOf(cluster.leader());
     const [leader, follower, other] = cluster.settle();

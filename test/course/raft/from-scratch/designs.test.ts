@@ -83,6 +83,12 @@ it.each<[design: string, bug: string, caughtBy: string, ...Edit[]]>([
     'take turns',
     ['if (this.termAt(n) !== this.term) break;', ''],
   ],
+  [
+    'tuned',
+    'confirms a read with one follower',
+    'only a minority',
+    ["this.agreed(this.round, 'round')", 'Math.max(...Object.values(this.links).map((link) => link.round))'],
+  ],
   ['plain', 'takes half for a majority', 'in half', ['2 * count >', '2 * count >=']],
   ['plain', 'installs any snapshot', 'arrives late', [isNewSnapshot, 'true']],
   [
