@@ -85,7 +85,7 @@ for (const [name, { perSecond, messages }] of best) {
 
 console.log();
 for (const [name, atLeast] of Object.entries({
-  'bare core': 0.15,
+  'bare core': 0.21,
   'in a world with trace and invariants': 0.017,
 }))
   checkRatio(name, { ours: best.get(name)!.perSecond, baseline: highest }, { atLeast }, 'commits/s');
@@ -95,6 +95,6 @@ for (const trial of allCases) {
   mit.ours += cpuMs(() => checkWithAllSeeds(trial));
   mit.baseline += cpuMs(() => ceiling(4 * commits, outstanding));
 }
-checkRatio(`${allCases.length} MIT cases, ${seedsPerCase} seeds each`, mit, { atMost: 6 });
+checkRatio(`${allCases.length} MIT cases, ${seedsPerCase} seeds each`, mit, { atMost: 4.5 });
 // The nodes of liferaft would keep the process alive.
 process.exit();

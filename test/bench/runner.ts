@@ -45,7 +45,7 @@ async function fresh<Result>(use: (page: Page, browser: Browser) => Promise<Resu
 
 const measures: Record<string, { atMost: number; measure: (side: Side) => Promise<number> }> = {
   'cold page to first output': {
-    atMost: 0.55,
+    atMost: 0.5,
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url(''), { waitUntil: 'commit' });
@@ -76,7 +76,8 @@ const measures: Record<string, { atMost: number; measure: (side: Side) => Promis
     measure: (side) =>
       fresh(async (page) => {
         await page.goto(side.url('n=6'), { waitUntil: 'commit' });
-        return appears(page, output, 6);
+        // In every other run, one of Sandpack's six consoles stays empty for good, so it's timed only until its fourth.
+        return appears(page, output, side === sides.ours ? 6 : 4);
       }),
   },
 };

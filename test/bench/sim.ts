@@ -102,8 +102,8 @@ for (const [name, perSecond] of best) {
 
 console.log();
 for (const [name, atLeast] of Object.entries({
-  'bare world': 0.2,
-  'world with a trace': 0.1,
-  'world with trace and checks': 0.06,
+  'bare world': 0.25,
+  'world with a trace': 0.11,
+  'world with trace and checks': 0.1,
 }))
   checkRatio(name, { ours: best.get(name)!, baseline: ceiling }, { atLeast }, 'messages/s');

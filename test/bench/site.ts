@@ -124,7 +124,7 @@ const words = [
   'log',
 ];
 const results = await compare(words.length, (side, at) => (side === 'ours' ? search : scan)(words[at]!));
-checkRatio('keystroke to the first result', results, { atMost: 4 });
+checkRatio('keystroke to the first result', results, { atMost: 1.5 });
 await page.close();
 
 console.log('\nThe cluster lab');

@@ -31,9 +31,9 @@ const moments = Array.from({ length: 1_000 }, (_, at) =>
 
 console.log(`a run of ${trace.events.length} events, medians`);
 const rows: readonly (readonly [name: string, work: () => unknown, atMost: number])[] = [
-  ['index', () => indexTrace(trace), 0.7],
-  ['1,000 seeks', () => moments.map((moment) => clusterFrameAt(frames, moment)), 1.7],
-  ['1,000 captions', () => moments.map(({ event }) => describeLatestStep(frames, event)), 0.15],
+  ['index', () => indexTrace(trace), 0.5],
+  ['1,000 seeks', () => moments.map((moment) => clusterFrameAt(frames, moment)), 1.2],
+  ['1,000 captions', () => moments.map(({ event }) => describeLatestStep(frames, event)), 0.1],
 ];
 const copyEvents = () => structuredClone(trace.events);
 for (const [name, work, atMost] of rows)
@@ -46,7 +46,7 @@ for (const width of [1_440, 390]) {
     await (side === 'ours' ? playLab(page, served.origin + basePath.slice(0, -1)) : playCircles(page));
     return cpuMsPerFrame(page).finally(() => page.close());
   });
-  checkRatio(`a frame of the cluster lab, ${width} px`, frame, { atMost: 4 });
+  checkRatio(`a frame of the cluster lab, ${width} px`, frame, { atMost: 2.5 });
 }
 await browser.close();
 served.close();

@@ -38,7 +38,7 @@ const cold = await compare(RUNS, async (side) => {
   await editor.press('ControlOrMeta+Home');
   return typeError(page, 'cold');
 });
-checkRatio('first keystroke to type error, cold', cold, { atMost: 1.4 });
+checkRatio('first keystroke to type error, cold', cold, { atMost: 1.2 });
 const bytes = site.takeRequests().reduce((sum, { gzip }) => sum + gzip, 0);
 console.log(`loaded for that keystroke: ${bytes} bytes after gzip`);
 
