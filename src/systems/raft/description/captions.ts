@@ -33,7 +33,7 @@ export function explainRaftStep(observed: ObservedStep, who: Subject): Caption {
   if (step.input.kind === 'start') return explainRestart(step);
   return [
     explainStepDown(step, who),
-    checkVoteKept(step),
+    checkTermAndVote(step),
     explainInput(step, who),
     explainCommit(step, who),
     checkSessions(step, who),
@@ -109,8 +109,13 @@ function explainRestart(step: RaftStep): Caption {
 const voteOf = ({ node, before }: RaftStep) =>
   `its vote for ${before.votedFor === node ? 'itself' : before.votedFor}`;
 
-function checkVoteKept(step: RaftStep): Caption {
+function checkTermAndVote(step: RaftStep): Caption {
   const { node, before, after } = step;
+  if (after.currentTerm < before.currentTerm)
+    return wrong(
+      `term ${after.currentTerm}`,
+      `${node} goes back from term ${before.currentTerm} to term ${after.currentTerm}.`,
+    );
   const isCleared =
     after.currentTerm === before.currentTerm && before.votedFor !== null && after.votedFor === null;
   return isCleared && wrong('vote forgotten', `${node} clears ${voteOf(step)} within the same term.`);
@@ -157,8 +162,10 @@ function explainAppend(
             'rejected',
             `${rejects}, although ${prevLogIndex === 0 ? 'no entry has to come first' : `${its} entry ${prevLogIndex} matches`}.`,
           ),
-      // A follower can safely delete the entry that doesn't match right away.
-      objection && firstDifference(before.log, after.log) >= prevLogIndex ? captionText(change) : change,
+      // A follower can safely delete an entry that doesn't match the current leader's right away.
+      objection && term >= before.currentTerm && firstDifference(before.log, after.log) >= prevLogIndex
+        ? captionText(change)
+        : change,
     ];
   }
   if (objection && (success || change))

@@ -127,7 +127,7 @@ export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], repl
         const vote = received(each, 'RequestVoteReply');
         return vote?.voteGranted && vote.term === after.currentTerm ? vote.from : [];
       });
-  const hasOwnVote = isPreVote || after.votedFor === node;
+  const hasOwnVote = isPreVote || before.votedFor === node || after.votedFor === node;
   const withOwn = hasOwnVote ? 'With its own' : 'Without its own';
   const count = members.filter((member) => (member === node ? hasOwnVote : granted.includes(member))).length;
   const [tally, majority] = [`${count} of ${members.length} ${noun}`, majorityOf(members.length)];

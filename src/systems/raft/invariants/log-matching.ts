@@ -21,10 +21,14 @@ export function logMatching(entries: EntryHistory): Invariant {
       return undefined;
     }
     const where = `entry ${index} of term ${entry.term}`;
+    const logs =
+      first.node === node
+        ? `The log of ${node} and an earlier version of it`
+        : `The logs of ${first.node} and ${node}`;
     if (!sameEntry(first.entry, entry))
-      return `The logs of ${first.node} and ${node} both have an ${where}, but it’s “${formatEntry(first.entry)}” in one and “${formatEntry(entry)}” in the other.`;
+      return `${logs} both have an ${where}, but it’s “${formatEntry(first.entry)}” in one and “${formatEntry(entry)}” in the other.`;
     if (first.previous !== previous)
-      return `The logs of ${first.node} and ${node} both have the ${where}, but the preceding entry is from term ${first.previous} in one and term ${previous} in the other.`;
+      return `${logs} both have the ${where}, but the preceding entry is from term ${first.previous} in one and term ${previous} in the other.`;
     return undefined;
   }
 
