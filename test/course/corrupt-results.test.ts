@@ -1,6 +1,12 @@
 import { formatCheckResult } from '../../src/sim/index.ts';
 import { describe, expect, it } from 'vitest';
-import { exerciseSystemOf, runSolution, scenarioOf, systems } from '../../src/systems/harness/index.ts';
+import {
+  defaultScenarioOf,
+  exerciseSystemOf,
+  runSolution,
+  scenarioOf,
+  systems,
+} from '../../src/systems/harness/index.ts';
 import { runScenarioInSandbox, type ScenarioRunResult } from '../../src/features/exercise/run-scenario.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
@@ -127,6 +133,24 @@ describe('a buggy solution on the command line', () => {
     const { scenario } = await readRunHash(hash!);
     expect(runSolution(exercise, await evaluateSolution(buggy), scenario!).checkResult.kind).toBe('broken');
   });
+
+  it.each([
+    ['capstone/fault-injection', 'switches-to-the-newest-fee-rule', false],
+    ['raft/from-scratch', 'forgets-its-disk', true],
+  ])(
+    'links to a run without a marked value only if its diagram is literal: %s',
+    async (exercise, bug, hasLink) => {
+      const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
+      const scenario = defaultScenarioOf(exerciseSystemOf(exercise));
+      expect(runSolution(exercise, await evaluateSolution(text), scenario).checkResult.kind).toBe('broken');
+      const link = await linkToCounterexample(
+        exercise,
+        { [exercise]: text },
+        await createNodeProgramRunner(),
+      );
+      expect(link !== undefined).toBe(hasLink);
+    },
+  );
 
   it('has no counterexample if the invariants hold, or if it does not compile', async () => {
     const run = await createNodeProgramRunner();

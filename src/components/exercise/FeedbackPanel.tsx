@@ -99,7 +99,9 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           <Run
             violation={violation}
             isFoldable={props.foldsRun || failure !== undefined}
-            isOffered={violation !== undefined || (props.hasPassingRun && status === 'holds')}
+            isOffered={
+              violation ? violation.isOfferedWithFailure || !failure : props.hasPassingRun && isSolved
+            }
           >
             {children}
           </Run>

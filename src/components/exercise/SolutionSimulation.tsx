@@ -143,7 +143,8 @@ export default function SolutionSimulation(props: SolutionSimulationProps) {
         },
       };
     const code = sharedSolutions?.[id] ?? text;
-    const fromRun = shown && simulationFeedback(shown, { exercise: id, code, isShared });
+    const fromRun =
+      shown && simulationFeedback(shown, { exercise: id, code, isShared, description: descriptionOf(id) });
     return fromRun ?? (isSolved && coverage ? { headline: modelCheckFeedback(coverage) } : undefined);
   }, [runError, shown, id, text, sharedSolutions, isSolved, coverage]);
   // The feedback is above the diagram, which would move if it were painted first.

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import data from '@generated/lockstep-review/default/wrong-answers.lazy.json';
 import { descriptionOf, modelCheckSpecs, systems, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { exerciseIdOfCard, bugIdOf } from '../../features/review/card.ts';
+import { showsCause } from '../../figures/sequence/excerpt.ts';
 import TraceDiagram from '../figures/SequenceDiagram/TraceDiagram.tsx';
 import {
   simulateSolution,
@@ -20,7 +21,7 @@ interface CardCounterexampleProps {
 
 /**
  * Shows the shortest run in which a card's buggy code violates an invariant. Renders nothing if the exercise
- * has no simulated system, or if no such run is found.
+ * has no simulated system, or if no run shows the cause.
  */
 export default function CardCounterexample({ card, isFix }: CardCounterexampleProps) {
   const [shown, setShown] = useState<ShownSimulation>();
@@ -40,7 +41,11 @@ export default function CardCounterexample({ card, isFix }: CardCounterexamplePr
         onPass: () => {},
         onCounterexample: (counterexample) =>
           (stopSimulation = simulateSolution(exercise, counterexample.solutions!, counterexample, (run) =>
-            setShown({ ...counterexample, run, code: text }),
+            setShown(
+              showsCause(run.trace, descriptionOf(exercise))
+                ? { ...counterexample, run, code: text }
+                : undefined,
+            ),
           )),
       },
     );

@@ -1,4 +1,5 @@
-import { exerciseSystemOf, defaultScenarioOf } from '../../systems/harness/index.ts';
+import { showsCause } from '../../figures/sequence/excerpt.ts';
+import { descriptionOf, exerciseSystemOf, defaultScenarioOf } from '../../systems/harness/index.ts';
 import { runLink } from '../../grading/verdict/run-link.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { SolutionSources, SandboxProgramRunner } from './run-in-sandbox.ts';
@@ -8,7 +9,7 @@ import { runScenarioInSandbox, type ScenarioRunResult } from './run-scenario.ts'
  * Finds the shortest simulated run in which a solution violates an invariant, and returns a line that links to it.
  * The run can show another bug than the failed test, so it isn't described beside that test.
  *
- * @returns undefined if the default scenario violates nothing, or can't run
+ * @returns undefined if the default scenario violates nothing or can't run, or if the diagram wouldn't show the cause
  */
 export async function linkToCounterexample(
   exercise: ExerciseId,
@@ -31,6 +32,7 @@ export async function linkToCounterexample(
   if (typeof runs === 'string' || runs.run.checkResult.kind !== 'broken') return undefined;
   // A run that stopped at an exception, or at a timestamp in a log line, shows no violation.
   if (runs.run.trace.events.at(-1)?.kind === 'broke') return undefined;
+  if (!showsCause((runs.shortest ?? runs.run).trace, descriptionOf(exercise))) return undefined;
   return runLink(
     exercise,
     runs.shortest?.scenario ?? defaultScenario,

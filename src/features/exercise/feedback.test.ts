@@ -58,7 +58,7 @@ describe('feedback for a verdict', () => {
 });
 
 describe('feedback for a simulated run', () => {
-  const current = { exercise: 'a/b', code: 'mine', isShared: false };
+  const current = { exercise: 'a/b', code: 'mine', isShared: false, description: {} };
   const sentence = 'Two servers lead.';
   const shown = (
     more: Partial<ShownSimulation> = {},
@@ -74,14 +74,16 @@ describe('feedback for a simulated run', () => {
 
   it('reports a counterexample without taking the headline', () => {
     expect(simulationFeedback(shown(), current)).toEqual({
-      violation: { sentence, cause: 'Minimal reproduction: n1 crashes.' },
+      violation: { sentence, cause: 'Minimal reproduction: n1 crashes.', isOfferedWithFailure: false },
     });
   });
 
   it('says nothing that it found out about older code', () => {
     const edited = { ...current, code: 'edited' };
     expect(simulationFeedback(shown(), edited)).toBeUndefined();
-    expect(simulationFeedback(shown({ code: 'edited' }), edited)).toEqual({ violation: { sentence } });
+    expect(simulationFeedback(shown({ code: 'edited' }), edited)).toEqual({
+      violation: { sentence, isOfferedWithFailure: false },
+    });
   });
 
   it('is absent if the run passes, or ends at an unwritten function', () => {
@@ -95,7 +97,7 @@ describe('feedback for a simulated run', () => {
     const harder = simulationFeedback(shown({ kind: 'harder' }), current);
     expect(harder).toMatchObject({
       headline: { status: 'broken', title: sentence },
-      violation: { sentence },
+      violation: { sentence, isOfferedWithFailure: true },
     });
     expect(harder?.isPrimary).toBeFalsy();
     expect(simulationFeedback(shown({ kind: 'shared' }), { ...current, isShared: true })).toMatchObject({

@@ -1,6 +1,8 @@
+import { showsCause } from '../../figures/sequence/excerpt.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { describeSourceOwners, type SourceOwners } from '../../grading/verdict/sources-as-written.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { SystemDescription } from '../../sim/trace/description.ts';
 import type { ExerciseFeedback, RunFeedback } from './feedback.ts';
 import type { ShownSimulation, ModelCheckCoverage, SimulationRequest, SimulationResult } from './simulate.ts';
 
@@ -8,14 +10,19 @@ import type { ShownSimulation, ModelCheckCoverage, SimulationRequest, Simulation
  * Feedback for a simulated run, or undefined if there's nothing to say. A passing run proves nothing, so it's reported
  * only if the learner asked for it.
  *
- * @param current the code that the page shows, and whether it came from a shared link
+ * @param current the code that the page shows, whether it came from a shared link, and how its runs are drawn
  */
 export function simulationFeedback(
   shown: ShownSimulation,
-  current: { readonly exercise: ExerciseId; readonly code: string; readonly isShared: boolean },
+  current: {
+    readonly exercise: ExerciseId;
+    readonly code: string;
+    readonly isShared: boolean;
+    readonly description: SystemDescription;
+  },
 ): RunFeedback | undefined {
   const { kind, run, solutions } = shown;
-  const { exercise, code, isShared } = current;
+  const { exercise, code, isShared, description } = current;
   if (shown.code !== code) return undefined;
   if (run.checkResult.kind === 'kept') {
     if (isShared)
@@ -47,8 +54,9 @@ export function simulationFeedback(
   // A counterexample is replayed after each edit, but it's minimal only for the code that it was found for.
   const cause = solutions?.[exercise] === code ? causesOf(shown) : undefined;
   const isRequested = kind === 'harder' || kind === 'shared';
+  const isOfferedWithFailure = isRequested || showsCause(run.trace, description);
   return {
-    ...(run.checkResult.kind === 'broken' && { violation: { sentence, cause } }),
+    ...(run.checkResult.kind === 'broken' && { violation: { sentence, cause, isOfferedWithFailure } }),
     ...(isRequested && { headline: { status: 'broken', title: sentence } }),
   };
 }

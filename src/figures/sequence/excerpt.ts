@@ -1,11 +1,11 @@
-import type { NodeId, Time } from '../../sim/index.ts';
+import type { NodeId, Time, Trace } from '../../sim/index.ts';
 import { effectsOf, type SystemDescription } from '../../sim/trace/description.ts';
 import type { IndexedTrace } from '../trace-index.ts';
 import { buildSequence } from './build-sequence.ts';
 import { rowIndexAt } from './find-row.ts';
 import { omitRows } from './omit-rows.ts';
 import type { Sequence, SequenceRow } from './types.ts';
-import { labelOf } from '../describe-run.ts';
+import { labelOf, tryDescribing } from '../describe-run.ts';
 import { emptyColumn } from './node-steps.ts';
 
 export interface ExcerptOptions {
@@ -30,6 +30,17 @@ const [usualRows, maxRows] = [12, 24];
 const leadingRows = 10;
 
 const hasWrongValue = ({ steps }: SequenceRow): boolean => steps.some(({ wrongValue }) => wrongValue);
+
+/**
+ * Whether the diagram of a failing run shows where it goes wrong. If the description finds no wrong value, the diagram
+ * has only the traffic, and a test's message explains the bug better.
+ */
+export const showsCause = (trace: Trace, description: SystemDescription): boolean =>
+  description.isLiteral ||
+  (tryDescribing(() =>
+    buildSequence(trace, description, { marksWrongValues: true }).rows.some(hasWrongValue),
+  ) ??
+    false);
 
 /** Opens a run at its first wrong value. Without one, it opens at its violation, or else at its first fault. */
 export function excerptOf(
@@ -61,6 +72,8 @@ export function excerptOf(
     };
   };
   if (from !== undefined) return startingAt(rowIndexAt(sequence, from));
+  // Without a mark, the cause can be anywhere in the run.
+  if (violation && wrongRow < 0 && rows.length <= maxRows) return startingAt(0);
   const faultRow = rows.findIndex(({ kind }) => ['crash', 'stop', 'pause', 'cut'].includes(kind));
   const first = (wrongRow >= 0 ? wrongRow : violation ? rows.length - 1 : faultRow) - leadingRows;
   // Skipping only a few rows saves little, and loses the start of the story.

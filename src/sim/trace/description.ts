@@ -13,6 +13,8 @@ export interface SystemDescription<State = unknown, Message = unknown, Command =
   readonly legend?: string;
   /** Names as they appear within a sentence: `{ log: 'Kafka', consumer: 'the consumer' }`. */
   readonly names?: Readonly<Record<NodeId, string>>;
+  /** Set if it interprets nothing, and so marks no wrong values. Its failing runs are offered without one. */
+  readonly isLiteral?: boolean;
   /** Gives the scenario's clients no columns, if a node sends their requests for them. */
   readonly hidesClients?: boolean;
   /** Labels a message between nodes. */
@@ -139,5 +141,6 @@ export const literalLabel = (value: unknown): string => formatValueCompactly(val
 
 /** For a system that a learner designed: every message and note, with no interpretation. */
 export const literalDescription: SystemDescription = {
+  isLiteral: true,
   caption: (step, { name }) => effectsOf(step, 'note').map(({ text }) => `${name} notes “${text}”.`),
 };

@@ -1,5 +1,5 @@
 /** Prints the learner's data literally, because only the learner knows what it means. */
-import type { SystemDescription } from '../../../sim/trace/description.ts';
+import { effectsOf, type SystemDescription } from '../../../sim/trace/description.ts';
 import type { ClientRequest } from '../staged-server/types.ts';
 import type { Reply } from '../types.ts';
 import type { AppliedEntry, HostCall, HostedState } from './program.ts';
@@ -57,6 +57,7 @@ export function formatCall(call: HostCall, maxItems?: number): string {
 
 /** `status()` doesn't tell a candidate from a follower, so only a leader has a role. */
 export const hostedDescription: SystemDescription<HostedState, unknown, string, Reply> = {
+  isLiteral: true,
   message: (message) => ({ text: formatData(message, 1).replace(/^\{(.*)\}$/, '$1') }),
   response: (reply) => ({
     text: formatResult(reply),
@@ -67,14 +68,18 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
     term: currentTerm,
     text: `applied ${lastApplied}`,
   }),
-  caption: ({ before, after, effects }, { name, verb }) => [
+  caption: ({ input, before, after, effects }, { name, verb }) => [
+    // A caption gives a step a row, which an idle timer doesn't need.
+    input.kind === 'timer' &&
+      before.currentTerm !== after.currentTerm &&
+      `${name}’s “${input.timer}” ${verb('timer fires', 'timers fire')}.`,
     before.role.kind !== after.role.kind && after.role.kind === 'leader'
       ? `${name} ${verb('leads')} term ${after.currentTerm}.`
       : before.currentTerm !== after.currentTerm &&
         `${name} ${verb('is', 'are')} in term ${after.currentTerm}.`,
-    [...new Set(effects.flatMap((effect) => (effect.kind === 'write' ? [effect.key] : [])))]
+    [...new Map(effectsOf({ effects }, 'write').map((write) => [write.key, write])).values()]
       .slice(0, 3)
-      .map((key) => `${name} ${verb('saves')} “${key}”.`),
+      .map((write) => `${name} ${verb('saves')} “${write.key}”: ${formatData(write.value, 2, [write])}.`),
     effects
       .filter((effect) => effect.kind === 'apply')
       .slice(-3)

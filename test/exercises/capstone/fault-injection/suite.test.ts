@@ -106,6 +106,9 @@ const oneAtATime = 'This invariant is checked once no other test fails.';
 const onceEarlierTestsPass = requireEarlierTests(oneAtATime);
 const untested = new Set(bankProperties);
 
+/** The diagram has only the leader's bank, so it can't show a replay, a restored bank or two that differ. */
+const undrawn: readonly BankProperty[] = ['release', 'recovery', 'execution'];
+
 /** The tests below share one search. The test of the violated property reports its result. */
 let search: ReturnType<typeof findFailingRun> | undefined;
 
@@ -117,10 +120,8 @@ function checkProperties(...properties: BankProperty[]) {
     if (failure === null) return;
     const { property, report, scenario, seed } = failure;
     skip(!properties.includes(property), oneAtATime);
-    failRun({
-      ...failure,
-      message: [report, rerunSeedHint(exercise, seed), runLink(exercise, scenario)].join('\n'),
-    });
+    const link = undrawn.includes(property) ? [] : [runLink(exercise, scenario)];
+    failRun({ ...failure, message: [report, rerunSeedHint(exercise, seed), ...link].join('\n') });
   };
 }
 
