@@ -7,7 +7,8 @@ on:
 permissions:
   contents: read
 
-# The first three jobs together do what `.ci/run` does, and try everything in the browser.
+# The first three jobs run the tests of `.ci/run`, and try everything in the browser. They leave out the two tests that
+# need LOCKSTEP_UPSTREAM, which would fail in a fork that keeps our title.
 jobs:
   check:
     runs-on: ubuntu-latest
