@@ -180,7 +180,11 @@ it.each([
     'schedules-once',
     /scheduleTimer\(1, \d+\) returns false .+ doesn’t retry/,
   ],
-  ['aeron-cluster/auction-timers', 'sells-at-any-timer-event', /has since moved that timer/],
+  [
+    'aeron-cluster/auction-timers',
+    'sells-at-any-timer-event',
+    /logged at 910 ms, which must move the deadline to 1210 ms/,
+  ],
   [
     'aeron-cluster/auction-timers',
     'asks-its-own-clock-whether-a-bid-is-late',
@@ -211,6 +215,19 @@ it.each([
   const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
   expect((await markedCaptions(text))[0]).toMatch(cause);
   expect(await markedCaptions(readReferenceSolution(exercise, repoRoot))).toEqual([]);
+});
+
+it.each([
+  ['raft/persist-before-reply', 'only-appends', /append\(x=3\)\. Its disk now differs/],
+  ['raft/persist-before-reply', 'forgets-a-term-without-a-vote', /It writes nothing, so its disk/],
+  ['raft/run-election', 'asks-in-the-term-that-is-over', /RequestVote with term 0, although it’s in term 1/],
+  ['raft/run-election', 'steps-down-for-any-other-term', /goes back from term 2 to term 1/],
+  ['raft/append-entries', 'deletes-what-conflicts-with-a-leader-of-an-older-term', /nothing replaces/],
+])('the model check of %s first marks the cause of %s', async (exercise, bug, cause) => {
+  const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
+  const { trace } = modelCheck(exercise, await evaluateSolution(text)).broken!;
+  const { rows } = buildSequence(trace, descriptionOf(exercise), { marksWrongValues: true });
+  expect(rows.find(({ steps }) => steps.some(({ wrongValue }) => wrongValue))?.caption).toMatch(cause);
 });
 
 it('doesn’t blame a leader for counting a server that a model check leaves out', async () => {

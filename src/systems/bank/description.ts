@@ -13,7 +13,7 @@ import type { BankSnapshot } from './types.ts';
 
 /** The bank as the leader has it. The bugs of this exercise are in the state machine, so Raft is left out. */
 export const bankDescription: SystemDescription<unknown, AuditTrailMessage, string, Reply> = {
-  legend: `A request starts with its idempotency key, such as a1. To recognize a retry, the bank must keep a record of each key for ${RETENTION_DAYS} more days. Only the leader’s bank is shown, without Raft’s messages.`,
+  legend: `A request starts with its idempotency key, such as a1. To recognize a retry, the bank must keep a record of each key for ${RETENTION_DAYS} more days. Transfers are free under fee rule 1, until a command selects rule 2. Only the leader’s bank is shown, without Raft’s messages.`,
   names: {
     statement: 'the read model',
     clock: 'the clock',
@@ -79,7 +79,7 @@ function checkEffect(old: BankSnapshot, bank: BankSnapshot, command: string): Ca
     name &&
       wrong(
         `${name}’s balance`,
-        `Under fee rule ${old.feeRule} (${old.feeRule === 1 ? 'no fee' : 'a fee of 1%'}), ${name} should now have ${formatMoney(balanceOf(expected.accounts, name))}, and the fees account ${formatMoney(balanceOf(expected.accounts, 'fees'))}.`,
+        `Under fee rule ${old.feeRule} (${old.feeRule === 1 ? 'no fee' : 'a fee of 1%'}), ${name} should now have ${formatMoney(balanceOf(expected.accounts, name))}, and the fees account ${formatMoney(balanceOf(expected.accounts, 'fees'))}. Instead, they have ${formatMoney(balanceOf(bank.accounts, name))} and ${formatMoney(balanceOf(bank.accounts, 'fees'))}.`,
       ),
     bank.feeRule !== expected.feeRule &&
       wrong(

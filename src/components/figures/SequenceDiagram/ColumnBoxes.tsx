@@ -83,13 +83,14 @@ function Cells({ cells, isDeleted }: { readonly cells: readonly VisibleCell[]; r
   return (
     <span className={styles.cells}>
       {shown !== cells && <span className={styles.text}>{cells.length - shown.length} earlier</span>}
-      {shown.map(({ label, isCommitted }, at) => (
+      {shown.map(({ label, term, isCommitted }, at) => (
         <span
           key={at}
           className="ls-cell"
           data-state={isDeleted ? 'deleted' : isCommitted ? 'committed' : undefined}
         >
           {label}
+          {typeof term === 'number' && <small className={styles.term}>{`\u00a0t${term}`}</small>}
           {isCommitted && !isDeleted && '\u00a0✓'}
         </span>
       ))}

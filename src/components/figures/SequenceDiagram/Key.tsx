@@ -3,7 +3,13 @@ import { cellChanges } from '../../../figures/sequence/visible-state.ts';
 import styles from './SequenceDiagram.module.css';
 
 /** Explains the marks that these rows use. */
-export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
+export function Key({
+  rows,
+  showsTerms,
+}: {
+  readonly rows: readonly SequenceRow[];
+  readonly showsTerms: boolean;
+}) {
   const arrows = rows.flatMap((row) => row.arrows);
   const cells = (rows.at(-1)?.after ?? []).flatMap((state) => state.cells ?? []);
   const hasNoOp = cells.some(({ label }) => label === 'no-op');
@@ -32,6 +38,7 @@ export function Key({ rows }: { readonly rows: readonly SequenceRow[] }) {
         </span>
       )}
       {hasDeletion && <span>A struck-out entry is deleted or lost.</span>}
+      {showsTerms && <span>t1 marks an entry from term 1.</span>}
       {hasNoOp && <span>A no-op is a new leader’s empty entry.</span>}
       {arrows.length > 0 && <span>Times are arrival times.</span>}
     </p>

@@ -27,6 +27,8 @@ export interface SequenceDiagramProps {
   readonly rowCount?: number | undefined;
   /** Leaves out the state of each column before and after the rows, if a live diagram already shows it. */
   readonly hidesBoxes?: boolean;
+  /** Adds its term to each log entry, if the entries in view are from several terms. */
+  readonly showsTerms?: boolean;
   /** Makes the rows selectable, by a click on the drawing or with the caption's button. */
   readonly onSelectRow?: ((row: SequenceRow, index: number) => void) | undefined;
   /**
@@ -66,6 +68,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
     (end === sequence.rows.length
       ? violation
       : markedRow >= 0 && `By the end of the run, in step ${sequence.rows.length}: ${violation}`);
+  const showsTerms = !!props.showsTerms && hasSeveralTerms(rows);
   const current = sequence.rows[currentRow ?? -1];
   const messages = onSelectMessage ? (current?.arrows ?? []) : [];
   const timeOf = (index: number) => {
@@ -78,6 +81,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       className={styles.diagram}
       style={{ '--columns': columns.length, '--rows': rows.length + 2 } as CSSProperties}
       aria-label={`Sequence diagram: ${title}`}
+      data-shows-terms={showsTerms || undefined}
     >
       {(hasPages || toolbar) && (
         <ButtonRow className={styles.pager}>
@@ -141,7 +145,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
           </p>
         )}
       </div>
-      <Key rows={rows} />
+      <Key {...{ rows, showsTerms }} />
       {(messages.length > 0 || children) && (
         <div className={styles.selection}>
           {messages.length > 0 && (
@@ -178,6 +182,11 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       )}
     </section>
   );
+}
+
+function hasSeveralTerms(rows: readonly SequenceRow[]): boolean {
+  const cells = rows.flatMap(({ after }) => after.flatMap((state) => state.cells ?? []));
+  return new Set(cells.map(({ term }) => term)).size > 1;
 }
 
 /** The steps that lead to a wrong value can push it out of view. */

@@ -56,6 +56,7 @@ export default function TraceDiagram({
   return (
     <SequenceDiagram
       {...{ sequence, title, initialRow, pageSize, onSelectRow }}
+      showsTerms
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
       violation={shownViolation}

@@ -67,8 +67,15 @@ export function compareWithLeader(step: AeronStep): Caption {
   const id = timer.correlationId;
   const cause = appliedIn(step).some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === id)
     ? `On a follower, the event removes timer ${id} even if it has been moved since, unless the service schedules it again.`
-    : timerCalls(step).length === 0 && 'Its service doesn’t call scheduleTimer in this step.';
-  return [cause, wrong(`no timer ${id}`, `It has no timer ${id}, although the leader has one.`)];
+    : timerCalls(step).length === 0 &&
+      'It’s a follower, and its service doesn’t call scheduleTimer for this entry.';
+  return [
+    cause,
+    wrong(
+      `no timer ${id}`,
+      `It has no timer ${id}, although the leader has one, so the timer wouldn’t survive a failover to it.`,
+    ),
+  ];
 }
 
 const callsService = (step: AeronStep): boolean =>

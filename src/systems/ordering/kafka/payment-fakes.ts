@@ -126,7 +126,7 @@ export function findWrongPayment(
     if (times === 0) return `${account} was never ${verb} ${payment}.`;
     if (Number.isInteger(times) && times > 1)
       return `${account} was ${verb} ${payment} ${times === 2 ? 'twice' : `${times} times`}.`;
-    return `${account} should have been ${verb} ${payment}, but the balance changed by ${actual} cents.`;
+    return `${account} should have been ${verb} ${payment}, but was ${actual > 0 ? 'paid' : 'debited'} ${euros(Math.abs(actual))}.`;
   }
   const stray = tables.credits.find(({ account }) => !balances.has(account));
   return stray && `Payment ${stray.paymentId} changed the balance of an unknown account, “${stray.account}”.`;

@@ -171,7 +171,10 @@ function explainDelivery(
   if (misplaced >= 0) {
     const [actual, expected] = [applied[misplaced]!, count + misplaced + 1];
     return actual < expected
-      ? wrong(`#${actual} twice`, `${applies} #${actual} a second time.`)
+      ? wrong(
+          `#${actual} twice`,
+          `${applies} #${actual} a second time${actual === entry.sequence ? ', instead of dropping the duplicate' : ''}.`,
+        )
       : wrong(
           `#${actual} before #${expected}`,
           `${applies} #${actual}, although ${it} ${verb('hasn’t', 'haven’t')} applied #${expected}.`,

@@ -190,12 +190,22 @@ function explainAppend(
       ),
     ];
   const missing = entries.findIndex((entry, at) => !holds(after.log, prevLogIndex + at + 1, entry.term));
+  const index = prevLogIndex + missing + 1;
+  const stored = missing >= 0 && index >= conflict && entryAt(after.log, index);
+  if (success && stored && entryLabel(stored) === entryLabel(entries[missing]!))
+    return [
+      change,
+      wrong(
+        `stored with term ${stored.term}`,
+        `${name} ${verb('gives')} entry ${index} the term ${stored.term}, although the message has it with term ${entries[missing]!.term}.`,
+      ),
+    ];
   if (success && missing >= 0)
     return [
       change,
       wrong(
         'not stored',
-        `${name} ${verb('acknowledges')} ${leader}’s entry ${prevLogIndex + missing + 1}, although ${its} log doesn’t have it there.`,
+        `${name} ${verb('acknowledges')} ${leader}’s entry ${index}, although ${its} log doesn’t have it there.`,
       ),
     ];
   if (change || after.commitIndex > before.commitIndex) return change;
@@ -237,11 +247,16 @@ function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntr
   const knows = `${node} knows that ${count} of ${members.length} servers ${count === 1 ? 'has' : 'have'} ${nameOfEntry(after.log, matchIndex)}`;
   if (count < majorityOf(members.length)) return `${knows}: not yet a majority.`;
   const term = termAt(after.log, matchIndex);
+  const oldestTerm = termAt(after.log, after.commitIndex + 1);
+  const earlier =
+    oldestTerm === term
+      ? ''
+      : ` A commit would include entry ${after.commitIndex + 1}, from the earlier term ${oldestTerm}.`;
   return term !== undefined && term < after.currentTerm
     ? `${knows}, but doesn’t commit it: it’s from the earlier term ${term}.`
     : wrong(
         'not committed',
-        `${knows}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.`,
+        `${knows}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.${earlier}`,
       );
 }
 

@@ -40,11 +40,17 @@ export function explainElectionTimeout(step: RaftStep, { name, it, its, verb }: 
   const ownVote =
     !isPreVote && after.votedFor === node ? ` and ${verb('votes for itself', 'vote for themselves')}` : '';
   const oldVotes = formatList(after.votes.filter((voter) => voter !== node));
+  const requested = sentMessage(step, 'RequestVote')?.term ?? after.currentTerm;
   return [
     `${cause ? `${name} ${cause}. ${capitalize(its)}` : `${name}’s`} ${fires}, so ${it} ${action}${ownVote}.`,
     !isPreVote &&
       after.votedFor !== node &&
       wrong('no vote for itself', `${node} doesn’t record a vote for itself.`),
+    requested !== after.currentTerm &&
+      wrong(
+        `asks in term ${requested}`,
+        `${node} sends RequestVote with term ${requested}, although it’s in term ${after.currentTerm}.`,
+      ),
     oldVotes &&
       wrong(
         `keeps vote of ${oldVotes}`,
@@ -112,7 +118,7 @@ const earlierVotes = (step: RaftStep, term: Term): readonly NodeId[] =>
     // A server can persist a vote, and crash before it replies.
     const recovered = each.input.kind === 'start' && readRaftState(each.after);
     if (recovered) return recovered.currentTerm === term ? (recovered.votedFor ?? []) : [];
-    if (sentMessage(each, 'RequestVote')?.term === term) return each.node;
+    if (sentMessage(each, 'RequestVote') && readRaftState(each.after)?.currentTerm === term) return each.node;
     const reply = sentMessage(each, 'RequestVoteReply');
     return reply?.voteGranted && (received(each, 'RequestVote') ?? reply).term === term ? reply.to : [];
   });

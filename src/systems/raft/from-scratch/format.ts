@@ -1,5 +1,6 @@
 /** Prints the learner's data literally, because only the learner knows what it means. */
-import { effectsOf, type SystemDescription } from '../../../sim/trace/description.ts';
+import { deepEqual } from '../../../lib/data/deep-equal.ts';
+import { effectsOf, type ObservedStep, type SystemDescription } from '../../../sim/trace/description.ts';
 import type { ClientRequest } from '../staged-server/types.ts';
 import type { Reply } from '../types.ts';
 import type { AppliedEntry, HostCall, HostedState } from './program.ts';
@@ -58,6 +59,8 @@ export function formatCall(call: HostCall, maxItems?: number): string {
 /** `status()` doesn't tell a candidate from a follower, so only a leader has a role. */
 export const hostedDescription: SystemDescription<HostedState, unknown, string, Reply> = {
   isLiteral: true,
+  legend:
+    'Messages and saved values are your server’s own data. A message that repeats the one before it is left out. “c1 #2” is the second request of client c1.',
   message: (message) => ({ text: formatData(message, 1).replace(/^\{(.*)\}$/, '$1') }),
   response: (reply) => ({
     text: formatResult(reply),
@@ -69,10 +72,7 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
     text: `applied ${lastApplied}`,
   }),
   caption: ({ input, before, after, effects }, { name, verb }) => [
-    // A caption gives a step a row, which an idle timer doesn't need.
-    input.kind === 'timer' &&
-      before.currentTerm !== after.currentTerm &&
-      `${name}’s “${input.timer}” ${verb('timer fires', 'timers fire')}.`,
+    input.kind === 'timer' && `${name}’s “${input.timer}” ${verb('timer fires', 'timers fire')}.`,
     before.role.kind !== after.role.kind && after.role.kind === 'leader'
       ? `${name} ${verb('leads')} term ${after.currentTerm}.`
       : before.currentTerm !== after.currentTerm &&
@@ -87,4 +87,17 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
     after !== before &&
       after.calls.map((call) => call.kind === 'note' && `${name} ${verb('logs')} “${call.text}”.`),
   ],
+  isRelevant: (step) =>
+    isNewMessage(step) ||
+    effectsOf(step, 'write').length > 0 ||
+    (step.after !== step.before && step.after.calls.some(({ kind }) => kind === 'note')),
 };
+
+/** Whether a step handles a message that differs from its sender's previous one. */
+function isNewMessage({ input, previous }: ObservedStep): boolean {
+  if (input.kind !== 'message') return false;
+  for (let step = previous; step; step = step.previous)
+    if (step.input.kind === 'message' && step.input.from[0] === input.from[0])
+      return !deepEqual(step.input.message, input.message);
+  return true;
+}

@@ -1,11 +1,11 @@
 import { keptUnless, together, type Trace } from '#course/sim';
-import { AuctionHouse } from '#solution/aeron-cluster/auction-timers';
+import { AuctionHouse, EXTENSION_MS } from '#solution/aeron-cluster/auction-timers';
 import { auctionHouseProtocol as protocol } from '#systems/aeron/services/auction-house-protocol';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 import { compareWithLeader, describeService } from '#systems/harness/aeron-cluster/description';
 import { appliedIn, timerCalls, type AeronStep } from '#systems/aeron/description';
-import { wrong, type Caption } from '../../../../src/sim/trace/description.ts';
+import { earlierSteps, wrong, type Caption } from '../../../../src/sim/trace/description.ts';
 
 export const system: ExerciseSystem = {
   about: 'Three members run your auction house, and a cluster timer closes each auction.',
@@ -37,13 +37,9 @@ until 9s`,
 };
 
 function checkTimerExists(step: AeronStep): Caption {
-  const { after, sent } = step;
-  const isAccepted = sent.some(
-    (message) => message.kind === 'SessionEgress' && message.payload.says === 'accepted',
-  );
   return (
-    isAccepted &&
-    after.timers.length === 0 &&
+    egressOf(step).includes('accepted') &&
+    step.after.timers.length === 0 &&
     wrong(
       'no timer',
       `It accepts the bid${timerCalls(step).length === 0 ? ' without calling scheduleTimer' : ''}, and has no timer to close the auction.`,
@@ -51,20 +47,23 @@ function checkTimerExists(step: AeronStep): Caption {
   );
 }
 
+const egressOf = ({ sent }: AeronStep): readonly string[] =>
+  sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.says : []));
+
 function checkSaleIsDue(step: AeronStep): Caption {
   const event = appliedIn(step).find((entry) => entry.kind === 'TimerEvent');
-  const timer = step.before.timers.find(({ correlationId }) => correlationId === event?.correlationId);
-  const isSold = step.sent.some(
-    (message) => message.kind === 'SessionEgress' && message.payload.says.includes('is sold'),
-  );
+  const auction = /auction (\d+) is sold/.exec(egressOf(step).join())?.[1];
+  if (!event || !auction) return '';
+  const [bid] = earlierSteps(step)
+    .filter((each) => egressOf(each).join() === 'accepted')
+    .flatMap((each) => appliedIn(each).filter((entry) => entry.kind === 'SessionMessage'))
+    .filter(({ payload }) => payload.says.endsWith(` in ${auction}`));
   return (
-    event &&
-    timer &&
-    isSold &&
-    event.timestamp < timer.deadline &&
+    bid &&
+    event.timestamp < bid.timestamp + EXTENSION_MS &&
     wrong(
       'sold early',
-      `It sells at the timer event of ${event.timestamp} ms, although it has since moved that timer to ${timer.deadline} ms.`,
+      `It sells at the timer event of ${event.timestamp} ms, although it accepted “${bid.payload.says}”, logged at ${bid.timestamp} ms, which must move the deadline to ${bid.timestamp + EXTENSION_MS} ms.`,
     )
   );
 }

@@ -57,16 +57,26 @@ const description: SystemDescription<Leader | Database, Message> = {
       return `${name} reads €${message.result}, ${(after as Leader).status === 'finished' ? 'which is already its price, so it has finished' : 'and sends its own price'}.`;
     }
     const request = `the ${message.kind} with token ${message.token}`;
+    const writes = effectsOf(step, 'write');
+    const saved = writes
+      .map(({ key, value }) => (key === 'token' ? `token ${String(value)}` : `€${String(value)}`))
+      .join(' and then ');
+    const savedToken = Number(writes.findLast(({ key }) => key === 'token')?.value);
     if (sent.some((each) => each.kind === 'response' && each.result === 'rejected'))
       return message.token === 2
-        ? wrong('rejects token 2', `${name} rejects ${request}, although no token is higher.`)
-        : `${name} rejects ${request}.`;
-    const saved = effectsOf(step, 'write')
-      .map(({ key }) => `the ${key}`)
-      .join(' and then ');
-    const accepts = `${name} accepts ${request}, and saves ${saved || 'nothing'} to disk.`;
+        ? wrong('rejects token 2', `${name} rejects ${request}, although no request has had a higher token.`)
+        : [
+            `${name} rejects ${request}${saved && `, but saves ${saved} to disk`}.`,
+            hasAcceptedToken2 &&
+              savedToken < 2 &&
+              wrong('token lowered', 'That replaces token 2, which it had accepted.'),
+          ];
     const isStale = message.token === 1 && hasAcceptedToken2;
-    return [accepts, isStale && wrong('accepts token 1', 'It had already accepted a request with token 2.')];
+    return [
+      `${name} accepts ${request}, and saves ${saved || 'nothing'} to disk.`,
+      isStale && wrong('accepts token 1', 'It had already accepted a request with token 2.'),
+      savedToken > 2 && wrong(`saves token ${savedToken}`, 'That’s higher than the new leader’s token.'),
+    ];
   },
 };
 

@@ -25,14 +25,44 @@ import {
   withInitialDisk,
 } from '#systems/harness/model-adapters';
 import { raftDescription } from '#systems/raft/description/index';
+import { entryLabel } from '#systems/raft/description/server-state';
+import { effectsOf, wrong } from '../../../../src/sim/trace/description.ts';
 
 const reference = { finishStep };
 
 const servers = ['n1', 'n2', 'n3'];
 
+/** Adds what a server writes, because its disk is otherwise seen only after a crash. */
+const description: typeof raftDescription = {
+  ...raftDescription,
+  caption(step, who) {
+    // One model's leader is the course's server, which has other keys and records.
+    const writes = effectsOf(step, 'write').flatMap(({ key, value }) => {
+      const [vote, record] = [value as PersistentState, value as LogWrite];
+      if (key === 'vote') return `writeTermAndVote(${vote.currentTerm}, ${vote.votedFor})`;
+      if (record?.kind === 'truncate') return `truncateFrom(${record.from})`;
+      if (record?.kind !== 'append') return [];
+      return `append(${record.entries.map((entry) => entryLabel(fromExerciseEntry(entry))).join(', ')})`;
+    });
+    const [before, after] = [step.before as Persisting, step.after as Persisting];
+    return [
+      raftDescription.caption(step, who),
+      writes.length > 0 && `${who.name} ${who.verb('writes')} to disk: ${writes.join(', then ')}.`,
+      after.flaw === diskDiffers(step.node) &&
+        before.flaw === undefined &&
+        wrong(
+          'disk differs',
+          `${writes.length > 0 ? 'Its' : 'It writes nothing, so its'} disk now differs from its state in memory.`,
+        ),
+    ];
+  },
+};
+
+const diskDiffers = (server: string) => `${server} has persistent state that isn’t on its disk.`;
+
 export const modelCheckSpec: ExerciseModelCheck = {
   of: 'two elections',
-  description: raftDescription,
+  description,
   within: 'three servers, one crash of the voter, also in the middle of a step',
   worlds(own, onFallback) {
     const program = persisting(withReferenceFallback(own, reference, onFallback, { canMutate: true }));
@@ -155,7 +185,7 @@ function persisting(solution: typeof reference): KeyValueRaftProgram {
       fsync();
       const flaw =
         JSON.stringify(written) !== JSON.stringify(persistentStateOf(state))
-          ? `${state.self} has persistent state that isn’t on its disk.`
+          ? diskDiffers(state.self)
           : replies !== 1 && `${state.self} sends its replies ${replies} times.`;
       return { state: { ...state, ...(flaw && { flaw }) }, effects: ordered };
     },
