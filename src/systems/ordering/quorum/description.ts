@@ -113,5 +113,5 @@ function explainCommit(step: Step): Caption {
       : `${have}: not yet a majority.`;
   return isCommit
     ? `${have}, so ${node} commits it.`
-    : wrong('not committed', `${have}. That’s a majority, but ${node} doesn’t commit it.`);
+    : wrong('no commit', `${have}. That’s a majority, but ${node} doesn’t commit it.`);
 }

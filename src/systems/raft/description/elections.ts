@@ -147,7 +147,10 @@ export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], repl
       );
     return count >= majority
       ? `${withOwn}, ${node} has ${tally}, a majority, so it ${becomes}.`
-      : wrong(`only ${tally}`, `${node} ${becomes}, although it has only ${tally}.`);
+      : wrong(
+          `only ${tally}`,
+          `${node} ${becomes}, although it has only ${tally}${isPreVote ? '' : ' from this term'}.`,
+        );
   }
   if (before.role === 'leader' && after.role === 'leader')
     return `${node} has already won, so the reply changes nothing.`;
