@@ -255,7 +255,7 @@ function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntr
   return term !== undefined && term < after.currentTerm
     ? `${knows}, but doesn’t commit it: it’s from the earlier term ${term}.`
     : wrong(
-        'not committed',
+        'no commit',
         `${knows}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.${earlier}`,
       );
 }
