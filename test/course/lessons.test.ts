@@ -150,7 +150,8 @@ describe.runIf(chapterPages.some(isHunt))('the hunts', () => {
   });
 });
 
-describe('internal links', () => {
+// A renamed course has no pages of ours. `npm run check:content` checks its links.
+describe.skipIf(ownPages.length === 0)('internal links', () => {
   const headings = new Map<string, Set<string>>();
   const anchorsOf = (file: string) => {
     const slugger = new GithubSlugger();

@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { lessonPath } from '../../features/course/catalogue-types-and-paths.ts';
-import { isChapterLesson, lessonFiles, pageFields } from '../../catalogue/catalogue.ts';
+import { isChapterLesson, lessonFiles, pageFields, pageUrl } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readExercisePageData, continuesAfter } from './exercise-sources.ts';
 
@@ -9,7 +8,7 @@ describe('the Next link of an exercise', () => {
   /** Without the chapters' overviews and the optional lessons. */
   const lessons = lessonFiles(repoRoot)
     .filter((file) => isChapterLesson(file) && !pageFields(file, repoRoot).optional)
-    .map(lessonPath);
+    .map((file) => pageUrl(file, repoRoot));
 
   it('leads to the next exercise in the same lesson', () => {
     const [first, second] = pages.filter(({ lesson }) => lesson.to === '/raft/leader-election/');
