@@ -93,7 +93,10 @@ const compareEdits = (query: string, ready: string, edit: (page: Page, round: nu
       await pages[side].setViewportSize({ width: 1440, height: 900 });
       await pages[side].goto(sides[side].url(query));
       await appears(pages[side], ready);
-      await codeEditor(pages[side]).first().press('ControlOrMeta+End');
+      const editor = codeEditor(pages[side]).first();
+      // Our editor is hidden while it's measured, and `press` neither waits for that nor notices the missing focus.
+      await editor.waitFor({ state: 'visible' });
+      await editor.press('ControlOrMeta+End');
     }
     // The type checker loads.
     await ours.waitForTimeout(4_000);
