@@ -112,8 +112,8 @@ async function runExperiment(
 
   const leads = await pollUntil('a leader', () => leaderOf(environment));
   if (leads === slow) {
-    await moveLeadership(environment, slow, next);
-    print(`${serverName(next)} is now the leader. ${serverName(slow)}’s disk is still slow.`);
+    const leader = await moveLeadership(environment, slow, next);
+    print(`${serverName(leader)} is now the leader. ${serverName(slow)}’s disk is still slow.`);
   } else print(`The cluster has already replaced ${serverName(slow)}: ${serverName(leads)} is the leader.`);
   const after = await printLatencies((elapsed) => elapsed < 8);
   writes.stop();
@@ -129,16 +129,20 @@ async function runExperiment(
   return recoveredMs !== undefined && recoveredMs < syncDelayMs / 2;
 }
 
-/** `etcdctl --endpoints=… move-leader ID` sends the same request. */
-async function moveLeadership(environment: RunEnvironment, from: number, to: number): Promise<void> {
+/**
+ * `etcdctl --endpoints=… move-leader ID` sends the same request. Raft abandons a transfer after an election timeout,
+ * which a slow leader can exceed, so the request is repeated until another server leads.
+ *
+ * @returns the new leader
+ */
+async function moveLeadership(environment: RunEnvironment, from: number, to: number): Promise<number> {
   const { header } = await callEtcd<EtcdStatus>(environment, to, 'maintenance/status', {});
-  await callEtcd(
-    environment,
-    from,
-    'maintenance/transfer-leadership',
-    { targetID: header.member_id },
-    30_000,
-  );
+  const request = { targetID: header.member_id };
+  return pollUntil(`${serverName(from)} to transfer leadership`, async () => {
+    await callEtcd(environment, from, 'maintenance/transfer-leadership', request).catch(() => {});
+    const leader = await leaderOf(environment);
+    return leader === from ? null : leader;
+  });
 }
 
 function sendWrites(environment: RunEnvironment) {
