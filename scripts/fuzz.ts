@@ -20,7 +20,7 @@ const { checkSeed, describeFailure, describeRun } = await (bank
 
 /** The seeds, grouped by the result of checking the invariants. */
 type SeedsByResult = Readonly<Record<CheckResult['kind'], number[]>>;
-const emptyResults = (): SeedsByResult => ({ kept: [], broken: [], unknown: [] });
+const emptyResults = (): SeedsByResult => ({ ok: [], violated: [], unknown: [] });
 
 /** How many seeds a worker gets at a time. Small enough to keep all workers busy until the end. */
 const seedsPerBatch = bank ? 50 : 500;
@@ -74,18 +74,20 @@ async function fuzz(first: number, count: number): Promise<void> {
     Array.from({ length: Math.min(availableParallelism(), Math.ceil(count / seedsPerBatch)) }, runProcess),
   );
   const seconds = (performance.now() - startedAt) / 1000;
-  const { broken, unknown } = results;
-  if (broken.length + unknown.length === 0) {
+  const { violated, unknown } = results;
+  if (violated.length + unknown.length === 0) {
     console.log(
       `${count} runs, seeds ${first} to ${end - 1}: all invariants held after every event. ${seconds.toFixed(0)} s, ${(count / seconds).toFixed(0)} runs per second.`,
     );
     return;
   }
-  if (broken.length > 0)
-    console.log(`${broken.length} of ${count} runs violated an invariant, with seeds ${broken.join(', ')}.`);
+  if (violated.length > 0)
+    console.log(
+      `${violated.length} of ${count} runs violated an invariant, with seeds ${violated.join(', ')}.`,
+    );
   if (unknown.length > 0)
     console.log(`${unknown.length} of ${count} runs were inconclusive, with seeds ${unknown.join(', ')}.`);
-  console.log(`\n${describeFailure(Math.min(...(broken.length > 0 ? broken : unknown)))}`);
+  console.log(`\n${describeFailure(Math.min(...(violated.length > 0 ? violated : unknown)))}`);
   process.exitCode = 1;
 
   function runProcess(): Promise<void> {
@@ -96,7 +98,7 @@ async function fuzz(first: number, count: number): Promise<void> {
       next += seedsPerBatch;
     };
     child.on('message', (seeds: SeedsByResult) => {
-      for (const kind of ['broken', 'unknown'] as const) results[kind].push(...seeds[kind]);
+      for (const kind of ['violated', 'unknown'] as const) results[kind].push(...seeds[kind]);
       sendBatch();
     });
     sendBatch();

@@ -197,8 +197,8 @@ async function importFrom(file: string): Promise<void> {
   if (changes.length > 0 && !values.yes && !(await confirmImport(changes, file)))
     return printLine('Nothing was changed.');
   const { report, written, saved, older } = importProgressToDisk(repoRoot, text);
-  if (report.kind === 'refused') exitWithUsageError(report.sentence);
-  printLine(report.sentence);
+  if (report.kind === 'refused') exitWithUsageError(report.message);
+  printLine(report.message);
   for (const id of written)
     printLine(`exercises/${learnerSolutionPath(id)} now has the imported code, which is newer.`);
   for (const path of older)

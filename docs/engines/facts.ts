@@ -4,506 +4,516 @@
  */
 export interface Fact {
   /** Markdown that fits into a table cell or a sentence. It can contain another `<Fact>`. */
-  readonly says: string;
+  readonly text: string;
   readonly source: Source;
-  readonly known: Known;
+  readonly version: Version;
 }
 
-/** The version on which the fact was tested (`ran`), or whose documentation or source code states it (`read`). */
-export type Known = { readonly ran: string } | { readonly read: string };
+/** The version on which the fact was tested (`tested`), or whose documentation or source code states it (`documented`). */
+export type Version =
+  | { readonly tested: string }
+  | { readonly documented: string };
 
 export interface Source {
   readonly title: string;
   readonly url: string;
   /** The date on which the facts were last checked against this source, as YYYY-MM-DD. */
-  readonly checked: string;
+  readonly checkedOn: string;
 }
 
-const etcd: Known = { ran: '3.7.4' };
-const kafka: Known = { ran: '4.4.0' };
-const librdkafka: Known = { ran: '2.16.0' };
-const nats: Known = { ran: '2.15.1' };
-const aeron: Known = { ran: '1.51.0' };
-const postgres: Known = { ran: '19.0' };
+const etcd: Version = { tested: '3.7.4' };
+const kafka: Version = { tested: '4.4.0' };
+const librdkafka: Version = { tested: '2.16.0' };
+const nats: Version = { tested: '2.15.1' };
+const aeron: Version = { tested: '1.51.0' };
+const postgres: Version = { tested: '19.0' };
 
 const etcdGuarantees: Source = {
   title: 'API guarantees',
   url: 'https://etcd.io/docs/v3.6/learning/api_guarantees/',
-  checked: '2026-12-22',
+  checkedOn: '2026-12-22',
 };
 const kafkaDesign: Source = {
   title: 'Design',
   url: 'https://kafka.apache.org/42/design/design/',
-  checked: '2026-12-22',
+  checkedOn: '2026-12-22',
 };
 const natsSync: Source = {
   title: 'sync_interval',
   url: 'https://docs.nats.io/reference/config/jetstream/sync_interval',
-  checked: '2026-12-22',
+  checkedOn: '2026-12-22',
 };
 const aeronArchive: Source = {
   title: 'Archive.java',
   url: 'https://github.com/aeron-io/aeron/blob/1.51.0/aeron-archive/src/main/java/io/aeron/archive/Archive.java',
-  checked: '2026-12-26',
+  checkedOn: '2026-12-26',
 };
 const kafkaEligible: Source = {
   title: 'Eligible Leader Replicas',
   url: 'https://kafka.apache.org/42/operations/eligible-leader-replicas',
-  checked: '2026-12-22',
+  checkedOn: '2026-12-22',
 };
 const aeronConsensus: Source = {
   title: 'ConsensusModule.java',
   url: 'https://github.com/aeron-io/aeron/blob/1.51.0/aeron-cluster/src/main/java/io/aeron/cluster/ConsensusModule.java',
-  checked: '2026-12-26',
+  checkedOn: '2026-12-26',
 };
 
 const librdkafkaSettings: Source = {
   title: 'Configuration properties',
   url: 'https://github.com/confluentinc/librdkafka/blob/master/CONFIGURATION.md',
-  checked: '2026-12-26',
+  checkedOn: '2026-12-26',
 };
 
-const kafkaSettings = (of: string): Source => ({
-  title: `${of} configs`,
-  url: `https://kafka.apache.org/42/configuration/${of.toLowerCase()}-configs/`,
-  checked: '2026-12-22',
+const kafkaSettings = (component: string): Source => ({
+  title: `${component} configs`,
+  url: `https://kafka.apache.org/42/configuration/${component.toLowerCase()}-configs/`,
+  checkedOn: '2026-12-22',
 });
 
 /** Keyed by topic (the `about` attribute, which `<Facts>` prints as a column heading), then by engine. */
 export const facts: Readonly<Record<string, Readonly<Record<string, Fact>>>> = {
   'acknowledges a write when': {
     etcd: {
-      known: { read: '3.6' },
-      says: 'a majority has flushed it to disk',
+      version: { documented: '3.6' },
+      text: 'a majority has flushed it to disk',
       source: etcdGuarantees,
     },
     Kafka: {
-      known: { read: '4.2' },
-      says: 'all in-sync replicas have it in the page cache',
+      version: { documented: '4.2' },
+      text: 'all in-sync replicas have it in the page cache',
       source: kafkaDesign,
     },
     'NATS JetStream': {
-      known: { read: '2.15' },
-      says: 'a majority has it in the page cache',
+      version: { documented: '2.15' },
+      text: 'a majority has it in the page cache',
       source: natsSync,
     },
     'Aeron Cluster': {
-      known: { read: '1.51.0' },
-      says: 'a majority has it in the page cache',
+      version: { documented: '1.51.0' },
+      text: 'a majority has it in the page cache',
       source: aeronArchive,
     },
   },
   'a cluster-wide power failure loses': {
-    etcd: { known: { read: '3.6' }, says: 'nothing', source: etcdGuarantees },
+    etcd: {
+      version: { documented: '3.6' },
+      text: 'nothing',
+      source: etcdGuarantees,
+    },
     Kafka: {
-      known: { read: '4.2' },
-      says: 'writes not yet flushed to disk',
+      version: { documented: '4.2' },
+      text: 'writes not yet flushed to disk',
       source: kafkaDesign,
     },
     'NATS JetStream': {
-      known: { read: '2.15' },
-      says: 'up to two minutes of writes',
+      version: { documented: '2.15' },
+      text: 'up to two minutes of writes',
       source: natsSync,
     },
     'Aeron Cluster': {
-      known: { read: '1.51.0' },
-      says: 'writes not yet flushed to disk',
+      version: { documented: '1.51.0' },
+      text: 'writes not yet flushed to disk',
       source: aeronArchive,
     },
   },
   'setting that syncs first': {
     'NATS JetStream': {
-      known: nats,
-      says: '`sync_interval: always`',
+      version: nats,
+      text: '`sync_interval: always`',
       source: natsSync,
     },
     'Aeron Cluster': {
-      known: aeron,
-      says: '`aeron.archive.file.sync.level=1` with `aeron.archive.catalog.file.sync.level=1`',
+      version: aeron,
+      text: '`aeron.archive.file.sync.level=1` with `aeron.archive.catalog.file.sync.level=1`',
       source: aeronArchive,
     },
   },
   'default of `acks`': {
     Kafka: {
-      known: kafka,
-      says: 'has used `all` since version 3.0',
+      version: kafka,
+      text: 'has used `all` since version 3.0',
       source: kafkaSettings('Producer'),
     },
     Sarama: {
-      known: { ran: '1.62.0' },
-      says: 'waits only for the leader',
+      version: { tested: '1.62.0' },
+      text: 'waits only for the leader',
       source: {
         title: 'config.go',
         url: 'https://github.com/IBM/sarama/blob/main/config.go',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `min.insync.replicas`': {
-    Kafka: { known: kafka, says: '1', source: kafkaSettings('Topic') },
+    Kafka: { version: kafka, text: '1', source: kafkaSettings('Topic') },
   },
   'default of `default.replication.factor`': {
-    Kafka: { known: kafka, says: '1', source: kafkaSettings('Broker') },
+    Kafka: { version: kafka, text: '1', source: kafkaSettings('Broker') },
   },
   'default of `enable.idempotence`': {
     Kafka: {
-      known: kafka,
-      says: 'on by default',
+      version: kafka,
+      text: 'on by default',
       source: kafkaSettings('Producer'),
     },
     librdkafka: {
-      known: librdkafka,
-      says: 'off by default',
+      version: librdkafka,
+      text: 'off by default',
       source: librdkafkaSettings,
     },
   },
   'default of `isolation.level`': {
     Kafka: {
-      known: kafka,
-      says: 'the Java client’s default',
+      version: kafka,
+      text: 'the Java client’s default',
       source: kafkaSettings('Consumer'),
     },
     librdkafka: {
-      known: librdkafka,
-      says: 'librdkafka’s default',
+      version: librdkafka,
+      text: 'librdkafka’s default',
       source: librdkafkaSettings,
     },
   },
   'setting for Java’s partitioner': {
     librdkafka: {
-      known: librdkafka,
-      says: '`partitioner=murmur2_random`',
+      version: librdkafka,
+      text: '`partitioner=murmur2_random`',
       source: librdkafkaSettings,
     },
   },
   'saves a reader’s place': {
     Kafka: {
-      known: kafka,
-      says: 'every five seconds',
+      version: kafka,
+      text: 'every five seconds',
       source: kafkaSettings('Consumer'),
     },
   },
   'takes a silent broker for dead': {
     Kafka: {
-      known: kafka,
-      says: 'after nine seconds',
+      version: kafka,
+      text: 'after nine seconds',
       source: kafkaSettings('Broker'),
     },
   },
   'known failures': {
     PostgreSQL: {
-      known: { read: '12.3' },
-      says: 'By default, the primary replicates <Fact engine="PostgreSQL" about="streams to a standby" />, so a failover can lose acknowledged writes. In 12.3, serializable isolation allowed some transactions that it should have aborted.',
+      version: { documented: '12.3' },
+      text: 'By default, the primary replicates <Fact engine="PostgreSQL" about="streams to a standby" />, so a failover can lose acknowledged writes. In 12.3, serializable isolation allowed some transactions that it should have aborted.',
       source: {
         title: 'Jepsen, 2020',
         url: 'https://jepsen.io/analyses/postgresql-12.3',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
     etcd: {
-      known: { read: '3.5.2' },
-      says: 'In 3.5.0 to 3.5.2, a crash under load could leave one member’s data inconsistent with the others.',
+      version: { documented: '3.5.2' },
+      text: 'In 3.5.0 to 3.5.2, a crash under load could leave one member’s data inconsistent with the others.',
       source: {
         title: 'postmortem, 2022',
         url: 'https://github.com/etcd-io/etcd/blob/main/Documentation/postmortems/v3.5-data-inconsistency.md',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
     Kafka: {
-      known: { read: '4.2' },
-      says: 'If the last in-sync replica loses its unflushed data, acknowledged records are lost. A replication factor of 3 with `min.insync.replicas=2` prevents this <Fact engine="Kafka" about="eligible leader replicas" />. By default, the replication factor is <Fact engine="Kafka" about="default of `default.replication.factor`" />, and the minimum is <Fact engine="Kafka" about="default of `min.insync.replicas`" />.',
+      version: { documented: '4.2' },
+      text: 'If the last in-sync replica loses its unflushed data, acknowledged records are lost. A replication factor of 3 with `min.insync.replicas=2` prevents this <Fact engine="Kafka" about="eligible leader replicas" />. By default, the replication factor is <Fact engine="Kafka" about="default of `default.replication.factor`" />, and the minimum is <Fact engine="Kafka" about="default of `min.insync.replicas`" />.',
       source: kafkaEligible,
     },
     'NATS JetStream': {
-      known: { read: '2.12.1' },
-      says: 'A power failure can lose up to two minutes of writes, unless you set `sync_interval: always`. In 2.12.1, flipped bits in the files of a *minority* of servers also lost acknowledged messages.',
+      version: { documented: '2.12.1' },
+      text: 'A power failure can lose up to two minutes of writes, unless you set `sync_interval: always`. In 2.12.1, flipped bits in the files of a *minority* of servers also lost acknowledged messages.',
       source: {
         title: 'Jepsen, 2025',
         url: 'https://jepsen.io/analyses/nats-2.12.1',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
     'Aeron Cluster': {
-      known: { read: 'all versions' },
-      says: 'A power failure can lose writes that aren’t on disk yet, unless you set <Fact engine="Aeron Cluster" about="setting that syncs first" />. We know of no public analysis like Jepsen’s, which isn’t evidence of safety.',
+      version: { documented: 'all versions' },
+      text: 'A power failure can lose writes that aren’t on disk yet, unless you set <Fact engine="Aeron Cluster" about="setting that syncs first" />. We know of no public analysis like Jepsen’s, which isn’t evidence of safety.',
       source: {
         title: 'Jepsen’s list',
         url: 'https://jepsen.io/analyses',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'eligible leader replicas': {
     Kafka: {
-      known: { read: '4.2' },
-      says: 'in new clusters since 4.1',
+      version: { documented: '4.2' },
+      text: 'in new clusters since 4.1',
       source: kafkaEligible,
     },
   },
   'default of `retention.ms`': {
-    Kafka: { known: kafka, says: 'seven days', source: kafkaSettings('Topic') },
+    Kafka: {
+      version: kafka,
+      text: 'seven days',
+      source: kafkaSettings('Topic'),
+    },
   },
   'default of `auto.offset.reset`': {
     Kafka: {
-      known: kafka,
-      says: 'at the end of the log',
+      version: kafka,
+      text: 'at the end of the log',
       source: kafkaSettings('Consumer'),
     },
   },
   'default of `leaderHeartbeatTimeout`': {
     'Aeron Cluster': {
-      known: aeron,
-      says: '10 seconds',
+      version: aeron,
+      text: '10 seconds',
       source: aeronConsensus,
     },
   },
   'default of `electionTimeout`': {
     'Aeron Cluster': {
-      known: aeron,
-      says: 'one second',
+      version: aeron,
+      text: 'one second',
       source: aeronConsensus,
     },
   },
   'default of `startupCanvassTimeout`': {
     'Aeron Cluster': {
-      known: aeron,
-      says: '60 seconds',
+      version: aeron,
+      text: '60 seconds',
       source: aeronConsensus,
     },
   },
   'logs elections': {
     'Aeron Cluster': {
-      known: aeron,
-      says: 'only through its logging agent',
+      version: aeron,
+      text: 'only through its logging agent',
       source: {
         title: 'Aeron Agent',
         url: 'https://github.com/aeron-io/aeron/blob/1.51.0/aeron-agent/README.md',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of `sessionTimeout`': {
     'Aeron Cluster': {
-      known: aeron,
-      says: '10 seconds',
+      version: aeron,
+      text: '10 seconds',
       source: aeronConsensus,
     },
   },
   'default of `maxConcurrentSessions`': {
-    'Aeron Cluster': { known: aeron, says: '10', source: aeronConsensus },
+    'Aeron Cluster': { version: aeron, text: '10', source: aeronConsensus },
   },
   'default of `fileSyncLevel`': {
-    'Aeron Cluster': { known: aeron, says: '0', source: aeronConsensus },
+    'Aeron Cluster': { version: aeron, text: '0', source: aeronConsensus },
   },
   'default of `--election-timeout`': {
     etcd: {
-      known: etcd,
-      says: 'one second',
+      version: etcd,
+      text: 'one second',
       source: {
         title: 'Tuning',
         url: 'https://etcd.io/docs/v3.6/tuning/',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'election timeout': {
     'NATS JetStream': {
-      known: { read: '2.15.1' },
-      says: 'four to nine seconds',
+      version: { documented: '2.15.1' },
+      text: 'four to nine seconds',
       source: {
         title: 'raft.go',
         url: 'https://github.com/nats-io/nats-server/blob/v2.15.1/server/raft.go',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of `--pre-vote`': {
     etcd: {
-      known: etcd,
-      says: 'on since version 3.5',
+      version: etcd,
+      text: 'on since version 3.5',
       source: {
         title: 'Enable --pre-vote by default',
         url: 'https://github.com/etcd-io/etcd/pull/12770',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `--max-learners`': {
     etcd: {
-      known: { ran: '3.7.5' },
-      says: 'only one learner',
+      version: { tested: '3.7.5' },
+      text: 'only one learner',
       source: {
         title: 'Configuration',
         url: 'https://etcd.io/docs/v3.6/op-guide/configuration/',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of `--initial-cluster-token`': {
     etcd: {
-      known: { ran: '3.7.5' },
-      says: '`etcd-cluster`',
+      version: { tested: '3.7.5' },
+      text: '`etcd-cluster`',
       source: {
         title: 'Configuration',
         url: 'https://etcd.io/docs/v3.6/op-guide/configuration/',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of the corruption checks': {
     etcd: {
-      known: { ran: '3.7.5' },
-      says: 'off by default',
+      version: { tested: '3.7.5' },
+      text: 'off by default',
       source: {
         title: 'etcd_features.go',
         url: 'https://github.com/etcd-io/etcd/blob/v3.7.5/server/features/etcd_features.go',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'throws away its history': {
     etcd: {
-      known: etcd,
-      says: 'only on request',
+      version: etcd,
+      text: 'only on request',
       source: {
         title: 'Configuration',
         url: 'https://etcd.io/docs/v3.6/op-guide/configuration/',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `wal_level`': {
     PostgreSQL: {
-      known: { ran: '18.6' },
-      says: '`replica`',
+      version: { tested: '18.6' },
+      text: '`replica`',
       source: {
         title: 'wal_level',
         url: 'https://www.postgresql.org/docs/18/runtime-config-wal.html#GUC-WAL-LEVEL',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'a replication slot exists': {
     PostgreSQL: {
-      known: { ran: '18.6' },
-      says: 'only on the primary',
+      version: { tested: '18.6' },
+      text: 'only on the primary',
       source: {
         title: 'Replication Slot Synchronization',
         url: 'https://www.postgresql.org/docs/18/logicaldecoding-explanation.html#LOGICALDECODING-REPLICATION-SLOTS-SYNCHRONIZATION',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'streams to a standby': {
     PostgreSQL: {
-      known: { ran: '18.6' },
-      says: 'asynchronously',
+      version: { tested: '18.6' },
+      text: 'asynchronously',
       source: {
         title: 'Streaming Replication',
         url: 'https://www.postgresql.org/docs/18/warm-standby.html#STREAMING-REPLICATION',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'what a replication slot keeps': {
     PostgreSQL: {
-      known: postgres,
-      says: 'has no limit',
+      version: postgres,
+      text: 'has no limit',
       source: {
         title: 'max_slot_wal_keep_size',
         url: 'https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-MAX-SLOT-WAL-KEEP-SIZE',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'a read is': {
-    etcd: { known: etcd, says: 'linearizable', source: etcdGuarantees },
+    etcd: { version: etcd, text: 'linearizable', source: etcdGuarantees },
   },
   'default of `appendfsync`': {
     Redis: {
-      known: { ran: '7.0.15' },
-      says: 'once a second',
+      version: { tested: '7.0.15' },
+      text: 'once a second',
       source: {
         title: 'Redis persistence',
         url: 'https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'waits for a position with': {
     PostgreSQL: {
-      known: postgres,
-      says: '`WAIT FOR LSN`, since version 19',
+      version: postgres,
+      text: '`WAIT FOR LSN`, since version 19',
       source: {
         title: 'WAIT FOR',
         url: 'https://www.postgresql.org/docs/19/sql-wait.html',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `synchronous_standby_names`': {
     PostgreSQL: {
-      known: { ran: '18.6' },
-      says: 'waits for no standby',
+      version: { tested: '18.6' },
+      text: 'waits for no standby',
       source: {
         title: 'synchronous_standby_names',
         url: 'https://www.postgresql.org/docs/18/runtime-config-replication.html#GUC-SYNCHRONOUS-STANDBY-NAMES',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of `binlog_format`': {
     MySQL: {
-      known: { ran: '9.6.0' },
-      says: 'replicates the changed rows',
+      version: { tested: '9.6.0' },
+      text: 'replicates the changed rows',
       source: {
         title: 'Replication Formats',
         url: 'https://dev.mysql.com/doc/refman/8.4/en/replication-formats.html',
-        checked: '2026-12-26',
+        checkedOn: '2026-12-26',
       },
     },
   },
   'default of `allow_stale`': {
     Consul: {
-      known: { ran: '1.8.7' },
-      says: 'any server may',
+      version: { tested: '1.8.7' },
+      text: 'any server may',
       source: {
         title: 'DNS parameters',
         url: 'https://developer.hashicorp.com/consul/docs/reference/agent/configuration-file/dns',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of the visibility timeout': {
     'Amazon SQS': {
-      known: { read: '2012-11-05' },
-      says: '30 seconds',
+      version: { documented: '2012-11-05' },
+      text: '30 seconds',
       source: {
         title: 'ChangeMessageVisibility',
         url: 'https://docs.aws.amazon.com/AWSSimpleQueueService/latest/APIReference/API_ChangeMessageVisibility.html',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `strategy`': {
     Kubernetes: {
-      known: { read: 'apps/v1' },
-      says: 'the new one starts before the old one stops',
+      version: { documented: 'apps/v1' },
+      text: 'the new one starts before the old one stops',
       source: {
         title: 'Deployments',
         url: 'https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#strategy',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },
   'default of `preempt`': {
     keepalived: {
-      known: { ran: '2.2.7' },
-      says: 'takes the shared address back',
+      version: { tested: '2.2.7' },
+      text: 'takes the shared address back',
       source: {
         title: 'keepalived.conf',
         url: 'https://www.keepalived.org/manpage.html',
-        checked: '2026-12-22',
+        checkedOn: '2026-12-22',
       },
     },
   },

@@ -29,7 +29,7 @@ export function labelOf(
     return role === 'reply' ? description.response?.(message) : description.message?.(message);
   });
   const label: MessageLabel =
-    typeof declared?.text === 'string' ? declared : { text: literalLabel(message), drawn: 'always' };
+    typeof declared?.text === 'string' ? declared : { text: literalLabel(message), visibility: 'always' };
   return role === 'message' ? label : { ...label, isReply: role === 'reply' };
 }
 
@@ -42,7 +42,7 @@ export function describeEvent(
   const event = trace.events[at];
   if (!event) return '';
   const clause = formatEvent(event, (id) => {
-    const flight = index.ofMessage.get(id)?.[0];
+    const flight = index.flightsById.get(id)?.[0];
     return flight ? `“${labelOf(description, flight).text}”` : `#${id}`;
   });
   // Only an article is capitalized, so that node names stay as they are.
@@ -51,7 +51,7 @@ export function describeEvent(
 
 /** Whether a program threw while it handled this event. The trace then doesn't show what the step would have done. */
 export const hasThrown = ({ trace }: IndexedTrace, index: number): boolean =>
-  trace.events[index + 1]?.kind === 'broke';
+  trace.events[index + 1]?.kind === 'error';
 
 const observedStepsCache = new WeakMap<IndexedTrace, ReadonlyMap<number, ObservedStep>>();
 

@@ -5,13 +5,13 @@ import { readText } from '../lib/node/read-text.ts';
 import { withSandboxedSolution } from './sandboxed-solution.ts';
 import { accountCommands } from './account-commands.ts';
 import { compileSolution } from './compile-solution.ts';
-import { sandboxedStateMachine, dryRunSolution as rehearseCompiled } from './sandboxed-state-machine.ts';
+import { sandboxedStateMachine, dryRunSolution } from './sandboxed-state-machine.ts';
 
 const exercise = 'state-machines/bank-account';
 const solution = readText(exerciseFilePaths(exercise, repoRoot).solution);
 const commands = accountCommands(200);
 const dryRunText = async (text: string, timeoutMs?: number) =>
-  rehearseCompiled(await compileSolution(exercise, text), commands, timeoutMs);
+  dryRunSolution(await compileSolution(exercise, text), commands, timeoutMs);
 /** Applies commands to a new account. */
 const apply = async (commands: readonly unknown[]) =>
   withSandboxedSolution(await compileSolution(exercise, solution), (answer) =>

@@ -7,7 +7,7 @@ if (process.env.NODE_ENV === 'production' && typeof window !== 'undefined' && 's
     setTimeout(
       () =>
         void import(/* webpackChunkName: "lockstep-offline" */ './register-service-worker.ts')
-          .then(({ registerServiceWorker: register }) => register(navigator.serviceWorker))
+          .then(({ registerServiceWorker }) => registerServiceWorker(navigator.serviceWorker))
           .catch(() => {}),
       1_000,
     );

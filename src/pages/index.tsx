@@ -24,9 +24,11 @@ const { default: Content, subjects = {} } = home as unknown as {
   default: ComponentType<Record<string, unknown>>;
   subjects?: Record<string, string>;
 };
-const taught = Object.entries(subjects).flatMap(([id, name]) => (isOptionalPage(`/${id}/`) ? [] : name));
+const coreSubjectNames = Object.entries(subjects).flatMap(([id, name]) =>
+  isOptionalPage(`/${id}/`) ? [] : name,
+);
 const subjectList = new Intl.ListFormat('en-GB').format(
-  taught.length > 0 ? taught : coreSubjects.map(({ title }) => title),
+  coreSubjectNames.length > 0 ? coreSubjectNames : coreSubjects.map(({ title }) => title),
 );
 
 export default function Home() {

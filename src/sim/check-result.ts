@@ -1,25 +1,25 @@
 /**
- * The result of checking a property on a run: it held (`kept`), was violated (`broken`), or couldn't be
+ * The result of checking a property on a run: it held (`ok`), was violated, or couldn't be
  * decided.
  */
 export type CheckResult<Details = unknown> =
-  | { readonly kind: 'kept' }
-  /** `sentence` describes the violation, and `Details` locates it. */
-  | ({ readonly kind: 'broken'; readonly sentence: string } & Details)
-  /** `sentence` explains why the check was inconclusive, and what would help. */
-  | { readonly kind: 'unknown'; readonly sentence: string };
+  | { readonly kind: 'ok' }
+  /** `message` describes the violation, and `Details` locates it. */
+  | ({ readonly kind: 'violated'; readonly message: string } & Details)
+  /** `message` explains why the check was inconclusive, and what would help. */
+  | { readonly kind: 'unknown'; readonly message: string };
 
-export const kept: CheckResult<never> = { kind: 'kept' };
+export const ok: CheckResult<never> = { kind: 'ok' };
 
 /** Turns a violation message into a result. Undefined means that the property held. */
-export const keptUnless = (sentence: string | undefined): CheckResult =>
-  sentence === undefined ? kept : { kind: 'broken', sentence };
+export const toCheckResult = (message: string | undefined): CheckResult =>
+  message === undefined ? ok : { kind: 'violated', message };
 
-/** Combines results: the first violation, or else the first inconclusive result, or else `kept`. */
-export const together = <Details>(results: readonly CheckResult<Details>[]): CheckResult<Details> =>
-  results.find(({ kind }) => kind === 'broken') ?? results.find(({ kind }) => kind === 'unknown') ?? kept;
+/** Combines results: the first violation, or else the first inconclusive result, or else `ok`. */
+export const combineResults = <Details>(results: readonly CheckResult<Details>[]): CheckResult<Details> =>
+  results.find(({ kind }) => kind === 'violated') ?? results.find(({ kind }) => kind === 'unknown') ?? ok;
 
 export const formatCheckResult = (result: CheckResult): string =>
-  result.kind === 'kept'
+  result.kind === 'ok'
     ? 'All guarantees held.'
-    : `${result.kind === 'broken' ? 'Broken' : 'Inconclusive'}: ${result.sentence}`;
+    : `${result.kind === 'violated' ? 'Broken' : 'Inconclusive'}: ${result.message}`;

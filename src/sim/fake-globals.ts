@@ -15,9 +15,9 @@ const host = globalThis as unknown as Record<string, object | undefined>;
 export function withFakeGlobals<Result>({ now, random }: FakeGlobals, run: () => Result): Result {
   return withReplaced(
     [
-      { holder: host['Math'], property: 'random', value: random },
-      { holder: host['performance'], property: 'now', value: now },
-      { holder: globalThis, property: 'Date', value: dateAt(now) },
+      { target: host['Math'], property: 'random', value: random },
+      { target: host['performance'], property: 'now', value: now },
+      { target: globalThis, property: 'Date', value: dateAt(now) },
     ],
     run,
   );
@@ -32,15 +32,15 @@ const dateAt = (now: () => number): unknown =>
 
 interface Replacement {
   /** Undefined if the JavaScript runtime has no such object. */
-  readonly holder: object | undefined;
+  readonly target: object | undefined;
   readonly property: string;
   readonly value: unknown;
 }
 
 /** Replaces these properties while the code runs, and then restores them. */
 export function withReplaced<Result>(replacements: readonly Replacement[], run: () => Result): Result {
-  const restore = replacements.flatMap(({ holder, property, value }) =>
-    holder ? [replace(holder, property, value)] : [],
+  const restore = replacements.flatMap(({ target, property, value }) =>
+    target ? [replace(target, property, value)] : [],
   );
   try {
     return run();
@@ -50,11 +50,11 @@ export function withReplaced<Result>(replacements: readonly Replacement[], run: 
 }
 
 /** @returns a function that restores the property */
-function replace(holder: object, property: string, value: unknown): () => void {
-  const own = Object.getOwnPropertyDescriptor(holder, property);
-  Object.defineProperty(holder, property, { value, configurable: true, writable: true });
+function replace(target: object, property: string, value: unknown): () => void {
+  const original = Object.getOwnPropertyDescriptor(target, property);
+  Object.defineProperty(target, property, { value, configurable: true, writable: true });
   return () => {
-    if (own) Object.defineProperty(holder, property, own);
-    else Reflect.deleteProperty(holder, property);
+    if (original) Object.defineProperty(target, property, original);
+    else Reflect.deleteProperty(target, property);
   };
 }

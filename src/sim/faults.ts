@@ -37,28 +37,28 @@ export interface DiskFaults {
    * The duration of a sync, in milliseconds. Until it completes, the node handles no input and its later
    * effects are held back. All writes of the same instant share one sync (group commit).
    */
-  readonly syncTakes: Time;
+  readonly syncLatency: Time;
 }
 
 export interface ClockFaults {
   /** How far the clock is ahead of the true time, in milliseconds. A negative number means that it is behind. */
-  readonly ahead: number;
+  readonly offset: number;
   /** How much too fast the clock runs, in parts per million. A negative number means too slow. Timers use this clock. */
   readonly drift: number;
 }
 
 export const noFaults: Faults = {
   network: { latency: { kind: 'uniform', from: 5, to: 15 }, loss: 0, duplication: 0, reordering: 0 },
-  disk: { unsynced: 'lost', torn: 0, syncTakes: 0 },
+  disk: { unsynced: 'lost', torn: 0, syncLatency: 0 },
 };
 
 /** A partial `Faults`. `withDefaultFaults` takes the missing settings from `noFaults`. */
-export interface SomeFaults {
+export interface PartialFaults {
   readonly network?: Partial<LinkFaults>;
   readonly disk?: Partial<DiskFaults>;
 }
 
-export const withDefaultFaults = (faults: SomeFaults = {}): Faults => ({
+export const withDefaultFaults = (faults: PartialFaults = {}): Faults => ({
   network: { ...noFaults.network, ...faults.network },
   disk: { ...noFaults.disk, ...faults.disk },
 });

@@ -15,8 +15,8 @@ export {
   setTimer,
   sync,
 } from './effects.ts';
-export type { Faults, LinkFaults, SomeFaults } from './faults.ts';
-export type { Intervention, Link, OneMessage, Script, ScriptLine, RandomFaults } from './intervention.ts';
+export type { Faults, LinkFaults, PartialFaults } from './faults.ts';
+export type { Intervention, Link, MessageRef, Script, ScriptLine, RandomFaults } from './intervention.ts';
 export type { Latency } from './latency.ts';
 export type {
   Append,
@@ -64,7 +64,7 @@ export { isTorn } from './world/disk.ts';
 export { NotPlainDataError, stepThrewError, WorldError } from './world/errors.ts';
 export type { RunOptions, World, WorldOptions } from './world/api.ts';
 export { createWorld } from './world/world.ts';
-export { kept, keptUnless, formatCheckResult, together, type CheckResult } from './check-result.ts';
+export { ok, toCheckResult, formatCheckResult, combineResults, type CheckResult } from './check-result.ts';
 export { checkLinearizable } from './linearizability/check.ts';
 export type { LinearizabilityViolation } from './linearizability/explain.ts';
 export { historyOf, type History, type Operation } from './linearizability/history.ts';

@@ -28,9 +28,9 @@ export type Intervention<Command = unknown> =
   | { readonly kind: 'disk'; readonly node?: NodeId; readonly faults: Partial<DiskFaults> }
   | { readonly kind: 'clock'; readonly node: NodeId; readonly faults: Partial<ClockFaults> }
   /** Affects one message, in flight or not yet sent. The first message of a link has number 1. */
-  | (OneMessage & { readonly kind: 'lose' })
-  | (OneMessage & { readonly kind: 'duplicate'; readonly after: Time })
-  | (OneMessage & { readonly kind: 'delay'; readonly by: Time })
+  | (MessageRef & { readonly kind: 'lose' })
+  | (MessageRef & { readonly kind: 'duplicate'; readonly after: Time })
+  | (MessageRef & { readonly kind: 'delay'; readonly by: Time })
   | RandomFaults;
 
 /** Random faults, generated from the seed. They begin now, and all of them have ended by `until`. */
@@ -40,17 +40,17 @@ export interface RandomFaults {
   /** The mean time from the start of one fault to the start of the next. */
   readonly every: Time;
   /** How long one fault lasts. */
-  readonly lasting: readonly [from: Time, to: Time];
+  readonly duration: readonly [from: Time, to: Time];
   readonly until: Time;
 }
 
 export interface Link {
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly ways: 'one' | 'both';
+  readonly directions: 'one' | 'both';
 }
 
-export interface OneMessage {
+export interface MessageRef {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly nth: number;
@@ -95,7 +95,7 @@ export interface ScriptLine<Command = unknown> {
   readonly event?: number;
   readonly intervention: Intervention<Command>;
   /** A caption for the run from this point on: the comment above the line in the scenario. */
-  readonly says?: string;
+  readonly caption?: string;
 }
 
 export type Script<Command = unknown> = readonly ScriptLine<Command>[];

@@ -27,7 +27,7 @@ export function sampleLatency(latency: Latency, random: Random): Time {
  * A descending run that begins with x has an odd length with probability exp(-x).
  */
 export function sampleExponential(random: Random): number {
-  for (let whole = 0; ; whole++) {
+  for (let integerPart = 0; ; integerPart++) {
     const first = random.next();
     let length = 1;
     let last = first;
@@ -35,6 +35,6 @@ export function sampleExponential(random: Random): number {
       last = next;
       length += 1;
     }
-    if (length % 2 === 1) return whole + first;
+    if (length % 2 === 1) return integerPart + first;
   }
 }

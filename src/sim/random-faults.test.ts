@@ -8,7 +8,7 @@ const randomFaults = (of: RandomFaults['of']): RandomFaults => ({
   kind: 'random-faults',
   of,
   every: 100,
-  lasting: [10, 50],
+  duration: [10, 50],
   until: 10_000,
 });
 const nodes = ['a', 'b', 'c'];

@@ -11,20 +11,20 @@ import type { Time } from './time.ts';
  */
 export function generateFaults(
   faults: RandomFaults,
-  begins: Time,
+  start: Time,
   seed: number,
   nodes: readonly NodeId[],
 ): Script {
   // The stream's name determines what each seed generates, so changing it would change recorded runs.
-  const random = randomStream(seed, `storm of ${faults.of} at ${begins}`);
-  const [shortest, longest] = faults.lasting;
+  const random = randomStream(seed, `storm of ${faults.of} at ${start}`);
+  const [shortest, longest] = faults.duration;
   const lines: ScriptLine[] = [];
   const gap = () => Math.max(1, Math.round(faults.every * sampleExponential(random)));
-  for (let at = begins + gap(); at < faults.until; at += gap()) {
+  for (let at = start + gap(); at < faults.until; at += gap()) {
     const end = Math.min(faults.until, at + shortest + random.integer(longest - shortest + 1));
     const { inject, recover } = generateEpisode(faults.of, random, nodes);
-    for (const what of inject) lines.push({ at, intervention: what });
-    for (const what of recover) lines.push({ at: end, intervention: what });
+    for (const intervention of inject) lines.push({ at, intervention });
+    for (const intervention of recover) lines.push({ at: end, intervention });
   }
   return lines.sort((one, other) => one.at - other.at);
 }
@@ -48,7 +48,7 @@ function generateEpisode(of: RandomFaults['of'], random: Random, nodes: readonly
       if (nodes.length < 2) return { inject: [], recover: [] };
       const from = random.pick(nodes);
       const to = random.pick(nodes.filter((node) => node !== from));
-      const link = { from, to, ways: random.chance(0.5) ? 'both' : 'one' } as const;
+      const link = { from, to, directions: random.chance(0.5) ? 'both' : 'one' } as const;
       return { inject: [{ kind: 'cut', ...link }], recover: [{ kind: 'heal', ...link }] };
     }
     case 'partitions': {
@@ -56,7 +56,7 @@ function generateEpisode(of: RandomFaults['of'], random: Random, nodes: readonly
       const right = nodes.filter((node) => !left.includes(node));
       if (left.length === 0 || right.length === 0) return { inject: [], recover: [] };
       const recover = left.flatMap((from) =>
-        right.map((to) => ({ kind: 'heal', from, to, ways: 'both' }) as const),
+        right.map((to) => ({ kind: 'heal', from, to, directions: 'both' }) as const),
       );
       return { inject: [{ kind: 'partition', groups: [left, right] }], recover };
     }

@@ -38,7 +38,7 @@ export interface EmailProviderState {
 type Node<State> = Program<State, OutboxMessage, number, 'OK'>;
 
 /** In milliseconds. */
-const pollEvery = 100;
+const pollIntervalMs = 100;
 const keyOf = (order: number) => `order-${order}`;
 
 const orderService = (hasOutbox: boolean): Node<object> => ({
@@ -91,7 +91,7 @@ const database: Node<OutboxTables> = {
 const relay: Node<object> = {
   init: () => ({}),
   step(state, input) {
-    const timer = setTimer('poll', pollEvery);
+    const timer = setTimer('poll', pollIntervalMs);
     if (input.kind === 'start') return { state, effects: [timer] };
     if (input.kind === 'timer') return { state, effects: [send('db', { kind: 'poll' }), timer] };
     if (input.kind !== 'message' || !('key' in input.message)) return { state, effects: [] };
@@ -134,7 +134,7 @@ export function orderEmailSystem({ hasOutbox }: { readonly hasOutbox: boolean })
   return {
     nodes: Object.keys(programs),
     program: (node) => programs[node]!,
-    clients: { retryAfter: 150, insists: true, tries: 100 },
+    clients: { retryAfter: 150, retriesSameNode: true, maxAttempts: 100 },
     readCommand: (text) => Number(text.split(' ')[1]),
   };
 }

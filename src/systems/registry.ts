@@ -39,7 +39,7 @@ interface NamedSystem {
 
 const systems: Readonly<Record<string, NamedSystem>> = {
   'aeron-auction': {
-    build: () => ({ ...clusterSystem(auction, { retries: true }), always: clusterInvariants() }),
+    build: () => ({ ...clusterSystem(auction, { retries: true }), invariant: clusterInvariants() }),
     description: aeronDescription,
     elections: aeronElectionsDescription,
   },
@@ -88,6 +88,6 @@ export function runRegisteredScenario(text: string): ScenarioTextRun {
 /** Converts an error into messages: one per invalid line for a `ScenarioError`. */
 export function errorMessages(error: unknown): readonly string[] {
   if (error instanceof ScenarioError)
-    return error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`);
+    return error.problems.map(({ line, message }) => `Line ${line}: ${message}`);
   return [error instanceof Error ? error.message : String(error)];
 }

@@ -117,8 +117,8 @@ export function accountService(sourcing: SourcingStrategy<object>, rulesAfterRes
       if (input.kind !== 'request' || replies.length < log.length) return { state, effects: [] };
       const { client, request, command } = input;
       const id = `${client}/${request}`;
-      const known = replies[log.findIndex((entry) => entry.id === id)];
-      if (known) return { state, effects: [reply(input, known)] };
+      const cached = replies[log.findIndex((entry) => entry.id === id)];
+      if (cached) return { state, effects: [reply(input, cached)] };
       const content = sourcing.entryFor(command, state);
       if (!content) return { state, effects: [reply(input, 'Rejected' as const)] };
       const entry = { id, ...content } as AccountLogEntry;
@@ -130,7 +130,7 @@ export function accountService(sourcing: SourcingStrategy<object>, rulesAfterRes
   return {
     nodes: ['account'],
     program: () => program,
-    clients: { retryAfter: 150, insists: true, tries: 100 },
+    clients: { retryAfter: 150, retriesSameNode: true, maxAttempts: 100 },
     readCommand(text) {
       const [kind, amount] = text.split(' ');
       return { kind, amount: Number(amount) };

@@ -32,7 +32,7 @@ type Loops = Readonly<Record<string, readonly [commits: number, run: () => numbe
 const top: Loops = { ceiling: [4 * commits, () => ceiling(4 * commits, outstanding)] };
 const watched = (world: World) => {
   const look = watchInvariants(world);
-  return () => look()?.sentence;
+  return () => look()?.message;
 };
 /** V8 gives a frozen state another shape, and code that has seen both shapes remains slower. So checks come last. */
 const phases: readonly Loops[] = [

@@ -30,11 +30,11 @@ function readHistory(file: string): RegisterOperation[] {
     if (type === 'invoke') {
       const command = verb === 'read' ? 'get x' : `${verb === 'cas' ? 'cas' : 'set'} x ${value}`;
       pending.set(client, history.length);
-      history.push({ client, command: command as KeyValueCommand, asked: instant, answered: null });
+      history.push({ client, command: command as KeyValueCommand, invocation: instant, response: null });
     } else {
       const reply = verb === 'cas' ? type === 'ok' : value === 'nil' ? null : Number(value);
       const index = pending.get(client)!;
-      history[index] = { ...history[index]!, answered: { ...instant, reply } };
+      history[index] = { ...history[index]!, response: { ...instant, reply } };
     }
   }
   return history;

@@ -52,7 +52,7 @@ function findOldTermCommit(
 
 const hasCompletedCommand = (trace: Trace): boolean =>
   historyOf<unknown, Reply>(trace).some(
-    ({ command, answered }) => typeof command === 'string' && answered?.reply.kind === 'done',
+    ({ command, response }) => typeof command === 'string' && response?.reply.kind === 'done',
   );
 
 /** Runs the fuzzer's scenario for a seed. At least one server runs etcd/raft, and at least one runs our code. */
@@ -91,7 +91,7 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
       runsEtcd(node)
         ? (etcdNode(etcd, etcdServers, cluster) as AnyServer)
         : withEtcdAdapter(implementation === 'server' ? base.program(node) : raftNode),
-    always: (world) => base.always!(world) ?? observeServers(world),
+    invariant: (world) => base.invariant!(world) ?? observeServers(world),
   };
 
   function runUntil(until: number | null) {
@@ -102,7 +102,7 @@ function runMixedCluster(etcd: EtcdProcess, implementation: Implementation, seed
 
   // Most clusters recover soon after the last fault. One that doesn't is run again with the full time.
   const short = runUntil(typicalRecoveryMs);
-  const run = short.failure?.of === 'inTheEnd' ? runUntil(fuzzCase.scenario.until) : short;
+  const run = short.failure?.source === 'finalCheck' ? runUntil(fuzzCase.scenario.until) : short;
   const terms = [...leaders.values()].map((node) => (runsEtcd(node) ? ledByEtcd : ledByUs));
   return { ...run, etcdServers, counts: [...terms, ...replicated] };
 }
@@ -117,8 +117,8 @@ export const mixedCluster = (implementation: Implementation): ConformanceCheck =
       const { checkResult, trace, etcdServers, counts } = runMixedCluster(etcd, implementation, seed);
       const verdict = porcupine(trace);
       const problem =
-        checkResult.kind !== 'kept'
-          ? checkResult.sentence
+        checkResult.kind !== 'ok'
+          ? checkResult.message
           : verdict === 'not linearizable'
             ? 'Porcupine says that the history is not linearizable.'
             : !hasCompletedCommand(trace) && 'No client command completed, so there was no history to check.';

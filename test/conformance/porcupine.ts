@@ -7,7 +7,7 @@ export type LinearizabilityVerdict = 'linearizable' | 'not linearizable' | 'unde
 
 /** Our checker's result, in the same terms as Porcupine's. */
 export const verdictOf = ({ kind }: Pick<CheckResult, 'kind'>): LinearizabilityVerdict =>
-  ({ kept: 'linearizable', broken: 'not linearizable', unknown: 'undecided' } as const)[kind];
+  ({ ok: 'linearizable', violated: 'not linearizable', unknown: 'undecided' } as const)[kind];
 
 const stepsPerKey = 50_000;
 
@@ -16,11 +16,11 @@ const stepsPerKey = 50_000;
  * can have taken effect. A read without a response constrains nothing, and is left out.
  */
 const operationsOf = (trace: Trace) =>
-  historyOf<unknown, Reply>(trace).flatMap(({ command, asked, answered }) => {
+  historyOf<unknown, Reply>(trace).flatMap(({ command, invocation, response }) => {
     if (typeof command !== 'string') return [];
-    const call = { command, call: asked.order };
-    if (answered?.reply.kind === 'done')
-      return [{ ...call, return: answered.order, output: answered.reply.output }];
+    const call = { command, call: invocation.order };
+    if (response?.reply.kind === 'done')
+      return [{ ...call, return: response.order, output: response.reply.output }];
     return command.startsWith('get ') ? [] : [call];
   });
 

@@ -12,14 +12,17 @@ function compare(porcupine: ReturnType<typeof startPorcupine>, seed: number, bug
   const system = clusterWithBug(cluster, bug);
   // The invariant checker still has to see every event, because it records the log that guides our search. With a
   // planted bug, its violations are ignored, so that the bug gets as far as the clients.
-  const always: typeof system.always = bug ? (world) => void system.always!(world) : system.always;
+  const invariant: typeof system.invariant = bug
+    ? (world) => void system.invariant!(world)
+    : system.invariant;
   const { checkResult, failure, trace } = runScenario(
-    { ...system, always },
+    { ...system, invariant },
     { ...scenario, until: typicalRecoveryMs },
     { checks: false, trace: 'clients' },
   );
-  if (failure && !bug) return { seed, counts: [], failure: `Our server failed: ${failure.sentence}` };
-  if (failure?.of === 'rule') return { seed, counts: ['skipped, because the planted bug threw an error'] };
+  if (failure && !bug) return { seed, counts: [], failure: `Our server failed: ${failure.message}` };
+  if (failure?.source === 'error')
+    return { seed, counts: ['skipped, because the planted bug threw an error'] };
 
   const [ours, theirs] = [verdictOf(checkResult), porcupine(trace)];
   if (ours === theirs) return { seed, counts: [`both: ${ours}`] };

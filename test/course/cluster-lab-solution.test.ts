@@ -44,7 +44,7 @@ describe('the learner’s node in the cluster lab', () => {
     const result = (await runSolution(referenceNode)) as EngineRunProgress;
     const { until } = result.recording;
     const watched = watchScenario(systemFor(scenario), scenario);
-    watched.goOn(until);
+    watched.advanceTo(until);
     expect(result.recording).toEqual(watched.recording());
     expect(violationsIn(result.invariants)).toEqual([]);
     expect(result.recording.trace.clients).toEqual(['c1']);
@@ -71,7 +71,7 @@ describe('the learner’s node in the cluster lab', () => {
         'raft/persist-before-reply': 'export function finishStep() {\n  throw new Error("no disk");\n}',
       },
     )) as EngineRunProgress;
-    expect(violationsIn(invariants)[0]?.sentence).toContain(
+    expect(violationsIn(invariants)[0]?.message).toContain(
       'Error: no disk (persist-before-reply.ts, line 2)',
     );
   });
@@ -91,8 +91,8 @@ describe('the learner’s node in the cluster lab', () => {
     ['export const raftNode = () => 1;', 'This file doesn’t export a raftNode with init and step.'],
     ['export const raftNode = {', 'Unexpected token'],
     ['throw new Error("not yet");', 'not yet (raft-node.ts, line 1)'],
-  ])('is rejected if the file contains “%s”', async (solution, sentence) => {
-    expect(await runSolution(solution)).toMatchObject({ sentence: expect.stringContaining(sentence) });
+  ])('is rejected if the file contains “%s”', async (solution, message) => {
+    expect(await runSolution(solution)).toMatchObject({ message: expect.stringContaining(message) });
   });
 
   it('uses the learner’s solutions to other exercises', async () => {
@@ -105,7 +105,7 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
     })) as EngineRunProgress;
     expect(violationsIn(invariants)[0]?.invariant).toBe('One vote per term');
     expect(await runSolution(withPart)).toMatchObject({
-      sentence: expect.stringContaining("imports './request-vote.ts', which isn’t allowed"),
+      message: expect.stringContaining("imports './request-vote.ts', which isn’t allowed"),
     });
     const stored: SolutionSources = {
       [raftNodeExerciseId]: withPart,
@@ -128,7 +128,7 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
     expect(recording.halted).toBe(true);
     expect(violationsIn(invariants)[0]).toMatchObject({
       invariant: 'Simulator rules',
-      sentence: expect.stringContaining('an effect of unknown kind shout'),
+      message: expect.stringContaining('an effect of unknown kind shout'),
     });
   });
 
@@ -137,7 +137,7 @@ ${referenceNode.replace('{ isRead }', '{ isRead, preVote: false, rules: { grantV
       'raftServer(keyValueStore, { isRead })',
       '{ init() { for (;;); }, step() {} }',
     );
-    const { sentence } = (await runSolution(endless)) as EngineFailure;
-    expect(sentence).toMatch(/loop/);
+    const { message } = (await runSolution(endless)) as EngineFailure;
+    expect(message).toMatch(/loop/);
   });
 });

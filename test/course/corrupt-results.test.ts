@@ -113,7 +113,7 @@ it('reports a value that the simulator can’t store without naming the model’
   const run = runSolution(exercise, await evaluateSolution(text), scenarioOf(exerciseSystemOf(exercise), []));
   for (const report of [run.checkResult, run.trace.events.at(-1)])
     expect(report).toMatchObject({
-      sentence: expect.stringMatching(
+      message: expect.stringMatching(
         /^The simulation stopped after commitPosition returned undefined\. It can store only JSON values, but the result is undefined\.$/,
       ),
     });
@@ -149,7 +149,7 @@ describe('a buggy solution on the command line', () => {
     const [text, hash] = result!.split(`: /exercises/${exercise}/`);
     expect(text).toBe('See a separate simulation of your code');
     const { scenario } = await readRunHash(hash!);
-    expect(runSolution(exercise, await evaluateSolution(buggy), scenario!).checkResult.kind).toBe('broken');
+    expect(runSolution(exercise, await evaluateSolution(buggy), scenario!).checkResult.kind).toBe('violated');
   });
 
   it.each([
@@ -160,7 +160,7 @@ describe('a buggy solution on the command line', () => {
     async (exercise, bug, hasLink) => {
       const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
       const scenario = defaultScenarioOf(exerciseSystemOf(exercise));
-      expect(runSolution(exercise, await evaluateSolution(text), scenario).checkResult.kind).toBe('broken');
+      expect(runSolution(exercise, await evaluateSolution(text), scenario).checkResult.kind).toBe('violated');
       const link = await linkToCounterexample(
         exercise,
         { [exercise]: text },

@@ -60,7 +60,7 @@ const contentsOfLanes = ({ lanes, messages, branches }: Lanes) => ({
       ...[...bands, ...statuses].map(({ words }) => words),
     ]),
     ...messages.map(({ words }) => words),
-    ...(branches?.both ?? []).flatMap(({ truth, outcome }) => [truth, outcome]),
+    ...(branches?.both ?? []).flatMap(({ description, outcome }) => [description, outcome]),
   ],
   times: [
     ...lanes.flatMap(({ bands, downtime = [], moments = [] }) => [

@@ -60,8 +60,8 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
                 seed <= (index + 1) * seedsPerCombination;
                 seed++
               ) {
-                const { sentence } = simulateSolution(system, answer, faults, seed);
-                expect(sentence, `seed ${seed}, ${faults.map(({ name }) => name).join(', ')}`).toBeNull();
+                const { message } = simulateSolution(system, answer, faults, seed);
+                expect(message, `seed ${seed}, ${faults.map(({ name }) => name).join(', ')}`).toBeNull();
               }
           },
         ),
@@ -91,7 +91,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
         system,
         await evaluateSolution(bug.text),
         defaultFaultsOf(system),
-      ).sentence;
+      ).message;
       expect(
         message ?? 'No invariant was violated.',
         'Change the scenario, its faults or system.json.',
@@ -125,7 +125,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
             const counterexample = runToCompletion(
               shrinkSolutionRun(exercise, await evaluateSolution(bug.text), defaultScenarioOf(system)),
             )!;
-            expect(counterexample.checkResult.kind, name).toBe('broken');
+            expect(counterexample.checkResult.kind, name).toBe('violated');
             const correctSolutions = [
               { name: 'solution', text: readReferenceSolution(exercise, repoRoot) },
               ...readVariants(exercise, repoRoot),
@@ -137,7 +137,7 @@ describe.each(systems.map((system) => [system.exercise, system] as const))(
                 counterexample.scenario,
               );
               expect(checkResult, `${name}, in the run:\n${counterexample.scenario}`).toEqual({
-                kind: 'kept',
+                kind: 'ok',
               });
             }
           },
@@ -156,7 +156,7 @@ it('the auction house shows a service that ignores its timers', async () => {
   const solution = readReferenceSolution(exercise, repoRoot);
   const ignores = solution.replace(/(onTimerEvent\([^)]*\): void \{)/, '$1 if (correlationId >= 0) return;');
   const system = exerciseSystemOf(exercise);
-  expect(simulateSolution(system, await evaluateSolution(ignores), defaultFaultsOf(system)).sentence).toMatch(
+  expect(simulateSolution(system, await evaluateSolution(ignores), defaultFaultsOf(system)).message).toMatch(
     /timers differ after TimerEvent: member \d has no timer/,
   );
 });

@@ -20,7 +20,7 @@ export async function hasCounterexample([bugId, text]: readonly [string, string]
   const exercise = exerciseIdOfCard(bugId);
   const solution = await evaluateSolution(text);
   const system = systems.find((system) => system.exercise === exercise);
-  if (system && simulateSolution(system, solution, defaultFaultsOf(system)).sentence !== null) return true;
+  if (system && simulateSolution(system, solution, defaultFaultsOf(system)).message !== null) return true;
   const hasModelCheck = modelCheckSpecs.some((spec) => spec.exercise === exercise);
-  return hasModelCheck && modelCheck(exercise, solution).broken !== undefined;
+  return hasModelCheck && modelCheck(exercise, solution).counterexample !== undefined;
 }

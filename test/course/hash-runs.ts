@@ -8,6 +8,6 @@ export function hashRuns(system: System, text: string, seeds: number): string[] 
   const scenario = parseScenario(text, system);
   return [scenario.seed, ...Array.from({ length: seeds }, (_, index) => index + 1)].map((seed) => {
     const { trace, failure } = runScenario(system, { ...scenario, seed });
-    return `${hashTrace(trace)}${failure ? ` ${failure.of}` : ''}`;
+    return `${hashTrace(trace)}${failure ? ` ${failure.source}` : ''}`;
   });
 }

@@ -57,8 +57,8 @@ describe.each(hunts)('the hunt $name', { tags: 'sampled' }, (hunt) => {
     };
     const sources = ['test/course/hunts.test.ts', `test/exercises/hunts/${hunt.name}`];
     await cachedTest(`hunt-decision-${hunt.name}`, sources, async () => {
-      expect(await repaired(changed)).toBe('broken');
-      expect(await repaired(changed.filter((each) => each !== wrong))).toBe('kept');
+      expect(await repaired(changed)).toBe('violated');
+      expect(await repaired(changed.filter((each) => each !== wrong))).toBe('ok');
     });
   });
 

@@ -11,7 +11,7 @@ export const solutionOf = ({ name }: Hunt): string => readReferenceSolution(`hun
  */
 export function solves(hunt: Hunt, text: string): boolean {
   const result = runHunt(hunt, text);
-  return 'hunted' in result && isSolved(result);
+  return 'buggy' in result && isSolved(result);
 }
 
 /** The hunts that must not be solved by chance. */

@@ -17,7 +17,7 @@ it('uses one version of Aeron in the starter, the lab and the facts', () => {
     /aeronVersion = '(.+)'/.exec(read('src/labs/prerequisites.ts'))?.[1],
     ...[...read('.ci/engines').matchAll(/aeron-all[-:]([\d.]+\d)/g)].map(([, version]) => version),
     ...Object.values(facts)
-      .flatMap((byEngine) => Object.values(byEngine['Aeron Cluster']?.known ?? {}))
+      .flatMap((byEngine) => Object.values(byEngine['Aeron Cluster']?.version ?? {}))
       .filter((version) => version !== 'all versions'),
   ];
   expect([...new Set(versions)]).toEqual([expect.stringMatching(/^\d+\.\d+\.\d+$/)]);

@@ -122,7 +122,7 @@ describe.runIf(chapterPages.some(isHunt))('the hunts', () => {
     expect(chapterPages.filter(isHunt)).toEqual(names.map((name) => `${name}/index.mdx`));
   });
 
-  describe.each(hunts)('$name', ({ name, promise }) => {
+  describe.each(hunts)('$name', ({ name, guarantee }) => {
     const page = chapterPages.find((file) => file.endsWith(`-${name}/index.mdx`));
     const text = page === undefined ? '' : read(page);
     const id = `hunts/${name}`;
@@ -132,7 +132,7 @@ describe.runIf(chapterPages.some(isHunt))('the hunts', () => {
         ['<Hook>', /<Hook>/],
         ['the task', /^\*\*Your task:\*\* /m],
         ['## The guarantee to break', /^## The guarantee to break$/m],
-        ['the guarantee in bold', new RegExp(`^\\*\\*${promise}\\*\\*`, 'm')],
+        ['the guarantee in bold', new RegExp(`^\\*\\*${guarantee}\\*\\*`, 'm')],
         ['<ScenarioFigure>', new RegExp(`<ScenarioFigure scenario="${id}" `)],
         ['<Exercise>', new RegExp(`<Exercise id="${id}" />`)],
         ['<Sources>', /<Sources>\s+- /],

@@ -155,7 +155,7 @@ function attemptsOn(diagram: Diagram, of: DiagramCase, index: number): Attempt[]
 }
 
 function expectSettledAsClaimed(diagram: Diagram, of: DiagramCase, { name, faults, steps }: Attempt): void {
-  const { always: _always, inTheEnd: _inTheEnd, ...system } = of.system;
+  const { invariant: _always, finalCheck: _inTheEnd, ...system } = of.system;
   const last = steps.at(-1)!;
   expect([...last.frame.messages, ...unsupportedClaims(last)], `${name}: ${last.caption}`).toEqual([]);
   const scenario = scenarioWithFaults(of, faults);
@@ -181,7 +181,7 @@ function expectOutcome(of: DiagramCase, { name, faults, steps }: Attempt): void 
   ).toEqual([]);
   const { events } = simulateDiagramCase(of, faults);
   expect(
-    events.filter(({ kind }) => kind === 'broke'),
+    events.filter(({ kind }) => kind === 'error'),
     name,
   ).toEqual([]);
   // The script's own faults stop when the reader takes over.

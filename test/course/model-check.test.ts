@@ -52,7 +52,7 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
       prove(name, async () => {
         const report = modelCheck(exercise, await evaluateSolution(text));
         expect(report).toMatchObject({ isComplete: true });
-        expect(report.broken?.sentence).toBeUndefined();
+        expect(report.counterexample?.message).toBeUndefined();
       }),
     );
 
@@ -64,12 +64,14 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
 
     it.each(bugs)('catches $name, unless model-check-misses.json lists it', ({ name, text }) =>
       prove(name, async () => {
-        const { broken } = modelCheck(exercise, await evaluateSolution(text));
-        const advice = broken ? 'is caught. Remove it from' : 'isn’t caught. Extend the model, or add it to';
-        expect(!broken, `${name} ${advice} test/course/model-check-misses.json`).toBe(
+        const { counterexample } = modelCheck(exercise, await evaluateSolution(text));
+        const advice = counterexample
+          ? 'is caught. Remove it from'
+          : 'isn’t caught. Extend the model, or add it to';
+        expect(!counterexample, `${name} ${advice} test/course/model-check-misses.json`).toBe(
           expectedMisses[exercise]!.includes(name),
         );
-        if (broken) expect(broken.sentence).toMatch(/^\S.{10}/);
+        if (counterexample) expect(counterexample.message).toMatch(/^\S.{10}/);
       }),
     );
 
@@ -80,13 +82,13 @@ describe.each(modelCheckSpecs.map((spec) => [spec.exercise, spec] as const))(
     });
 
     it('reaches the same states as the simulator', () => {
-      for (const [index, world] of spec.worlds({}, () => {}).entries())
+      for (const [index, world] of spec.models({}, () => {}).entries())
         for (let walk = 1; walk <= 20; walk++) {
           const space = stateSpaceOf(world);
           const moves: ModelAction[] = [];
           let at = space.start;
           for (let pick = walk; moves.length < 15; pick = (pick * 31 + 7) % 1009) {
-            const possible = space.moves(at);
+            const possible = space.actions(at);
             if (possible.length === 0) break;
             moves.push(possible[pick % possible.length]!);
             at = space.after(at, moves.at(-1)!);
@@ -114,11 +116,11 @@ it('gives the same result in a worker', async () => {
   const reference = readReferenceSolution(exercise, repoRoot);
   expect(await inWorker(reference)).toEqual(modelCheck(exercise, await evaluateSolution(reference)));
 
-  const { broken } = (await inWorker(text)) as ModelCheckReport;
+  const { counterexample } = (await inWorker(text)) as ModelCheckReport;
   const same = await new Promise<ModelCheckReport | string>((resolve) =>
-    startModelCheck(exercise, { [exercise]: reference }, run, resolve, broken!.counterexamplePath),
+    startModelCheck(exercise, { [exercise]: reference }, run, resolve, counterexample!.counterexamplePath),
   );
   expect(same).toMatchObject({
-    passingReplay: { nodes: broken!.trace.nodes, script: broken!.counterexamplePath.script },
+    passingReplay: { nodes: counterexample!.trace.nodes, script: counterexample!.counterexamplePath.script },
   });
 });

@@ -30,7 +30,7 @@ export async function loadPatchableSolution(system: RegisteredSystem): Promise<P
     ).fallbacks,
     failureWith(part, replace) {
       try {
-        return simulateSolution(system, withPart(solution, part, replace), defaultFaultsOf(system)).sentence;
+        return simulateSolution(system, withPart(solution, part, replace), defaultFaultsOf(system)).message;
       } catch (error) {
         // If `init` fails, creating the simulation throws.
         if (error instanceof WorldError) return error.message;

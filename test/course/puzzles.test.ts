@@ -15,9 +15,9 @@ function* everyMove(
   const known = new Set<string>();
   const open = [space.start];
   for (let at = open.pop(); at; at = open.pop()) {
-    if (known.has(space.keyOf(at)) || isTerminalState(at) || space.broken(at) !== null) continue;
+    if (known.has(space.keyOf(at)) || isTerminalState(at) || space.violation(at) !== null) continue;
     known.add(space.keyOf(at));
-    for (const move of space.moves(at)) {
+    for (const move of space.actions(at)) {
       const after = space.after(at, move);
       yield [at, move, after];
       open.push(after);
@@ -40,10 +40,10 @@ describeContent(figureFiles('puzzle').keys(), async (name) => {
   const puzzle = await importFigure<Puzzle>('puzzle', name);
   it('says what to do, and what has come of it', () => {
     expect(puzzle.goal).toMatch(sentences);
-    expect(puzzle.story).toMatch(sentences);
+    expect(puzzle.intro).toMatch(sentences);
     for (const { rules, rule, power, won, proof } of puzzle.rounds) {
       for (const text of [rule, power, proof?.why]) if (text !== undefined) expect(text).toMatch(sentences);
-      const broken = findCounterexample(createStateSpace(rules)).counterexample?.broken;
+      const broken = findCounterexample(createStateSpace(rules)).counterexample?.violation;
       expect([won === undefined, proof === undefined]).toEqual([broken === undefined, broken !== undefined]);
       if (!won || broken === undefined) continue;
       expect(won(broken).headline).toMatch(/^(?:[A-Z]|n\d).*\*.+\*.*$/);
@@ -84,10 +84,10 @@ describeContent(figureFiles('puzzle').keys(), async (name) => {
       const free = createStateSpace(proof.without);
       const other = createPathCounter(free);
       expect(other.count(free.start).all).toBe(all);
-      expect(other.count(free.start).broken).toBeGreaterThan(0);
+      expect(other.count(free.start).violating).toBeGreaterThan(0);
       for (let number = 0; number < all; number += Math.ceil(all / 150))
-        expect(other.nth(number).moves.map(shape), `game ${number}`).toEqual(
-          paths.nth(number).moves.map(shape),
+        expect(other.nth(number).actions.map(shape), `game ${number}`).toEqual(
+          paths.nth(number).actions.map(shape),
         );
     }
   });
@@ -104,5 +104,9 @@ it.each<[name: string, round: number, shortest: number, broken: number, all: num
 ])('%s, round %i: %d moves win, and %d of %d games', async (name, round, nearest, broken, all) => {
   const { rounds } = await importFigure<Puzzle>('puzzle', name);
   const space = createStateSpace(rounds[round - 1]!.rules);
-  expect(createPathCounter(space).count(space.start)).toEqual({ all, broken, nearest });
+  expect(createPathCounter(space).count(space.start)).toEqual({
+    all,
+    violating: broken,
+    stepsToViolation: nearest,
+  });
 });

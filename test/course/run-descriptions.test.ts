@@ -167,7 +167,7 @@ it.each(
     const page = sequence.rows.slice(initialRow, initialRow + pageSize);
     expect
       .soft(
-        page.some(({ kind, steps }) => kind === 'broke' || steps.some(({ wrongValue }) => wrongValue)),
+        page.some(({ kind, steps }) => kind === 'error' || steps.some(({ wrongValue }) => wrongValue)),
         name,
       )
       .toBe(true);
@@ -225,7 +225,7 @@ it.each([
   ['raft/append-entries', 'deletes-what-conflicts-with-a-leader-of-an-older-term', /nothing replaces/],
 ])('the model check of %s first marks the cause of %s', async (exercise, bug, cause) => {
   const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
-  const { trace } = modelCheck(exercise, await evaluateSolution(text)).broken!;
+  const { trace } = modelCheck(exercise, await evaluateSolution(text)).counterexample!;
   const { rows } = buildSequence(trace, descriptionOf(exercise), { marksWrongValues: true });
   expect(rows.find(({ steps }) => steps.some(({ wrongValue }) => wrongValue))?.caption).toMatch(cause);
 });
@@ -235,7 +235,7 @@ it('doesn’t blame a leader for counting a server that a model check leaves out
   const { text } = readBuggySolutions(exercise, repoRoot).find(
     ({ name }) => name === 'cuts-its-log-at-a-heartbeat',
   )!;
-  const { trace } = modelCheck(exercise, await evaluateSolution(text)).broken!;
+  const { trace } = modelCheck(exercise, await evaluateSolution(text)).counterexample!;
   const { rows } = buildSequence(trace, raftDescription, { marksWrongValues: true });
   expect(rows.flatMap(({ steps }) => steps.flatMap(({ wrongValue }) => wrongValue ?? []))).toEqual([
     'deletes “y=5”',

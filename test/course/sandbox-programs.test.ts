@@ -34,19 +34,19 @@ describe('a scenario', () => {
   it('ends at the first unimplemented function with stopAtTodo', async () => {
     const stopped = await runScenario(readStub(exercise, repoRoot), { stopAtTodo: true });
     expect(stopped.fallbacks).toHaveLength(1);
-    expect(stopped.trace.events.at(-1)).toMatchObject({ kind: 'broke', isUnwritten: true });
+    expect(stopped.trace.events.at(-1)).toMatchObject({ kind: 'error', isUnfinished: true });
     expect(stopped).not.toHaveProperty('referenceTrace');
   });
 
   it('otherwise continues with the reference solution’s function', async () => {
     const { trace, checkResult } = await runScenario(readStub(exercise, repoRoot), {});
-    expect(checkResult.kind).toBe('kept');
+    expect(checkResult.kind).toBe('ok');
     expect(trace.events).toHaveLength(runSolution(exercise, {}, scenario).trace.events.length);
   });
 
   it('runs a finished solution to the end with stopAtTodo', async () => {
     const finished = await runScenario(readReferenceSolution(exercise, repoRoot), { stopAtTodo: true });
-    expect(finished).toMatchObject({ checkResult: { kind: 'kept' }, fallbacks: [] });
+    expect(finished).toMatchObject({ checkResult: { kind: 'ok' }, fallbacks: [] });
   });
 
   it('compares a run that violates an invariant with the reference solution’s', async () => {
@@ -54,7 +54,7 @@ describe('a scenario', () => {
       ({ name }) => name === 'votes-for-every-good-log',
     )!;
     const failed = await runScenario(text, {});
-    expect(failed.checkResult.kind).toBe('broken');
+    expect(failed.checkResult.kind).toBe('violated');
     expect(failed.referenceTrace?.events).toHaveLength(
       runSolution(exercise, {}, scenario).trace.events.length,
     );

@@ -7,7 +7,7 @@ import type {
 } from '../../src/systems/harness/exercise-system.ts';
 import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { systemWith } from '../../src/systems/harness/index.ts';
+import { buildSystem } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
 
@@ -39,7 +39,7 @@ export const defaultFaultsOf = ({ faults }: RegisteredSystem): FaultToggle[] => 
 
 export interface SolutionSimulation {
   /** The violation, or why the result is inconclusive. Null if all invariants held. */
-  readonly sentence: string | null;
+  readonly message: string | null;
   /** The names of the functions that fell back to the reference solution. */
   readonly fallbacks: readonly string[];
   /** The number of events in the trace. */
@@ -57,12 +57,12 @@ export function simulateSolution(
   seed?: number,
 ): SolutionSimulation {
   const fallbacks: string[] = [];
-  const system = systemWith(registered, solution, (name) => fallbacks.push(name));
+  const system = buildSystem(registered, solution, (name) => fallbacks.push(name));
   const text = [registered.scenario, ...faults.map(({ lines }) => lines)].join('\n');
   const scenario = parseScenario(text, system);
   const { trace, checkResult } = runScenario(system, { ...scenario, seed: seed ?? scenario.seed });
   return {
-    sentence: checkResult.kind === 'kept' ? null : checkResult.sentence,
+    message: checkResult.kind === 'ok' ? null : checkResult.message,
     fallbacks,
     events: trace.events.length,
   };

@@ -78,7 +78,7 @@ const forgeResult = (fields: string) => `${readReferenceSolution(id, repoRoot)}
 import { postResult } from '#course/page';
 const numbers = (length: number, first: number) => Array.from({ length }, (_, index) => first + index);
 const trace = { version: 1, seed: 1, nodes: ['a'], clients: [], script: [], omitted: 0, events: [] };
-const send = () => postResult({ checkResult: { kind: 'broken', sentence: 'Forged.' }, fallbacks: [], trace, ${fields} });
+const send = () => postResult({ checkResult: { kind: 'violated', message: 'Forged.' }, fallbacks: [], trace, ${fields} });
 send();`;
 
 const floods = [
@@ -90,7 +90,7 @@ const floods = [
   ],
   [
     'a long sentence',
-    `${forgeResult("checkResult: { kind: 'broken', sentence: 'a`'.repeat(2e6) }")} throw 1;`,
+    `${forgeResult("checkResult: { kind: 'violated', message: 'a`'.repeat(2e6) }")} throw 1;`,
     'aaaa',
   ],
   ['a flood of results', `${forgeResult('')} for (;;) send();`, 'Forged.'],

@@ -9,7 +9,7 @@ import precomputed from './delayed-duplicate-request.demo.json' with { type: 'js
 const days = ['Monday', 'Tuesday', 'Wednesday'];
 /** In days. */
 const time = [-0.1, 2.95] as const;
-const debt = 50;
+const amount = 50;
 
 /** The bank records the payments that it has made, but not the ones that it has rejected. */
 export default {
@@ -37,11 +37,11 @@ export default {
       { at: salary, isSalary: true },
       { at, isSalary: false },
     ]);
-    const isTwice = history.at(-1)!.isPaid;
+    const isPaidTwice = history.at(-1)!.isPaid;
     return {
-      isBroken: isTwice,
-      headline: isTwice ? 'Ben is paid twice.' : 'Ben is paid once.',
-      why: isTwice
+      isBroken: isPaidTwice,
+      headline: isPaidTwice ? 'Ben is paid twice.' : 'Ben is paid once.',
+      why: isPaidTwice
         ? 'The bank didn’t record that it had rejected payment 7, so it treated the second copy as new. By then, Ana’s salary had arrived.'
         : 'The second copy arrived before Ana’s salary, so the bank rejected it again.',
       draw: () => lanesOf(history),
@@ -69,8 +69,8 @@ function runBank(arrivals: readonly Arrival[]): readonly BankStep[] {
   let balance = 30;
   function receive(id: number): string {
     if (paid.includes(id)) return 'paid';
-    if (debt > balance) return 'rejected';
-    balance -= debt;
+    if (amount > balance) return 'rejected';
+    balance -= amount;
     paid.push(id);
     return 'paid';
   }

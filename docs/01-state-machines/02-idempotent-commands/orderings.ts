@@ -10,7 +10,7 @@ export interface Payment {
 export interface Account {
   euros: number;
   /** Idempotency key → the result that the bank returned. */
-  readonly answers: Map<number, Result>;
+  readonly results: Map<number, Result>;
 }
 
 type Handler = (payment: Payment, account: Account) => Result;
@@ -21,8 +21,8 @@ const orderings = `778$ 77$8 787$ 78$7 7$78 7$87
 
 /** Returns the steps up to the first wrong result or transfer, if any. */
 function findFailure(receive: Handler, ordering: string) {
-  const account: Account = { euros: 30, answers: new Map() };
-  const results = new Map<number, Result>();
+  const account: Account = { euros: 30, results: new Map() };
+  const firstResults = new Map<number, Result>();
   const steps: string[] = [];
   for (const arrival of ordering) {
     const balance = account.euros;
@@ -32,15 +32,15 @@ function findFailure(receive: Handler, ordering: string) {
       continue;
     }
     const id = Number(arrival);
-    const first = results.get(id);
+    const first = firstResults.get(id);
     const expected = first ?? (balance < 50 ? 'No' : 'Done');
     const result = receive({ id, euros: 50 }, account);
     const paid = balance - account.euros;
     const name = first ? `retry of payment ${id}` : `payment ${id}`;
     steps.push(`${name}: "${result}", €${paid} transferred`);
-    const due = !first && expected === 'Done' ? 50 : 0;
-    if (result !== expected || paid !== due) return steps;
-    results.set(id, result);
+    const owed = !first && expected === 'Done' ? 50 : 0;
+    if (result !== expected || paid !== owed) return steps;
+    firstResults.set(id, result);
   }
   return undefined;
 }

@@ -13,7 +13,7 @@ import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import { describeGap, replicaName } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import { send, type System } from '../../../src/sim/index.ts';
-import type { Answer } from '../../../src/systems/ordering/request.ts';
+import type { ClientReply } from '../../../src/systems/ordering/request.ts';
 import type { SequencerMessage } from '../../../src/systems/ordering/sequenced/messages.ts';
 import { sequencedReplica, type ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
 import { sequencer, type SequencerState } from '../../../src/systems/ordering/sequenced/sequencer.ts';
@@ -66,8 +66,8 @@ function systemOf(...machines: readonly Account[]): System {
         },
       };
     },
-    clients: { retryAfter: 300, insists: true, tries: 100 },
-    readCommand: (words) => words,
+    clients: { retryAfter: 300, retriesSameNode: true, maxAttempts: 100 },
+    readCommand: (text) => text,
   };
 }
 
@@ -91,7 +91,7 @@ const partsWith = (...replicas: readonly DiagramBox[]): Pick<DiagramArchitecture
       kind: 'client',
       wide: [300, 2, 120, 48],
       narrow: [100, 2, 120, 48],
-      show: ({ waiting, done }: ClientSnapshot<string, Answer<number>>) =>
+      show: ({ waiting, done }: ClientSnapshot<string, ClientReply<number>>) =>
         waiting.length > 0
           ? { status: 'waiting' }
           : done[0]
@@ -160,7 +160,7 @@ const running = (now: SystemSnapshot) =>
     .filter((id) => /^r\d$/.test(id) && now.isUp(id))
     .map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 const responseIn = (now: SystemSnapshot) =>
-  now.client<string, Answer<number>>('client').done[0]?.reply.output;
+  now.client<string, ClientReply<number>>('client').done[0]?.reply.output;
 const entriesIn = (now: SystemSnapshot) => now.state<SequencerState>('log').sequencer.entries;
 
 function* decisionsOf(old: Replica, { applied, machine, receiver }: Replica): Generator<string> {
@@ -193,7 +193,7 @@ const diagram: Diagram = {
       ],
     },
   ],
-  label(message: string | SequencerMessage | ReplicaResult<number> | Answer<number>) {
+  label(message: string | SequencerMessage | ReplicaResult<number> | ClientReply<number>) {
     if (typeof message === 'string') return { text: message };
     if (!('kind' in message) || message.kind === 'result')
       return { kind: 'reply', text: `€${message.output}` };
@@ -202,7 +202,7 @@ const diagram: Diagram = {
         text: `entry ${message.entry.sequence}`,
         retryReason: `The log still has entry ${message.entry.sequence}, so it sends it again.`,
       };
-    return message.kind === 'ask' ? { text: 'resend' } : null;
+    return message.kind === 'resend' ? { text: 'resend' } : null;
   },
 
   changes(before, after) {

@@ -9,7 +9,7 @@ import precomputed from './clock-read-during-replay.demo.json' with { type: 'jso
 const time = [-3, 21] as const;
 
 interface Command {
-  readonly who: string;
+  readonly customer: string;
   readonly timestamp: Time;
 }
 
@@ -20,7 +20,7 @@ interface Clock {
 }
 
 interface Hold {
-  readonly who: string;
+  readonly customer: string;
   readonly until: Time;
 }
 
@@ -48,8 +48,8 @@ export default {
   play({ at, isFixed, seed }) {
     const first = seed === 0 ? 0 : seededRandom(seed).integer(5) - 3;
     const log = [
-      { who: 'Ana', timestamp: first },
-      { who: 'Ben', timestamp: first + 11 },
+      { customer: 'Ana', timestamp: first },
+      { customer: 'Ben', timestamp: first + 11 },
     ];
     // BEGIN DISPLAYED CODE
     function timeOf(command: Command, clock: Clock) {
@@ -58,11 +58,11 @@ export default {
     }
     // END DISPLAYED CODE
     const history = runWithRestart(log, at, timeOf);
-    const isTaken = history.at(-1)!.hold?.who !== 'Ben';
+    const hasLostSeat = history.at(-1)!.hold?.customer !== 'Ben';
     return {
-      isBroken: isTaken,
-      headline: isTaken ? 'Ben loses his seat to Ana’s expired hold.' : 'Ben keeps his seat.',
-      why: isTaken
+      isBroken: hasLostSeat,
+      headline: hasLostSeat ? 'Ben loses his seat to Ana’s expired hold.' : 'Ben keeps his seat.',
+      why: hasLostSeat
         ? `The server replayed Ana’s command at ${clockTime(at)} and read the clock, so her ten minutes started again. Ben’s reservation then found the seat taken.`
         : isFixed
           ? 'The server reads the same timestamps from the log before and after the restart.'
@@ -87,7 +87,7 @@ function runWithRestart(
 ): readonly SeatState[] {
   const apply = (hold: Hold | undefined, command: Command, at: Time): Hold => {
     const now = timeOf(command, { now: () => at });
-    return hold && now < hold.until ? hold : { who: command.who, until: now + 10 };
+    return hold && now < hold.until ? hold : { customer: command.customer, until: now + 10 };
   };
   const history: SeatState[] = [{ at: time[0], hold: undefined }];
   const applyLive = (command: Command) =>
@@ -106,12 +106,14 @@ function runWithRestart(
 function lanesOf(log: readonly Command[], history: readonly SeatState[]): Lanes {
   const holds = history.flatMap(({ at, hold }, index): LaneChange[] => {
     if (!hold || hold.until <= at) return [[at, undefined]];
-    const isExtended = hold.who === 'Ana' && hold.until > log[1]!.timestamp;
-    const words = hold.who === 'Ana' ? `Ana, until ${clockTime(hold.until)}` : hold.who;
-    const held: LaneChange = [at, { words, tone: isExtended ? 'wrong' : undefined }];
-    return hold.until < (history[index + 1]?.at ?? Infinity) ? [held, [hold.until, undefined]] : [held];
+    const isExtended = hold.customer === 'Ana' && hold.until > log[1]!.timestamp;
+    const words = hold.customer === 'Ana' ? `Ana, until ${clockTime(hold.until)}` : hold.customer;
+    const holdStart: LaneChange = [at, { words, tone: isExtended ? 'wrong' : undefined }];
+    return hold.until < (history[index + 1]?.at ?? Infinity)
+      ? [holdStart, [hold.until, undefined]]
+      : [holdStart];
   });
-  const requests = log.map(({ who, timestamp }): LaneChange => [timestamp, `${who} reserves`]);
+  const requests = log.map(({ customer, timestamp }): LaneChange => [timestamp, `${customer} reserves`]);
   return {
     messages: [],
     lanes: [

@@ -59,15 +59,15 @@ export default {
     const last = replicas.flatMap((report, index) =>
       index === stoppedIndex ? [] : [report(time[1]).balance],
     );
-    const agreed = last.find((one, index) => last.indexOf(one) !== index);
+    const majority = last.find((one, index) => last.indexOf(one) !== index);
     return {
-      isBroken: agreed === undefined,
+      isBroken: majority === undefined,
       headline:
-        agreed === undefined
+        majority === undefined
           ? `€${last.join(' or €')}? The two remaining replicas disagree.`
-          : `Two replicas agree on €${agreed}.`,
+          : `Two replicas agree on €${majority}.`,
       why:
-        agreed === undefined
+        majority === undefined
           ? `Replica ${stoppedIndex + 1} was only lagging, with €${reports[2]!.balance} instead of €${reports[1]!.balance}, but the monitor shut it down. When replica 1 was corrupted, no third replica could break the tie.`
           : stoppedIndex >= 0
             ? `Replica ${stoppedIndex + 1} was corrupted, and the monitor shut it down.`

@@ -18,7 +18,7 @@ interface Payment {
 
 const billId = 2;
 /** Ana's commands, without the retry of the second one. */
-const week: readonly Payment[] = [
+const weekPayments: readonly Payment[] = [
   { at: -0.1, id: 1, euros: 100 },
   { at: 0.6, id: billId, euros: -30 },
   { at: 1.4, id: 3, euros: 20 },
@@ -48,8 +48,8 @@ export default {
   play({ at, isFixed, seed }) {
     const random = seededRandom(seed);
     const retryAt = seed === 0 ? 3.4 : 0.9 + random.integer(5) * 0.9;
-    const bill = { ...week[1]!, ...(seed > 0 && random.chance(0.5) && { at: 0.35 }) };
-    const payments = [...week.with(1, bill), { ...bill, at: retryAt }].toSorted(
+    const bill = { ...weekPayments[1]!, ...(seed > 0 && random.chance(0.5) && { at: 0.35 }) };
+    const payments = [...weekPayments.with(1, bill), { ...bill, at: retryAt }].toSorted(
       (one, other) => one.at - other.at,
     );
     // BEGIN DISPLAYED CODE
@@ -62,12 +62,12 @@ export default {
     // END DISPLAYED CODE
     const expected = statesOf(payments);
     const restarted = statesOf(payments, at, restore);
-    const isTwice = restarted.at(-1)!.balance !== expected.at(-1)!.balance;
+    const isPaidTwice = restarted.at(-1)!.balance !== expected.at(-1)!.balance;
     const day = days[Math.floor(retryAt)];
     return {
-      isBroken: isTwice,
-      headline: isTwice ? 'Replica 3 pays Monday’s bill again.' : 'The bill is paid once.',
-      why: isTwice
+      isBroken: isPaidTwice,
+      headline: isPaidTwice ? 'Replica 3 pays Monday’s bill again.' : 'The bill is paid once.',
+      why: isPaidTwice
         ? `The snapshot didn’t contain the IDs, so the restart erased the bill’s ID. Replica 3 took the retry on ${day} for a new payment.`
         : isFixed
           ? 'The snapshot contains the IDs, so replica 3 still recognizes the retry.'

@@ -69,27 +69,27 @@ export default {
 
 /** The messages to one replica, in order of arrival. Messages from the same ATM are never reordered. */
 function messagesTo(depositAt: Time, withdrawalAt: Time): readonly Delivery[] {
-  const [one, two] = atms;
-  const after = (before: Time) => ({
+  const [atm1, atm2] = atms;
+  const heartbeatAfter = (previous: Time) => ({
     euros: 0,
     sentAt: heartbeatAt,
-    at: Math.max(before + 1, heartbeatAt + normalLatency),
+    at: Math.max(previous + 1, heartbeatAt + normalLatency),
   });
   return [
     {
-      stamp: { time: 1, process: one },
+      stamp: { time: 1, process: atm1 },
       euros: 100,
       sentAt: depositedAt,
       at: depositAt,
     },
     {
-      stamp: { time: 3, process: two },
+      stamp: { time: 3, process: atm2 },
       euros: -80,
       sentAt: withdrawnAt,
       at: withdrawalAt,
     },
-    { stamp: { time: 5, process: one }, ...after(depositAt) },
-    { stamp: { time: 4, process: two }, ...after(withdrawalAt) },
+    { stamp: { time: 5, process: atm1 }, ...heartbeatAfter(depositAt) },
+    { stamp: { time: 4, process: atm2 }, ...heartbeatAfter(withdrawalAt) },
   ].toSorted((first, second) => first.at - second.at);
 }
 
@@ -142,11 +142,11 @@ function lanesOf(
   const laneOf = (index: number): Lane => {
     const changes = [{ at: startAt, balance: 0, isRejected: false, isWaiting: false }, ...states[index]!]
       .map((state) => ({ from: state.at, ...cellOf(state, states[index]!) }))
-      .filter(({ words }, nth, all) => words !== all[nth - 1]?.words);
+      .filter(({ words }, i, all) => words !== all[i - 1]?.words);
     return {
       name: replicas[index]!,
       bands: changes
-        .map((band, nth) => ({ ...band, to: changes[nth + 1]?.from ?? end }))
+        .map((band, i) => ({ ...band, to: changes[i + 1]?.from ?? end }))
         .filter(({ from, to }) => from < to),
     };
   };
@@ -161,7 +161,7 @@ function lanesOf(
   const messages = sent.flatMap((deliveries, index) =>
     deliveries
       // The last heartbeat to arrive is the one that makes both commands stable.
-      .filter(({ euros }, nth) => euros !== 0 || (isFixed && nth === deliveries.length - 1))
+      .filter(({ euros }, i) => euros !== 0 || (isFixed && i === deliveries.length - 1))
       .map(({ euros, sentAt, at }): LaneMessage => ({
         from: 'ATMs',
         to: replicas[index]!,
@@ -181,7 +181,7 @@ function cellOf(
   history: readonly ReplicaState[],
 ): LaneCell {
   if (isRejected) return { words: 'rejects −€80', tone: 'wrong' };
-  if (isWaiting) return { words: `€${balance}, waiting`, isUnsure: true };
+  if (isWaiting) return { words: `€${balance}, waiting`, isPending: true };
   const hasRejected = history.some((state) => state.isRejected && state.at < at);
   return {
     words: `€${balance}`,

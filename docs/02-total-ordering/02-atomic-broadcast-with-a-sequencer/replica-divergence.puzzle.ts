@@ -27,7 +27,7 @@ interface Bank {
   readonly balance: number;
   readonly receiver: Receiver;
   /** The commands that it has applied or rejected, as displayed. */
-  readonly done: readonly string[];
+  readonly applied: readonly string[];
 }
 type Name = 'Replica 1' | 'Replica 2';
 type Nodes = { readonly sender: null } & Readonly<Record<Name, Bank>>;
@@ -46,16 +46,18 @@ const account: StateMachine<number, string, string> = {
 const commands = ['+100', '−80', '+10%'];
 
 const bank = (receive: Receive): Program<Bank, Message> => ({
-  init: () => ({ balance: account.initial, receiver: joinAt(0), done: [] }),
+  init: () => ({ balance: account.initial, receiver: joinAt(0), applied: [] }),
   step(state, input) {
     if (input.kind !== 'message') return { state, effects: [] };
     // This network loses nothing, so retransmission requests are ignored.
     const { receiver, effects } = receive(state.receiver, input.message);
-    const due = effects.flatMap((effect) => (effect.kind === 'deliver' ? [effect.message.command] : []));
-    const results = run(account, due, state.balance);
+    const delivered = effects.flatMap((effect) =>
+      effect.kind === 'deliver' ? [effect.message.command] : [],
+    );
+    const results = run(account, delivered, state.balance);
     const balance = results.at(-1)?.state ?? state.balance;
-    const done = [...state.done, ...results.map(({ output }) => output)];
-    return { state: { balance, receiver, done }, effects: [] };
+    const applied = [...state.applied, ...results.map(({ output }) => output)];
+    return { state: { balance, receiver, applied }, effects: [] };
   },
 });
 
@@ -75,69 +77,69 @@ const sender = (count: number, isNumbered: boolean): Program<null, Message> => (
   },
 });
 
-const banks = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
+const modelOf = (receive: Receive, count = 3, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     sender: sender(count, receive !== applyOnArrival),
     'Replica 1': bank(receive),
     'Replica 2': bank(receive),
   },
   faults: { copies },
-  broken: (at) => (at.packets.length === 0 && differ(at) ? 'two balances' : null),
+  violation: (at) => (at.packets.length === 0 && hasDiverged(at) ? 'two balances' : null),
 });
-const differ = ({ nodes }: ReplicasState): boolean =>
+const hasDiverged = ({ nodes }: ReplicasState): boolean =>
   nodes['Replica 1'].state.balance !== nodes['Replica 2'].state.balance;
 
-const wonBy = (why: string) => () => ({
+const winMessage = (why: string) => () => ({
   headline: 'The replicas have *diverged.*',
   why,
 });
 
 const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
   goal: 'Make the two replicas disagree.',
-  story:
+  intro:
     'Two replicas store Ana’s account, which starts with a zero balance. Both are sent the same commands, and you choose which message arrives next.',
   visibleNodes: ['Replica 1', 'Replica 2'],
   rounds: [
     {
-      rules: banks(applyOnArrival, 2),
+      rules: modelOf(applyOnArrival, 2),
       rule: 'A replica applies each command as it arrives, and rejects a withdrawal that exceeds its balance.',
-      won: wonBy(
+      won: winMessage(
         'No message was lost and nothing crashed. The replicas applied the same commands in different orders.',
       ),
       next: 'Add sequence numbers',
     },
     {
-      rules: banks(dropLate),
+      rules: modelOf(dropLate),
       rule: 'A replica drops any message that arrives after one with a higher sequence number.',
       power: 'A third command adds 10% interest. Is this rule enough?',
-      won: wonBy(
+      won: winMessage(
         'Neither replica applied commands out of order, but one dropped a command that the other applied.',
       ),
       next: 'Try a better rule',
     },
     {
-      rules: banks(bufferEarly, 3, 1),
+      rules: modelOf(bufferEarly, 3, 1),
       rule: 'A replica buffers early messages until the gap is filled, and drops duplicates.',
       power: 'You can also duplicate one message.',
       proof: {
         claim: 'The replicas disagree in',
         why: 'You control when a message arrives, but not the order in which it’s applied: both replicas apply 1, 2 and then 3.',
         within: 'with three messages and one duplicate',
-        without: banks(dropLate, 3, 1),
+        without: modelOf(dropLate, 3, 1),
       },
     },
   ],
   displayNode(node, at) {
-    const { balance, receiver, done } = at.nodes[node as Name].state;
+    const { balance, receiver, applied } = at.nodes[node as Name].state;
     const isOver = at.packets.length === 0;
     return {
       name: node,
       value: `€${balance}`,
       unit: 'in Ana’s account',
-      ...(isOver && { is: differ(at) ? 'wrong' : 'good' }),
+      ...(isOver && { is: hasDiverged(at) ? 'wrong' : 'good' }),
       notes: [
-        ...done.map((text, index) => `${index === 0 ? 'first' : 'then'} ${text}`),
-        ...receiver.waiting.map(({ command }) => `${command} buffered`),
+        ...applied.map((text, index) => `${index === 0 ? 'first' : 'then'} ${text}`),
+        ...receiver.buffered.map(({ command }) => `${command} buffered`),
       ],
     };
   },
@@ -149,19 +151,19 @@ const replicaDivergencePuzzle: Puzzle<Nodes, Message> = {
     if (move.kind !== 'deliver') return 'The message is now in flight twice.';
     const { to, message } = move.packet;
     const { command } = message;
-    const was = before.nodes[to as Name].state;
-    const { balance, receiver, done } = after.nodes[to as Name].state;
-    const newlyApplied = done.slice(was.done.length);
+    const previous = before.nodes[to as Name].state;
+    const { balance, receiver, applied } = after.nodes[to as Name].state;
+    const newlyApplied = applied.slice(previous.applied.length);
     if (newlyApplied[0]?.endsWith('rejected'))
       return `${to} rejects ${command}, because its balance is only €${balance}.`;
     if (newlyApplied.length > 0)
       return `${to} applies ${formatList(newlyApplied)}. Its balance is €${balance}.`;
-    if (receiver.waiting.length > was.receiver.waiting.length)
+    if (receiver.buffered.length > previous.receiver.buffered.length)
       return `${to} buffers ${command} until #${receiver.next} arrives.`;
-    const isKnown = [...done, ...receiver.waiting.map(({ command }) => command)].some((text) =>
+    const isDuplicate = [...applied, ...receiver.buffered.map(({ command }) => command)].some((text) =>
       text.startsWith(command),
     );
-    return `${to} drops ${command}, because it ${isKnown ? 'is a duplicate' : 'arrived too late'}.`;
+    return `${to} drops ${command}, because it ${isDuplicate ? 'is a duplicate' : 'arrived too late'}.`;
   },
   ending: ({ nodes }) =>
     `Both replicas have €${nodes['Replica 1'].state.balance}. They agree, so try another order.`,

@@ -10,7 +10,7 @@ import {
 } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import type { Disk, System } from '../../../src/sim/index.ts';
-import type { Answer } from '../../../src/systems/ordering/request.ts';
+import type { ClientReply } from '../../../src/systems/ordering/request.ts';
 import {
   counterMachine,
   replicaIds,
@@ -47,7 +47,7 @@ const unordered: System<Replica, never, string> = {
       };
     },
   }),
-  readCommand: (words) => words,
+  readCommand: (text) => text,
 };
 
 const logOn = (disk: Disk) => (disk['journal'] ?? []) as readonly Entry[];
@@ -74,7 +74,7 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
             isWrong: !!receiver && entry.sequence !== at + 1,
           })),
           // A learner's buffer can deliver a message early.
-          ...(receiver?.waiting ?? [])
+          ...(receiver?.buffered ?? [])
             .filter(({ sequence }) => !applied.some((entry) => entry.sequence === sequence))
             .map((entry) => ({ text: entryText(entry), isPending: true })),
         ],
@@ -107,14 +107,14 @@ const running = (now: SystemSnapshot) =>
   replicaIds.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 
 function* decisionsOf(old: Replica, { applied, receiver }: Replica): Generator<string> {
-  const fresh = applied.slice(old.applied.length);
+  const newlyApplied = applied.slice(old.applied.length);
   const isInOrder = applied.every(({ sequence }, index) => sequence === index + 1);
   const reason = !receiver
     ? ' on arrival'
     : isInOrder
       ? ', because no earlier number is missing'
       : ' out of order';
-  if (fresh.length > 0) yield `appl(y|ies) ${quoteEntries(fresh)}${reason}.`;
+  if (newlyApplied.length > 0) yield `appl(y|ies) ${quoteEntries(newlyApplied)}${reason}.`;
   yield* describeGap(old.receiver, receiver);
 }
 
@@ -172,7 +172,7 @@ const diagram: Diagram = {
     ['sequencer', 'r2', 'in order'],
     ['sequencer', 'r3'],
   ],
-  label(message: string | SequencerMessage | Answer) {
+  label(message: string | SequencerMessage | ClientReply) {
     if (typeof message === 'string') return { text: message };
     if (!('kind' in message)) return null;
     if (message.kind === 'entry')
@@ -180,7 +180,7 @@ const diagram: Diagram = {
         text: entryText(message.entry),
         retryReason: `The sequencer still has #${message.entry.sequence} in its log, so it sends it again.`,
       };
-    if (message.kind !== 'ask') return null;
+    if (message.kind !== 'resend') return null;
     return {
       text: `resend #${message.from}${message.to > message.from ? `–${message.to}` : ''}`,
     };

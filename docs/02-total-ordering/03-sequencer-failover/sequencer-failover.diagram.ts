@@ -18,7 +18,7 @@ import {
 } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
 import type { Disk } from '../../../src/sim/index.ts';
-import type { Answer } from '../../../src/systems/ordering/request.ts';
+import type { ClientReply } from '../../../src/systems/ordering/request.ts';
 import {
   failoverSystem,
   type FailoverMessage,
@@ -69,8 +69,10 @@ const isReplaced = (now: SystemSnapshot) => now.disk('sequencer')['replaced'] ==
 const running = (now: SystemSnapshot) =>
   replicas.filter(now.isUp).map((id) => ({ ...now.state<Replica>(id), id, name: replicaName(id) }));
 /** The entries that a replica has received under a number that it had already used. */
-const discarded = ({ heard }: Replica) =>
-  heard.filter((entry, index) => heard.findIndex(({ sequence }) => sequence === entry.sequence) < index);
+const discarded = ({ received }: Replica) =>
+  received.filter(
+    (entry, index) => received.findIndex(({ sequence }) => sequence === entry.sequence) < index,
+  );
 function hasDiverged(end: SystemSnapshot): boolean {
   const [one, other] = running(end);
   return (
@@ -114,11 +116,11 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [240, 2, 150, 136],
       narrow: [1, 110, 120, 136],
-      show: ({ isReplaced, gating, copied }: PrimaryState, disk) => ({
+      show: ({ isReplaced, gating, ackedUpTo }: PrimaryState, disk) => ({
         ...(isReplaced
           ? { status: 'replaced' }
           : { status: gating ? 'active, gating' : 'active', role: 'leader' }),
-        sections: [logOn(disk, ({ sequence }) => gating && !isReplaced && sequence > copied)],
+        sections: [logOn(disk, ({ sequence }) => gating && !isReplaced && sequence > ackedUpTo)],
       }),
     },
     {
@@ -139,14 +141,14 @@ const diagram: Diagram = {
   ],
   arrows(now) {
     const active = isPromoted(now) ? 'standby' : 'sequencer';
-    const copies: DiagramArrow[] = isPromoted(now) ? [] : [['sequencer', 'standby', 'replicates']];
+    const replication: DiagramArrow[] = isPromoted(now) ? [] : [['sequencer', 'standby', 'replicates']];
     return [
       ['client', active, 'commands'],
-      ...copies,
+      ...replication,
       ...replicas.map((id): DiagramArrow => [active, id, 'publishes']),
     ];
   },
-  label(message: string | FailoverMessage | Answer, { from, to }) {
+  label(message: string | FailoverMessage | ClientReply, { from, to }) {
     // The replicas respond to the client, which the diagram isn't about.
     if (typeof message === 'string') return replicas.includes(to) ? null : { text: message };
     if (!('kind' in message)) return null;
@@ -160,7 +162,7 @@ const diagram: Diagram = {
         };
       case 'copied':
         return { kind: 'reply', text: `ack #${message.last}` };
-      case 'ask':
+      case 'resend':
         return { kind: 'reply', text: 'resend', isIdle: from === 'standby' };
       default:
         return null;
@@ -170,9 +172,9 @@ const diagram: Diagram = {
 
   changes(before, after) {
     const added = (id: string) => entriesOn(after.disk(id)).slice(entriesOn(before.disk(id)).length);
-    const [own, standby] = [added('sequencer'), added('standby')];
+    const [active, standby] = [added('sequencer'), added('standby')];
     const [old, now] = [before, after].map((each) => each.state<SequencerState>('sequencer'));
-    const { gating, copied } = now!;
+    const { gating, ackedUpTo } = now!;
     return [
       isPromoted(after) &&
         !isPromoted(before) &&
@@ -180,11 +182,11 @@ const diagram: Diagram = {
       isReplaced(after) &&
         !isReplaced(before) &&
         'The old sequencer learns that it was replaced, so it stops.',
-      own.length > 0 &&
-        `The sequencer logs ${quoteEntries(own)}. ${gating ? 'It’s gating, so it sends the entry only to the standby.' : 'It isn’t gating, so it publishes the entry without waiting for the standby.'}`,
+      active.length > 0 &&
+        `The sequencer logs ${quoteEntries(active)}. ${gating ? 'It’s gating, so it sends the entry only to the standby.' : 'It isn’t gating, so it publishes the entry without waiting for the standby.'}`,
       gating &&
-        copied > old!.copied &&
-        `The standby has acknowledged #${copied}, so the sequencer can publish it.`,
+        ackedUpTo > old!.ackedUpTo &&
+        `The standby has acknowledged #${ackedUpTo}, so the sequencer can publish it.`,
       standby.length > 0 &&
         (isPromoted(after)
           ? `The standby continues after the end of its own log, so it publishes ${quoteEntries(standby)}.`

@@ -21,8 +21,10 @@ const [partitions, consumers] = [
   ['c1', 'c2'],
 ];
 const nameOf = (id: string) => `${id.startsWith('p') ? 'Partition' : 'Consumer'} ${id.slice(1)}`;
-const assignment = (own: readonly number[]) =>
-  own.length === 0 ? 'no partition' : `partition${own.length > 1 ? 's' : ''} ${own.join(' and ')}`;
+const assignment = (assigned: readonly number[]) =>
+  assigned.length === 0
+    ? 'no partition'
+    : `partition${assigned.length > 1 ? 's' : ''} ${assigned.join(' and ')}`;
 
 const partition = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   id,
@@ -58,7 +60,7 @@ const consumer = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
         label: 'Processed',
         rows: processed.map((text) => ({
           text,
-          isWrong: repeatedIn(now).some(({ by, value }) => by === id && value === text),
+          isWrong: repeatedIn(now).some(({ node, value }) => node === id && value === text),
         })),
       },
     ],
@@ -74,7 +76,9 @@ const committedIn = (now: SystemSnapshot) => now.state<CoordinatorState>('coordi
 const processedIn = ({ frames, count }: SystemSnapshot) =>
   frames.trace.events
     .slice(0, count)
-    .flatMap((event) => (event.kind === 'apply' ? [{ by: event.node, value: event.command as string }] : []));
+    .flatMap((event) =>
+      event.kind === 'apply' ? [{ node: event.node, value: event.command as string }] : [],
+    );
 const repeatedIn = (now: SystemSnapshot) =>
   processedIn(now).filter(({ value }, index, all) => all.findIndex((each) => each.value === value) < index);
 
@@ -201,11 +205,11 @@ const diagram: Diagram = {
       ),
     ...processedIn(after)
       .slice(processedIn(before).length)
-      .map(({ by, value }) => {
+      .map(({ node, value }) => {
         const isRepeat = processedIn(before).some((each) => each.value === value);
         return isRepeat
-          ? `${nameOf(by)} processes \`${value}\` **again**, because the offset after it was never committed.`
-          : `${nameOf(by)} processes \`${value}\`, and only then commits the next offset.`;
+          ? `${nameOf(node)} processes \`${value}\` **again**, because the offset after it was never committed.`
+          : `${nameOf(node)} processes \`${value}\`, and only then commits the next offset.`;
       }),
     ...partitionsIn(committedIn(after))
       .filter((each) => committedIn(after)[each]! > committedIn(before)[each]!)

@@ -138,7 +138,7 @@ const description: SystemDescription<BrokerState, KafkaMessage> = {
   state: (state, node) =>
     brokers.includes(node)
       ? {
-          role: state.partitions[0]?.leading ? 'leader' : 'follower',
+          role: state.partitions[0]?.leaderState ? 'leader' : 'follower',
           cells: hasWithdrawal(state) ? [{ label: '−€80' }] : [],
         }
       : {},
@@ -168,25 +168,25 @@ function captionOf(
   isFixed: boolean,
 ): string | undefined {
   const senders = subjectOf([...new Set(arrows.map(({ message }) => nameOf(message.from)))]);
-  const who = subjectOf(steps.map(({ node }) => nameOf(node)));
+  const subject = subjectOf(steps.map(({ node }) => nameOf(node)));
   const copies = before.filter(({ cells }) => cells?.length).length;
   const hasCopy = Boolean(steps[0]?.before.cells?.length);
   if (kind === 'crash')
-    return `${who.name} crashes${hasCopy && copies === 1 ? ', while it has the only stored copy of the withdrawal' : ''}.`;
+    return `${subject.name} crashes${hasCopy && copies === 1 ? ', while it has the only stored copy of the withdrawal' : ''}.`;
   if (kind === 'start')
-    return `${who.name} restarts as a follower, ${hasCopy ? 'with' : 'without'} the withdrawal in its log.`;
+    return `${subject.name} restarts as a follower, ${hasCopy ? 'with' : 'without'} the withdrawal in its log.`;
   if (steps.some(({ before, after }) => after.role === 'leader' && before.role !== 'leader'))
-    return `The controller (not shown) makes ${who.name} the leader. It ${hasCopy ? 'has' : 'doesn’t have'} the withdrawal.`;
+    return `The controller (not shown) makes ${subject.name} the leader. It ${hasCopy ? 'has' : 'doesn’t have'} the withdrawal.`;
   if (steps.length === 0)
     return label === 'fetch'
       ? `${senders.name} ${senders.verb('asks')} for new records, but too late.`
       : undefined;
   return {
-    'write −€80': `The ATM writes the withdrawal, and ${who.name}, the leader, stores it.`,
+    'write −€80': `The ATM writes the withdrawal, and ${subject.name}, the leader, stores it.`,
     acknowledged: isFixed
       ? `Every in-sync replica has it, so ${senders.name} acknowledges it. The ATM pays out.`
       : `With acks=1, ${senders.name} acknowledges it without waiting for a follower. The ATM pays out.`,
-    '−€80': `${who.name} ${who.verb('fetches', 'fetch')} the withdrawal from ${senders.name}.`,
-    'truncate your log': `A follower’s log must match the leader’s, so ${who.name} ${who.verb('deletes')} the withdrawal.`,
+    '−€80': `${subject.name} ${subject.verb('fetches', 'fetch')} the withdrawal from ${senders.name}.`,
+    'truncate your log': `A follower’s log must match the leader’s, so ${subject.name} ${subject.verb('deletes')} the withdrawal.`,
   }[label];
 }

@@ -54,7 +54,7 @@ export default {
     };
     const { newLeader, append, acknowledge } = quorumSolution;
     const system = quorumSystem(replicas, {
-      counting: {
+      solution: {
         newLeader,
         append: (leader, entries) =>
           withCommitIndex({
@@ -81,7 +81,7 @@ export default {
         cut n1 -> n2
         cut n1 -> n3
         restart n3
-        after 5ms fire patience of n3`,
+        after 5ms fire election of n3`,
         system,
       ),
       { checks: false },
@@ -107,7 +107,7 @@ export default {
               why: 'Only n1 had the entry, so it hadn’t responded. The ATM can safely retry with the new leader.',
             }),
       draw: () => {
-        const drawn = lanesFromTrace(trace, {
+        const figure = lanesFromTrace(trace, {
           names: { atm: 'ATM', n1: 'n1', n2: 'n2', n3: 'n3' },
           time: [startAt, end],
           roles: quorumDescription,
@@ -125,8 +125,8 @@ export default {
         });
         // The links are cut only to drop what n1 had in flight when it crashed, so they aren't drawn as a partition.
         return {
-          ...drawn,
-          lanes: drawn.lanes.map((lane) => ({ ...lane, cuts: [] })),
+          ...figure,
+          lanes: figure.lanes.map((lane) => ({ ...lane, cuts: [] })),
         };
       },
     };

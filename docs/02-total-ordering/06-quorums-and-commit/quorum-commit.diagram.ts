@@ -13,33 +13,37 @@ import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagra
 import { setTimer, type System } from '../../../src/sim/index.ts';
 import { quorumMember, type QuorumMemberState } from '../../../src/systems/ordering/quorum/member.ts';
 import type { QuorumMessage } from '../../../src/systems/ordering/quorum/messages.ts';
-import { redirectTarget, type Answer, type RedirectReply } from '../../../src/systems/ordering/request.ts';
+import {
+  redirectTarget,
+  type ClientReply,
+  type RedirectReply,
+} from '../../../src/systems/ordering/request.ts';
 
 type Replica = QuorumMemberState<number, string, null>;
 
 const replicas = ['n1', 'n2', 'n3'];
 const member = quorumMember(account);
 
-const system: System<Replica, QuorumMessage, string, Answer<null> | RedirectReply> = {
+const system: System<Replica, QuorumMessage, string, ClientReply<null> | RedirectReply> = {
   nodes: replicas,
   program: () => ({
     ...member,
     step(before, input) {
       const { state, effects } = member.step(before, input);
       // Heartbeats are rare enough that none crosses the write.
-      const slower = effects.map((each) =>
-        each.kind === 'setTimer' && each.timer === 'beat' ? setTimer('beat', 100) : each,
+      const delayedEffects = effects.map((each) =>
+        each.kind === 'setTimer' && each.timer === 'heartbeat' ? setTimer('heartbeat', 100) : each,
       );
-      return { state, effects: slower };
+      return { state, effects: delayedEffects };
     },
   }),
-  clients: { retryAfter: 400, tries: 100, redirect: redirectTarget },
-  readCommand: (words) => words,
+  clients: { retryAfter: 400, maxAttempts: 100, redirect: redirectTarget },
+  readCommand: (text) => text,
 };
 
 function statusOf({ role, log, self }: Replica): string {
   if (role.kind !== 'leader') return role.kind === 'follower' ? 'Follower' : 'Taking over';
-  const copies = replicas.filter((id) => id === self || (role.counted.acknowledged[id] ?? 0) >= log.length);
+  const copies = replicas.filter((id) => id === self || (role.progress.acknowledged[id] ?? 0) >= log.length);
   return `Leader, ${copies.length} of 3 copies`;
 }
 
@@ -134,12 +138,12 @@ const diagram: Diagram = {
       ...followers.map((id): DiagramArrow => [leader, id, 'replicates']),
     ];
   },
-  label(message: string | QuorumMessage | Answer | RedirectReply, { from, to }) {
+  label(message: string | QuorumMessage | ClientReply | RedirectReply, { from, to }) {
     if (typeof message === 'string') return { text: message };
     if (!('kind' in message))
       return {
         kind: 'reply',
-        text: 'elsewhere' in message ? 'not leader' : 'OK',
+        text: 'redirectTo' in message ? 'not leader' : 'OK',
       };
     switch (message.kind) {
       case 'store': {

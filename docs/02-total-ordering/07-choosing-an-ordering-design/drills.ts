@@ -56,10 +56,10 @@ export function worstOf(reports: readonly ReplicaCheck[]) {
   const worst = (metric: (report: ReplicaCheck) => number) =>
     Math.max(...reports.map(metric));
   return {
-    slowest: worst(({ longestWait }) => longestWait ?? 0),
-    unanswered: worst(({ asked, answered }) => asked.length - answered.length),
+    slowest: worst(({ maxLatency }) => maxLatency ?? 0),
+    unanswered: worst(({ sent, acked }) => sent.length - acked.length),
     lost: worst(({ lost }) => lost.length),
-    duplicated: worst(({ twice }) => twice.length),
+    duplicated: worst(({ duplicated }) => duplicated.length),
   };
 }
 

@@ -1,16 +1,16 @@
 import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** One-way latencies, in milliseconds. */
-const near = 10;
-const far = 40;
+const localDelay = 10;
+const remoteDelay = 40;
 const end = 220;
 
 /** How long each design waits before it confirms a command, and when its next leader has a copy. */
 const designs = [
-  { name: 'Plain', note: 'sequencer', waits: 0, copied: far },
-  { name: 'Gating', note: 'sequencer', waits: 2 * far, copied: far },
-  { name: 'Kafka', note: 'leader', waits: 4 * far, copied: far },
-  { name: 'Consensus', note: 'leader', waits: 2 * near, copied: near },
+  { name: 'Plain', note: 'sequencer', ackDelay: 0, copyDelay: remoteDelay },
+  { name: 'Gating', note: 'sequencer', ackDelay: 2 * remoteDelay, copyDelay: remoteDelay },
+  { name: 'Kafka', note: 'leader', ackDelay: 4 * remoteDelay, copyDelay: remoteDelay },
+  { name: 'Consensus', note: 'leader', ackDelay: 2 * localDelay, copyDelay: localDelay },
 ];
 
 /** Four ordering designs receive the same command, and their leaders crash at the same time. */
@@ -19,7 +19,7 @@ export default defineScene({
     'Each line is the leader of a different design, and all four receive the same withdrawal. The plain sequencer confirms it immediately, a gating sequencer waits for its standby, Kafka for all in-sync replicas, and consensus for a majority. Then every leader crashes.',
   goal: 'Drag the crash (×) up until a design loses a confirmed withdrawal.',
   handles: {
-    death: {
+    crashAt: {
       label: 'Every leader crashes',
       sign: 'crash',
       on: 'Plain',
@@ -28,19 +28,19 @@ export default defineScene({
       to: 210,
     },
   },
-  play({ death }) {
-    const results = designs.map(({ name, note, waits, copied }) => {
+  play({ crashAt }) {
+    const results = designs.map(({ name, note, ackDelay, copyDelay }) => {
       const events = [
-        { on: name, at: near + copied, text: 'copied' },
-        { on: name, at: near + waits, text: 'confirms' },
-      ].filter(({ at }) => at <= death);
-      const isConfirmed = near + waits <= death;
+        { on: name, at: localDelay + copyDelay, text: 'copied' },
+        { on: name, at: localDelay + ackDelay, text: 'confirms' },
+      ].filter(({ at }) => at <= crashAt);
+      const isConfirmed = localDelay + ackDelay <= crashAt;
       return {
         name,
         note,
         events,
         isConfirmed,
-        isLost: isConfirmed && near + copied > death,
+        isLost: isConfirmed && localDelay + copyDelay > crashAt,
       };
     });
     const waiting = results.filter(({ isConfirmed }) => !isConfirmed).length;
@@ -52,7 +52,7 @@ export default defineScene({
         note,
         role: 'leader',
         result: isLost ? 'lost' : isConfirmed ? 'safe' : 'retry',
-        off: [[death, end]],
+        off: [[crashAt, end]],
         ...(isConfirmed && {
           is: isLost ? ('wrong' as const) : ('good' as const),
         }),
@@ -61,7 +61,7 @@ export default defineScene({
         ...results.flatMap(({ events }) => events),
         ...designs.map(({ name }, index) => ({
           on: name,
-          at: death,
+          at: crashAt,
           text: index === 0 ? 'all crash' : '',
           is: 'crash' as const,
         })),

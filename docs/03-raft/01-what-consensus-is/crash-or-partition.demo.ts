@@ -17,10 +17,10 @@ const decideAt = 6_000;
 const time = [1_000, 9_000] as const;
 
 const cases = [
-  { name: 'Scenario 1: crash', truth: 'A has crashed.', fault: 'crash A' },
+  { name: 'Scenario 1: crash', description: 'A has crashed.', fault: 'crash A' },
   {
     name: 'Scenario 2: partition',
-    truth: 'A is up, but the link to B is down.',
+    description: 'A is up, but the link to B is down.',
     fault: 'cut A <-> B',
   },
 ] as const;
@@ -45,9 +45,9 @@ export default {
       return true;
     }
     // END DISPLAYED CODE
-    const sells = isFixed || action === 0;
-    const sellOn = ({ name, truth, fault }: (typeof cases)[number]) => {
-      const system = { nodes: servers, program: () => server(canSell, sells) };
+    const takesOver = isFixed || action === 0;
+    const runCase = ({ name, description, fault }: (typeof cases)[number]) => {
+      const system = { nodes: servers, program: () => server(canSell, takesOver) };
       const script = `
         seed 1
         latency 1ms
@@ -66,13 +66,13 @@ export default {
       ][owners.length]!;
       return {
         name,
-        truth,
+        description,
         outcome,
         isBroken: owners.length !== 1,
         trace: world.trace(),
       };
     };
-    const [crash, partition] = [sellOn(cases[0]), sellOn(cases[1])];
+    const [crash, partition] = [runCase(cases[0]), runCase(cases[1])];
     return {
       isBroken: crash.isBroken || partition.isBroken,
       ...(partition.isBroken
@@ -102,13 +102,13 @@ export default {
   },
 } satisfies Demo;
 
-type Message = 'alive' | { readonly asksFor: string } | { readonly votesFor: string };
+type Message = 'alive' | { readonly proposal: string } | { readonly votedFor: string };
 
 interface Server {
   readonly self: string;
   readonly isAUp: boolean;
   /** The first buyer that reached this server. The vote never changes. */
-  readonly votesFor?: string;
+  readonly votedFor?: string;
   readonly votes: number;
   readonly soldTo?: string;
 }
@@ -116,7 +116,7 @@ interface Server {
 /** Sells the seat as soon as it has enough votes. */
 const server = (
   canSell: (votes: number) => boolean,
-  isWilling: boolean,
+  takesOver: boolean,
 ): Program<Server, Message, string> => {
   const withVote = (state: Server, buyer: string): Server => {
     const votes = state.votes + 1;
@@ -125,7 +125,7 @@ const server = (
   return {
     init: (self) => ({ self, isAUp: true, votes: 0 }),
     step(state, input) {
-      const { self, votesFor } = state;
+      const { self, votedFor } = state;
       switch (input.kind) {
         case 'start':
           return {
@@ -140,25 +140,25 @@ const server = (
               }
             : { state: { ...state, isAUp: false }, effects: [] };
         case 'request': {
-          if (self === 'B' && !isWilling) return { state, effects: [] };
+          if (self === 'B' && !takesOver) return { state, effects: [] };
           const buyer = input.command;
           return {
-            state: withVote({ ...state, votesFor: buyer }, buyer),
+            state: withVote({ ...state, votedFor: buyer }, buyer),
             effects: sendAll(
               servers.filter((name) => name !== self),
-              { asksFor: buyer },
+              { proposal: buyer },
             ),
           };
         }
         case 'message': {
           const { from, message } = input;
           if (message === 'alive') return { state, effects: [setTimer('timeout', 1_200)] };
-          if ('votesFor' in message) return { state: withVote(state, message.votesFor), effects: [] };
-          const buyer = votesFor ?? message.asksFor;
-          const isYes = buyer === message.asksFor;
+          if ('votedFor' in message) return { state: withVote(state, message.votedFor), effects: [] };
+          const buyer = votedFor ?? message.proposal;
+          const isGranted = buyer === message.proposal;
           return {
-            state: { ...state, votesFor: buyer },
-            effects: isYes ? [send(from, { votesFor: buyer })] : [],
+            state: { ...state, votedFor: buyer },
+            effects: isGranted ? [send(from, { votedFor: buyer })] : [],
           };
         }
       }
@@ -171,6 +171,6 @@ const labelOf = (state: unknown): LaneCell | string => {
   const { self, soldTo, votes, isAUp } = state as Server;
   if (soldTo !== undefined) return { words: `sold to ${soldTo}`, tone: 'filled' };
   if (self === 'A') return 'running';
-  if (votes > 0) return { words: '1 of 3 votes', isUnsure: true };
-  return isAUp ? 'A is up' : { words: 'no heartbeat', isUnsure: true };
+  if (votes > 0) return { words: '1 of 3 votes', isPending: true };
+  return isAUp ? 'A is up' : { words: 'no heartbeat', isPending: true };
 };

@@ -4,7 +4,7 @@ import type { Sequence, SequenceRow } from '../../../src/figures/sequence/types.
 import { subjectOf } from '../../../src/lib/text/subject.ts';
 import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
 import { isUpToDate } from '../../../src/systems/raft/election.ts';
-import { raftSystem, type Candidacy, type Message, type Server } from '../../../src/systems/raft/index.ts';
+import { raftSystem, type VoteRequest, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './election-restriction.demo.json' with { type: 'json' };
@@ -58,7 +58,7 @@ export default {
       rules: {
         grantVote({ log, votedFor, currentTerm }, name, candidate) {
           // BEGIN DISPLAYED CODE
-          function grantVote(request: Candidacy) {
+          function grantVote(request: VoteRequest) {
             if (isFixed && !isUpToDate(request, log)) return false;
             return votedFor === null;
           }
@@ -130,10 +130,10 @@ function captionOf({ label, caption, steps }: SequenceRow): string {
   if (label === 'deposit') return 'Ana deposits €50. n1 appends the deposit to its log.';
   if (steps.some(({ before, after }) => after.cells?.[0]?.isCommitted && !before.cells?.[0]?.isCommitted))
     return 'A majority has the deposit, so n1 commits it and confirms it to Ana.';
-  const deleting = steps.filter(({ before, after }) => before.cells!.length > after.cells!.length);
-  if (deleting.length === 0) return caption.replaceAll('“ana+50”', 'the deposit');
-  const who = subjectOf(deleting.map(({ node }) => node).toSorted());
-  return `A follower’s log must match the leader’s, so ${who.name} ${who.verb('deletes')} the deposit.`;
+  const truncations = steps.filter(({ before, after }) => before.cells!.length > after.cells!.length);
+  if (truncations.length === 0) return caption.replaceAll('“ana+50”', 'the deposit');
+  const subject = subjectOf(truncations.map(({ node }) => node).toSorted());
+  return `A follower’s log must match the leader’s, so ${subject.name} ${subject.verb('deletes')} the deposit.`;
 }
 
 const scriptOf = (cut: Time, seed: number): string => `

@@ -8,7 +8,7 @@ const rules: Partial<Rules> = {
   appendEntries(log, request) {
     const result = standardRules.appendEntries(log, request);
     if (truncate === 'on conflict' || !result.success) return result;
-    const before = log.entries.slice(0, request.prevLogIndex - log.after.index);
+    const before = log.entries.slice(0, request.prevLogIndex - log.base.index);
     const entries = [...before, ...request.entries];
     return { ...result, log: { ...log, entries } };
   },
@@ -41,5 +41,5 @@ for (const name of world.nodes) {
   const log = entries.map((e) => (e.kind === 'command' ? e.client : e.kind));
   console.log(`${name} (${world.status(name)}): [${log.join(', ')}]`);
 }
-console.log(failure?.sentence ?? 'No safety guarantee was violated.');
+console.log(failure?.message ?? 'No safety guarantee was violated.');
 console.log(trace);

@@ -63,7 +63,7 @@ export default {
     const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
     const logOf = (name: string) => (world.state(name) as Member).log.entries;
     world.run({ until: healAt });
-    const [own, sent] = [nameOf(logOf('n1')[2]), nameOf(logOf('n4')[2])];
+    const [followerEntry, leaderEntry] = [nameOf(logOf('n1')[2]), nameOf(logOf('n4')[2])];
     world.run({ until: 500 });
     const differs = logOf('n1').findIndex(({ term }, index) => term !== logOf('n4')[index]?.term) + 1;
     return {
@@ -72,9 +72,9 @@ export default {
       why:
         differs > 0
           ? 'n4 sends Mia’s payment as entry 4. n1 only checks that it has three entries, so it appends it, and keeps its own entry 3.'
-          : own === undefined
+          : followerEntry === undefined
             ? 'n1 had no entry 3 of its own when the network recovered.'
-            : own === sent
+            : followerEntry === leaderEntry
               ? 'Ben’s payment reached n4 before the partition.'
               : 'n1’s entry 3 isn’t from term 2, so n1 rejects the request. n4 retries with entries 3 and 4.',
       draw: () =>

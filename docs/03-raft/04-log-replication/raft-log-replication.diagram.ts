@@ -42,10 +42,10 @@ const withoutMajority: Cluster = {
       step(before, input) {
         const { state, effects } = raft.step(before, input);
         const others = effects.filter((effect) => effect.kind !== 'reply' || effect.reply.kind !== 'done');
-        const confirms = input.kind === 'request' && state.role.kind === 'leader';
+        const repliesEarly = input.kind === 'request' && state.role.kind === 'leader';
         return {
           state,
-          effects: confirms ? [...others, reply(input, { kind: 'done', output: null } as const)] : others,
+          effects: repliesEarly ? [...others, reply(input, { kind: 'done', output: null } as const)] : others,
         };
       },
     };

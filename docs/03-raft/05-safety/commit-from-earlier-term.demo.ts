@@ -45,15 +45,15 @@ export default {
       preVote: false,
       entriesPerMessage: 1,
       rules: {
-        advanceCommit(log, commitIndex, term, reached) {
+        advanceCommit(log, commitIndex, term, matchIndexes) {
           // BEGIN DISPLAYED CODE
           function canCommit(index: number) {
             if (isFixed && termAt(log, index) !== term) return false;
             return replicas(index) > servers.length / 2;
           }
           // END DISPLAYED CODE
-          const replicas = (index: number) => reached.filter((last) => last >= index).length;
-          let last = log.after.index + log.entries.length;
+          const replicas = (index: number) => matchIndexes.filter((last) => last >= index).length;
+          let last = log.base.index + log.entries.length;
           while (last > commitIndex && !canCommit(last)) last--;
           return Math.max(last, commitIndex);
         },
@@ -73,11 +73,11 @@ export default {
       };
       return kind === 'RequestVoteReply' && voteGranted ? [event.node] : [];
     });
-    const leads = servers.find((name) => {
+    const leader = servers.find((name) => {
       const { role, currentTerm } = world.state(name) as Server<unknown, unknown>;
       return world.status(name) === 'up' && role.kind === 'leader' && currentTerm > 3;
     });
-    const isLost = leads === 'n5';
+    const isLost = leader === 'n5';
     const voters = formatList([...new Set(votes)].toSorted());
     return {
       isBroken: isCommitted && isLost,
@@ -173,9 +173,9 @@ function captionOf({ kind, label, steps, after, caption }: SequenceRow): string 
     const names = steps.filter(test).map(({ node }) => node);
     return names.length > 0 ? subjectOf(names.toSorted()) : undefined;
   };
-  const losers = subject(deletesBooking);
-  if (losers)
-    return `${losers.name} must match the new leader’s log, so ${losers.it} ${losers.verb('deletes')} the booking.`;
+  const truncating = subject(deletesBooking);
+  if (truncating)
+    return `${truncating.name} must match the new leader’s log, so ${truncating.it} ${truncating.verb('deletes')} the booking.`;
   if (kind === 'start') return 'n5 restarts. It has an entry from term 2, but not the booking.';
   if (label === '' && steps[0]!.before.role === 'candidate' && steps[0]!.message?.from === 'n1')
     return 'A last message from n1 reaches n5, which becomes a follower again.';
@@ -195,10 +195,10 @@ function captionOf({ kind, label, steps, after, caption }: SequenceRow): string 
     if (steps.length === 0)
       return 'The entry from term 3 that n1 had sent to n3 is lost, so n3’s last term stays 1.';
     if (!storing) return undefined;
-    const lacking = subject(
+    const lagging = subject(
       ({ node, before, after }) => node === 'n3' && before === after && label.includes('3'),
     );
-    return `${storing.name} ${storing.verb('stores')} the entry.${lacking ? ' n3 can’t yet: it lacks the booking, which comes first.' : ''}`;
+    return `${storing.name} ${storing.verb('stores')} the entry.${lagging ? ' n3 can’t yet: it lacks the booking, which comes first.' : ''}`;
   }
   const votes = ({ effects }: NodeStep) =>
     effects.some(
@@ -210,10 +210,10 @@ function captionOf({ kind, label, steps, after, caption }: SequenceRow): string 
     steps.some((step) => votes(step) !== lastTermOf(step.observed!.after) < 2)
   )
     return undefined;
-  const [voters, deniers] = [subject(votes), subject((step) => !votes(step))];
+  const [voters, rejecting] = [subject(votes), subject((step) => !votes(step))];
   return [
-    deniers &&
-      `${deniers.name} ${deniers.verb('denies', 'deny')} the vote: ${deniers.its} last term, 3, is higher than n5’s.`,
+    rejecting &&
+      `${rejecting.name} ${rejecting.verb('denies', 'deny')} the vote: ${rejecting.its} last term, 3, is higher than n5’s.`,
     voters && `${voters.name} ${voters.verb('votes')} for n5: ${voters.its} last term, 1, is lower.`,
   ]
     .filter(Boolean)

@@ -29,30 +29,30 @@ const elections = (
   return {
     nodes: { n1: server, n2: server, n3: server },
     faults: { crashes, timeouts: { 'n1 election': 1, 'n3 election': 1 } },
-    opening: [
+    initialActions: [
       { kind: 'timeout', node: 'n1', timer: 'election' },
       { kind: 'timeout', node: 'n3', timer: 'election' },
     ],
     // n1 and n3 have voted for themselves, so their requests to each other change nothing. Neither do a
     // leader's messages.
-    isSilent: ({ from, to, message }) =>
+    isIgnored: ({ from, to, message }) =>
       !message.kind.startsWith('RequestVote') || (from !== 'n2' && to !== 'n2'),
-    past: {
+    history: {
       start: [],
-      add: (past, nodes) =>
-        servers.filter((name) => (past as readonly Name[]).includes(name) || leads(nodes[name])),
+      add: (leaders, nodes) =>
+        servers.filter((name) => (leaders as readonly Name[]).includes(name) || isLeader(nodes[name])),
     },
-    broken: (at) => (elected(at).length > 1 ? 'two leaders' : null),
+    violation: (at) => (elected(at).length > 1 ? 'two leaders' : null),
   };
 };
 
-const leads = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean => state.role.kind === 'leader';
+const isLeader = ({ state }: ElectionPuzzleState['nodes'][Name]): boolean => state.role.kind === 'leader';
 /** The servers that have been elected, including any that crashed since. */
-const elected = ({ past }: ElectionPuzzleState) => past as readonly Name[];
+const elected = ({ history }: ElectionPuzzleState) => history as readonly Name[];
 
 const electionPuzzle: Puzzle<Nodes, PuzzleMessage> = {
   goal: 'Elect two leaders in the same term.',
-  story:
+  intro:
     'n1 and n3 are both candidates, and each needs n2’s vote. You decide when each message arrives, and you can crash n2 once.',
   visibleNodes: servers,
   rounds: [
@@ -129,10 +129,10 @@ function describeDelivery(
 
 function describeCrash(node: Name, before: ElectionPuzzleState, after: ElectionPuzzleState): string {
   const { votedFor, role } = before.nodes[node].state;
-  const isKnown = after.nodes[node].state.votedFor !== null;
+  const hasVote = after.nodes[node].state.votedFor !== null;
   return [
     `${node} crashes and restarts.`,
-    votedFor !== null && `It ${isKnown ? 'reads its vote from disk' : 'has lost its vote'}.`,
+    votedFor !== null && `It ${hasVote ? 'reads its vote from disk' : 'has lost its vote'}.`,
     role.kind !== 'follower' && 'It’s now a follower.',
   ]
     .filter(Boolean)

@@ -67,7 +67,7 @@ export default {
           cellsOfState: (state) =>
             raftDescription
               .state(state)
-              .cells!.map(({ label, isCommitted }) => ({ words: label, isUnsure: !isCommitted })),
+              .cells!.map(({ label, isCommitted }) => ({ words: label, isPending: !isCommitted })),
           time: until,
         }).lanes;
         const [count] = lanesFromTrace(trace, {
@@ -75,7 +75,7 @@ export default {
           time: until,
           cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),
         }).lanes;
-        const rest = waiting.map((name, index): LaneStateBand => {
+        const pendingBands = waiting.map((name, index): LaneStateBand => {
           const layer = { nth: sold + index, of: customers.length };
           const after = { from: at, to: time[1], layer };
           return isBroken
@@ -84,7 +84,7 @@ export default {
                 words: `${name}’s sale is lost`,
                 tone: 'wrong',
               }
-            : { ...after, words: name, isUnsure: true };
+            : { ...after, words: name, isPending: true };
         });
         const saved: LaneStateBand = {
           from: at,
@@ -97,7 +97,7 @@ export default {
           lanes: [
             {
               ...stored!,
-              bands: [...stored!.bands.flatMap(withName), ...rest],
+              bands: [...stored!.bands.flatMap(withName), ...pendingBands],
             },
             { ...count!, bands: [...count!.bands, saved] },
           ],

@@ -3,7 +3,7 @@ import { messagesOf, parseScenario, startScenario } from '#course/sim';
 
 const restartAt = 640; // Try 240.
 
-type Sold = { seat?: number };
+type Sales = { seat?: number };
 const system = raftSystem({ preVote: false, snapshotAfter: 4 });
 const scenario = parseScenario(`
   seed 1
@@ -26,8 +26,8 @@ function range(after: number, { length }: readonly unknown[]) {
 }
 
 function show(name: string) {
-  const { log, machine } = world.state(name) as Server<Sold, string>;
-  const entries = range(log.after.index, log.entries);
+  const { log, machine } = world.state(name) as Server<Sales, string>;
+  const entries = range(log.base.index, log.entries);
   console.log(`${name} has ${entries}. Seats sold: ${machine.seat ?? 0}`);
 }
 
@@ -38,7 +38,7 @@ world.run({ until: restartAt + 60 });
 for (const sent of messagesOf(world.trace()).values()) {
   if (sent.sentAt < restartAt || sent.from !== 'n1') continue;
   if (sent.to !== 'n3') continue;
-  const message = sent.message as Message<Sold, string>;
+  const message = sent.message as Message<Sales, string>;
   if (message.kind === 'InstallSnapshot') {
     const { last } = message.snapshot;
     console.log(`n1 -> n3: InstallSnapshot up to entry ${last.index}`);

@@ -14,12 +14,12 @@ const time = [20, 310] as const;
 const scenarios = [
   {
     name: 'Scenario 1: request lost',
-    truth: 'n1 crashes before it receives the payment.',
+    description: 'n1 crashes before it receives the payment.',
     crash: 55,
   },
   {
     name: 'Scenario 2: response lost',
-    truth: 'n1 crashes after it replicates the payment.',
+    description: 'n1 crashes after it replicates the payment.',
     crash: 75,
   },
 ] as const;
@@ -39,11 +39,11 @@ export default {
   precomputed,
   play({ at: action, isFixed }) {
     const retries = isFixed || action === 0;
-    const payOn = ({ name, truth, crash }: (typeof scenarios)[number]) => {
+    const runCase = ({ name, description, crash }: (typeof scenarios)[number]) => {
       const cluster = raftSystem({
         preVote: false,
         rules: {
-          takeOnce(machine, before, { client, request, command }) {
+          applyOnce(machine, before, { client, request, command }) {
             const [last] = before.sessions.map(({ request, output }) => ({
               seq: request,
               response: output,
@@ -76,7 +76,7 @@ export default {
         clients: {
           ...cluster.clients,
           retryAfter: decideAt - sendAt,
-          tries: retries ? 2 : 1,
+          maxAttempts: retries ? 2 : 1,
         },
       };
       const script = `
@@ -93,13 +93,13 @@ export default {
       const paid = paidIn(world.state('n2'));
       return {
         name,
-        truth,
+        description,
         outcome: `Ana has paid €${paid}.`,
         isBroken: paid !== 10,
         trace: world.trace(),
       };
     };
-    const [requestLost, responseLost] = [payOn(scenarios[0]), payOn(scenarios[1])];
+    const [requestLost, responseLost] = [runCase(scenarios[0]), runCase(scenarios[1])];
     return {
       isBroken: requestLost.isBroken || responseLost.isBroken,
       ...(responseLost.isBroken
@@ -144,7 +144,7 @@ function labelOf(state: unknown): LaneCell | string {
   const paid = paidIn(state);
   if (paid > 0) return { words: `paid €${paid}`, tone: paid > 10 ? 'wrong' : 'filled' };
   const { log } = state as Server<unknown, unknown>;
-  return log.entries.some(({ kind }) => kind === 'command') ? { words: 'logged', isUnsure: true } : '';
+  return log.entries.some(({ kind }) => kind === 'command') ? { words: 'logged', isPending: true } : '';
 }
 
 /** Giving up isn't an event in the trace, so it's drawn by hand. */
@@ -153,7 +153,7 @@ const withGiveUp = (lane: Lane): Lane =>
     ? {
         ...lane,
         bands: [
-          { from: sendAt, to: decideAt, words: 'waits', isUnsure: true },
+          { from: sendAt, to: decideAt, words: 'waits', isPending: true },
           { from: decideAt, to: time[1], words: 'gave up' },
         ],
       }

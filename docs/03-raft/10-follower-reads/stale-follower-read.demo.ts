@@ -5,7 +5,7 @@ import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './stale-follower-read.demo.json' with { type: 'json' };
 
-const page = 'Ana';
+const clientLane = 'Ana';
 const confirmedAt = 440;
 const end = 540;
 const wait = 'wait';
@@ -22,7 +22,7 @@ export default {
     label: 'Ana reads from n3',
     instruction: 'Drag the read to a time at which n3 returns €70.',
     sign: 'request',
-    on: page,
+    on: clientLane,
     start: 455,
     from: 445,
     to: 490,
@@ -61,8 +61,8 @@ export default {
     minIndex = (world.state('n1') as State).lastApplied;
     world.do({ kind: 'request', client: 'ana', to: 'n3', command: 'get ana' });
     world.run({ until: 900 });
-    const answered = world.trace().events.findLast(({ kind }) => kind === 'return');
-    const lastReply = (answered as { readonly reply: unknown }).reply;
+    const response = world.trace().events.findLast(({ kind }) => kind === 'return');
+    const lastReply = (response as { readonly reply: unknown }).reply;
     const balance = balanceIn(lastReply);
     const isStale = balance !== '€70';
     return {
@@ -75,7 +75,7 @@ export default {
           : `The read was sent ${at - confirmedAt} ms after the confirmation, and n3 happened to have applied the payment when it arrived.`,
       draw: () =>
         lanesFromTrace(world.trace(), {
-          names: { n1: 'n1', n3: 'n3', ana: page },
+          names: { n1: 'n1', n3: 'n3', ana: clientLane },
           time: [412, end],
           labelMessage(_, { role, from, to, changesLane }) {
             if (role === 'request') return 'read';
@@ -97,13 +97,13 @@ const balanceIn = (reply: unknown): string => euros((reply as { readonly output?
 /** A standard Raft follower would redirect the client. This one serves the read, or checks its state again after a millisecond. */
 const withFollowerReads = (
   server: RaftServer,
-  answer: (state: State) => number | typeof wait | undefined,
+  read: (state: State) => number | typeof wait | undefined,
 ): RaftServer => ({
   ...server,
   step(state, input) {
     const request = readRequestIn(input);
     if (!request) return server.step(state, input);
-    const output = answer(state);
+    const output = read(state);
     return {
       state,
       effects: [

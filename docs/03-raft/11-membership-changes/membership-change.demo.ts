@@ -5,7 +5,7 @@ import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './membership-change.demo.json' with { type: 'json' };
 
 const time = [0, 60_000] as const;
-const before = ['n1', 'n2', 'n3'];
+const oldMembers = ['n1', 'n2', 'n3'];
 /** When each server starts with the new configuration. n3 is shut down last. */
 const restarts: Readonly<Record<NodeId, Time>> = {
   n4: 10_000,
@@ -42,18 +42,18 @@ export default {
     }
     // END DISPLAYED CODE
     const isNew = (name: NodeId) => restarts[name]! <= at;
-    const seats = sell((name) => (isNew(name) ? newMembers() : before), at);
+    const seats = sell((name) => (isNew(name) ? newMembers() : oldMembers), at);
     const [mia, tom] = [seats.get('Mia'), seats.get('Tom')];
-    const isTwice = mia !== undefined && mia === tom;
+    const isSoldTwice = mia !== undefined && mia === tom;
     const bands = (name: NodeId): readonly LaneStateBand[] => {
-      const started = restarts[name]!;
+      const restartAt = restarts[name]!;
       const old = {
         from: time[0],
-        to: started,
-        words: `old: ${before.join(', ')}`,
+        to: restartAt,
+        words: `old: ${oldMembers.join(', ')}`,
       };
       const next = {
-        from: started,
+        from: restartAt,
         to: time[1],
         words: `new: ${newMembers().toSorted().join(', ')}`,
         tone: 'filled' as const,
@@ -64,20 +64,20 @@ export default {
     const customer = (name: string): Lane => {
       const seat = seats.get(name);
       const words = seat === undefined ? 'waits' : `gets seat ${seat}`;
-      const tone = isTwice ? 'wrong' : seat === undefined ? undefined : 'good';
+      const tone = isSoldTwice ? 'wrong' : seat === undefined ? undefined : 'good';
       return {
         name,
         bands: [{ from: at, to: time[1], words, tone }],
       };
     };
     return {
-      isBroken: isTwice,
-      headline: isTwice
+      isBroken: isSoldTwice,
+      headline: isSoldTwice
         ? `Mia and Tom both have seat ${mia}.`
         : mia === undefined
           ? 'Mia and Tom have to wait.'
           : 'Mia and Tom have different seats.',
-      why: isTwice
+      why: isSoldTwice
         ? 'n1 and n4 are a majority of the new configuration, and n2 and n3 are a majority of the old one. Each side elects a leader.'
         : mia === undefined
           ? 'The configuration now has four members, and neither side has three. The cluster is unavailable, but safe.'

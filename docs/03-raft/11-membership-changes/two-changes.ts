@@ -14,10 +14,14 @@ const cluster = raftSystem({
   members: ['n1', 'n2', 'n3', 'n4'],
   preVote: false,
   rules: {
-    refuseChange(log, commitIndex, currentTerm) {
-      const why = standardRules.refuseChange(log, commitIndex, currentTerm);
-      if (requireCommitInTerm) return why;
-      return why?.includes('committed nothing') ? null : why;
+    validateChange(log, commitIndex, currentTerm) {
+      const reason = standardRules.validateChange(
+        log,
+        commitIndex,
+        currentTerm,
+      );
+      if (requireCommitInTerm) return reason;
+      return reason?.includes('committed nothing') ? null : reason;
     },
   },
 });

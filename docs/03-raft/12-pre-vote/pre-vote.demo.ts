@@ -22,7 +22,7 @@ const end = 1_950;
 /** The seed of the first run, in which n3's first election timeout is long. */
 const firstSeed = 102;
 /** Milliseconds from the end of the partition to Tom's request. */
-const pause = 60;
+const requestDelay = 60;
 const acceptableWait = 100;
 
 /** A server rejoins after a partition with a higher term, and deposes a healthy leader. */
@@ -71,7 +71,7 @@ export default {
     world.run({ until: at + 1_000 });
     const trace = world.trace();
     const response = trace.events.find((event) => event.kind === 'return' && event.node === 'tom');
-    const waitMs = Math.round((response?.at ?? Infinity) - at - pause);
+    const waitMs = Math.round((response?.at ?? Infinity) - at - requestDelay);
     const isBroken = waitMs > acceptableWait;
     const isDeposed = (world.state('n1') as Member).currentTerm > 1;
     return {
@@ -89,7 +89,7 @@ export default {
           names: { tom: 'Tom', n1: 'n1', n3: 'n3' },
           time: [startAt, end],
           labelMessage: (_, { from, role, changesLane, sentAt }) =>
-            from === 'n3' && role === 'message' && changesLane && sentAt < at + pause
+            from === 'n3' && role === 'message' && changesLane && sentAt < at + requestDelay
               ? 'higher term'
               : undefined,
           cellOfReply: () => ({
@@ -121,4 +121,4 @@ const scriptOf = (healAt: Time, seed: number): string => `
   at ${seed === 0 ? 500 : 500 - seededRandom(seed).integer(401)}ms partition n3 | n1 n2
   after 5ms client mia sends add seat 1 to n1
   at ${healAt}ms heal everything
-  after ${pause}ms client tom sends add seat 1 to n1`;
+  after ${requestDelay}ms client tom sends add seat 1 to n1`;

@@ -10,7 +10,7 @@ export default defineScene({
     'Three Raft servers need a leader. n3’s log is missing an entry, so n1 and n2 (not shown) reject its vote requests. But they have a bug: even a rejected request resets their 200 ms election timers.',
   goal: 'Drag the handle up to shorten n3’s election timeout until nobody is elected.',
   handles: {
-    every: {
+    interval: {
       label: 'n3’s election timeout',
       sign: 'wait',
       on: 'n3',
@@ -19,10 +19,10 @@ export default defineScene({
       to: 400,
     },
   },
-  play({ every }) {
+  play({ interval }) {
     const requestTimes: number[] = [];
     let timeoutAt = electionTimeout;
-    for (let at = every; at + delay < Math.min(timeoutAt, end); at += every) {
+    for (let at = interval; at + delay < Math.min(timeoutAt, end); at += interval) {
       requestTimes.push(at);
       timeoutAt = at + delay + electionTimeout;
     }
@@ -38,7 +38,7 @@ export default defineScene({
       at: [at, at + delay],
       text: 'vote request',
     }));
-    marks.push({ on: 'n3', at: every, text: `timeout: ${every} ms` });
+    marks.push({ on: 'n3', at: interval, text: `timeout: ${interval} ms` });
     if (leader)
       marks.push({
         on: 'n1',

@@ -20,8 +20,8 @@ const scenario = parseScenario(`
 `);
 
 // The bug: leaderCommit isn't capped at the last entry known to match.
-const followerCommit = (own: number, leaderCommit: number) =>
-  Math.max(own, leaderCommit);
+const followerCommit = (commitIndex: number, leaderCommit: number) =>
+  Math.max(commitIndex, leaderCommit);
 
 for (const [name, rules] of Object.entries({
   'correct follower': { followerCommit: standardRules.followerCommit },

@@ -21,7 +21,7 @@ import {
 
 const system = observedAuctionSystem();
 
-const priceIn = ({ says }: Payload) => /\d+$/.exec(says)?.[0] ?? '?';
+const priceIn = ({ text }: Payload) => /\d+$/.exec(text)?.[0] ?? '?';
 /** Null for the entries that the cluster adds by itself, such as the start of a session or a term. */
 const bidIn = (event: LogEvent) => (event.kind === 'SessionMessage' ? `bid ${priceIn(event.payload)}` : null);
 const bidsIn = ({ log }: AeronMemberState) => log.flatMap((entry) => bidIn(entry) ?? []);
@@ -37,7 +37,7 @@ const corners: readonly Record<DiagramLayout, DiagramPoint>[] = [
 ];
 const members = corners.map((_, id) => `m${id}`);
 
-function place(id: number, rect: Rect, flippedTop = rect[1]): Record<DiagramLayout, Rect> {
+function layOut(id: number, rect: Rect, flippedTop = rect[1]): Record<DiagramLayout, Rect> {
   const [x, y, width, height] = rect;
   const { wide, narrow } = corners[id]!;
   return {
@@ -52,7 +52,7 @@ const partsOf = (id: number): readonly DiagramBox[] => [
     name: `Member ${id}`,
     heading: 'Consensus',
     kind: 'service',
-    ...place(id, [5, 24, 158, 50], 200),
+    ...layOut(id, [5, 24, 158, 50], 200),
     show: (state: AeronMemberState) => ({
       role: state.role,
       status:
@@ -67,7 +67,7 @@ const partsOf = (id: number): readonly DiagramBox[] => [
     name: `Member ${id}’s archive`,
     heading: 'Archive',
     kind: 'store',
-    ...place(id, [4, 154, 77, 96], 24),
+    ...layOut(id, [4, 154, 77, 96], 24),
     show: (state: AeronMemberState) => ({
       sections: [{ storage: 'disk', rows: bidsIn(state).map((text) => ({ text })) }],
     }),
@@ -79,7 +79,7 @@ const partsOf = (id: number): readonly DiagramBox[] => [
     name: `Member ${id}’s service`,
     heading: 'Service',
     kind: 'part',
-    ...place(id, [84, 154, 80, 96], 24),
+    ...layOut(id, [84, 154, 80, 96], 24),
     show: (state: AeronMemberState) => ({
       status: 'auction',
       sections: [{ storage: 'memory', label: 'Best bid', value: `€${bestPriceOf(state) ?? '?'}` }],
@@ -98,8 +98,8 @@ const memberName = (id: string) => `Member ${id.slice(1)}`;
 const nameOf = ({ memberId }: AeronMemberState) => memberName(`m${memberId}`);
 
 function* decisionsOf(old: AeronMemberState, now: AeronMemberState): Generator<string> {
-  const [was, is] = [old, now].map(({ electionState }) => electionState === 'CLOSED');
-  if (was && !is && now.electionState === 'CANVASS' && old.role !== 'candidate')
+  const [wasClosed, isClosed] = [old, now].map(({ electionState }) => electionState === 'CLOSED');
+  if (wasClosed && !isClosed && now.electionState === 'CANVASS' && old.role !== 'candidate')
     yield old.role === 'leader'
       ? 'can no longer count on a majority, so it steps down and enters an **election**.'
       : '(have|has) lost contact with the leader, so (they|it) enter(s) an **election**.';
@@ -139,7 +139,7 @@ const diagram: Diagram = {
   height: { wide: 368, narrow: 604 },
   groups: corners.map((_, id) => ({
     name: `Member ${id}`,
-    ...place(id, [0, 0, 168, 255]),
+    ...layOut(id, [0, 0, 168, 255]),
   })),
   boxes: [
     {
@@ -180,15 +180,15 @@ const diagram: Diagram = {
   ],
   arrows(now) {
     const leader = leaderOf(now) && `m${leaderOf(now)!.memberId}`;
-    const inside = members.flatMap((member, id): DiagramArrow[] => [
+    const internalArrows = members.flatMap((member, id): DiagramArrow[] => [
       [member, `archive${id}`, '2. records'],
       [member, `service${id}`, '3. applies'],
     ]);
-    if (leader === undefined) return inside;
+    if (leader === undefined) return internalArrows;
     return [
       ['client', leader, '1. bids'],
       ...members.filter((id) => id !== leader).map((id): DiagramArrow => [leader, id, '2. replicates']),
-      ...inside,
+      ...internalArrows,
     ];
   },
   label(message: ClusterMessage, { from, to }) {
@@ -264,12 +264,12 @@ const diagram: Diagram = {
       };
     const bids = appliedBids(leader);
     const current = running(end).filter((each) => appliedBids(each).length === bids.length);
-    const late = bids.some(({ isLate }) => isLate)
+    const lateNote = bids.some(({ isLate }) => isLate)
       ? ' The auction closed before the last bid was logged.'
       : '';
     return {
       kind: 'ok',
-      text: `${nameOf(leader)} is the leader, and the client knows the best bid: ${end.client<string, string>('ana').done.at(-1)!.reply}. Every bid has been applied on ${formatList(current.map(nameOf))}.${late}`,
+      text: `${nameOf(leader)} is the leader, and the client knows the best bid: ${end.client<string, string>('ana').done.at(-1)!.reply}. Every bid has been applied on ${formatList(current.map(nameOf))}.${lateNote}`,
     };
   },
 

@@ -5,7 +5,7 @@ import { bufferOf, bytesOf, byteLengthOf, type Bytes } from '../../../src/system
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import {
   clusterSystem,
-  quick,
+  defaultTimings,
   type Application,
   type ClientSession,
   type ClusterMessage,
@@ -18,7 +18,7 @@ import precomputed from './retry-after-failover.demo.json' with { type: 'json' }
 const time = [560, 1_190] as const;
 /** Short timeouts, so that the crash and the election fit in one figure. */
 const timings = {
-  ...quick,
+  ...defaultTimings,
   leaderHeartbeatTimeout: 120,
   leaderHeartbeatInterval: 40,
   electionTimeout: 100,
@@ -109,7 +109,7 @@ export default {
           cellsOfState: (state) => bidsOf(state as AeronNodeState),
         });
         const bands = bandsFrom(time, [
-          [messages[0]!.at[0], { words: 'waits', isUnsure: true }],
+          [messages[0]!.at[0], { words: 'waits', isPending: true }],
           [
             messages.find(({ isReply }) => isReply)!.at[1],
             isBroken ? { words: 'rejected', tone: 'wrong' } : { words: 'accepted', tone: 'good' },

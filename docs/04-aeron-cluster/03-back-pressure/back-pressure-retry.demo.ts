@@ -15,8 +15,8 @@ const delay = 10;
 const idleTime = 20;
 const responseLength = 33;
 const bids = [
-  { by: 'Ben', at: 15 },
-  { by: 'Ana', at: 40 },
+  { bidder: 'Ben', at: 15 },
+  { bidder: 'Ana', at: 40 },
 ] as const;
 
 /** How many times the service offers a response, once the fix is in. */
@@ -75,9 +75,9 @@ function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
   const outcome: ResponseTimes = { retriesUntil: end };
   let now = 0;
   const idle = () => void (now = Math.min(now + idleTime, end));
-  for (const { by, at } of bids) {
+  for (const { bidder, at } of bids) {
     now = Math.max(now, at + delay);
-    const stream = createPublication(() => by === 'Ben' && (now < readsAt || stopsAt <= readsAt));
+    const stream = createPublication(() => bidder === 'Ben' && (now < readsAt || stopsAt <= readsAt));
     // The end of the run is the only way out of the unbounded loop.
     const offer = () => (now >= end ? CLOSED : stream.claim(responseLength));
     // BEGIN DISPLAYED CODE
@@ -90,8 +90,8 @@ function run(stopsAt: Time, readsAt: Time, isFixed: boolean): ResponseTimes {
       }
     }
     // END DISPLAYED CODE
-    if (respond() > 0) outcome[by] = now;
-    if (by === 'Ben') outcome.retriesUntil = now;
+    if (respond() > 0) outcome[bidder] = now;
+    if (bidder === 'Ben') outcome.retriesUntil = now;
   }
   return outcome;
 }
@@ -109,7 +109,7 @@ function draw(stopsAt: Time, readsAt: Time, { Ben, Ana, retriesUntil }: Response
     [retriesUntil, Ben ? 'free' : 'gives up, and is free'],
   ];
   const ana: LaneChange[] = [
-    [anasBid - delay, { words: 'waits', isUnsure: true }],
+    [anasBid - delay, { words: 'waits', isPending: true }],
     [Ana ? Ana + delay : end, { words: 'accepted', tone: 'good' }],
   ];
   const response = (to: string, at: Time | undefined): LaneMessage[] =>

@@ -97,7 +97,7 @@ export const boxOffice = (maxAttempts: number): Application => ({
     },
     decode: (buffer) => ({
       correlationId: buffer.getLong(0),
-      words: `seat ${buffer.getLong(8)}`,
+      text: `seat ${buffer.getLong(8)}`,
     }),
   },
 });

@@ -3,10 +3,10 @@ import { parseScenario, runScenario } from '#course/sim';
 import { boxOffice } from './box-office.ts';
 
 const maxAttempts = 1; // offers per response
-const refusals = 1; // how many offers in a row are back-pressured
+const rejections = 1; // how many offers in a row are back-pressured
 
 const { world, trace } = runScenario(
-  clusterSystem(boxOffice(maxAttempts), { refusals }),
+  clusterSystem(boxOffice(maxAttempts), { rejections }),
   parseScenario(`
     seed 15
     latency 10ms

@@ -5,7 +5,7 @@ import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
-import { clusterSystem, quick, type Application } from '../../../src/systems/aeron/index.ts';
+import { clusterSystem, defaultTimings, type Application } from '../../../src/systems/aeron/index.ts';
 import { nameOf } from '../../../src/systems/aeron/services/bid-protocol.ts';
 import { boxOfficeProtocol, type Reservation } from '../../../src/systems/aeron/services/box-office.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -16,7 +16,7 @@ const benRequestsAt = 5_000;
 const delay = 40;
 const soldOut = 'sold out';
 /** A long heartbeat interval reduces the events to simulate for each of the 100 seeds. */
-const timings = { ...quick, leaderHeartbeatInterval: 250 };
+const timings = { ...defaultTimings, leaderHeartbeatInterval: 250 };
 /** How long a member is down, and how long before that it writes its snapshot. */
 const downtime = 300;
 const snapshotLeadTime = 200;
@@ -40,7 +40,7 @@ export default {
   seedVariation: 'In those runs, Ana reserves up to one second later.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const reserves = 700 + (seed === 0 ? 0 : seededRandom(seed).integer(1_001));
+    const reservedAt = 700 + (seed === 0 ? 0 : seededRandom(seed).integer(1_001));
     /** Whether a reservation was unpaid when the snapshot was taken. */
     let isUnpaid = false;
     const application: Application = {
@@ -48,7 +48,7 @@ export default {
       protocol,
     };
     const system = clusterSystem(application, { retries: true, timings });
-    const world = startScenario(system, parseScenario(scriptOf(at, reserves), system), { checks: false });
+    const world = startScenario(system, parseScenario(scriptOf(at, reservedAt), system), { checks: false });
     world.run({ until: time[1] });
     const trace = world.trace();
     const isBroken = trace.events.some((event) => event.kind === 'return' && event.reply === soldOut);
@@ -125,14 +125,14 @@ const protocol: Application['protocol'] = {
   encode: (name, id, buffer) => boxOfficeProtocol.encode(`reserve 1 for ${name}`, id, buffer),
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),
-    words: buffer.getLong(8) > 0 ? 'reserved' : soldOut,
+    text: buffer.getLong(8) > 0 ? 'reserved' : soldOut,
   }),
 };
 
-const scriptOf = (restarts: Time, reserves: Time): string => `
+const scriptOf = (restarts: Time, reservedAt: Time): string => `
   seed 15
   latency 10ms
-  at ${reserves}ms client ana sends "Ana" to client
+  at ${reservedAt}ms client ana sends "Ana" to client
   at ${restarts - snapshotLeadTime}ms fire snapshot of m0
   ${['m0', 'm1', 'm2'].map((member) => `at ${restarts}ms stop ${member}\n  at ${restarts + downtime}ms restart ${member}`).join('\n  ')}
   at ${benRequestsAt}ms client ben sends "Ben" to client`;

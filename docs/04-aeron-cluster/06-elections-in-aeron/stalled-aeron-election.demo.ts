@@ -4,7 +4,7 @@ import { parseScenario, startScenario, type Time } from '../../../src/sim/index.
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
-import { quick } from '../../../src/systems/aeron/timings.ts';
+import { defaultTimings } from '../../../src/systems/aeron/timings.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './stalled-aeron-election.demo.json' with { type: 'json' };
 
@@ -18,13 +18,13 @@ const lastCheckAt = 4_150;
 const incidents = [
   {
     name: 'Incident A',
-    truth: 'The link is cut, so the canvass finds no majority.',
-    trouble: 'partition m0 | m1',
+    description: 'The link is cut, so the canvass finds no majority.',
+    fault: 'partition m0 | m1',
   },
   {
     name: 'Incident B',
-    truth: 'The link is slow: a vote takes 120 ms, and a ballot lasts 100.',
-    trouble: 'latency 60ms',
+    description: 'The link is slow: a vote takes 120 ms, and a ballot lasts 100.',
+    fault: 'latency 60ms',
   },
 ] as const;
 
@@ -71,14 +71,14 @@ export default {
       return text;
     }
     // END DISPLAYED CODE
-    const runIncident = ({ name, truth, trouble }: (typeof incidents)[number]) => {
-      const timings = { ...quick };
+    const runIncident = ({ name, description, fault }: (typeof incidents)[number]) => {
+      const timings = { ...defaultTimings };
       const system = clusterSystem(auction, { timings });
       const script = `
         seed 17
         latency 1ms to 5ms
         at ${crashAt}ms stop m2
-        at ${crashAt}ms ${trouble}`;
+        at ${crashAt}ms ${fault}`;
       const world = startScenario(system, parseScenario(script, system), { checks: false });
       const checkStatus = (at: Time) => {
         world.run({ until: at });
@@ -102,7 +102,7 @@ export default {
       const isBroken = !hasLeader();
       if (!isBroken) last.words = 'done';
       return {
-        ...{ name, truth, isBroken, electedAt, seen: [...statuses, last] },
+        ...{ name, description, isBroken, electedAt, seen: [...statuses, last] },
         action: repairsLink ? 'link repair' : 'longer timeout',
         outcome: isBroken ? 'Still no leader.' : 'A leader is elected.',
       };

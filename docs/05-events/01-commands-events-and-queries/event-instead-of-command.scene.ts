@@ -9,7 +9,7 @@ export default defineScene({
     'Ana orders a lamp. The order service should send shipping a command, which can be rejected. Instead it publishes the event OrderShipped and invoices her, before anyone has checked the stock.',
   goal: 'Drag “sold out” up, so that lamps run out before the OrderShipped event arrives.',
   handles: {
-    gone: {
+    soldOutAt: {
       label: 'Lamps sell out',
       sign: 'time',
       on: 'Shipping',
@@ -18,8 +18,8 @@ export default defineScene({
       to: 34,
     },
   },
-  play({ gone }) {
-    const hasLamp = receivedAt < gone;
+  play({ soldOutAt }) {
+    const hasLamp = receivedAt < soldOutAt;
     return {
       time: [0, 36],
       actors: [
@@ -59,7 +59,7 @@ export default defineScene({
           text: hasLamp ? 'in stock' : 'no lamp',
           is: hasLamp ? 'good' : 'wrong',
         },
-        { on: 'Shipping', at: gone, text: 'sold out' },
+        { on: 'Shipping', at: soldOutAt, text: 'sold out' },
       ],
       isReached: !hasLamp,
       headline: hasLamp ? 'Ana gets the lamp that she pays for.' : 'Ana pays for nothing.',

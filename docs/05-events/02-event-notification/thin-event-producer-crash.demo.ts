@@ -86,8 +86,8 @@ export default {
           cellsOfState: () => '',
           labelMessage(message, { sentAt }) {
             const { kind, event } = message as ShopMessage;
-            if (kind === 'ask') return 'query';
-            if (kind === 'answer') return { words: isLate ? 'details' : '', isReply: true };
+            if (kind === 'row-query') return 'query';
+            if (kind === 'row-response') return { words: isLate ? 'details' : '', isReply: true };
             return event?.type === 'OrderPaid' && sentAt < at + outage ? 'OrderPaid' : undefined;
           },
         });

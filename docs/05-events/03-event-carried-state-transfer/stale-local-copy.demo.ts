@@ -12,8 +12,8 @@ interface User {
   readonly version: number;
   readonly address: string;
 }
-const before: User = { version: 1, address: 'Berlin' };
-const after: User = { version: 2, address: 'Kiel' };
+const oldUser: User = { version: 1, address: 'Berlin' };
+const newUser: User = { version: 2, address: 'Kiel' };
 
 /** Shipping reads the address from a local copy, which can be stale. */
 export default {
@@ -33,10 +33,10 @@ export default {
   },
   seedVariation: 'In those runs, OrderPaid takes 5 to 40 ms, and the address update is up to 40 ms later.',
   precomputed,
-  play({ at: dragged, isFixed, seed }) {
+  play({ at: baseAt, isFixed, seed }) {
     const random = seededRandom(seed);
-    const at = dragged + (seed === 0 ? 0 : random.integer(41));
-    const copyAt = (now: Time) => (now < at ? before : after);
+    const at = baseAt + (seed === 0 ? 0 : random.integer(41));
+    const copyAt = (now: Time) => (now < at ? oldUser : newUser);
     const orderArrives = payAt + (seed === 0 ? 22 : 5 + random.integer(36));
     // BEGIN DISPLAYED CODE
     function ship(copy: User, userVersion: number) {
@@ -45,18 +45,18 @@ export default {
     }
     // END DISPLAYED CODE
     // The order service saw the move before Ana paid, so OrderPaid names the new version.
-    const { version } = after;
+    const { version } = newUser;
     const mustWait = ship(copyAt(orderArrives), version) === 'wait';
     const shipsAt = mustWait ? at : orderArrives;
     const address = ship(copyAt(shipsAt), version);
-    const isBroken = address !== after.address;
+    const isBroken = address !== newUser.address;
     return {
       isBroken,
       headline: `The lamp goes to ${address}.`,
       why: isBroken
         ? 'OrderPaid arrived before the address update, so the local copy was stale. Shipping saw no error.'
         : mustWait
-          ? `The order names version ${version}, but the copy had version ${before.version}, so shipping waited for the update.`
+          ? `The order names version ${version}, but the copy had version ${oldUser.version}, so shipping waited for the update.`
           : 'The address update had arrived by the time OrderPaid did, so the local copy was current.',
       draw: () => ({
         lanes: [
@@ -85,6 +85,6 @@ export default {
 /** Ana’s address before and after the given time. */
 const addresses = (changesAt: Time, prefix: string) =>
   bandsFrom(time, [
-    [time[0], prefix + before.address],
-    [changesAt, { words: prefix + after.address, tone: 'filled' }],
+    [time[0], prefix + oldUser.address],
+    [changesAt, { words: prefix + newUser.address, tone: 'filled' }],
   ]);

@@ -10,23 +10,23 @@ let store: EventStore<StockEvent> = emptyStore;
 tryAppend({ type: 'LampArrived', data: {} }, 'the supplier', 0);
 
 // Both requests read the stream before either of them appends.
-const seen = read();
-sell('Ana', seen, 'timeout, no response');
-sell('Bob', seen);
+const firstRead = read();
+sell('Ana', firstRead, 'timeout, no response');
+sell('Bob', firstRead);
 
 for (const { version, event } of readStream(store, 'lamps'))
   console.log(version, event.type, JSON.stringify(event.data));
 console.log('Lamps in stock:', read().state);
 
-function sell(customer: string, known: Snapshot<number>, fault?: string): void {
-  const decision = tryDecide(stock, known.state, { customer });
+function sell(customer: string, loaded: Snapshot<number>, fault?: string) {
+  const decision = tryDecide(stock, loaded.state, { customer });
   if (decision.kind === 'rejected') return respond(customer, decision.reason);
   const [event] = decision.events;
-  const error = tryAppend(event!, customer, known.version) ?? fault;
+  const error = tryAppend(event!, customer, loaded.version) ?? fault;
   if (!error) return respond(customer, 'Order confirmed.');
   console.warn(`${customer}'s request: ${error}`);
   if (retryStrategy === 'append-again')
-    return sell(customer, { state: known.state, version: read().version });
+    return sell(customer, { state: loaded.state, version: read().version });
   if (retryStrategy === 'deduplicate' && isRecorded(customer))
     return respond(customer, 'Order confirmed.');
   sell(customer, read());

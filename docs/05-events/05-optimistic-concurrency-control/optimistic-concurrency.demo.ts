@@ -58,8 +58,8 @@ export default {
   play({ at, isFixed, seed }) {
     const anaDuration = seed === 0 ? 40 : 20 + seededRandom(seed).integer(61);
     const purchases = [
-      { customer: 'Ana', reads: anaReadsAt, writes: anaReadsAt + anaDuration },
-      { customer: 'Bob', reads: at, writes: at + bobDuration },
+      { customer: 'Ana', readsAt: anaReadsAt, writesAt: anaReadsAt + anaDuration },
+      { customer: 'Bob', readsAt: at, writesAt: at + bobDuration },
     ] as const;
     const sales = sell(purchases, isFixed);
     const isBroken = sales.filter(({ result }) => result === 'sold').length > 1;
@@ -68,7 +68,7 @@ export default {
       headline: isBroken ? 'One lamp, sold to two people.' : 'The lamp is sold once.',
       why: isBroken
         ? 'Bob’s request read the stock before Ana’s sale was recorded, so both saw one lamp. Nothing checks that the second append is based on a stale read.'
-        : sales.some(({ result }) => result === 'no')
+        : sales.some(({ result }) => result === 'conflict')
           ? `The stock changed after ${sales[1]!.customer}’s request had read it, so that append fails with a version conflict.`
           : 'Bob’s request read the stock after Ana’s sale was recorded.',
       draw: () => draw(sales),
@@ -78,14 +78,14 @@ export default {
 
 interface Purchase {
   readonly customer: Customer;
-  readonly reads: Time;
-  readonly writes: Time;
+  readonly readsAt: Time;
+  readonly writesAt: Time;
 }
 
 interface Sale extends Purchase {
   /** The stock that the request read. If it is 0, the request appends nothing. */
   readonly stockRead: number;
-  readonly result?: 'sold' | 'no';
+  readonly result?: 'sold' | 'conflict';
 }
 
 /** @returns the sales in the order in which the requests append */
@@ -93,18 +93,18 @@ function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[]
   const arrived = { event: { type: 'LampArrived', data: {} }, metadata: { id: 'lamp' } } as const;
   let store: EventStore<Change> = emptyStore;
   write(arrived, 0);
-  const storeVersions = [{ from: 0, list: store }];
+  const storeVersions = [{ from: 0, store }];
   return purchases
-    .toSorted((one, other) => one.writes - other.writes)
+    .toSorted((one, other) => one.writesAt - other.writesAt)
     .map((purchase) => {
-      const { list: then } = storeVersions.findLast(({ from }) => from <= purchase.reads)!;
-      const seen = rehydrate(stock, readStream(then, 'lamps'));
-      const decision = tryDecide(stock, seen.state, purchase.customer);
-      const sale = { ...purchase, stockRead: seen.state };
+      const storeAtRead = storeVersions.findLast(({ from }) => from <= purchase.readsAt)!.store;
+      const snapshot = rehydrate(stock, readStream(storeAtRead, 'lamps'));
+      const decision = tryDecide(stock, snapshot.state, purchase.customer);
+      const sale = { ...purchase, stockRead: snapshot.state };
       if (decision.kind === 'rejected') return sale;
       // BEGIN DISPLAYED CODE
       function expectedVersion(): ExpectedVersion {
-        if (isFixed) return seen.version;
+        if (isFixed) return snapshot.version;
         return 'any';
       }
       // END DISPLAYED CODE
@@ -112,8 +112,8 @@ function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[]
         { event: decision.events[0]!, metadata: { id: purchase.customer } },
         expectedVersion(),
       );
-      storeVersions.push({ from: purchase.writes + delay, list: store });
-      return { ...sale, result: isSold ? 'sold' : 'no' };
+      storeVersions.push({ from: purchase.writesAt + delay, store });
+      return { ...sale, result: isSold ? 'sold' : 'conflict' };
     });
 
   function write(event: NewEvent<Change>, expected: ExpectedVersion): boolean {
@@ -127,23 +127,23 @@ function draw(sales: readonly Sale[]): Lanes {
   const sold = sales.filter(({ result }) => result === 'sold');
   const laneOf = (name: Customer): Lane => {
     const sale = sales.find(({ customer }) => customer === name)!;
-    const { reads, writes, result } = sale;
+    const { readsAt, writesAt, result } = sale;
     const outcome: LaneChange[1] =
-      result === 'no'
+      result === 'conflict'
         ? 'version conflict'
         : sale === sold[0]
           ? 'sold'
           : { words: 'sold again', tone: 'wrong' };
     const changes: LaneChange[] = result
       ? [
-          [reads + delay, 'saw 1 lamp'],
-          [writes + delay, outcome],
+          [readsAt + delay, 'saw 1 lamp'],
+          [writesAt + delay, outcome],
         ]
-      : [[reads + delay, 'saw 0 lamps: out of stock']];
+      : [[readsAt + delay, 'saw 0 lamps: out of stock']];
     return { name, bands: bandsFrom(time, changes) };
   };
-  const stockLevels = sold.map(({ writes }, index): LaneChange => [
-    writes + delay,
+  const stockLevels = sold.map(({ writesAt }, index): LaneChange => [
+    writesAt + delay,
     index === 0 ? '0' : { words: '−1', tone: 'wrong' },
   ]);
   return {
@@ -152,16 +152,16 @@ function draw(sales: readonly Sale[]): Lanes {
       { name: 'Stock', bands: bandsFrom(time, [[0, '1 lamp'], ...stockLevels]) },
       laneOf('Bob'),
     ],
-    messages: sales.flatMap(({ customer, reads, writes, result }): LaneMessage[] => {
+    messages: sales.flatMap(({ customer, readsAt, writesAt, result }): LaneMessage[] => {
       const read = {
         from: 'Stock',
         to: customer,
-        at: [reads, reads + delay],
+        at: [readsAt, readsAt + delay],
         words: 'read',
         isReply: true,
       } as const;
       return result
-        ? [read, { from: customer, to: 'Stock', at: [writes, writes + delay], words: 'append' }]
+        ? [read, { from: customer, to: 'Stock', at: [writesAt, writesAt + delay], words: 'append' }]
         : [read];
     }),
   };

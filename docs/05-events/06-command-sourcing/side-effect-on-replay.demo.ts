@@ -25,8 +25,16 @@ const decideAt = 4_000;
 const time = [1_000, 5_500] as const;
 
 const scenarios = [
-  { name: 'Scenario 1', truth: 'The shop crashed right before the charge.', crash: 'crash shop before send' },
-  { name: 'Scenario 2', truth: 'The shop crashed right after the charge.', crash: 'crash shop after send' },
+  {
+    name: 'Scenario 1',
+    description: 'The shop crashed right before the charge.',
+    crash: 'crash shop before send',
+  },
+  {
+    name: 'Scenario 2',
+    description: 'The shop crashed right after the charge.',
+    crash: 'crash shop after send',
+  },
 ] as const;
 
 /** After a crash, the command log doesn’t say whether a command’s side effect happened. */
@@ -42,7 +50,7 @@ export default {
   },
   precomputed,
   play({ at: action, isFixed }) {
-    const sellOn = ({ name, truth, crash }: (typeof scenarios)[number]) => {
+    const runCase = ({ name, description, crash }: (typeof scenarios)[number]) => {
       const system: System<Shop | Bank, Charge, number> = {
         nodes: ['shop', 'bank'],
         program: (node: string) => (node === 'shop' ? shop(isFixed, isFixed || action === 0) : bank),
@@ -57,12 +65,12 @@ export default {
       world.run({ until: time[1] });
       const { paid } = world.state('bank') as Bank;
       return {
-        ...{ name, truth, trace: world.trace() },
+        ...{ name, description, trace: world.trace() },
         isBroken: paid !== 116,
         outcome: `Bob paid €${paid}.`,
       };
     };
-    const [before, after] = [sellOn(scenarios[0]), sellOn(scenarios[1])];
+    const [before, after] = [runCase(scenarios[0]), runCase(scenarios[1])];
     return {
       isBroken: before.isBroken || after.isBroken,
       ...(after.isBroken
@@ -109,11 +117,11 @@ interface Shop {
 
 interface Bank {
   readonly paid: number;
-  readonly known: readonly string[];
+  readonly seenKeys: readonly string[];
 }
 
 /** Adds the tax to the price, and charges the customer. */
-const book: RuleVersions<null, number, number> = [
+const rules: RuleVersions<null, number, number> = [
   {
     initialState: () => null,
     execute: (state, euros) => ({ kind: 'done', state, effects: [(euros * 116) / 100] }),
@@ -135,8 +143,11 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
     switch (input.kind) {
       case 'start': {
         const { journal = emptyJournal } = input.disk as Partial<Shop>;
-        const isAgain = journal.entries.length > 0 && chargesAgain;
-        return { state: { journal }, effects: isAgain ? [setTimer('charge', decideAt - restartAt)] : [] };
+        const shouldResend = journal.entries.length > 0 && chargesAgain;
+        return {
+          state: { journal },
+          effects: shouldResend ? [setTimer('charge', decideAt - restartAt)] : [],
+        };
       }
       case 'request': {
         const journal = appendCommand(state.journal, input.command, 1);
@@ -145,7 +156,7 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
       default:
         return {
           state,
-          effects: replay(book, state.journal).outcomes.flatMap(({ entry, outcome }) =>
+          effects: replay(rules, state.journal).outcomes.flatMap(({ entry, outcome }) =>
             outcome.kind === 'done'
               ? outcome.effects.map((euros) => charge({ position: entry.position, euros }))
               : [],
@@ -157,11 +168,11 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
 
 /** Processes one charge per idempotency key. */
 const bank: Program<Bank, Charge, number> = {
-  init: () => ({ paid: 0, known: [] }),
+  init: () => ({ paid: 0, seenKeys: [] }),
   step(state, input) {
-    if (input.kind !== 'message' || state.known.includes(input.message.key)) return { state, effects: [] };
+    if (input.kind !== 'message' || state.seenKeys.includes(input.message.key)) return { state, effects: [] };
     const { key, euros } = input.message;
-    return { state: { paid: state.paid + euros, known: [...state.known, key] }, effects: [] };
+    return { state: { paid: state.paid + euros, seenKeys: [...state.seenKeys, key] }, effects: [] };
   },
 };
 

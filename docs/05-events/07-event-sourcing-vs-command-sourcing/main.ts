@@ -8,7 +8,7 @@ import type { OrderCommand, OrderEvent } from './orders.ts';
 // Release 1 has the bug, and release 2 fixes it.
 const replayWith: Release | 'recorded' = 2;
 
-const march: OrderCommand[] = [
+const requests: OrderCommand[] = [
   { kind: 'PlaceOrder', order: 1, cents: 11_111 }, // Ana
   { kind: 'PayOrder', order: 1, cents: 10_000 },
   { kind: 'PlaceOrder', order: 2, cents: 10_000 }, // Bob
@@ -19,7 +19,7 @@ const march: OrderCommand[] = [
 // Both shops handle the same commands in March, running release 1.
 let events: EventStore<OrderEvent> = emptyStore;
 let commands: CommandJournal<OrderCommand> = emptyJournal;
-for (const [index, command] of march.entries()) {
+for (const [index, command] of requests.entries()) {
   const envelope = { id: `web-${index}`, command };
   const handled = handle(orderDecider(1), events, `${command.order}`, envelope);
   if (handled.kind === 'recorded') events = handled.store;

@@ -14,11 +14,11 @@ const events = [
 const move = events[1]!;
 
 const time = [-8, 36] as const;
-const lampLeaves = 10;
+const shippedOn = 10;
 const days: readonly Day[] = Array.from({ length: time[1] - time[0] }, (_, index) => time[0] + index);
 const dateOf = (day: Day): string => (day > 0 ? `March ${day}` : `February ${day + 28}`);
 
-const livedIn = (day: Day): string => events.findLast(({ since }) => since <= day)!.city;
+const actualCityOn = (day: Day): string => events.findLast(({ since }) => since <= day)!.city;
 const recordedBy = (day: Day): string => events.findLast(({ recordedOn }) => recordedOn <= day)!.city;
 
 /** Replaying too much of the log gives the wrong state for a past date. */
@@ -33,7 +33,7 @@ export default {
     instruction: 'Drag the date to find the days for which the replay is correct.',
     sign: 'request',
     on: 'Replay returns',
-    start: lampLeaves,
+    start: shippedOn,
     from: -5,
     to: 30,
     step: 1,
@@ -50,24 +50,24 @@ export default {
       return address;
     }
     // END DISPLAYED CODE
-    const known = addressOn(at);
-    const isBroken = known !== recordedBy(at);
+    const onRecord = addressOn(at);
+    const isBroken = onRecord !== recordedBy(at);
     const date = dateOf(at);
     return {
       isBroken,
       headline: isBroken
-        ? `The replay says ${known}, but on ${date} the shop had ${recordedBy(at)}.`
-        : `On ${date}, the shop’s address for Ana was ${known}.`,
+        ? `The replay says ${onRecord}, but on ${date} the shop had ${recordedBy(at)}.`
+        : `On ${date}, the shop’s address for Ana was ${onRecord}.`,
       why: isBroken
         ? `The replay applies the whole log, including the move, which wasn’t recorded until ${dateOf(move.recordedOn)}.`
-        : known === livedIn(at)
+        : onRecord === actualCityOn(at)
           ? `${isFixed ? 'The replay stops at that date' : 'The whole log had been recorded by then'}, and that’s also where Ana lived.`
-          : `The replay stops at that date. Ana already lived in ${livedIn(at)}, but hadn’t reported it yet.`,
+          : `The replay stops at that date. Ana already lived in ${actualCityOn(at)}, but hadn’t reported it yet.`,
       draw: () => ({
         messages: [],
         lanes: [
           {
-            ...laneOf('Ana lived in', livedIn),
+            ...laneOf('Ana lived in', actualCityOn),
             moments: [{ at: move.recordedOn, words: 'move recorded' }],
           },
           laneOf('Shop had on file', recordedBy),

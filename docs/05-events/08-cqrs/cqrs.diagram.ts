@@ -18,29 +18,29 @@ const script = [
 const lag = 'at 190ms latency 60ms on users -> user-list';
 
 /** Ana's address in one of the two databases, and the version of that database. */
-interface Stored {
+interface Address {
   readonly city: string | undefined;
   readonly version: number;
 }
-const written = (tables?: WriteSideTables<UserRow>): Stored => ({
+const fromTables = (tables?: WriteSideTables<UserRow>): Address => ({
   city: tables?.rows['ana']?.address,
   version: tables?.position ?? 0,
 });
-const projected = (view?: ProjectionState<UserAddresses>): Stored => ({
+const fromView = (view?: ProjectionState<UserAddresses>): Address => ({
   city: view?.view['ana']?.address,
   version: view?.checkpoint ?? 0,
 });
-const inWriteDb = (disk: Disk) => written(disk['tables'] as WriteSideTables<UserRow>);
-const inReadDb = (disk: Disk) => projected(disk['view'] as ProjectionState<UserAddresses>);
+const inWriteDb = (disk: Disk) => fromTables(disk['tables'] as WriteSideTables<UserRow>);
+const inReadDb = (disk: Disk) => fromView(disk['view'] as ProjectionState<UserAddresses>);
 
-const short = ({ city, version }: Stored) => `${city} v${version}`;
-const showDb = ({ city, version }: Stored) => ({
+const formatRow = ({ city, version }: Address) => `${city} v${version}`;
+const showDb = ({ city, version }: Address) => ({
   status: `version ${version}`,
   sections: [diskSection([`Ana: ${city}`])],
 });
 
 const cityIn = (reply: ShopReply) =>
-  reply.kind === 'answer' ? /Berlin|Bonn/.exec(reply.lines.join())?.[0] : undefined;
+  reply.kind === 'result' ? /Berlin|Bonn/.exec(reply.lines.join())?.[0] : undefined;
 const repliesTo = (now: SystemSnapshot) =>
   now.client<ShopRequest, ShopReply>('ana').done.map(({ reply }) => reply);
 const heldQueries = (now: SystemSnapshot) =>
@@ -78,8 +78,9 @@ const diagram: Diagram = {
       wide: [578, 2, 140, 88],
       narrow: [183, 1, 140, 88],
       show: (_: unknown, disk) => showDb(inWriteDb(disk)),
-      write: (tables: WriteSideTables<UserRow>, key) => (key === 'tables' ? short(written(tables)) : null),
-      read: (disk) => short(inWriteDb(disk)),
+      write: (tables: WriteSideTables<UserRow>, key) =>
+        key === 'tables' ? formatRow(fromTables(tables)) : null,
+      read: (disk) => formatRow(inWriteDb(disk)),
     },
     {
       id: 'user-list',
@@ -87,10 +88,10 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [260, 162, 180, 116],
       narrow: [168, 252, 170, 116],
-      show({ state: { following, waiting } }: ServiceNodeState<ReaderState<UserAddresses>>) {
-        const { city, version } = projected(following.sources['users']);
-        const held = waiting.map(({ atLeast }): SectionRow => ({
-          text: `query needs v${atLeast}`,
+      show({ state: { subscription, waiting } }: ServiceNodeState<ReaderState<UserAddresses>>) {
+        const { city, version } = fromView(subscription.sources['users']);
+        const held = waiting.map(({ minPosition }): SectionRow => ({
+          text: `query needs v${minPosition}`,
           isPending: true,
         }));
         return {
@@ -112,8 +113,8 @@ const diagram: Diagram = {
       wide: [578, 176, 140, 88],
       narrow: [183, 411, 140, 88],
       show: (_: unknown, disk) => showDb(inReadDb(disk)),
-      write: (view: ProjectionState<UserAddresses>) => short(projected(view)),
-      read: (disk) => short(inReadDb(disk)),
+      write: (view: ProjectionState<UserAddresses>) => formatRow(fromView(view)),
+      read: (disk) => formatRow(inReadDb(disk)),
     },
   ],
   routes: [
@@ -133,9 +134,9 @@ const diagram: Diagram = {
         return { text: `Move to ${message.address}` };
       case 'list-users':
         return {
-          text: message.atLeast ? `Address? ≥v${message.atLeast}` : 'Address?',
+          text: message.minPosition ? `Address? ≥v${message.minPosition}` : 'Address?',
         };
-      case 'facts': {
+      case 'events': {
         const last = message.events.at(-1);
         return last
           ? {
@@ -146,7 +147,7 @@ const diagram: Diagram = {
       }
       case 'done':
         return { kind: 'reply', text: `OK v${message.position}` };
-      case 'answer':
+      case 'result':
         return { kind: 'reply', text: cityIn(message) ?? 'not found' };
       case 'rejected':
         return { kind: 'reply', text: 'try later' };
@@ -167,7 +168,7 @@ const diagram: Diagram = {
         'The query needs a newer version than the read model has, so the read model holds it.',
       ...replies.map((reply) => {
         if (reply.kind === 'done') return routine('The client receives the confirmation.');
-        if (reply.kind !== 'answer')
+        if (reply.kind !== 'result')
           return 'The query fails, because the read model didn’t catch up in time.';
         return cityIn(reply) === write.city
           ? routine(`The client sees ${write.city}, as in the write model.`)
@@ -194,10 +195,10 @@ const diagram: Diagram = {
         text: `Queries fail until you restart the read model. The write model still accepts commands, and has ${write.city}.`,
       };
     if (read.version < write.version) return { kind: 'failed', text: 'The read model never caught up.' };
-    const seen = repliesTo(end).map(cityIn).findLast(Boolean);
+    const lastRead = repliesTo(end).map(cityIn).findLast(Boolean);
     return {
       kind: 'ok',
-      text: `Both models now have ${write.city}, at version ${write.version}.${seen && seen !== write.city ? ` The client’s query came too early and returned ${seen}: the read model is only **eventually consistent**.` : ''}`,
+      text: `Both models now have ${write.city}, at version ${write.version}.${lastRead && lastRead !== write.city ? ` The client’s query came too early and returned ${lastRead}: the read model is only **eventually consistent**.` : ''}`,
     };
   },
 

@@ -105,8 +105,8 @@ export default {
           'move-user': 'move',
           'list-users': 'query',
           done: '',
-          facts: 'event',
-          answer: '',
+          events: 'event',
+          result: '',
         };
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'Write model', 'user-list': 'Read model' },
@@ -147,6 +147,6 @@ const cityIn = (reply: unknown): string | undefined =>
 type Model = WriteSideState<UserRow> | ReaderState<Rows<Pick<UserRow, 'address'>>>;
 
 function storedCity({ state }: ServiceNodeState<Model>): string {
-  const users = 'tables' in state ? state.tables.rows : state.following.sources['users']?.view;
+  const users = 'tables' in state ? state.tables.rows : state.subscription.sources['users']?.view;
   return users?.['ana']?.address ?? '';
 }

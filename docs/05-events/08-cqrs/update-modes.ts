@@ -17,10 +17,10 @@ function changeAddress(user: string, to: string): void {
   rowsTouched.command += 1;
 
   // An incremental update changes only the two affected rows.
-  const project = (by: 'command' | 'background') => {
+  const project = (source: 'command' | 'background') => {
     usersPerCity[from]! -= 1;
     usersPerCity[to] = (usersPerCity[to] ?? 0) + 1;
-    rowsTouched[by] += 2;
+    rowsTouched[source] += 2;
   };
   if (updateMode === 'sync') project('command');
   if (updateMode === 'async') pending.push(() => project('background'));

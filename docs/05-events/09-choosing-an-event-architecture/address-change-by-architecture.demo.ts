@@ -9,7 +9,7 @@ const time = [400, 560] as const;
 const [earliest, latest, step] = [paidAt - 40, paidAt + 65, 5];
 
 /** When each implementation reads the address. A change after `cutoff` is too late. */
-const lamps = [
+const shops = [
   { shop: 'notification', reads: 'reads it after an order query', cutoff: paidAt + 47.5 },
   { shop: 'carried state', reads: 'reads a copy on payment', cutoff: paidAt - 2.5 },
   { shop: 'event sourcing', reads: 'reads a copy after packing', cutoff: paidAt + 37.5 },
@@ -36,30 +36,30 @@ export default {
   },
   precomputed,
   play({ at }) {
-    const late = lamps.filter(({ cutoff }) => at > cutoff);
+    const late = shops.filter(({ cutoff }) => at > cutoff);
     const when =
       at === paidAt
         ? 'as she paid'
         : `${Math.abs(at - paidAt)} ms ${at < paidAt ? 'before' : 'after'} paying`;
     const lateShops =
-      late.length === lamps.length ? 'every implementation' : formatList(late.map(({ shop }) => shop));
+      late.length === shops.length ? 'every implementation' : formatList(late.map(({ shop }) => shop));
     return {
       isBroken: late.length > 0,
       headline:
         late.length === 0
           ? 'All five lamps go to Bonn.'
-          : late.length === lamps.length
+          : late.length === shops.length
             ? 'All five lamps go to Berlin.'
             : `${late.length === 1 ? 'One lamp goes' : `${late.length} of 5 lamps go`} to Berlin.`,
       why:
         late.length === 0
           ? `She changed her address ${when}. Every implementation reads it after the change has arrived.`
-          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % lamps.length > 1 ? '' : 's'} the address before the change arrives.${late.length < lamps.length ? ' The others read it after further steps, and so see Bonn.' : ''}`,
+          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % shops.length > 1 ? '' : 's'} the address before the change arrives.${late.length < shops.length ? ' The others read it after further steps, and so see Bonn.' : ''}`,
       draw: () => ({
         messages: [],
         lanes: [
           { name: 'Ana', bands: eventsFrom(time, [[paidAt, 'pays']]) },
-          ...lamps.map(({ shop, reads, cutoff }): Lane => ({
+          ...shops.map(({ shop, reads, cutoff }): Lane => ({
             name: shop[0]!.toUpperCase() + shop.slice(1),
             statuses: [{ at: time[0], words: reads }],
             bands: bandsFrom(time, [

@@ -53,7 +53,7 @@ const member = (sender: Sender): Program<Member, Email> => ({
       else if (key) outbox = [...outbox, { id: effect.position, to: key }];
     }
     const added = outbox.filter((email) => !state.outbox.includes(email));
-    const sends = sender === 'every replica' || isLeader(after);
+    const shouldSend = sender === 'every replica' || isLeader(after);
     return {
       state: { ...after, outbox },
       effects: [
@@ -61,7 +61,7 @@ const member = (sender: Sender): Program<Member, Email> => ({
           (effect) =>
             effect.kind !== 'reply' || !effect.client.startsWith('provider'),
         ) as []),
-        ...(sends ? added.map(sendEmail) : []),
+        ...(shouldSend ? added.map(sendEmail) : []),
         ...(hasOutbox && added.length > 0 ? [setTimer('outbox', 100)] : []),
       ],
     };

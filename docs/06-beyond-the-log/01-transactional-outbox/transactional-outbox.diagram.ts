@@ -63,7 +63,7 @@ const boxesOf = (hasOutbox: boolean): readonly DiagramBox[] => [
   },
 ];
 
-function factsOf(now: SystemSnapshot) {
+function summaryOf(now: SystemSnapshot) {
   const { orders, outbox } = now.state<OutboxTables>('db');
   const { delivered, duplicates } = now.state<EmailProviderState>('provider');
   return {
@@ -75,7 +75,7 @@ function factsOf(now: SystemSnapshot) {
 }
 
 function isEmailLost(now: SystemSnapshot): boolean {
-  const { isStored, row, emails } = factsOf(now);
+  const { isStored, row, emails } = summaryOf(now);
   return isStored && emails === 0 && (!row || row.isSent);
 }
 
@@ -151,7 +151,7 @@ const diagram: Diagram = {
   },
 
   changes(before, after) {
-    const [old, now] = [factsOf(before), factsOf(after)];
+    const [old, now] = [summaryOf(before), summaryOf(after)];
     return [
       now.isStored &&
         !old.isStored &&
@@ -162,7 +162,7 @@ const diagram: Diagram = {
     ];
   },
   outcome(end) {
-    const { isStored, row, emails } = factsOf(end);
+    const { isStored, row, emails } = summaryOf(end);
     if (isEmailLost(end))
       return {
         kind: 'failed',

@@ -41,9 +41,9 @@ const service = (strategy: Strategy): Program<Bank, string> => ({
     if (input.kind !== 'timer') return { state: bank, effects: [] };
     if (input.timer === 'poll') return relay(strategy, bank);
 
-    const done = bank.open.find((row) => input.timer === `commit ${row.id}`);
-    if (!done) return { state: bank, effects: [] };
-    const { request, ...row } = done;
+    const tx = bank.open.find((row) => input.timer === `commit ${row.id}`);
+    if (!tx) return { state: bank, effects: [] };
+    const { request, ...row } = tx;
     return {
       state: { ...bank, rows: [...bank.rows, row] },
       effects: [
@@ -92,5 +92,5 @@ export const bankAndShop = (strategy: Strategy): System => ({
   nodes: ['bank', 'shop'],
   program: (node) =>
     (node === 'bank' ? service(strategy) : shop) as Program<unknown, unknown>,
-  readCommand: (words) => words,
+  readCommand: (text) => text,
 });

@@ -5,7 +5,7 @@ import { bankAndShop, type Strategy } from './bank.ts';
 const strategy = 'dual-write' as Strategy;
 
 // The relay runs at 40 ms: it publishes, and then saves its checkpoint.
-const sent = strategy === 'dual-write' ? '35ms' : '40ms';
+const publishAt = strategy === 'dual-write' ? '35ms' : '40ms';
 const effect = strategy === 'dual-write' ? 2 : 1;
 
 const cases = {
@@ -17,7 +17,7 @@ const cases = {
   'slow transaction': { duration: 60, fault: '' },
   'crash after publish': {
     duration: 5,
-    fault: `at ${sent} crash bank after effect ${effect}`,
+    fault: `at ${publishAt} crash bank after effect ${effect}`,
   },
 };
 

@@ -67,7 +67,7 @@ export default {
     let lastId = 0;
     const polls = [firstPollAt, firstPollAt + pollInterval].map((now): Poll => {
       const table = now < at ? { committed: [2], open: [1] } : { committed: [1, 2], open: [] };
-      const poll = { at: now, above: lastId, ids: newRows(table, lastId) };
+      const poll = { at: now, lastId, ids: newRows(table, lastId) };
       lastId = Math.max(lastId, ...poll.ids);
       return poll;
     });
@@ -88,7 +88,7 @@ export default {
 interface Poll {
   /** When the query reads the table. */
   readonly at: Time;
-  readonly above: number;
+  readonly lastId: number;
   readonly ids: readonly number[];
 }
 
@@ -97,7 +97,7 @@ function lanesOf(polls: readonly Poll[], anaCommitsAt: Time): Lanes {
   const rows = (ids: readonly number[]) => `${ids.length > 1 ? 'rows' : 'row'} ${ids.join(', ')}`;
   const outbox = stackRows(
     bandsFrom(time, [
-      [anaInsertsAt, { words: 'row 1', isUnsure: true }],
+      [anaInsertsAt, { words: 'row 1', isPending: true }],
       [anaCommitsAt, { words: 'row 1 committed', tone: 'filled' }],
     ]),
     bandsFrom(time, [[benCommitsAt, { words: 'row 2 committed', tone: 'filled' }]]),
@@ -117,8 +117,8 @@ function lanesOf(polls: readonly Poll[], anaCommitsAt: Time): Lanes {
       { name: 'Shop', bands: bandsFrom(time, received) },
     ],
     messages: [
-      ...polls.flatMap(({ at, above, ids }): LaneMessage[] => [
-        { from: 'Relay', to: 'Outbox', at: [at - delay, at], words: `ID > ${above}?` },
+      ...polls.flatMap(({ at, lastId, ids }): LaneMessage[] => [
+        { from: 'Relay', to: 'Outbox', at: [at - delay, at], words: `ID > ${lastId}?` },
         {
           from: 'Outbox',
           to: 'Relay',

@@ -11,7 +11,7 @@ interface Database {
   readonly terms: readonly Term[];
 }
 interface Leader {
-  readonly leads: boolean;
+  readonly isLeader: boolean;
 }
 type Nodes = { readonly voters: null; readonly database: Database } & Readonly<Record<'n1' | 'n2', Leader>>;
 type FencingState = GlobalState<Nodes, Message>;
@@ -19,12 +19,12 @@ type FencingState = GlobalState<Nodes, Message>;
 const prices: Readonly<Record<Term, string>> = { 1: '€10', 2: '€20' };
 
 /** Writes its price as soon as it becomes leader. */
-const leader = (term: Term, since: 'start' | 'message'): Program<Leader, Message> => ({
-  init: () => ({ leads: false }),
+const leader = (term: Term, electedOn: 'start' | 'message'): Program<Leader, Message> => ({
+  init: () => ({ isLeader: false }),
   step: (state, { kind }) =>
-    kind === since && !state.leads
+    kind === electedOn && !state.isLeader
       ? {
-          state: { leads: true },
+          state: { isLeader: true },
           effects: [send('database', { kind: 'write', token: term })],
         }
       : { state, effects: [] },
@@ -57,7 +57,7 @@ const voters: Program<null, Message> = {
   }),
 };
 
-const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
+const modelOf = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
   nodes: {
     voters,
     n1: leader(1, 'start'),
@@ -65,7 +65,7 @@ const writes = (isFenced: boolean, copies = 0): ModelSpec<Nodes, Message> => ({
     n2: leader(2, 'message'),
   },
   faults: { copies },
-  broken: (at) => (hasStaleWrite(at) ? 'old price' : null),
+  violation: (at) => (hasStaleWrite(at) ? 'old price' : null),
 });
 
 /** Whether an old price has replaced a new one, even if the new one was written once more. */
@@ -76,12 +76,12 @@ const hasStaleWrite = ({ nodes }: FencingState): boolean => {
 
 const fencingPuzzle: Puzzle<Nodes, Message> = {
   goal: 'Overwrite the new price with the old one.',
-  story:
+  intro:
     'n1, the leader of term 1, has sent the database the old price, €10. The other servers have since voted for n2 in term 2. You control the network.',
   visibleNodes: ['n1', 'database', 'n2'],
   rounds: [
     {
-      rules: writes(false),
+      rules: modelOf(false),
       rule: 'When n2 receives the votes, it becomes leader and sends the new price, €20. The database applies every write as it arrives.',
       won: () => ({
         headline: 'The *old price* is back.',
@@ -90,23 +90,23 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
       next: 'Add fencing tokens',
     },
     {
-      rules: writes(true, 2),
+      rules: modelOf(true, 2),
       rule: 'Each write carries its leader’s term as a token. The database rejects a token lower than the highest it has seen.',
       power: 'Try again. This time, you can also duplicate two messages.',
       proof: {
         claim: 'The old price comes back in',
         why: 'Once n2’s write is applied, the database has seen token 2, and all of n1’s writes carry token 1.',
         within: 'with up to two duplicates',
-        without: writes(false, 2),
+        without: modelOf(false, 2),
       },
     },
   ],
   displayNode(node, at) {
     const { n1, n2, database } = at.nodes;
     if (node !== 'database') {
-      const { leads } = (node === 'n1' ? n1 : n2).state;
+      const { isLeader } = (node === 'n1' ? n1 : n2).state;
       const note = node === 'n1' ? 'term 1' : 'term 2';
-      return leads
+      return isLeader
         ? { name: node, role: 'leader', value: 'Leader', unit: note }
         : { name: node, role: 'candidate', value: 'Candidate', unit: note };
     }
@@ -130,7 +130,7 @@ const fencingPuzzle: Puzzle<Nodes, Message> = {
     if (move.kind !== 'deliver') return 'The message is duplicated.';
     const { message } = move.packet;
     if (message.kind === 'elected')
-      return before.nodes.n2.state.leads
+      return before.nodes.n2.state.isLeader
         ? 'n2 is already the leader.'
         : 'n2 becomes leader and sends its price. n1 hasn’t been notified.';
     const price = prices[message.token];

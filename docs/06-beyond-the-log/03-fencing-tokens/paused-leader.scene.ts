@@ -1,7 +1,7 @@
 import { defineScene } from '../../../src/figures/scenes/scene.ts';
 
 /** When the price that n2 writes arrives. */
-const corrected = 27;
+const correctedAt = 27;
 
 /** A paused leader resumes and completes a stale write. */
 export default defineScene({
@@ -9,7 +9,7 @@ export default defineScene({
     'The leader, n1, reads a mistyped price of €10 and pauses before writing it to the database. n2 takes over and writes the correct price, €110.',
   goal: 'Drag the end of n1’s pause so that the final price is €10.',
   handles: {
-    wakes: {
+    resumeAt: {
       label: 'n1 resumes',
       sign: 'wake',
       on: 'n1',
@@ -18,13 +18,13 @@ export default defineScene({
       to: 38,
     },
   },
-  play({ wakes }) {
-    const arrives = wakes + 4;
-    const isWrong = arrives > corrected;
+  play({ resumeAt }) {
+    const arrivesAt = resumeAt + 4;
+    const isWrong = arrivesAt > correctedAt;
     return {
       time: [0, 43],
       actors: [
-        { name: 'n1', role: 'leader', note: 'leader', off: [[4, wakes]] },
+        { name: 'n1', role: 'leader', note: 'leader', off: [[4, resumeAt]] },
         {
           name: 'Database',
           result: isWrong ? '€10' : '€110',
@@ -37,20 +37,20 @@ export default defineScene({
         {
           from: 'n1',
           to: 'Database',
-          at: [wakes + 1, arrives],
+          at: [resumeAt + 1, arrivesAt],
           text: 'write €10',
         },
         {
           from: 'n2',
           to: 'Database',
-          at: [corrected - 4, corrected],
+          at: [correctedAt - 4, correctedAt],
           text: 'write €110',
         },
       ],
       marks: [
         { on: 'n1', at: 0, text: 'reads €10' },
         { on: 'n1', at: 4, text: 'pauses' },
-        { on: 'n1', at: wakes, text: 'resumes' },
+        { on: 'n1', at: resumeAt, text: 'resumes' },
         { on: 'n2', at: 8, text: 'now leader', role: 'leader' },
       ],
       isReached: isWrong,

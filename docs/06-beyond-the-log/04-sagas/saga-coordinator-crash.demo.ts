@@ -59,15 +59,15 @@ export default {
     const program: Program<Coordinator, Message> = {
       init: () => ({ transfer: null }),
       step(state, input) {
-        if (input.kind === 'start') return work((input.disk['transfer'] as Transfer | undefined) ?? null);
-        if (input.kind === 'timer') return work(state.transfer);
+        if (input.kind === 'start') return advance((input.disk['transfer'] as Transfer | undefined) ?? null);
+        if (input.kind === 'timer') return advance(state.transfer);
         if (input.kind === 'request') return { state: { transfer: { phase: 'debit' } }, effects: [] };
         if (!state.transfer || !('outcome' in input.message)) return { state, effects: [] };
         const transfer = afterResponse(state.transfer, input.message.id);
         return { state: { transfer }, effects: [] };
       },
     };
-    function work(transfer: Transfer | null) {
+    function advance(transfer: Transfer | null) {
       const effects: Effect<Message>[] = [setTimer('work', resendInterval)];
       const step = transfer && stepOf(transfer);
       if (step) runStep(transfer);

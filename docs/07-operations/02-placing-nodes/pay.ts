@@ -40,7 +40,7 @@ export function paymentLatency(
   );
   world.run({ until: 8_000 });
   const [payment] = historyOf(world.trace());
-  return payment?.answered
-    ? `${payment.answered.at - 4_000} ms`
+  return payment?.response
+    ? `${payment.response.at - 4_000} ms`
     : 'unavailable';
 }

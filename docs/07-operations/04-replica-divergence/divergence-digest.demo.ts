@@ -6,19 +6,19 @@ import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './divergence-digest.demo.json' with { type: 'json' };
 
 /** The last entry of the day, which frees all seats. */
-const close = 12;
+const closeAt = 12;
 /** The time axis counts entries, and starts late in the day. Entry 8 lasts from 7.5 to 8.5. */
-const time = [6.5, close + 0.6] as const;
+const time = [6.5, closeAt + 0.6] as const;
 /** The first entry that n3 responds to, because the leader, n1, has crashed. */
-const failoverIn = (run: number) => (run === 0 ? 9 : 10);
+const failoverIn = (seed: number) => (seed === 0 ? 9 : 10);
 
 interface Entry {
-  readonly who: string;
+  readonly customer: string;
   readonly cancels: boolean;
 }
 
 interface Ticket {
-  readonly who: string;
+  readonly customer: string;
   readonly seat: number;
 }
 
@@ -33,7 +33,7 @@ export default {
     id: 'midnight',
     question:
       'n1 restarts and catches up. The check compares a digest (a hash) of each replica’s state as of entry 12. What does it find?',
-    at: close - 0.5,
+    at: closeAt - 0.5,
     answers: [
       {
         id: 'n3-differs-because-it-has-sold-other-seats',
@@ -71,67 +71,71 @@ export default {
   precomputed,
   play({ at, isFixed, seed }) {
     const log = generateLog(seed);
-    const n1Fails = failoverIn(seed);
+    const crashAt = failoverIn(seed);
     const n1 = applyLog(log, Infinity, isFixed);
     const n3 = applyLog(log, Math.ceil(at), isFixed);
-    const shared = findDoubleBooking(log, n1.answers, n3.answers, n1Fails);
-    const isFound = n1.digest !== n3.digest;
+    const conflict = findDoubleBooking(log, n1.responses, n3.responses, crashAt);
+    const isDetected = n1.digest !== n3.digest;
     return {
-      isBroken: shared !== undefined && !isFound,
-      ...(isFound
+      isBroken: conflict !== undefined && !isDetected,
+      ...(isDetected
         ? {
             headline: 'The check detects the divergence.',
             why: 'The states are equal again, but n1 and n3 computed different responses, so their digests differ and the check raises an alert.',
           }
-        : shared
+        : conflict
           ? {
-              headline: `${shared.first} and ${shared.second} both have seat ${shared.seat}.`,
-              why: `n3 restarted with its free seats in another order, so it didn’t record that n1 gave ${shared.first} seat ${shared.seat}, and as leader sold it to ${shared.second}. n1 then catches up, and entry 12 frees all seats on both, so the check finds equal states.`,
+              headline: `${conflict.first} and ${conflict.second} both have seat ${conflict.seat}.`,
+              why: `n3 restarted with its free seats in another order, so it didn’t record that n1 gave ${conflict.first} seat ${conflict.seat}, and as leader sold it to ${conflict.second}. n1 then catches up, and entry 12 frees all seats on both, so the check finds equal states.`,
             }
           : {
               headline: 'No seat is sold twice.',
               why:
-                n1.answers.join() === n3.answers.join()
+                n1.responses.join() === n3.responses.join()
                   ? 'In this run, sorting the free seats doesn’t change which ones are sold.'
                   : 'n3 assigned different seats than n1, but the tickets that reached customers happen not to conflict.',
             }),
       draw() {
-        const failover = n1Fails - 0.5;
-        const seatsOf = (answers: readonly number[]) => [
-          ...log.map(({ who, cancels }, index): LaneChange => {
+        const failover = crashAt - 0.5;
+        const seatsOf = (responses: readonly number[]) => [
+          ...log.map(({ customer, cancels }, index): LaneChange => {
             // After n1's crash, the figure has no seat to compare with, so it marks only the one that's sold twice.
             const isWrong =
-              index + 1 < n1Fails ? answers[index] !== n1.answers[index] : !cancels && who === shared?.second;
-            const words = `${cancels ? 'frees' : 'seat'} ${answers[index]}`;
+              index + 1 < crashAt
+                ? responses[index] !== n1.responses[index]
+                : !cancels && customer === conflict?.second;
+            const words = `${cancels ? 'frees' : 'seat'} ${responses[index]}`;
             return [index + 0.5, { words, tone: isWrong ? 'wrong' : undefined }];
           }),
-          [close - 0.5, 'all free'] as const,
+          [closeAt - 0.5, 'all free'] as const,
         ];
-        const entries = log.map(({ who, cancels }, index): LaneChange => [
+        const entries = log.map(({ customer, cancels }, index): LaneChange => [
           index + 0.5,
-          `${who} ${cancels ? 'cancels' : 'books'}`,
+          `${customer} ${cancels ? 'cancels' : 'books'}`,
         ]);
         const leader: LaneCell = { words: 'leader', tone: 'leader' };
         const follower: LaneCell = { words: 'follower', tone: 'follower' };
-        const back = close - 0.5;
+        const restartAt = closeAt - 0.5;
         return {
           messages: [],
           lanes: [
             {
               name: 'Replicated log',
-              moments: [{ at: close + 0.5, words: `check: ${isFound ? 'different' : 'equal'}` }],
-              bands: bandsFrom(time, [...entries, [close - 0.5, 'close']]),
+              moments: [{ at: closeAt + 0.5, words: `check: ${isDetected ? 'different' : 'equal'}` }],
+              bands: bandsFrom(time, [...entries, [closeAt - 0.5, 'close']]),
             },
             {
               name: 'n1',
-              downtime: [[failover, back]],
+              downtime: [[failover, restartAt]],
               bands: stackRows(
                 bandsFrom(time, [
                   [0, leader],
                   [failover, undefined],
-                  [back, follower],
+                  [restartAt, follower],
                 ]),
-                bandsFrom(time, seatsOf(n1.answers)).filter(({ from }) => from < failover || from >= back),
+                bandsFrom(time, seatsOf(n1.responses)).filter(
+                  ({ from }) => from < failover || from >= restartAt,
+                ),
               ),
             },
             {
@@ -141,7 +145,7 @@ export default {
                   [0, follower],
                   [failover, leader],
                 ]),
-                bandsFrom(time, seatsOf(n3.answers)),
+                bandsFrom(time, seatsOf(n3.responses)),
               ),
             },
           ],
@@ -160,11 +164,14 @@ function generateLog(seed: number): readonly Entry[] {
   const cancellations = seed === 0 ? [4, 6, 10] : [3 + random.integer(3), 6 + random.integer(3), 11];
   const holders: string[] = [];
   let booked = 0;
-  return Array.from({ length: close - 1 }, (_, index): Entry => {
+  return Array.from({ length: closeAt - 1 }, (_, index): Entry => {
     if (cancellations.includes(index + 1))
-      return { who: holders.splice(seed === 0 ? 0 : random.integer(holders.length), 1)[0]!, cancels: true };
+      return {
+        customer: holders.splice(seed === 0 ? 0 : random.integer(holders.length), 1)[0]!,
+        cancels: true,
+      };
     holders.push(people[booked++]!);
-    return { who: holders.at(-1)!, cancels: false };
+    return { customer: holders.at(-1)!, cancels: false };
   });
 }
 
@@ -174,14 +181,14 @@ function applyLog(log: readonly Entry[], restart: number, isFixed: boolean) {
   let sold: readonly Ticket[] = [];
   let digest = 0;
   const hash = (digest: number, next: unknown) => hash32(String(next), digest);
-  function apply({ who, cancels }: Entry): number {
+  function apply({ customer, cancels }: Entry): number {
     if (cancels) {
-      const { seat } = sold.find((ticket) => ticket.who === who)!;
-      [free, sold] = [[...free, seat], sold.filter((ticket) => ticket.who !== who)];
+      const { seat } = sold.find((ticket) => ticket.customer === customer)!;
+      [free, sold] = [[...free, seat], sold.filter((ticket) => ticket.customer !== customer)];
       return seat;
     }
     const [seat, ...others] = free;
-    [free, sold] = [others, [...sold, { who, seat: seat! }]];
+    [free, sold] = [others, [...sold, { customer, seat: seat! }]];
     return seat!;
   }
   // BEGIN DISPLAYED CODE
@@ -191,13 +198,13 @@ function applyLog(log: readonly Entry[], restart: number, isFixed: boolean) {
     return seat;
   }
   // END DISPLAYED CODE
-  const answers = log.map((entry, index) => {
+  const responses = log.map((entry, index) => {
     // The snapshot stores the free seats sorted.
     if (index + 1 === restart) free = free.toSorted();
     return respond(entry);
   });
   // The digest also covers the final state, in which all seats are free.
-  return { answers, digest: hash(digest, seats) };
+  return { responses, digest: hash(digest, seats) };
 }
 
 /** Two customers who hold tickets for the same seat, if any. */
@@ -205,14 +212,16 @@ function findDoubleBooking(
   log: readonly Entry[],
   n1: readonly number[],
   n3: readonly number[],
-  n1Fails: number,
+  crashAt: number,
 ) {
   let tickets: readonly Ticket[] = [];
-  for (const [index, { who, cancels }] of log.entries()) {
-    const seat = (index + 1 < n1Fails ? n1 : n3)[index]!;
+  for (const [index, { customer, cancels }] of log.entries()) {
+    const seat = (index + 1 < crashAt ? n1 : n3)[index]!;
     const other = tickets.find((ticket) => ticket.seat === seat);
-    if (!cancels && other) return { first: other.who, second: who, seat };
-    tickets = cancels ? tickets.filter((ticket) => ticket.who !== who) : [...tickets, { who, seat }];
+    if (!cancels && other) return { first: other.customer, second: customer, seat };
+    tickets = cancels
+      ? tickets.filter((ticket) => ticket.customer !== customer)
+      : [...tickets, { customer, seat }];
   }
   return undefined;
 }

@@ -48,9 +48,9 @@ function digests(restartAfter?: number): number[] {
 
 const n1 = digests();
 const n3 = digests(451); // restarts on day 38
-const different = n1.flatMap((digest, index) =>
+const mismatches = n1.flatMap((digest, index) =>
   digest === n3[index] ? [] : (index + 1) * digestInterval,
 );
-console.log(`${n1.length} digests, ${different.length} differ`);
-if (different.length > 0)
-  console.log('First mismatch: after entry', different[0]);
+console.log(`${n1.length} digests, ${mismatches.length} differ`);
+if (mismatches.length > 0)
+  console.log('First mismatch: after entry', mismatches[0]);

@@ -4,9 +4,9 @@ import { metricRuns as recordings } from '#course/metrics';
 const seconds = [35, 45, 50, 55, 60];
 
 const [first, , , second, third] = recordings;
-for (const [nth, run] of [first!, second!, third!].entries()) {
+for (const [index, run] of [first!, second!, third!].entries()) {
   const servers = ['n1 (leader)', 'n2', 'n3'].map((name) => name.padEnd(20));
-  console.log(`Run ${nth + 1}    latency   ${servers.join('')}`);
+  console.log(`Run ${index + 1}    latency   ${servers.join('')}`);
   for (const at of seconds) {
     const { maxLatencyMs, members } = run.samples[at - 1]!;
     const row = members.map(({ fsyncMs, replicationLag, diskUsedPercent }) =>

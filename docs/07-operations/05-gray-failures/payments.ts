@@ -21,15 +21,15 @@ export function pay(faults: string) {
   world.run({ until: 20_000 });
   return historyOf(world.trace())
     .filter(({ client }) => client !== 'admin')
-    .map(({ asked, answered }) => ({
-      at: asked.at,
-      took: answered ? answered.at - asked.at : Infinity,
+    .map(({ invocation, response }) => ({
+      at: invocation.at,
+      latency: response ? response.at - invocation.at : Infinity,
     }));
 }
 
 /** `97 of 100 in time, median 163 ms`. Clients wait for one second. */
 export function summarize(payments: ReturnType<typeof pay>) {
-  const times = payments.map(({ took }) => took).sort((a, b) => a - b);
+  const times = payments.map(({ latency }) => latency).sort((a, b) => a - b);
   const inTime = times.filter((ms) => ms <= 1000).length;
   const median = times[times.length >> 1];
   return `${inTime} of ${times.length} in time, median ${median} ms`;

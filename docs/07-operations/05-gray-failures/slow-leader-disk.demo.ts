@@ -122,15 +122,18 @@ const roleOf = (state: unknown) => (state as RaftServer).role.kind;
 interface Payment {
   readonly at: Time;
   /** Infinity if there was no response. */
-  readonly took: Time;
+  readonly latency: Time;
 }
 
-const isLate = ({ took }: Payment): boolean => took > clientTimeout;
+const isLate = ({ latency }: Payment): boolean => latency > clientTimeout;
 
 const paymentsIn = (trace: Trace): readonly Payment[] =>
   historyOf(trace)
     .filter(({ client }) => client !== 'admin')
-    .map(({ asked, answered }) => ({ at: asked.at, took: (answered?.at ?? Infinity) - asked.at }));
+    .map(({ invocation, response }) => ({
+      at: invocation.at,
+      latency: (response?.at ?? Infinity) - invocation.at,
+    }));
 
 /** Five payments per second. Every client tries n1 first. */
 const scriptOf = (fsyncDuration: Time, seed: number): string => `
@@ -189,6 +192,6 @@ function lanesOf({ events }: Trace, payments: readonly Payment[]): Lanes {
     ],
     messages: syncs
       .filter(({ to }) => to < replacedAt && sendsAt(to))
-      .map(({ to: at }) => ({ from: 'n1', to: followers, at: [at, at] })),
+      .map((sync) => ({ from: 'n1', to: followers, at: [sync.to, sync.to] })),
   };
 }

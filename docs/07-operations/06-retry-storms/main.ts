@@ -18,7 +18,7 @@ function send(now: number, attempt: number) {
   pending.push(request);
 }
 
-let inTime = 0;
+let goodput = 0;
 for (let now = 1; now <= 12_000; now++) {
   // A new customer arrives every 14 ms.
   const isOpen = now <= 3_000 || now > 3_000 + blockNewMs;
@@ -38,13 +38,13 @@ for (let now = 1; now <= 12_000; now++) {
     const next = queue.shift();
     if (next && next.deadline > now) {
       next.succeeded = true;
-      inTime++;
+      goodput++;
     }
   }
 
   if (now % 1_000 === 0) {
     const second = now / 1_000;
-    console.log(`second ${second}: ${inTime} in time, ${queue.length} queued`);
-    inTime = 0;
+    console.log(`second ${second}: ${goodput} in time, ${queue.length} queued`);
+    goodput = 0;
   }
 }

@@ -54,8 +54,8 @@ export default {
   seedVariation: 'In those runs, customers arrive at the same average rate, but at random times.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const intervals = sell(at, isFixed, seed);
-    const isBroken = intervals.at(-1)!.inTime < 10;
+    const intervals = simulate(at, isFixed, seed);
+    const isBroken = intervals.at(-1)!.goodput < 10;
     const pause = `a pause of ${at - pauseAt} ms`;
     return {
       isBroken,
@@ -72,31 +72,31 @@ export default {
 
 /** Requests sent and served in time during half a second. */
 interface Interval {
-  readonly asked: number;
-  readonly inTime: number;
+  readonly sent: number;
+  readonly goodput: number;
   /** The length of the queue at the end. */
   readonly queued: number;
 }
 
 /** Mirrors the lesson’s example, without the restart. */
-function sell(resume: Time, isFixed: boolean, seed: number) {
+function simulate(resumeAt: Time, isFixed: boolean, seed: number) {
   interface Request {
     readonly deadline: Time;
     readonly attempt: number;
-    isAnswered: boolean;
+    succeeded: boolean;
   }
   const random = seededRandom(seed);
-  const next = () => (seed === 0 ? 14 : Math.max(1, Math.round(14 * sampleExponential(random))));
+  const nextGap = () => (seed === 0 ? 14 : Math.max(1, Math.round(14 * sampleExponential(random))));
   const queue: Request[] = [];
   const pending: Request[] = [];
   const intervals: Interval[] = [];
-  let [asked, inTime, timedOutCount, nextArrival] = [0, 0, 0, next()];
+  let [sent, goodput, timedOutCount, nextArrival] = [0, 0, 0, nextGap()];
   let now = 1;
   const sendRequest = (attempt: number) => {
-    const request = { deadline: now + 200, attempt, isAnswered: false };
+    const request = { deadline: now + 200, attempt, succeeded: false };
     queue.push(request);
     pending.push(request);
-    asked++;
+    sent++;
   };
   const isExpired = (request: Request | undefined) => request !== undefined && request.deadline <= now;
   // BEGIN DISPLAYED CODE
@@ -106,24 +106,24 @@ function sell(resume: Time, isFixed: boolean, seed: number) {
   }
   // END DISPLAYED CODE
   for (; now <= end; now++) {
-    for (; nextArrival <= now; nextArrival += next()) sendRequest(1);
+    for (; nextArrival <= now; nextArrival += nextGap()) sendRequest(1);
     for (; pending[timedOutCount] && pending[timedOutCount]!.deadline <= now; timedOutCount++) {
-      const { isAnswered, attempt } = pending[timedOutCount]!;
-      if (!isAnswered && attempt < 5) sendRequest(attempt + 1);
+      const { succeeded, attempt } = pending[timedOutCount]!;
+      if (!succeeded && attempt < 5) sendRequest(attempt + 1);
     }
-    const request = now % 10 === 0 && (now <= pauseAt || now > resume) ? nextRequest() : undefined;
+    const request = now % 10 === 0 && (now <= pauseAt || now > resumeAt) ? nextRequest() : undefined;
     if (request && request.deadline > now) {
-      request.isAnswered = true;
-      inTime++;
+      request.succeeded = true;
+      goodput++;
     }
     if (now % interval > 0) continue;
-    intervals.push({ asked, inTime, queued: queue.length });
-    [asked, inTime] = [0, 0];
+    intervals.push({ sent, goodput, queued: queue.length });
+    [sent, goodput] = [0, 0];
   }
   return intervals;
 }
 
-function lanesOf(resume: Time, intervals: readonly Interval[]): Lanes {
+function lanesOf(resumeAt: Time, intervals: readonly Interval[]): Lanes {
   const perSecond = (count: number) => (count * 1_000) / interval;
   const laneOf = (
     name: string,
@@ -149,23 +149,23 @@ function lanesOf(resume: Time, intervals: readonly Interval[]): Lanes {
     lanes: [
       {
         name: 'Server',
-        downtime: [[pauseAt, resume]],
+        downtime: [[pauseAt, resumeAt]],
         bands: bandsFrom(time, [
           [0, running],
           [pauseAt, undefined],
-          [resume, running],
+          [resumeAt, running],
         ]),
       },
       laneOf(
         'Requests per second, including retries',
         { max: 450, limit: { amount: 100, words: 'capacity: 100' } },
-        ({ asked }) => perSecond(asked),
+        ({ sent }) => perSecond(sent),
       ),
       laneOf('Requests in the queue', { max: 700 }, ({ queued }) => queued),
       laneOf(
         'Tickets sold per second',
         { max: 120 },
-        ({ inTime }) => perSecond(inTime),
+        ({ goodput }) => perSecond(goodput),
         (sold) => sold < 20,
       ),
     ],

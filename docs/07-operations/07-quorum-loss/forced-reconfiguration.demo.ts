@@ -20,7 +20,7 @@ const day = 1_000;
 const march = (date: number): Time => (date - 8) * day;
 const end = march(23);
 const time = [march(14), end] as const;
-const others = 'n2 and n3';
+const oldMembers = 'n2 and n3';
 /** Ana pays on a Thursday. */
 const paymentTime = march(18);
 
@@ -63,7 +63,7 @@ export default {
     label: 'n2 and n3 restart',
     instruction: 'Drag the restart to a day on which Ana’s payment survives.',
     sign: 'event',
-    on: others,
+    on: oldMembers,
     start: march(19),
     from: march(15),
     to: march(20),
@@ -76,7 +76,7 @@ export default {
       init: (self: string, nodes: readonly string[]) => ({ ...server.init(self, nodes), cluster: 'A' }),
       step(member: Member, input: Input) {
         if (input.kind === 'timer' && (input.timer as string) === 'rebuild')
-          return { state: alone(member), effects: [] };
+          return { state: forceNewCluster(member), effects: [] };
         return input.kind === 'message' ? receive(input.message as unknown as Message) : handle();
         // BEGIN DISPLAYED CODE
         function receive({ cluster }: Message) {
@@ -100,8 +100,8 @@ export default {
       },
     };
     const system = { ...raft, program: () => program } as unknown as System;
-    const pays = seed === 0 ? paymentTime : march(15) + seededRandom(seed).integer(5 * day + 1);
-    const world = startScenario(system, parseScenario(scriptOf(pays, at, seed), system), { checks: false });
+    const paidAt = seed === 0 ? paymentTime : march(15) + seededRandom(seed).integer(5 * day + 1);
+    const world = startScenario(system, parseScenario(scriptOf(paidAt, at, seed), system), { checks: false });
     world.run({ until: end });
     const isBroken = balanceIn(world.state('n1') as Member) !== '€70';
     return {
@@ -116,7 +116,7 @@ export default {
         const {
           lanes: [n1, n2],
         } = lanesFromTrace(world.trace(), {
-          names: { n1: 'n1', n2: others },
+          names: { n1: 'n1', n2: oldMembers },
           time,
           cellsOfState: (state) => balanceIn(state as Member),
         });
@@ -130,12 +130,12 @@ export default {
         );
         return {
           lanes: [
-            { name: 'Ana', bands: eventsFrom(time, [[pays, 'pays €30']]) },
+            { name: 'Ana', bands: eventsFrom(time, [[paidAt, 'pays €30']]) },
             { ...n1!, bands },
             { ...n2!, bands: afterRestart },
           ],
           messages: overwrittenAt
-            ? [{ from: others, to: 'n1', at: [overwrittenAt, overwrittenAt], words: 'overwrite' }]
+            ? [{ from: oldMembers, to: 'n1', at: [overwrittenAt, overwrittenAt], words: 'overwrite' }]
             : [],
         };
       },
@@ -145,18 +145,18 @@ export default {
 
 /** Ana’s balance according to the log, which can be overwritten after it was applied. */
 function balanceIn({ log }: Member): string {
-  const sets = log.entries.flatMap((entry) => (entry.kind === 'command' ? [String(entry.command)] : []));
-  return sets.at(-1)?.replace('set ana ', '€') ?? '';
+  const commands = log.entries.flatMap((entry) => (entry.kind === 'command' ? [String(entry.command)] : []));
+  return commands.at(-1)?.replace('set ana ', '€') ?? '';
 }
 
 /** Keeps the whole log, and appends a configuration with this server alone (docs/07-operations/07-quorum-loss/cluster-id.ts). */
-function alone(member: Member): Member {
+function forceNewCluster(member: Member): Member {
   const { self, currentTerm: term, log } = member;
   const entry = { kind: 'configuration', term, members: [self], client: 'operator', request: 1 } as const;
   return { ...member, cluster: 'B', members: [self], log: { ...log, entries: [...log.entries, entry] } };
 }
 
-const scriptOf = (pays: Time, back: Time, seed: number): string => `
+const scriptOf = (paidAt: Time, restartAt: Time, seed: number): string => `
   seed ${seed + 1}
   latency 10ms
   fire election of n1
@@ -165,6 +165,6 @@ const scriptOf = (pays: Time, back: Time, seed: number): string => `
   crash n3
   at ${march(11)}ms fire rebuild of n1
   after 10ms fire election of n1
-  at ${pays}ms client thursday sends set ana 70 to n1
-  at ${back}ms restart n2
+  at ${paidAt}ms client thursday sends set ana 70 to n1
+  at ${restartAt}ms restart n2
   after 400ms restart n3`;

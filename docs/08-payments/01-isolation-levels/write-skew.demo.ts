@@ -9,7 +9,7 @@ import precomputed from './write-skew.demo.json' with { type: 'json' };
 type Rows = Readonly<Record<'checking' | 'savings', number>>;
 type Name = keyof Rows;
 
-const costs = 150;
+const amount = 150;
 const time = [0, 170] as const;
 /** How long a message takes. */
 const delay = 10;
@@ -73,19 +73,20 @@ export default {
     // END DISPLAYED CODE
     const atmDuration = seed === 0 ? 42 : 30 + seededRandom(seed).integer(61);
     const planned = [
-      { by: 'ATM', from: 'checking', readsAt: atmReadsAt, writesAt: atmReadsAt + atmDuration },
-      { by: 'Rent', from: 'savings', readsAt: at, writesAt: at + rentDuration },
+      { client: 'ATM', from: 'checking', readsAt: atmReadsAt, writesAt: atmReadsAt + atmDuration },
+      { client: 'Rent', from: 'savings', readsAt: at, writesAt: at + rentDuration },
     ] as const;
     const history: Version[] = [{ at: 0, rows: { checking: 100, savings: 100 } }];
     const withdrawals = planned
       .toSorted((one, other) => one.writesAt - other.writesAt)
       .map((withdrawal): Withdrawal => {
         const { from, readsAt, writesAt } = withdrawal;
-        const seen = history.findLast(({ at }) => at <= readsAt)!.rows;
+        const snapshot = history.findLast(({ at }) => at <= readsAt)!.rows;
         const { rows } = history.at(-1)!;
-        const result = sumOf(seen) < costs ? 'too little' : canCommit(from, seen, rows) ? 'paid' : 'conflict';
-        if (result === 'paid') history.push({ at: writesAt, rows: { ...rows, [from]: rows[from] - costs } });
-        return { ...withdrawal, total: sumOf(seen), result };
+        const result =
+          sumOf(snapshot) < amount ? 'too little' : canCommit(from, snapshot, rows) ? 'paid' : 'conflict';
+        if (result === 'paid') history.push({ at: writesAt, rows: { ...rows, [from]: rows[from] - amount } });
+        return { ...withdrawal, total: sumOf(snapshot), result };
       });
     const total = sumOf(history.at(-1)!.rows);
     const isBroken = total < 0;
@@ -110,7 +111,7 @@ interface Version {
 }
 
 interface Withdrawal {
-  readonly by: string;
+  readonly client: string;
   readonly readsAt: Time;
   readonly writesAt: Time;
   /** The sum of the balances that it read. */
@@ -132,7 +133,7 @@ function lanesOf(withdrawals: readonly Withdrawal[], history: readonly Version[]
       ]),
     );
   const laneOf = (name: string): Lane => {
-    const index = withdrawals.findIndex(({ by }) => by === name);
+    const index = withdrawals.findIndex(({ client }) => client === name);
     const { readsAt, writesAt, total, result } = withdrawals[index]!;
     if (result === 'too little')
       return { name, bands: bandsFrom(time, [[readsAt + delay, `saw €${total}: rejected`]]) };
@@ -152,16 +153,16 @@ function lanesOf(withdrawals: readonly Withdrawal[], history: readonly Version[]
       { name: 'Accounts', bands: stackRows(balances('checking'), balances('savings')) },
       laneOf('Rent'),
     ],
-    messages: withdrawals.flatMap(({ by, readsAt, writesAt, result }): LaneMessage[] => {
+    messages: withdrawals.flatMap(({ client, readsAt, writesAt, result }): LaneMessage[] => {
       const read = {
         from: 'Accounts',
-        to: by,
+        to: client,
         at: [readsAt, readsAt + delay],
         words: 'read',
         isReply: true,
       } as const;
       const write = {
-        from: by,
+        from: client,
         to: 'Accounts',
         at: [writesAt - delay, writesAt],
         words: 'withdraw',

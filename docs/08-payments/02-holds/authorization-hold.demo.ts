@@ -7,7 +7,7 @@ import precomputed from './authorization-hold.demo.json' with { type: 'json' };
 /** In days. */
 const time = [0, 19] as const;
 const fuelAt = 2.5;
-const [initialBalance, authorized, bought, rent] = [200, 150, 60, 80];
+const [initialBalance, authorized, captured, rent] = [200, 150, 60, 80];
 
 /** A fuel pump overcharges and refunds the difference, and the rent is due before the refund arrives. */
 export default {
@@ -38,8 +38,8 @@ export default {
     // END DISPLAYED CODE
     const refundAt = fuelAt + (seed === 0 ? 7 : 5 + seededRandom(seed).integer(10));
     const afterFueling = isFixed
-      ? { at: fuelAt, command: `capture ${bought}` }
-      : { at: refundAt, command: `refund ${authorized - bought}` };
+      ? { at: fuelAt, command: `capture ${captured}` }
+      : { at: refundAt, command: `refund ${authorized - captured}` };
     let account: Account = { balance: initialBalance, held: 0 };
     const steps = [{ at: fuelAt, command: beforeFueling() }, afterFueling, { at, command: `pay ${rent}` }]
       .toSorted((one, other) => one.at - other.at)
@@ -53,10 +53,10 @@ export default {
       ? { words: `€${rent} is rejected`, tone: 'wrong' }
       : { words: `€${rent} is paid`, tone: 'good' };
     const pump: LaneChange[] = isFixed
-      ? [[fuelAt, `holds €${authorized}, then captures €${bought}`]]
+      ? [[fuelAt, `holds €${authorized}, then captures €${captured}`]]
       : [
           [fuelAt, `charges €${authorized}`],
-          [refundAt, `€${authorized - bought} refund arrives`],
+          [refundAt, `€${authorized - captured} refund arrives`],
         ];
     const balances = steps.map(({ at, euros }): LaneChange => [at, `€${euros}`]);
     return {

@@ -27,10 +27,10 @@ console.log(`Totals: ledger ${sum(payments)}, file ${sum(file)}`);
 
 const unmatched = [...file];
 for (const { id, euros } of payments) {
-  const at = unmatched.findIndex((line) =>
+  const index = unmatched.findIndex((line) =>
     matchBy === 'id' ? line.id === id : line.euros === euros,
   );
-  const [line] = at === -1 ? [] : unmatched.splice(at, 1);
+  const [line] = index === -1 ? [] : unmatched.splice(index, 1);
   if (line) console.log(`${id}: matched with ${line.id}'s line`);
   else console.log(`${id}: only in the ledger`);
 }

@@ -28,18 +28,18 @@ export default defineScene({
     const sum = (list: typeof payments) => list.reduce((euros, each) => euros + each.euros, 0);
     const areEqual = sum(booked) === sum(charged);
     const arrows = payments.flatMap(({ name, euros, sent, isAnswered }): SceneArrow[] => {
-      const arrives = sent + latency;
+      const arrivesAt = sent + latency;
       return [
         {
           from: 'Ledger',
           to: 'Acquirer',
-          at: [sent, arrives],
+          at: [sent, arrivesAt],
           text: `charge ${name} €${euros}`,
         },
         {
           from: 'Acquirer',
           to: 'Ledger',
-          at: [arrives + 4, arrives + 4 + latency],
+          at: [arrivesAt + 4, arrivesAt + 4 + latency],
           text: isAnswered ? 'charged' : 'lost',
           isReply: true,
           isLost: !isAnswered,

@@ -16,7 +16,7 @@ export default defineScene({
     "Ana, Ben and Mia make unrelated payments. Each also adds a cent to the bank's fee account, and locks that row until it commits. Mia's app gives up after 10 seconds.",
   goal: "Drag the hourglass, Ana's commit, down until Mia's request times out.",
   handles: {
-    stored: {
+    unlockAt: {
       label: "Ana's payment commits",
       sign: 'wait',
       on: 'Fees',
@@ -25,30 +25,30 @@ export default defineScene({
       to: 44,
     },
   },
-  play({ stored }) {
+  play({ unlockAt }) {
     const waited = (time: number) => `${Math.round(time / perSecond)} s`;
     const arrows: SceneArrow[] = [
       { from: 'Ana', to: 'Fees', at: [2, 2 + latency], text: 'pay, locks' },
       {
         from: 'Fees',
         to: 'Ana',
-        at: [stored, stored + latency],
+        at: [unlockAt, unlockAt + latency],
         text: 'Ana done',
         isReply: true,
       },
     ];
     const marks: SceneEvent[] = [];
     const actors = others.map(({ name, sent }, index) => {
-      const committedAt = stored + (index + 1) * commitDuration;
+      const committedAt = unlockAt + (index + 1) * commitDuration;
       const time = committedAt + latency - sent;
-      const givesUp = name === 'Mia' && time > timeout;
+      const timesOut = name === 'Mia' && time > timeout;
       arrows.push({
         from: name,
         to: 'Fees',
         at: [sent, sent + latency],
         text: 'pay, waits',
       });
-      if (givesUp)
+      if (timesOut)
         marks.push({
           on: name,
           at: sent + timeout,
@@ -65,9 +65,9 @@ export default defineScene({
         });
       return {
         name,
-        result: waited(Math.min(time, givesUp ? timeout : time)),
-        unit: givesUp ? 'timed out' : 'waited',
-        is: givesUp ? 'wrong' : 'good',
+        result: waited(Math.min(time, timesOut ? timeout : time)),
+        unit: timesOut ? 'timed out' : 'waited',
+        is: timesOut ? 'wrong' : 'good',
       } as const;
     });
     const isLate = actors.some(({ is }) => is === 'wrong');
@@ -76,7 +76,7 @@ export default defineScene({
       actors: [
         {
           name: 'Ana',
-          result: waited(stored + latency - 2),
+          result: waited(unlockAt + latency - 2),
           unit: 'waited',
           is: 'good',
         },

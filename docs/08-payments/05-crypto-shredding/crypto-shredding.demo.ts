@@ -55,9 +55,9 @@ export default {
       return target;
     }
     // END DISPLAYED CODE
-    const after = whatToDelete() === 'encryption key' ? withoutKey : withoutEntries;
+    const erasedLog = whatToDelete() === 'encryption key' ? withoutKey : withoutEntries;
     const bensEuros = (entries: readonly Entry[]) => replay(entries).get('ben')!.euros;
-    const afterRestart = bensEuros(at < erasedAt ? log : after);
+    const afterRestart = bensEuros(at < erasedAt ? log : erasedLog);
     const isBroken = afterRestart !== bensEuros(log);
     return {
       isBroken,
@@ -81,7 +81,7 @@ export default {
               moments: [{ at: erasedAt, words: 'Ana is erased' }],
               bands: bandsFrom(time, [
                 [paymentDay, describePayment(log)],
-                [erasedAt, { words: describePayment(after), tone: 'filled' }],
+                [erasedAt, { words: describePayment(erasedLog), tone: 'filled' }],
               ]),
             },
             { name: 'n1', bands: bandsFrom(time, before) },

@@ -46,8 +46,8 @@ export default {
       const { state } = machine.apply(bank, line);
       return line.startsWith('day') ? newDay(state) : state;
     };
-    const opened = ['a1 on day 1: open Ana', 'b1 on day 1: open Ben', 'a2 on day 1: deposit 100.00 to Ana'];
-    let bank = opened.reduce(apply, machine.initial);
+    const setup = ['a1 on day 1: open Ana', 'b1 on day 1: open Ben', 'a2 on day 1: deposit 100.00 to Ana'];
+    let bank = setup.reduce(apply, machine.initial);
     const states = [{ at: time[0] as Time, bank }];
     const log = [
       { at: paidAt, line: payment },
@@ -59,11 +59,11 @@ export default {
       states.push({ at, bank });
     }
     const euros = (each: Bank) => balanceOf(each.accounts, 'Ana') / 100;
-    const isTwice = euros(bank) < 60;
+    const isPaidTwice = euros(bank) < 60;
     return {
-      isBroken: isTwice,
-      headline: isTwice ? 'Ana is charged twice.' : 'Ana is charged once.',
-      why: isTwice
+      isBroken: isPaidTwice,
+      headline: isPaidTwice ? 'Ana is charged twice.' : 'Ana is charged once.',
+      why: isPaidTwice
         ? 'The bank deleted its record of the key when the new day started, so the retry looked like a new transfer.'
         : at + latency < newDayAt
           ? 'The retry arrived before the new day, so the bank still had the key and returned the stored result.'
@@ -83,7 +83,7 @@ export default {
               name: 'Ana',
               moments: [{ at: newDayAt, words: 'new day' }],
               bands: bandsFrom(time, [
-                [paidAt - latency, { words: 'waits', isUnsure: true }],
+                [paidAt - latency, { words: 'waits', isPending: true }],
                 [at + 2 * latency, 'done'],
               ]),
             },

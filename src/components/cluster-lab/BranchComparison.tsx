@@ -38,7 +38,7 @@ export function BranchComparison({ branches, indexedTrace, other, goTo, controll
       <p>
         {divergence ? (
           <>
-            {divergence.sentence}{' '}
+            {divergence.description}{' '}
             <Button variant="link" onClick={() => goTo(divergence.event)}>
               Go to the first difference
             </Button>

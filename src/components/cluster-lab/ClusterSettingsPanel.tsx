@@ -24,14 +24,14 @@ interface ClusterSettingsPanelProps {
 }
 
 const switches: readonly (readonly [
-  keyof RaftVariant & ('commitRule' | 'preVote' | 'disk' | 'oneByOne'),
+  keyof RaftVariant & ('commitRule' | 'preVote' | 'disk' | 'singleEntry'),
   string,
   string,
 ])[] = [
   ['commitRule', 'Commit rule', 'A leader commits by counting replicas only for entries from its own term.'],
   ['preVote', 'Pre-vote', 'A server checks that it could win an election before it starts a new term.'],
   ['disk', 'Persistence', 'A server writes its term, vote and log to disk before it replies.'],
-  ['oneByOne', 'One entry per message', 'Lets you inject a fault between two entries.'],
+  ['singleEntry', 'One entry per message', 'Lets you inject a fault between two entries.'],
 ];
 
 const reads: readonly (readonly [ReadMode, string])[] = [
@@ -43,11 +43,7 @@ const reads: readonly (readonly [ReadMode, string])[] = [
 const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
 /** The seed, the number of servers and the protocol options. Each change reruns the same script. */
-export function ClusterSettingsPanel({
-  scenario,
-  retry,
-  runsLearnerCode: usesLearnerCode,
-}: ClusterSettingsPanelProps) {
+export function ClusterSettingsPanel({ scenario, retry, runsLearnerCode }: ClusterSettingsPanelProps) {
   const setup = parseVariantName(scenario.system) ?? standardVariant;
   const servers = scenario.nodes.length || minServers;
   const [size, members, read] = [useId(), useId(), useId()];
@@ -72,7 +68,7 @@ export function ClusterSettingsPanel({
             <option key={count}>{count}</option>
           ))}
         </Select>
-        {!usesLearnerCode && (
+        {!runsLearnerCode && (
           <>
             <label htmlFor={members}>Initial members</label>
             <Select
@@ -99,7 +95,7 @@ export function ClusterSettingsPanel({
           </>
         )}
       </div>
-      {usesLearnerCode ? (
+      {runsLearnerCode ? (
         <p className={styles.aside}>Protocol options apply only to the course’s code.</p>
       ) : (
         <fieldset>

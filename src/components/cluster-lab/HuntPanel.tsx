@@ -22,14 +22,14 @@ interface HuntPanelProps {
   readonly scenario: Scenario;
   readonly controller: Pick<LabController, 'retry' | 'rewrite'>;
   /** When the run violated an invariant, if it did. */
-  readonly brokenAt: Time | undefined;
+  readonly violatedAt: Time | undefined;
 }
 
 /**
  * Shows the bug hunt's goal, and lets the reader use the run as their solution. The protocol options are
  * hidden, because one of them is the bug.
  */
-export function HuntPanel({ activeHunt, scenario, controller, brokenAt }: HuntPanelProps) {
+export function HuntPanel({ activeHunt, scenario, controller, violatedAt }: HuntPanelProps) {
   const { hunt, isRepaired } = activeHunt;
   const exercise = huntExerciseId(hunt);
   const title = useExerciseTitle(exercise);
@@ -38,10 +38,12 @@ export function HuntPanel({ activeHunt, scenario, controller, brokenAt }: HuntPa
   return (
     <Panel className={styles.controls} role="group" aria-label="Bug hunt">
       <p className={styles.title}>Bug hunt: {title}</p>
-      <p className={styles.aside}>{hunt.promise} Find a run in which these servers violate this guarantee.</p>
+      <p className={styles.aside}>
+        {hunt.guarantee} Find a run in which these servers violate this guarantee.
+      </p>
       <ButtonRow>
         {/* After a violation, the button is beside it. */}
-        {brokenAt === undefined && <SubmitRunButton {...{ activeHunt, scenario, brokenAt }} />}
+        {violatedAt === undefined && <SubmitRunButton {...{ activeHunt, scenario, violatedAt }} />}
         <Link to={exercisePath(exercise)}>Back to the bug hunt</Link>
       </ButtonRow>
       <p className={styles.aside}>
@@ -66,13 +68,13 @@ export function HuntPanel({ activeHunt, scenario, controller, brokenAt }: HuntPa
 export function SubmitRunButton({
   activeHunt: { hunt, isRepaired },
   scenario,
-  brokenAt,
+  violatedAt,
 }: Omit<HuntPanelProps, 'controller'>) {
   const path = useBaseUrl(exercisePath(huntExerciseId(hunt)));
   const history = useHistory();
   const submit = () =>
     history.push(path, {
-      answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : brokenAt),
+      answer: toHuntSolution(hunt, scenario, isRepaired ? undefined : violatedAt),
     } satisfies HuntAnswerRouterState);
   return (
     <Button variant="primary" onClick={submit}>

@@ -22,8 +22,8 @@ interface InspectorTabsProps {
 
 /** All details of a run, in tabs. */
 export function InspectorTabs({ controller, view, indexedTrace, page }: InspectorTabsProps) {
-  const { moment } = controller.lab;
-  const { event } = moment;
+  const { playhead } = controller.lab;
+  const { event } = playhead;
   const { selected } = view;
   const { clock } = controller;
   const toEvent = useCallback(
@@ -46,7 +46,7 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
                 description={raftDescription}
                 indexedTrace={indexedTrace}
                 selected={null}
-                playhead={moment}
+                playhead={playhead}
                 onEvent={toEvent}
               />
             ),
@@ -57,7 +57,7 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
               <SelectionDetails
                 description={raftDescription}
                 {...{ indexedTrace, selected }}
-                playhead={moment}
+                playhead={playhead}
                 onEvent={toEvent}
               />
             ),

@@ -8,7 +8,7 @@ import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import styles from './Lab.module.css';
 
 interface InvariantStatusListProps {
-  readonly invariants: readonly InvariantStatus[];
+  readonly statuses: readonly InvariantStatus[];
   readonly trace: Trace;
   readonly goTo: (event: number) => void;
   /** Shown beside the first violation. */
@@ -19,26 +19,26 @@ interface InvariantStatusListProps {
 }
 
 const marks: Readonly<Record<InvariantStatus['kind'], { readonly label: string; readonly path: string }>> = {
-  kept: { label: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
-  broken: { label: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
+  ok: { label: 'holds', path: 'M2 7.5l3.5 3.5L12 3.5' },
+  violated: { label: 'violated', path: 'M3 3l8 8m0-8l-8 8' },
   unknown: { label: 'unknown', path: 'M4.5 5a2.5 2.5 0 1 1 3.6 2.2Q7 7.8 7 9m0 2.8v.01' },
 };
 
 /** The cluster's invariants, and whether each holds in this run. */
 export function InvariantStatusList({
-  invariants: statuses,
+  statuses,
   trace,
   goTo,
   violationAction,
   run,
   testFailure,
 }: InvariantStatusListProps) {
-  const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.sentence] : [])));
+  const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.message] : [])));
   return (
     <div className={styles.invariants}>
-      <ul className={`clean-list ${styles.kept}`} aria-label="Invariants">
+      <ul className={`clean-list ${styles.statuses}`} aria-label="Invariants">
         {statuses.map(({ invariant, kind }) => (
-          <li key={invariant} className={kind === 'kept' ? undefined : styles[kind]}>
+          <li key={invariant} className={kind === 'ok' ? undefined : styles[kind]}>
             <svg width={14} height={14} aria-hidden>
               <path d={marks[kind].path} />
             </svg>
@@ -53,31 +53,31 @@ export function InvariantStatusList({
             <b>The test that linked to this run failed.</b> {testFailure}
           </p>
         )}
-        {testFailure === undefined && statuses.every(({ kind }) => kind === 'kept') && (
+        {testFailure === undefined && statuses.every(({ kind }) => kind === 'ok') && (
           <p>
             {run?.running === false
               ? 'All invariants hold. They’re checked after every event.'
               : 'Invariants are checked after every event.'}
           </p>
         )}
-        {violationsIn(statuses).map(({ invariant, sentence, after }, index) => (
+        {violationsIn(statuses).map(({ invariant, message, after }, index) => (
           <p key={invariant}>
-            <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {sentence}{' '}
+            <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {message}{' '}
             <Button variant="link" onClick={() => goTo(after)}>
               Go to the violation
             </Button>{' '}
             {index === 0 && violationAction}
           </p>
         ))}
-        {[...reasons].map((why) => (
-          <p key={why}>
+        {[...reasons].map((reason) => (
+          <p key={reason}>
             Couldn’t check{' '}
             {formatList(
               statuses
-                .filter((each) => each.kind === 'unknown' && each.sentence === why)
+                .filter((each) => each.kind === 'unknown' && each.message === reason)
                 .map(({ invariant }) => invariant),
             )}
-            . {why}
+            . {reason}
           </p>
         ))}
         {reachedEventLimit(run) && (
@@ -90,4 +90,4 @@ export function InvariantStatusList({
 
 /** Whether the run stopped at the limit on events, rather than at a violation. */
 const reachedEventLimit = (run: EngineRunProgress | undefined): boolean =>
-  run?.recording.halted === true && run.recording.trace.events.at(-1)?.kind !== 'broke';
+  run?.recording.halted === true && run.recording.trace.events.at(-1)?.kind !== 'error';

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Recording } from '../../sim/index.ts';
-import type { ClusterLabState as State } from '../../features/cluster-lab/lab-state.ts';
+import type { ClusterLabState } from '../../features/cluster-lab/lab-state.ts';
 import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
 import { LabWorkspace } from './LabWorkspace.tsx';
@@ -12,7 +12,7 @@ import { useRunnerProblem } from '../exercise/useRunnerProblem.ts';
 import styles from './Lab.module.css';
 
 export interface LabProps {
-  readonly opening: () => State;
+  readonly opening: () => ClusterLabState;
   /** The learner's code, if the servers run it from the start. */
   readonly learnerCode?: SourcesAsWritten | undefined;
   /**

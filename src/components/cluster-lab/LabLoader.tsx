@@ -5,7 +5,7 @@ import { huntExerciseId, findEnabledHunt } from '../../features/cluster-lab/bug-
 import {
   createLabStateAt,
   shownScenarioOf,
-  type ClusterLabState as State,
+  type ClusterLabState,
 } from '../../features/cluster-lab/lab-state.ts';
 import { readLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
 import { labStateFromLink } from '../../features/cluster-lab/link-state-conversion.ts';
@@ -33,7 +33,7 @@ export interface LinkedRunOrigin {
 
 interface Opened {
   readonly source: LabPresetOrLink;
-  readonly opening: () => State;
+  readonly opening: () => ClusterLabState;
   readonly learnerCode?: SourcesAsWritten | undefined;
   /** Why the lab doesn't show the run in the link. */
   readonly notice?: string;
@@ -48,8 +48,8 @@ export default function LabLoader({ source, onOpen }: LabLoaderProps) {
     openSource(source).then((found) => {
       if (isCanceled) return;
       setOpened(found);
-      const hunted = findEnabledHunt(shownScenarioOf(found.opening()));
-      onOpen(hunted ? { hunt: huntExerciseId(hunted.hunt) } : {});
+      const activeHunt = findEnabledHunt(shownScenarioOf(found.opening()));
+      onOpen(activeHunt ? { hunt: huntExerciseId(activeHunt.hunt) } : {});
       setVersion((version) => version + 1);
     });
     return () => void (isCanceled = true);

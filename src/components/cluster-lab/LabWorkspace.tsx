@@ -38,11 +38,11 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   const view = useLabViewState(controller, indexedTrace);
   const { element, playback, selected, select, goTo } = view;
   const { lab, run, scenario } = controller;
-  const { branches: futures } = lab;
-  const invariants = run?.invariants ?? initialResults;
-  const violations = useMemo(() => violationsIn(invariants), [invariants]);
+  const { branches } = lab;
+  const statuses = run?.invariants ?? initialResults;
+  const violations = useMemo(() => violationsIn(statuses), [statuses]);
   const first = violations[0];
-  const brokenAt = first && indexedTrace.trace.events[first.after - 1]?.at;
+  const violatedAt = first && indexedTrace.trace.events[first.after - 1]?.at;
   const activeHunt = useMemo(() => findActiveHunt(scenario), [scenario]);
   const [hasMore, setMore] = useState(false);
   // Renders everything except the diagram in a second pass. A single pass would block input on a phone for
@@ -68,8 +68,8 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
             <SelectionActions {...{ controller, view }} />
           </ClusterPlayer>
           {(!activeHunt || controller.own) && <ServerCodeNote controller={controller} />}
-          {futures.kind === 'two' && (
-            <BranchComparison {...{ branches: futures, controller, indexedTrace, other, goTo }} />
+          {branches.kind === 'two' && (
+            <BranchComparison {...{ branches, controller, indexedTrace, other, goTo }} />
           )}
         </div>
         <div className={styles.history}>
@@ -95,16 +95,16 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <>
             {controller.problem === undefined && (
               <InvariantStatusList
-                {...{ invariants, goTo }}
+                {...{ statuses, goTo }}
                 violationAction={
                   activeHunt &&
-                  findEnabledHunt(scenario) && <SubmitRunButton {...{ activeHunt, scenario, brokenAt }} />
+                  findEnabledHunt(scenario) && <SubmitRunButton {...{ activeHunt, scenario, violatedAt }} />
                 }
                 trace={indexedTrace.trace}
                 run={controller.isCurrent ? run : undefined}
                 testFailure={
                   controller.own && lab.testFailure?.scenario === scenario
-                    ? lab.testFailure.sentence
+                    ? lab.testFailure.message
                     : undefined
                 }
               />
@@ -116,7 +116,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
       {isSecondPass && (
         <>
           {activeHunt && findEnabledHunt(scenario) && (
-            <HuntPanel {...{ activeHunt, scenario, controller }} brokenAt={brokenAt} />
+            <HuntPanel {...{ activeHunt, scenario, controller }} violatedAt={violatedAt} />
           )}
           <div className={styles.more}>
             <p>

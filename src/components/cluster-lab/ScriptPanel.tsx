@@ -75,5 +75,5 @@ export function ScriptPanel({
 
 const messagesOf = (error: unknown): readonly string[] =>
   error instanceof ScenarioError
-    ? error.problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`)
+    ? error.problems.map(({ line, message }) => `Line ${line}: ${message}`)
     : [(error as Error).message];

@@ -40,7 +40,7 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
   );
   const undoStack = useRef<ClusterLabState[]>([]);
 
-  const { branches, moment, pendingSeek } = lab;
+  const { branches, playhead, pendingSeek } = lab;
   const scenarios = useMemo(
     () => (branches.kind === 'two' ? [branches.first, branches.second] : [branches.first]),
     [branches],
@@ -48,7 +48,7 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
   const until = Math.max(
     requestedUntil,
     ...scenarios.map((scenario) => scenario.until ?? 0),
-    Math.ceil((moment.time + lookaheadMs) / growthStepMs) * growthStepMs,
+    Math.ceil((playhead.time + lookaheadMs) / growthStepMs) * growthStepMs,
   );
   const engineOf = useMemo(() => selectEngineFactory(learnerCode?.sources ?? null), [learnerCode]);
   const runs = useScenarioRuns(scenarios, until, engineOf);
@@ -57,10 +57,10 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
   useEffect(() => {
     if (pendingSeek === null || !shown.fresh) return;
     const { recording, running } = shown.fresh;
-    if (labs.hasReachedSeekTarget(recording, pendingSeek, moment))
+    if (labs.hasReachedSeekTarget(recording, pendingSeek, playhead))
       store.settle(labs.applyPendingSeek(store.now(), recording));
     else if (!running) setRequestedUntil((requestedUntil) => requestedUntil + extensionMs);
-  }, [store, pendingSeek, moment, shown.fresh]);
+  }, [store, pendingSeek, playhead, shown.fresh]);
 
   /** Changes the lab in a way that the reader can undo. */
   const change = useCallback(
@@ -76,14 +76,14 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
 
   const actions = useMemo(
     () => ({
-      act(what: readonly Intervention[]) {
+      act(interventions: readonly Intervention[]) {
         const now = recording.current;
-        if (now) change((lab) => labs.applyAction(lab, now, what));
+        if (now) change((lab) => labs.applyAction(lab, now, interventions));
       },
       rewrite: (scenario: Scenario) => change((lab) => labs.replaceScenario(lab, scenario)),
       retry: (to: Partial<Omit<Scenario, 'script'>>) =>
         change((lab) => labs.rerunWithScenarioSettings(lab, to)),
-      show: (which: BranchName) => store.settle(labs.showBranch(store.now(), which)),
+      show: (branch: BranchName) => store.settle(labs.showBranch(store.now(), branch)),
       keep: () => change(labs.discardHiddenBranch),
       undo() {
         const before = undoStack.current.pop();
@@ -138,8 +138,8 @@ function playheadStoreOf({
 }: AnimatedStore<ClusterLabState>): PlayheadStore {
   const canMove = () => now().pendingSeek === null;
   return {
-    now: () => now().moment,
-    settled: () => settled().moment,
+    now: () => now().playhead,
+    settled: () => settled().playhead,
     animateTo: (to) => canMove() && animateTo(labs.withPlayhead(now(), to)),
     settle: (to) => canMove() && settle(to && labs.withPlayhead(now(), to)),
     subscribe,
@@ -155,7 +155,7 @@ function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
   const fresh = isRun(found) ? found : undefined;
   const isReady =
     fresh &&
-    (lab.pendingSeek === null || labs.hasReachedSeekTarget(fresh.recording, lab.pendingSeek, lab.moment));
+    (lab.pendingSeek === null || labs.hasReachedSeekTarget(fresh.recording, lab.pendingSeek, lab.playhead));
   // Each version of a run is indexed and described anew, so skip the progress reports of one that is already shown.
   const isProgress = fresh?.running && fresh.scenario === last.current?.scenario && lab.pendingSeek === null;
   if (isReady && !isProgress) last.current = fresh;
@@ -167,7 +167,7 @@ function useShownRun(lab: ClusterLabState, runs: RunsByScenario) {
   return {
     shown: { run: last.current, fresh },
     other: isRun(otherRun) ? otherRun : undefined,
-    problem: found !== undefined && !isRun(found) ? found.sentence : undefined,
+    problem: found !== undefined && !isRun(found) ? found.message : undefined,
   };
 }
 

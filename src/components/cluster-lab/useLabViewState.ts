@@ -31,18 +31,18 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
 
   /** Null clears the selected message. */
   const select = useCallback(
-    (what: InspectorSelection | null) => {
-      if (what?.kind === 'node') setServerName(what.name);
-      if (what?.kind === 'message') seek();
-      setMessageNumber(what?.kind === 'message' ? what.number : undefined);
+    (next: InspectorSelection | null) => {
+      if (next?.kind === 'node') setServerName(next.name);
+      if (next?.kind === 'message') seek();
+      setMessageNumber(next?.kind === 'message' ? next.number : undefined);
     },
     [seek],
   );
   /** @param description what the action means, as a sentence */
-  function act(what: readonly Intervention[], description = '') {
-    setDone(`${what.map(describeIntervention).join('; ')}. ${description}`);
+  function act(interventions: readonly Intervention[], description = '') {
+    setDone(`${interventions.map(describeIntervention).join('; ')}. ${description}`);
     setMessageNumber(undefined);
-    controller.act(what);
+    controller.act(interventions);
   }
   const goTo = (event: number) => seek(playheadAfterEvents(indexedTrace, event));
   return { element, playback, frame, server, messages, message, selected, select, done, goTo, act };

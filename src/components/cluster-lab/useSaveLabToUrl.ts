@@ -8,7 +8,7 @@ const debounceMs = 500;
 
 /** Keeps the lab's state in the page's URL, unless it's too long for one. */
 export function useSaveLabToUrl(lab: ClusterLabState, usesLearnerCode: boolean, isEnabled: boolean): void {
-  const { branches, moment, pendingSeek } = lab;
+  const { branches, playhead, pendingSeek } = lab;
   useEffect(() => {
     if (!isEnabled || pendingSeek !== null) return;
     let isCanceled = false;
@@ -22,5 +22,5 @@ export function useSaveLabToUrl(lab: ClusterLabState, usesLearnerCode: boolean, 
       isCanceled = true;
       clearTimeout(timer);
     };
-  }, [branches, moment, pendingSeek, usesLearnerCode, isEnabled]);
+  }, [branches, playhead, pendingSeek, usesLearnerCode, isEnabled]);
 }

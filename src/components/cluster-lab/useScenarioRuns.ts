@@ -16,7 +16,7 @@ export type RunsByScenario = ReadonlyMap<Scenario, EngineRunProgress | EngineFai
 export function useScenarioRuns(
   scenarios: readonly Scenario[],
   until: Time,
-  engineOf: (tell: EngineListener) => SimulationEngine,
+  engineOf: (listener: EngineListener) => SimulationEngine,
 ): RunsByScenario {
   const [runs, setRuns] = useState<RunsByScenario>(new Map());
   const engines = useRef(new Map<Scenario, SimulationEngine>());
@@ -43,11 +43,11 @@ export function useScenarioRuns(
       let engine = open.get(scenario);
       if (!engine) {
         engine = engineOf((run) => {
-          const tell = () => setRuns((runs) => new Map(runs).set(scenario, run));
+          const publish = () => setRuns((runs) => new Map(runs).set(scenario, run));
           // The first result renders the whole lab, so it's a transition that doesn't block input. Later ones
           // are urgent, because the reader is waiting for the effect of an action.
-          if (hasFirstResult.current) tell();
-          else startTransition(tell);
+          if (hasFirstResult.current) publish();
+          else startTransition(publish);
           hasFirstResult.current = true;
         });
         open.set(scenario, engine);

@@ -38,14 +38,14 @@ export interface DiagnosticSource {
    * Explains why a text has no diagnostics even though it might have problems, such as a check that is still
    * running.
    */
-  readonly whyNone?: (doc: Text) => string | undefined;
+  readonly unavailableReason?: (doc: Text) => string | undefined;
 }
 
 /**
  * Underlines the problems that `find` returns, binds F8 to move between them, and announces them to screen
  * readers.
  */
-export function diagnosticsExtension({ noun, find, whyNone }: DiagnosticSource): Extension {
+export function diagnosticsExtension({ noun, find, unavailableReason }: DiagnosticSource): Extension {
   /**
    * Waits for any IME composition to end, because the first underline reconfigures the editor, and each one
    * redraws its line.
@@ -62,7 +62,8 @@ export function diagnosticsExtension({ noun, find, whyNone }: DiagnosticSource):
       forceLinting(view);
       go(view);
       const { state } = view;
-      const message = problemAtCursor(state) ?? whyNone?.(state.doc) ?? describeProblemCount([], noun);
+      const message =
+        problemAtCursor(state) ?? unavailableReason?.(state.doc) ?? describeProblemCount([], noun);
       view.dispatch({ effects: announceEffect.of(message) });
       return true;
     };
@@ -88,10 +89,10 @@ const checkSource = 'Check';
 
 /** The diagnostics from the last check, or none if the text has changed since. */
 export function failedTestDiagnostics({ found }: LanguageSupportContext, doc: Text): Diagnostic[] {
-  const { text, places = [] } = found?.() ?? {};
+  const { text, locations = [] } = found?.() ?? {};
   return text !== doc.toString()
     ? []
-    : places.map(({ line, message }) => ({
+    : locations.map(({ line, message }) => ({
         ...lineRangeWithoutIndent(doc, line),
         severity: 'warning',
         message,

@@ -10,14 +10,14 @@ import { filesWithEditorText, type LanguageSupportContext } from './languageSupp
 export function goToDefinition(context: LanguageSupportContext): Extension {
   async function go(view: EditorView, offset: number) {
     const { doc } = view.state;
-    const place = { files: filesWithEditorText(context, view), path: context.path, offset };
-    const found = await sharedLanguageClient.request('definition', place).catch(() => undefined);
+    const request = { files: filesWithEditorText(context, view), path: context.path, offset };
+    const found = await sharedLanguageClient.request('definition', request).catch(() => undefined);
     if (view.state.doc !== doc) return;
     if (found?.kind !== 'files') {
-      const why = found
+      const reason = found
         ? 'This name is declared outside these files.'
         : 'No declaration found at the cursor.';
-      return view.dispatch({ effects: announceEffect.of(why) });
+      return view.dispatch({ effects: announceEffect.of(reason) });
     }
     const { path, line, column } = found;
     if (path !== context.path) return context.onOpen({ path, line, column });

@@ -10,7 +10,7 @@ export type TypecheckResult =
 /** The lines that a check flagged, and the exact text that they apply to. */
 export interface FailedTestLocations {
   readonly text: string;
-  readonly places: readonly { readonly line: number; readonly message: string }[];
+  readonly locations: readonly { readonly line: number; readonly message: string }[];
 }
 
 export interface EditorLocation {
@@ -28,7 +28,7 @@ export interface LanguageSupportContext {
   readonly found?: () => FailedTestLocations | undefined;
   readonly onTypes: (now: TypecheckResult) => void;
   /** Shows another file. */
-  readonly onOpen: (place: EditorLocation) => void;
+  readonly onOpen: (location: EditorLocation) => void;
 }
 
 /** The files as they are now, including this editor's current text. */

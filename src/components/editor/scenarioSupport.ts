@@ -23,13 +23,11 @@ export const scenarioSupport = (context: LanguageSupportContext): Extension => [
 ];
 
 const problemsOf = (doc: Text, { path }: LanguageSupportContext): readonly Diagnostic[] =>
-  findHuntScenarioProblems(path.replace(/^\/|\.scenario$/g, ''), doc.toString()).map(
-    ({ line, sentence }) => ({
-      ...lineRangeWithoutIndent(doc, line),
-      severity: 'error',
-      message: sentence,
-    }),
-  );
+  findHuntScenarioProblems(path.replace(/^\/|\.scenario$/g, ''), doc.toString()).map(({ line, message }) => ({
+    ...lineRangeWithoutIndent(doc, line),
+    severity: 'error',
+    message,
+  }));
 
 /** Completes the command after a line's time, with an example of each command. */
 function commandsFor({ state, pos, explicit }: CompletionContext): CompletionResult | null {

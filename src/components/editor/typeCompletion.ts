@@ -15,9 +15,9 @@ export function typeCompletion(context: LanguageSupportContext): Extension {
     // Abort on every edit. Otherwise, an empty result that arrives after the next keystroke leaves the list
     // pending forever.
     at.addEventListener('abort', () => {}, { onDocChange: true });
-    const place = { files: filesWithEditorText(context, at.view), path: context.path, offset: at.pos };
+    const request = { files: filesWithEditorText(context, at.view), path: context.path, offset: at.pos };
     const typed = at.explicit ? undefined : previousCharacter?.text;
-    const found = await complete({ ...place, typed }).catch(() => undefined);
+    const found = await complete({ ...request, typed }).catch(() => undefined);
     if (!found || found.options.length === 0) return null;
     return {
       from: found.from,
@@ -28,7 +28,7 @@ export function typeCompletion(context: LanguageSupportContext): Extension {
         boost: -Math.min(rank, 99),
         info: async () => {
           const details = await sharedLanguageClient
-            .request('describe', { ...place, label })
+            .request('describe', { ...request, label })
             .catch(() => undefined);
           return details ? renderTypeInfo(details) : null;
         },

@@ -50,12 +50,12 @@ export function typeDiagnostics(context: LanguageSupportContext): Extension {
     }
   }
 
-  function whyNone(doc: Text): string | undefined {
+  function unavailableReason(doc: Text): string | undefined {
     if (failure !== undefined) return `The types were not checked. ${failure}`;
     return checkedDoc === doc ? undefined : 'The types are still being checked.';
   }
 
-  return [diagnosticsExtension({ noun: 'type error', find, whyNone }), checkEarly];
+  return [diagnosticsExtension({ noun: 'type error', find, unavailableReason }), checkEarly];
 }
 
 function diagnosticOf({ severity, message, ...place }: TypeProblem, doc: Text): Diagnostic {

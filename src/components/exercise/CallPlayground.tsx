@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { run } from '../../grading/sandbox/client.ts';
+import { runProgram } from '../../grading/sandbox/client.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
@@ -21,7 +21,7 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
   useEffect(() => {
     const all = Promise.all([solutionsForSimulation(id, [], text), loadExercise(id)]);
     return startWhenReady(all, ([{ sources }, { reference }]) =>
-      evaluateCall(id, sources, reference, call, run, setResult),
+      evaluateCall(id, sources, reference, call, runProgram, setResult),
     );
   }, [id, text, call]);
   return (

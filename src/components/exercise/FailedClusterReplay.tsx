@@ -56,12 +56,12 @@ function replayLink(hash: string, onResult: (replay: Replay | string) => void): 
     // A link without a time shows the end of the run.
     const { time = scenario.until ?? 0 } = link;
     const engine = selectEngineFactory(solutions)((run) => {
-      if ('sentence' in run) return onResult(run.sentence);
+      if ('message' in run) return onResult(run.message);
       const { trace } = run.recording;
-      const violation = run.invariants.find((status) => status.kind === 'broken');
+      const violation = run.invariants.find((status) => status.kind === 'violated');
       // The engine can run ahead, and the diagram must end where the test failed.
       const events = trace.events.filter(({ at }) => at <= time);
-      onResult({ trace: { ...trace, events }, violation: violation?.sentence });
+      onResult({ trace: { ...trace, events }, violation: violation?.message });
     });
     close = engine.close;
     engine.runUntil(scenario, time);

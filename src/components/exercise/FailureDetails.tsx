@@ -50,16 +50,16 @@ const maxStepsInPane = 14;
 const maxStepsWithKeySteps = 9;
 
 function History({ explanation }: { readonly explanation: FailureExplanation }) {
-  const { history: steps, keySteps, differences } = explanation;
+  const { history, keySteps, differences } = explanation;
   const maxShown =
     differences.length > 0
       ? maxStepsAboveTable
-      : keySteps.length > 0 && steps.length > maxStepsInPane
+      : keySteps.length > 0 && history.length > maxStepsInPane
         ? maxStepsWithKeySteps
         : undefined;
   const list = (from: number, to: number) => (
     <ol key={from} start={from + 1} aria-label={from === 0 ? 'What happened' : `Steps ${from + 1} to ${to}`}>
-      {steps.slice(from, to).map((step, index) => (
+      {history.slice(from, to).map((step, index) => (
         <li key={index}>
           {keySteps.includes(from + index) ? (
             <strong>

@@ -54,9 +54,9 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   const { isOpen } = useFoldedRun('simulation');
   const isFoldable = props.foldsRun || feedback.failure !== undefined;
   const showsRun = isOpen || !isFoldable;
-  const ofRun = showsRun && !onStop ? feedbackAboveDiagram(feedback, run) : undefined;
-  const { status, title, detail, test, failure, explanation, blank } = ofRun ?? feedback;
-  const isStale = ofRun ? run?.drawn?.isStale : props.isStale;
+  const runFeedback = showsRun && !onStop ? feedbackAboveDiagram(feedback, run) : undefined;
+  const { status, title, detail, test, failure, explanation, blank } = runFeedback ?? feedback;
+  const isStale = runFeedback ? run?.drawn?.isStale : props.isStale;
   const pane = useRef<HTMLElement>(null);
   const isSolved = feedback.status === 'holds';
   const content = useFitPaneToContent(isSolved);
@@ -116,13 +116,13 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           >
             {children}
           </Run>
-          {printed.length > 0 && !ofRun && (
+          {printed.length > 0 && !runFeedback && (
             <figure className={styles.printed}>
               <figcaption>Console output</figcaption>
               <pre>{printed.join('\n')}</pre>
             </figure>
           )}
-          <Hints {...props.hints} {...(ofRun && { texts: [], isExhausted: false })} />
+          <Hints {...props.hints} {...(runFeedback && { texts: [], isExhausted: false })} />
           {test !== undefined && (
             <OtherFailures
               {...{ failed, test }}

@@ -22,33 +22,33 @@ interface HuntRunProps {
 export default function HuntRun({ id, text, onFeedback }: HuntRunProps) {
   const result = useMemo(() => runToShow(id, text), [id, text]);
   useEffect(() => onFeedback({ isPrimary: true, headline: headlineOf(result) }), [result, onFeedback]);
-  return 'hunted' in result ? <Playback {...result.hunted} /> : null;
+  return 'buggy' in result ? <Playback {...result.buggy} /> : null;
 }
 
-const endsAtDoubleVote = ({ hunted: { checkResult } }: HuntRuns) =>
-  checkResult.kind === 'broken' && checkResult.promise === 'One vote per term';
+const endsAtDoubleVote = ({ buggy: { checkResult } }: HuntRuns) =>
+  checkResult.kind === 'violated' && checkResult.guarantee === 'One vote per term';
 
 /** A double vote solves a hunt, but its task promises two leaders, so the run continues if it leads to them. */
 function runToShow(id: ExerciseId, text: string): ReturnType<typeof runHunt> {
   const hunt = huntNamed(id.split('/')[1]!);
   const result = runHunt(hunt, text);
-  if ('sentence' in result || !endsAtDoubleVote(result)) return result;
-  return { ...result, hunted: runUntilTwoLeaders(hunt, result.hunted.scenario) ?? result.hunted };
+  if ('message' in result || !endsAtDoubleVote(result)) return result;
+  return { ...result, buggy: runUntilTwoLeaders(hunt, result.buggy.scenario) ?? result.buggy };
 }
 
 function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
-  if ('sentence' in result) {
-    const { line, sentence } = result;
-    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${sentence}`.split(
+  if ('message' in result) {
+    const { line, message } = result;
+    const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${message}`.split(
       /\n|(?<=\.) (?=[A-Z])/,
     );
     return { status: 'broken', title: title!, detail: others.join(' ') };
   }
-  const { checkResult } = result.hunted;
+  const { checkResult } = result.buggy;
   // In a bug hunt a violation is the goal, so it isn't shown as a failure.
   return {
     status: 'open',
-    title: checkResult.kind === 'kept' ? 'No guarantee is violated in this run yet.' : checkResult.sentence,
+    title: checkResult.kind === 'ok' ? 'No guarantee is violated in this run yet.' : checkResult.message,
     ...(endsAtDoubleVote(result) && {
       detail: 'That counts, but no term has two leaders yet. Can you make both candidates win?',
     }),
@@ -56,11 +56,11 @@ function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
 }
 
 /** It shows the violation, or else the end of the run, until the reader moves the playhead. */
-function Playback(hunted: HuntRuns['hunted']) {
-  const { scenario, checkResult } = hunted;
-  const { trace } = hunted.run;
-  const event = checkResult.kind === 'broken' ? eventsUntilViolation(hunted) : undefined;
-  const until = checkResult.kind === 'broken' ? 0 : (scenario.until ?? 0);
+function Playback(buggy: HuntRuns['buggy']) {
+  const { scenario, checkResult } = buggy;
+  const { trace } = buggy.run;
+  const event = checkResult.kind === 'violated' ? eventsUntilViolation(buggy) : undefined;
+  const until = checkResult.kind === 'violated' ? 0 : (scenario.until ?? 0);
   const run = useMemo(() => indexTrace(trace, undefined, until), [trace, until]);
   const clock = useMemo(
     () =>

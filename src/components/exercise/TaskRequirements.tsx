@@ -11,7 +11,7 @@ import styles from './TaskRequirements.module.css';
 interface TaskRequirementsProps {
   readonly exercise: ExercisePageData;
   /** The latest known results. Empty before the first run. */
-  readonly tests: readonly TestVerdict[];
+  readonly results: readonly TestVerdict[];
   /** The names of all tests, once they are loaded. */
   readonly names: readonly string[];
   /** The name of the test whose failure the feedback panel shows. */
@@ -20,19 +20,13 @@ interface TaskRequirementsProps {
 }
 
 /** The task's requirements, each with a circle for every test that covers it. */
-export function TaskRequirements({
-  exercise,
-  names,
-  shownTest,
-  isHunt,
-  tests: known,
-}: TaskRequirementsProps) {
+export function TaskRequirements({ exercise, names, shownTest, isHunt, results }: TaskRequirementsProps) {
   const { task, rules, tests: total } = exercise;
   const { before, points, after } = useMemo(() => splitTaskAtRequirements(task), [task]);
   const list = useScrollToFailure(shownTest);
   const tests =
-    known.length === total
-      ? known
+    results.length === total
+      ? results
       : Array.from({ length: total }, (_, index) => notRun(names[index] ?? `Test ${index + 1}`));
   const others = tests.filter((_, index) => !rules.some((numbers) => numbers.includes(index)));
   return (

@@ -18,8 +18,8 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
   const file = solutionPathInEditor(id);
   const original = useMemo(() => ({ [file]: stub }), [file, stub]);
   const saved = useSavedCode(`exercise:${id}`, original, isHydrated);
-  const { files, open, draft, edition } = saved;
-  const code = useCallback(() => files()[file]!, [files, file]);
+  const { currentFiles, loadDraft, draft, edition } = saved;
+  const code = useCallback(() => currentFiles()[file]!, [currentFiles, file]);
 
   const [text, setText] = useState(stub);
   const [isTyping, setIsTyping] = useState(false);
@@ -71,10 +71,10 @@ export function useEditableSolution({ id, stub }: ExercisePageData, isHydrated: 
     /** Replaces the code. The previous version is kept in the history. */
     adopt: useCallback(
       (text: string, from: 'link' | 'lab') =>
-        void open().then((draft) => draft.adopt({ [file]: text }, from)),
-      [open, file],
+        void loadDraft().then((draft) => draft.adopt({ [file]: text }, from)),
+      [loadDraft, file],
     ),
-    reset: useCallback(() => void open().then((draft) => draft.reset()), [open]),
+    reset: useCallback(() => void loadDraft().then((draft) => draft.reset()), [loadDraft]),
   };
 }
 

@@ -19,14 +19,14 @@ const timeoutMs = 8_000;
  */
 export function useLiveVerdict(
   { id, stub }: ExercisePageData,
-  { textToGrade: text, isTyping }: EditableSolution,
+  { textToGrade, isTyping }: EditableSolution,
   isEnabled: boolean,
 ): AsYouTypeVerdict | undefined {
   const [latest, setLatest] = useState<AsYouTypeVerdict>();
   const [shown, setShown] = useState<AsYouTypeVerdict>();
-  if (!isTyping && latest?.text === text && latest !== shown) setShown(latest);
+  if (!isTyping && latest?.text === textToGrade && latest !== shown) setShown(latest);
   useEffect(() => {
-    if (!isEnabled || text === undefined || text === stub) return;
+    if (!isEnabled || textToGrade === undefined || textToGrade === stub) return;
     let end = () => {};
     let isCanceled = false;
     const run = async () => {
@@ -34,7 +34,7 @@ export function useLiveVerdict(
       const dependencies = await savedDependencies(files.dependencies);
       if (isCanceled) return;
       const { verdict, stop } = gradeWithDependencies(
-        { exercise: id, solution: text },
+        { exercise: id, solution: textToGrade },
         files,
         dependencies,
         createBrowserGrader(),
@@ -46,7 +46,7 @@ export function useLiveVerdict(
         stop();
       };
       const found = await verdict.finally(() => clearInterval(timer));
-      if (!isCanceled) setLatest({ text, verdict: found });
+      if (!isCanceled) setLatest({ text: textToGrade, verdict: found });
     };
     // An explicit check reports load errors.
     run().catch(() => {});
@@ -54,6 +54,6 @@ export function useLiveVerdict(
       isCanceled = true;
       end();
     };
-  }, [id, stub, text, isEnabled]);
+  }, [id, stub, textToGrade, isEnabled]);
   return shown;
 }

@@ -21,7 +21,7 @@ import {
   type PaymentMessage,
 } from '../../figures/puzzles/payment-model.ts';
 import { formatWithThousandsSeparators } from '../../figures/puzzles/describe-moves.ts';
-import { run } from '../../grading/sandbox/lazy-client.ts';
+import { runProgram } from '../../grading/sandbox/lazy-client.ts';
 import type { ModelAction } from '../../sim/model-check/global-state.ts';
 import { createStateSpace } from '../../sim/model-check/state-space.ts';
 import { createPathCounter } from '../../sim/model-check/count-paths.ts';
@@ -40,7 +40,7 @@ interface DedupConditionEditorProps {
   /** The moves with which the reader made the bank pay twice. */
   readonly counterexample: Moves;
   readonly onWatch: (condition: DuplicateCheck, moves: Moves) => void;
-  readonly onPlug: (condition: DuplicateCheck) => void;
+  readonly onTryCrash: (condition: DuplicateCheck) => void;
 }
 
 /**
@@ -56,13 +56,13 @@ export function DedupConditionEditor({
   onLine,
   counterexample,
   onWatch,
-  onPlug,
+  onTryCrash,
 }: DedupConditionEditorProps) {
   const start = useMemo(
     () => ({ condition: noDuplicateCheck, ...modelCheckCondition(noDuplicateCheck, counterexample) }),
     [counterexample],
   );
-  const [result, setJudged] = useState<
+  const [result, setResult] = useState<
     ConditionModelCheckResult & { condition: DuplicateCheck; message?: string }
   >(start);
   const [feedback, setFeedback] = useState('Type a condition, or click the suggestions.');
@@ -96,14 +96,16 @@ export function DedupConditionEditor({
         return setFeedback(reading.message || 'Type a condition, or click the suggestions.');
       const next = tryCheckCondition(reading.condition, counterexample);
       if (typeof next === 'string') return setFeedback(next);
-      const { counterexample: game } = next;
-      if (game) failedAttempts.current.add(next.violations.join(''));
-      setJudged({
+      const { counterexample: failingRun } = next;
+      if (failingRun) failedAttempts.current.add(next.violations.join(''));
+      setResult({
         ...next,
         condition: reading.condition,
-        ...(game && { message: reading.valueOf(game.failingInput.payment, game.failingInput.paid) }),
+        ...(failingRun && {
+          message: reading.valueOf(failingRun.failingInput.payment, failingRun.failingInput.paid),
+        }),
       });
-      setFeedback(game ? feedbackFor(game, failedAttempts.current.size) : '');
+      setFeedback(failingRun ? feedbackFor(failingRun, failedAttempts.current.size) : '');
     };
     const timer = setTimeout(
       () => void evaluateDuplicateCheckSource(line, runInSandbox).then(onParsed),
@@ -187,7 +189,7 @@ export function DedupConditionEditor({
         ) : (
           <div className={styles.end}>
             <IdempotencyLessonLink />
-            <Button onClick={() => onPlug(result.condition)}>Now try crashing the bank</Button>
+            <Button onClick={() => onTryCrash(result.condition)}>Now try crashing the bank</Button>
           </div>
         )}
       </div>
@@ -241,14 +243,14 @@ function Code({
               `{ id: ${counterexample.failingInput.payment.id}, euros: ${counterexample.failingInput.payment.euros} }`,
           )}
         </span>
-        <span data-hit={counterexample?.broken === 'never' || undefined}>
+        <span data-hit={counterexample?.violation === 'never' || undefined}>
           {'  if ('}
           {children}
           {") return 'Done'; "}
           {mark(message)}
         </span>
         <span> </span>
-        <span data-hit={counterexample?.broken === 'twice' || undefined}>
+        <span data-hit={counterexample?.violation === 'twice' || undefined}>
           {"  transfer('Ben', payment.euros);"}
         </span>
         <span>{'  paid.push(payment.id);'}</span>
@@ -271,7 +273,7 @@ function FailingRun({ counterexample, condition, onWatch }: FailingRunProps) {
     <div className={styles.story}>
       <h2>{counterexample.kind === 'own' ? 'Your run' : 'The shortest failing run'}</h2>
       <ol className="clean-list">
-        {counterexample.story.map(({ move, result }, index) => (
+        {counterexample.steps.map(({ move, result }, index) => (
           <li key={index}>
             {move}
             {result && <b>{result}</b>}
@@ -279,7 +281,7 @@ function FailingRun({ counterexample, condition, onWatch }: FailingRunProps) {
         ))}
       </ol>
       {onWatch && counterexample.kind !== 'third payment' && (
-        <Button onClick={() => onWatch(condition, counterexample.moves)}>Replay this run</Button>
+        <Button onClick={() => onWatch(condition, counterexample.actions)}>Replay this run</Button>
       )}
     </div>
   );
@@ -296,11 +298,11 @@ function tryCheckCondition(
   }
 }
 
-function feedbackFor({ kind, broken }: PaymentCounterexample, failedAttempts: number): string {
+function feedbackFor({ kind, violation }: PaymentCounterexample, failedAttempts: number): string {
   const hint =
     failedAttempts > 2 ? ' Look at the highlighted values: has this payment ID been paid before?' : '';
   if (kind === 'third payment') return `All of these runs pass, but *a third payment* breaks it.${hint}`;
-  if (broken === 'never') return `Now the bank *skips a valid payment.*${hint}`;
+  if (violation === 'never') return `Now the bank *skips a valid payment.*${hint}`;
   return kind === 'own'
     ? `The bank still pays twice in your run.${hint}`
     : `That fixes your run, but *another run still fails.*${hint}`;
@@ -310,7 +312,7 @@ function feedbackFor({ kind, broken }: PaymentCounterexample, failedAttempts: nu
 const runInSandbox = (program: string): Promise<ConditionSandboxOutput> =>
   new Promise((resolve) => {
     let printed = '';
-    run({ files: { '/line.ts': program }, entry: '/line.ts' }, (event) => {
+    runProgram({ files: { '/line.ts': program }, entry: '/line.ts' }, (event) => {
       if (event.kind === 'console') printed += event.entries.map(({ text }) => text).join('');
       if (event.kind !== 'ended') return;
       const { end } = event;

@@ -22,7 +22,7 @@ type Step =
    * The bank with the reader's condition: `watch` replays a failing run, and `plug` lets the reader crash it.
    */
   | { readonly kind: 'watch'; readonly condition: DuplicateCheck; readonly moves: Moves }
-  | { readonly kind: 'plug'; readonly condition: DuplicateCheck };
+  | { readonly kind: 'crash'; readonly condition: DuplicateCheck };
 
 const bank = paymentPuzzle();
 
@@ -50,7 +50,7 @@ function CurrentStep({ part, setPart }: CurrentStepProps) {
   const [line, setLine] = useState('');
   const readerPuzzle = useMemo(() => {
     if (part.kind === 'watch') return paymentPuzzleWithDuplicateCheck(part.condition);
-    return part.kind === 'plug' ? paymentPuzzleWithBankCrash(part.condition) : undefined;
+    return part.kind === 'crash' ? paymentPuzzleWithBankCrash(part.condition) : undefined;
   }, [part]);
   const back = (
     <Button variant="primary" data-next onClick={() => setPart({ kind: 'line' })}>
@@ -69,7 +69,7 @@ function CurrentStep({ part, setPart }: CurrentStepProps) {
               variant="primary"
               data-next
               onClick={() => {
-                const won = games.find(({ broken }) => broken !== null);
+                const won = games.find(({ violation }) => violation !== null);
                 setCounterexample(won!.moves as Moves);
                 setPart({ kind: 'line' });
               }}
@@ -85,7 +85,7 @@ function CurrentStep({ part, setPart }: CurrentStepProps) {
           {...{ line, counterexample }}
           onLine={setLine}
           onWatch={(condition, moves) => setPart({ kind: 'watch', condition, moves })}
-          onPlug={(condition) => setPart({ kind: 'plug', condition })}
+          onTryCrash={(condition) => setPart({ kind: 'crash', condition })}
         />
       );
     case 'watch':
@@ -99,7 +99,7 @@ function CurrentStep({ part, setPart }: CurrentStepProps) {
           {back}
         </PuzzleView>
       );
-    case 'plug':
+    case 'crash':
       return (
         <PuzzleView
           key="plug"

@@ -16,12 +16,12 @@ export function useAnswerVisibility(prediction: string | undefined) {
     () => false,
   );
   const [isRevealed, setRevealed] = useState(false);
-  const open = useCallback(() => setRevealed(true), []);
+  const reveal = useCallback(() => setRevealed(true), []);
   const name = prediction && `${lesson}#${prediction}`;
   return {
     name,
     isOpen: prediction === undefined || chosen || isRevealed,
-    open,
+    reveal,
   };
 }
 
@@ -37,7 +37,7 @@ interface AnswerCoverProps {
  * Replaces the answer to a prediction with a short note. The style sheet alone decides what is visible and what is read
  * aloud, so it works before any script has run.
  */
-export function AnswerCover({ answer, revealLabel, onReveal = answer.open, children }: AnswerCoverProps) {
+export function AnswerCover({ answer, revealLabel, onReveal = answer.reveal, children }: AnswerCoverProps) {
   const content = useRef<HTMLDivElement>(null);
   function uncover() {
     flushSync(onReveal);

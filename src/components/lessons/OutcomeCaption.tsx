@@ -3,14 +3,14 @@ import styles from './OutcomeCaption.module.css';
 
 /** The outcome, its cause and the next step, shown above a figure. */
 export const OutcomeCaption = ({
-  outcome: { headline, sentence, next },
+  outcome: { headline, description, next },
 }: {
   readonly outcome: OutcomeDescription;
 }) => (
   <div className={styles.words}>
     <p className={styles.headline}>{headline}</p>
     <p>
-      {sentence} {next && <b>{next}</b>}
+      {description} {next && <b>{next}</b>}
     </p>
   </div>
 );

@@ -53,13 +53,15 @@ export function TeamResultsPanel() {
           <p key={index}>{problem}</p>
         ))}
       </div>
-      {tables.map(({ title, csvFileName: name, columns, rows }) => (
+      {tables.map(({ title, csvFileName, columns, rows }) => (
         <Fragment key={title}>
           <div className={styles.teamHeading}>
             <h3>{title}</h3>
             <Button
               aria-label={`Download CSV: ${title}`}
-              onClick={() => saveAsFile({ name, content: formatCsv([columns, ...rows]), type: 'text/csv' })}
+              onClick={() =>
+                saveAsFile({ name: csvFileName, content: formatCsv([columns, ...rows]), type: 'text/csv' })
+              }
             >
               Download CSV
             </Button>

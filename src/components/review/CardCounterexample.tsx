@@ -55,7 +55,8 @@ export default function CardCounterexample({ card, isFix }: CardCounterexamplePr
       stopSimulation();
     };
   }, [card]);
-  if (shown?.run.checkResult.kind !== 'broken' || isModelFailure(shown.run.checkResult.sentence)) return null;
+  if (shown?.run.checkResult.kind !== 'violated' || isModelFailure(shown.run.checkResult.message))
+    return null;
   return (
     <section className={styles.run}>
       <h2>{isFix ? 'What the old code did' : 'What this code does'}</h2>
@@ -63,7 +64,7 @@ export default function CardCounterexample({ card, isFix }: CardCounterexamplePr
         trace={shown.run.trace}
         description={descriptionOf(exerciseIdOfCard(card))}
         title="A run that violates the guarantee"
-        violation={shown.run.checkResult.sentence}
+        violation={shown.run.checkResult.message}
       />
     </section>
   );

@@ -32,10 +32,10 @@ export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardP
     <div ref={container}>
       <table className={styles.facts}>
         <tbody>
-          {facts.map(([who, what]) => (
-            <tr key={who}>
-              <th scope="row">{who}</th>
-              <td>{what}</td>
+          {facts.map(([label, value]) => (
+            <tr key={label}>
+              <th scope="row">{label}</th>
+              <td>{value}</td>
             </tr>
           ))}
         </tbody>

@@ -3,7 +3,7 @@ import { Field } from './Field.tsx';
 
 /** The result of copying a link. */
 export interface CopyLinkResult {
-  readonly sentence: string;
+  readonly message: string;
   /** Present if the browser blocked the clipboard, so that the reader can copy it by hand. */
   readonly link?: string;
 }
@@ -23,14 +23,14 @@ export async function copyLink(
   try {
     link = location.origin + (await makePath());
   } catch (error) {
-    return { sentence: (error as Error).message };
+    return { message: (error as Error).message };
   }
   try {
     await navigator.clipboard.writeText(link);
-    return { sentence: `Link copied. Anyone who opens it sees ${description}.` };
+    return { message: `Link copied. Anyone who opens it sees ${description}.` };
   } catch {
     return {
-      sentence: 'The browser blocked access to the clipboard. Copy the link from the field below.',
+      message: 'The browser blocked access to the clipboard. Copy the link from the field below.',
       link,
     };
   }
@@ -50,7 +50,7 @@ export function CopyLinkStatus({
   return (
     <>
       <p role="status" className={className}>
-        {copied?.sentence}
+        {copied?.message}
       </p>
       {copied?.link !== undefined && (
         <p className={className}>

@@ -25,7 +25,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly fail
   }
 
   override render() {
-    const { message: sentence, children } = this.props;
-    return this.state.failed ? <Notice role="alert">{sentence}</Notice> : children;
+    const { message, children } = this.props;
+    return this.state.failed ? <Notice role="alert">{message}</Notice> : children;
   }
 }

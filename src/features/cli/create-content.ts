@@ -97,8 +97,9 @@ export function createExercise(fullName: string, root: string, lessonName?: stri
     );
   const { solution, suite, answer } = exerciseFilePaths(id, root);
   const relative = (path: string) => path.slice(root.length + 1);
-  const taken = [solution, suite, answer].find((path) => existsSync(path));
-  if (taken !== undefined) throw new ContentError(`${relative(taken)} already exists. Choose another name.`);
+  const existingPath = [solution, suite, answer].find((path) => existsSync(path));
+  if (existingPath !== undefined)
+    throw new ContentError(`${relative(existingPath)} already exists. Choose another name.`);
 
   const tagged = lessonsOfExercises(root).get(id);
   const existing = tagged ?? findLesson(chapterFolder, lessonName?.split('/').at(-1) ?? name, root);

@@ -51,7 +51,7 @@ export function serverFaultActions({ node, nodes, status, isCutOff, timer }: Sel
         label: 'Reconnect',
         key: 'x',
         description: 'Restores all of its links.',
-        interventions: others.map((other) => ({ kind: 'heal', from: node, to: other, ways: 'both' })),
+        interventions: others.map((other) => ({ kind: 'heal', from: node, to: other, directions: 'both' })),
       }
     : {
         label: 'Isolate',
@@ -169,5 +169,5 @@ export const linkToggleIntervention = (from: NodeId, to: NodeId, isCut: boolean)
   kind: isCut ? 'heal' : 'cut',
   from,
   to,
-  ways: 'one',
+  directions: 'one',
 });

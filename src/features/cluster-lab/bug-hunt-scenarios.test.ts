@@ -24,15 +24,15 @@ const doubleVote = [
 ].join('\n');
 
 const breaks = (text: string) => {
-  const judged = runHunt(lighthouse, text);
-  return 'hunted' in judged && judged.hunted.checkResult.kind === 'broken';
+  const result = runHunt(lighthouse, text);
+  return 'buggy' in result && result.buggy.checkResult.kind === 'violated';
 };
 
 describe('the fault-free scenario', () => {
   it.each(hunts)('violates nothing in $name', (hunt) => {
-    const judged = runHunt(hunt, faultFreeHuntScenarioText(hunt));
-    const checkResult = { kind: 'kept' };
-    expect(judged).toMatchObject({ hunted: { checkResult }, repaired: { checkResult } });
+    const result = runHunt(hunt, faultFreeHuntScenarioText(hunt));
+    const checkResult = { kind: 'ok' };
+    expect(result).toMatchObject({ buggy: { checkResult }, repaired: { checkResult } });
   });
 });
 
@@ -79,7 +79,7 @@ describe('the errors in a hunt solution', () => {
       findHuntScenarioProblems('lighthouse', 'crsh n1\ncrash n9\nuntil 1s').map(({ line }) => line),
     ).toEqual([1, 2]);
     expect(findHuntScenarioProblems('lighthouse', 'crash n1\n')).toEqual([
-      { line: 1, sentence: expect.stringContaining('until 1s') },
+      { line: 1, message: expect.stringContaining('until 1s') },
     ]);
     expect(findHuntScenarioProblems('lighthouse', doubleVote)).toEqual([]);
   });

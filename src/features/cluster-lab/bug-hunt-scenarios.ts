@@ -58,8 +58,8 @@ const tailMs = 500;
  * Converts a lab run to a solution for its bug hunt. The scenario ends shortly after the violation or the
  * last command. Commands keep their `after event` clauses unless their times alone reproduce the violation.
  */
-export function toHuntSolution(hunt: Hunt, scenario: Scenario, brokenAt: Time | undefined): string {
-  const last = Math.max(0, brokenAt ?? 0, ...scenario.script.map(({ at }) => at));
+export function toHuntSolution(hunt: Hunt, scenario: Scenario, violatedAt: Time | undefined): string {
+  const last = Math.max(0, violatedAt ?? 0, ...scenario.script.map(({ at }) => at));
   const until = Math.max(scenario.until ?? 0, Math.ceil((last + tailMs) / 100) * 100);
   const exact = { ...scenario, system: huntSystemName(hunt), until };
   const plain = printScenario({ ...exact, script: withoutEventNumbers(scenario.script) });
@@ -67,8 +67,8 @@ export function toHuntSolution(hunt: Hunt, scenario: Scenario, brokenAt: Time | 
 }
 
 function isSolvedBy(hunt: Hunt, text: string): boolean {
-  const judged = runHunt(hunt, text);
-  return 'hunted' in judged && isSolved(judged);
+  const result = runHunt(hunt, text);
+  return 'buggy' in result && isSolved(result);
 }
 
 /** Where a scenario without commands opens in the lab: late enough that a leader has been elected. */
@@ -96,5 +96,5 @@ export function findHuntScenarioProblems(name: string, text: string): readonly S
     throw error;
   }
   const read = parseHuntScenario(hunt, text);
-  return 'sentence' in read ? [{ line: read.line ?? text.trimEnd().split('\n').length, ...read }] : [];
+  return 'message' in read ? [{ line: read.line ?? text.trimEnd().split('\n').length, ...read }] : [];
 }

@@ -32,60 +32,60 @@ const lines = ({ script }: Scenario) => printScript(script);
 describe('a manual action', () => {
   it('leaves all earlier events unchanged, at any moment of the run', () => {
     for (let at = 1; at < 600; at += 7) {
-      const moment = playheadAt(recording, at + (at % 3) / 4);
+      const playhead = playheadAt(recording, at + (at % 3) / 4);
       for (const scenarioAfter of [
-        forkScenarioWithInterventions({ scenario, recording, moment }, crash),
-        insertInterventions({ scenario, recording, moment }, crash),
+        forkScenarioWithInterventions({ scenario, recording, playhead }, crash),
+        insertInterventions({ scenario, recording, playhead }, crash),
       ])
-        expectDoneAt(recording, moment, simulateTestScenario(scenarioAfter));
+        expectDoneAt(recording, playhead, simulateTestScenario(scenarioAfter));
     }
   });
 
   it('leaves all earlier events unchanged at every single step', () => {
-    let moment = startOfRun;
+    let playhead = startOfRun;
     for (let step = 0; step < 90; step++) {
-      moment = roundUpToStep(recording, playheadAfterEvents(recording, moment.event + 1));
-      if (moment.time === 0) continue;
+      playhead = roundUpToStep(recording, playheadAfterEvents(recording, playhead.event + 1));
+      if (playhead.time === 0) continue;
       expectDoneAt(
         recording,
-        moment,
-        simulateTestScenario(forkScenarioWithInterventions({ scenario, recording, moment }, crash)),
+        playhead,
+        simulateTestScenario(forkScenarioWithInterventions({ scenario, recording, playhead }, crash)),
       );
     }
   });
 
   it('replaces the planned lines of the script if it forks the run', () => {
-    const moment = playheadAt(recording, 230);
-    const { script } = forkScenarioWithInterventions({ scenario, recording, moment }, crash);
+    const playhead = playheadAt(recording, 230);
+    const { script } = forkScenarioWithInterventions({ scenario, recording, playhead }, crash);
     expect(script.slice(0, -1).map(({ at }) => at)).toEqual([0, 40, 120, 200]);
     expect(script.at(-1)).toMatchObject({ at: 230, intervention: crash[0] });
   });
 
   it('keeps the planned lines at the latest moment that the reader has seen', () => {
-    const moment = playheadAt(recording, 230);
-    const done = lines(insertInterventions({ scenario, recording, moment }, crash));
+    const playhead = playheadAt(recording, 230);
+    const done = lines(insertInterventions({ scenario, recording, playhead }, crash));
     expect(done.slice(-2)).toEqual(['at 260ms resume n2', 'at 400ms client A sends y to n1']);
     expect(done.at(-3)).toMatch(/^at 230ms after event \d+ crash n1$/);
   });
 
   it('can come twice between the same two events, in order', () => {
-    const moment = playheadAt(recording, 230);
-    const first = insertInterventions({ scenario, recording, moment }, crash);
+    const playhead = playheadAt(recording, 230);
+    const first = insertInterventions({ scenario, recording, playhead }, crash);
     const then = simulateTestScenario(first);
     const second = insertInterventions(
-      { scenario: first, recording: then, moment: { ...moment, event: moment.event + 1 } },
+      { scenario: first, recording: then, playhead: { ...playhead, event: playhead.event + 1 } },
       [{ kind: 'restart', node: 'n1' }],
     );
-    const kinds = simulateTestScenario(second).trace.events.slice(moment.event, moment.event + 2);
+    const kinds = simulateTestScenario(second).trace.events.slice(playhead.event, playhead.event + 2);
     expect(kinds.map(({ kind }) => kind)).toEqual(['crash', 'start']);
   });
 
   it('is removed when the reader goes back before it and does something else', () => {
-    const moment = playheadAt(recording, 230);
-    const first = insertInterventions({ scenario, recording, moment }, crash);
+    const playhead = playheadAt(recording, 230);
+    const first = insertInterventions({ scenario, recording, playhead }, crash);
     const other: Intervention = { kind: 'stop', node: 'n3' };
     const second = forkScenarioWithInterventions(
-      { scenario: first, recording: simulateTestScenario(first), moment },
+      { scenario: first, recording: simulateTestScenario(first), playhead },
       [other],
     );
     expect(lines(second).filter((line) => /crash n1/.test(line))).toEqual([]);
@@ -93,8 +93,8 @@ describe('a manual action', () => {
   });
 
   it('keeps its time when the seed or the rules change', () => {
-    const moment = playheadAt(recording, 230);
-    const script = withoutEventNumbers(insertInterventions({ scenario, recording, moment }, crash).script);
+    const playhead = playheadAt(recording, 230);
+    const script = withoutEventNumbers(insertInterventions({ scenario, recording, playhead }, crash).script);
     expect(script.every((line) => line.event === undefined)).toBe(true);
     expect(script.map(({ at }) => at)).toEqual([0, 40, 120, 200, 230, 260, 400]);
   });

@@ -7,42 +7,40 @@ import { stepCountAt } from './step-boundaries.ts';
 export type InterventionPoint = {
   readonly scenario: Scenario;
   readonly recording: Recording;
-  readonly moment: Playhead;
+  readonly playhead: Playhead;
 };
 
 /** Inserts an action into the script, and keeps the lines that are scheduled for later. */
 export function insertInterventions(
-  { scenario, recording, moment }: InterventionPoint,
+  { scenario, recording, playhead }: InterventionPoint,
   interventions: readonly Intervention[],
 ): Scenario {
-  const { past, later } = splitScript(scenario.script, recording, moment, true);
+  const { past, later } = splitScript(scenario.script, recording, playhead, true);
   const planned = later.filter(({ event }) => event === undefined);
-  return { ...scenario, script: [...past, ...linesOf(recording, moment, interventions), ...planned] };
+  return { ...scenario, script: [...past, ...linesOf(recording, playhead, interventions), ...planned] };
 }
 
 /** Forks the run: keeps the script up to the moment, adds the action, and drops the later lines. */
 export function forkScenarioWithInterventions(
-  { scenario, recording, moment }: InterventionPoint,
+  { scenario, recording, playhead }: InterventionPoint,
   interventions: readonly Intervention[],
 ): Scenario {
-  const { past } = splitScript(scenario.script, recording, moment, false);
-  return { ...scenario, script: [...past, ...linesOf(recording, moment, interventions)] };
+  const { past } = splitScript(scenario.script, recording, playhead, false);
+  return { ...scenario, script: [...past, ...linesOf(recording, playhead, interventions)] };
 }
 
 /** Removes the event numbers from a script, so that it can run with a different seed or different rules. */
 export const withoutEventNumbers = (script: Script): Script =>
-  script
-    .map(({ at, intervention: interventions }) => ({ at, intervention: interventions }))
-    .sort((one, other) => one.at - other.at);
+  script.map(({ at, intervention }) => ({ at, intervention })).sort((one, other) => one.at - other.at);
 
 const linesOf = (
   recording: Recording,
-  moment: Playhead,
+  playhead: Playhead,
   interventions: readonly Intervention[],
 ): ScriptLine[] =>
   interventions.map((each) => ({
-    at: Math.floor(moment.time),
-    event: stepCountAt(recording, moment),
+    at: Math.floor(playhead.time),
+    event: stepCountAt(recording, playhead),
     intervention: each,
   }));
 
@@ -50,18 +48,18 @@ const linesOf = (
  * Splits a script into the lines before and after a moment. Lines at time 0 set up the run, and always count
  * as past.
  *
- * @param includesMoment whether manual actions at exactly this moment count as past
+ * @param inclusive whether manual actions at exactly this moment count as past
  */
-function splitScript(script: Script, recording: Recording, moment: Playhead, includesMoment: boolean) {
+function splitScript(script: Script, recording: Recording, playhead: Playhead, inclusive: boolean) {
   const { marks } = recording;
-  const happened = stepCountAt(recording, moment);
-  const isMidStep = moment.event > marks[happened]!.events;
+  const stepCount = stepCountAt(recording, playhead);
+  const isMidStep = playhead.event > marks[stepCount]!.events;
   // At any given time, the lines of the script run before everything else.
-  let stepsAtThisTime = happened + 1 - partitionPoint(marks, ({ at }) => at < moment.time);
+  let stepsAtThisTime = stepCount + 1 - partitionPoint(marks, ({ at }) => at < playhead.time);
   const isPast = ({ at, event }: ScriptLine): boolean => {
     if (event !== undefined)
-      return event < happened || (event === happened && at <= moment.time && (includesMoment || isMidStep));
-    return at === 0 || at < moment.time || (at === moment.time && stepsAtThisTime-- > 0);
+      return event < stepCount || (event === stepCount && at <= playhead.time && (inclusive || isMidStep));
+    return at === 0 || at < playhead.time || (at === playhead.time && stepsAtThisTime-- > 0);
   };
   const past: ScriptLine[] = [];
   const later: ScriptLine[] = [];

@@ -52,7 +52,7 @@ const events = [
   returned('c2', 30, 40, null),
   invoked('c2', 50, 'get x'),
   returned('c2', 50, 60, null),
-  { kind: 'broke', node: 'n1', at: 70, sentence: 'n1 threw.' },
+  { kind: 'error', node: 'n1', at: 70, message: 'n1 threw.' },
 ] as const satisfies readonly TraceEvent[];
 
 describe('the monitor', () => {
@@ -60,13 +60,13 @@ describe('the monitor', () => {
     const monitor = createInvariantMonitor();
     expect(monitor.check(traceOf(...events))).toBe(true);
     expect(violationsIn(monitor.statuses())).toMatchObject([
-      { invariant: 'Election Safety', sentence: 'n1 and n2 are both leaders of term 1.', after: 3 },
+      { invariant: 'Election Safety', message: 'n1 and n2 are both leaders of term 1.', after: 3 },
       {
         invariant: linearizabilityInvariantName,
-        sentence: expect.stringContaining('c2’s “get x” (30 to 40 ms)'),
+        message: expect.stringContaining('c2’s “get x” (30 to 40 ms)'),
         after: 6,
       },
-      { invariant: simulatorRulesInvariantName, sentence: 'n1 threw.', after: 9 },
+      { invariant: simulatorRulesInvariantName, message: 'n1 threw.', after: 9 },
     ]);
   });
 
@@ -109,15 +109,15 @@ describe('the monitor', () => {
     expect(violationsIn(monitor.statuses())).toMatchObject([
       {
         invariant: 'Valid server states',
-        sentence: expect.stringContaining('cannot be checked'),
+        message: expect.stringContaining('cannot be checked'),
         after: 1,
       },
-      { invariant: simulatorRulesInvariantName, sentence: 'n1 threw.', after: 3 },
+      { invariant: simulatorRulesInvariantName, message: 'n1 threw.', after: 3 },
     ]);
     expect(monitor.statuses()).toContainEqual({
       invariant: linearizabilityInvariantName,
       kind: 'unknown',
-      sentence: 'Part of this run couldn’t be checked.',
+      message: 'Part of this run couldn’t be checked.',
     });
   });
 

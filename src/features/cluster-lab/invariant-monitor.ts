@@ -3,12 +3,12 @@
  * incrementally, as a trace grows.
  */
 import { createChecker, checkEvent, checkLinearizability } from '../../systems/raft/index.ts';
-import { kept, type CheckResult, type Trace } from '../../sim/index.ts';
+import { ok, type CheckResult, type Trace } from '../../sim/index.ts';
 
 /** A violation of an invariant in a run. */
 export interface MonitoredViolation {
   readonly invariant: string;
-  readonly sentence: string;
+  readonly message: string;
   /** The number of events in the trace, up to and including the violating one. */
   readonly after: number;
 }
@@ -47,7 +47,7 @@ export interface InvariantMonitor {
 
 /** The first violation of each invariant, in the order of the run. */
 export const violationsIn = (statuses: readonly InvariantStatus[]): readonly MonitoredViolation[] =>
-  statuses.filter((each) => each.kind === 'broken').sort((one, other) => one.after - other.after);
+  statuses.filter((each) => each.kind === 'violated').sort((one, other) => one.after - other.after);
 
 /** The invariant that nodes' states and responses are well formed. A learner's node can have any state. */
 export const validStatesInvariantName = 'Valid server states';
@@ -60,11 +60,11 @@ export function createInvariantMonitor(): InvariantMonitor {
   const found: MonitoredViolation[] = [];
   let seen = 0;
   let responseCount = 0;
-  let linearizabilityResult: ReturnType<typeof checkLinearizability> = kept;
+  let linearizabilityResult: ReturnType<typeof checkLinearizability> = ok;
 
   const isFound = (invariant: string) => found.some((violation) => violation.invariant === invariant);
-  const note = (invariant: string, sentence: string, after: number) => {
-    if (!isFound(invariant)) found.push({ invariant, sentence, after });
+  const note = (invariant: string, message: string, after: number) => {
+    if (!isFound(invariant)) found.push({ invariant, message, after });
   };
   /** Runs a check, and reports a malformed state only once. */
   const guarded = (after: number, check: () => void) => {
@@ -72,10 +72,10 @@ export function createInvariantMonitor(): InvariantMonitor {
     try {
       check();
     } catch (error) {
-      const why = (error as Error).message;
+      const reason = (error as Error).message;
       note(
         validStatesInvariantName,
-        `From here on, the invariants cannot be checked: a server’s state isn’t a valid Raft state (${why}).`,
+        `From here on, the invariants cannot be checked: a server’s state isn’t a valid Raft state (${reason}).`,
         after,
       );
     }
@@ -85,9 +85,9 @@ export function createInvariantMonitor(): InvariantMonitor {
     const event = events[index]!;
     guarded(index + 1, () => {
       const broken = checkEvent(events, index, checker);
-      if (broken) note(broken.invariant, broken.sentence, index + 1);
+      if (broken) note(broken.invariant, broken.message, index + 1);
     });
-    if (event.kind === 'broke') note(simulatorRulesInvariantName, event.sentence, index + 1);
+    if (event.kind === 'error') note(simulatorRulesInvariantName, event.message, index + 1);
   }
 
   function checkResponses(trace: Trace): void {
@@ -95,19 +95,19 @@ export function createInvariantMonitor(): InvariantMonitor {
     if (count === responseCount) return;
     responseCount = count;
     linearizabilityResult = checkLinearizability(trace, checker.log());
-    if (linearizabilityResult.kind === 'broken')
-      note(linearizabilityInvariantName, linearizabilityResult.sentence, linearizabilityResult.event + 1);
+    if (linearizabilityResult.kind === 'violated')
+      note(linearizabilityInvariantName, linearizabilityResult.message, linearizabilityResult.event + 1);
   }
 
   function statusOf(invariant: string): InvariantStatus {
     const violation = found.find((each) => each.invariant === invariant);
-    if (violation) return { kind: 'broken', ...violation };
+    if (violation) return { kind: 'violated', ...violation };
     if (isFound(validStatesInvariantName))
-      return { invariant, kind: 'unknown', sentence: 'Part of this run couldn’t be checked.' };
+      return { invariant, kind: 'unknown', message: 'Part of this run couldn’t be checked.' };
     // A linearizability violation was already handled above.
     if (invariant === linearizabilityInvariantName && linearizabilityResult.kind === 'unknown')
       return { invariant, ...linearizabilityResult };
-    return { invariant, kind: 'kept' };
+    return { invariant, kind: 'ok' };
   }
 
   return {

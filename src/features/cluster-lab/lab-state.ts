@@ -13,13 +13,13 @@ import {
  */
 export interface ClusterLabState {
   readonly branches: LabBranches;
-  readonly moment: Playhead;
+  readonly playhead: Playhead;
   /** How many events of the shown run the learner has seen. An action before that point forks the run. */
   readonly seen: number;
   /** Where to go as soon as the new run gets there, or null. */
   readonly pendingSeek: SeekTarget | null;
   /** The failure in the link that opened the lab. It applies only to that link's scenario. */
-  readonly testFailure?: { readonly scenario: Scenario; readonly sentence: string };
+  readonly testFailure?: { readonly scenario: Scenario; readonly message: string };
 }
 
 export type LabBranches = SingleBranch | ForkedBranches;
@@ -54,7 +54,12 @@ export const shownScenarioOf = ({ branches }: ClusterLabState): Scenario =>
   branches.kind === 'two' ? branches[branches.shown] : branches.first;
 
 export function createLabState(first: Scenario): ClusterLabState {
-  return { branches: { kind: 'one', first }, moment: startOfRun, seen: startOfRun.event, pendingSeek: null };
+  return {
+    branches: { kind: 'one', first },
+    playhead: startOfRun,
+    seen: startOfRun.event,
+    pendingSeek: null,
+  };
 }
 
 /** Opens a scenario, and shows a time as soon as the run has reached it. */
@@ -64,17 +69,17 @@ export const createLabStateAt = (first: Scenario, time: Time): ClusterLabState =
 });
 
 /** Shows a moment of the current run. */
-export const withPlayhead = (lab: ClusterLabState, moment: Playhead): ClusterLabState => ({
+export const withPlayhead = (lab: ClusterLabState, playhead: Playhead): ClusterLabState => ({
   ...lab,
-  moment,
-  seen: Math.max(lab.seen, moment.event),
+  playhead,
+  seen: Math.max(lab.seen, playhead.event),
   pendingSeek: null,
 });
 
 /** Moves to the pending seek target if the run has reached it. Otherwise, returns `lab` unchanged. */
 export function applyPendingSeek(lab: ClusterLabState, recording: Recording): ClusterLabState {
-  const { pendingSeek, moment } = lab;
-  if (pendingSeek === null || !hasReachedSeekTarget(recording, pendingSeek, moment)) return lab;
+  const { pendingSeek, playhead } = lab;
+  if (pendingSeek === null || !hasReachedSeekTarget(recording, pendingSeek, playhead)) return lab;
   switch (pendingSeek.to) {
     case 'time':
       return withPlayhead(lab, playheadAt(recording, pendingSeek.time));
@@ -84,19 +89,19 @@ export function applyPendingSeek(lab: ClusterLabState, recording: Recording): Cl
         notBefore(playheadAfterEvents(recording, pendingSeek.event), pendingSeek.time),
       );
     case 'action':
-      return withPlayhead(lab, playheadAfterAction(recording, moment, pendingSeek.intervention));
+      return withPlayhead(lab, playheadAfterAction(recording, playhead, pendingSeek.intervention));
   }
 }
 
-const notBefore = (moment: Playhead, time: Time): Playhead => ({
-  ...moment,
-  time: Math.max(moment.time, time),
+const notBefore = (playhead: Playhead, time: Time): Playhead => ({
+  ...playhead,
+  time: Math.max(playhead.time, time),
 });
 
 export function hasReachedSeekTarget(
   { trace, until, halted }: Recording,
   pendingSeek: SeekTarget,
-  moment: Playhead,
+  playhead: Playhead,
 ): boolean {
   if (halted) return true;
   switch (pendingSeek.to) {
@@ -105,12 +110,12 @@ export function hasReachedSeekTarget(
     case 'event':
       return trace.events.length >= pendingSeek.event && until >= pendingSeek.time;
     case 'action':
-      return until >= moment.time && trace.events.length >= moment.event;
+      return until >= playhead.time && trace.events.length >= playhead.event;
   }
 }
 
 /** Whether an action now would fork the run. */
-export const wouldActionForkRun = ({ moment, seen }: ClusterLabState): boolean => moment.event < seen;
+export const wouldActionForkRun = ({ playhead, seen }: ClusterLabState): boolean => playhead.event < seen;
 
 /** Changes the shown run at the shown moment, with one intervention or several of the same kind. */
 export function applyAction(
@@ -118,23 +123,23 @@ export function applyAction(
   recording: Recording,
   interventions: readonly Intervention[],
 ): ClusterLabState {
-  const moment = roundUpToStep(recording, lab.moment);
-  const point = { scenario: shownScenarioOf(lab), recording, moment };
+  const playhead = roundUpToStep(recording, lab.playhead);
+  const point = { scenario: shownScenarioOf(lab), recording, playhead };
   const branches = wouldActionForkRun(lab)
-    ? fork(lab.branches, forkScenarioWithInterventions(point, interventions), moment)
+    ? fork(lab.branches, forkScenarioWithInterventions(point, interventions), playhead)
     : replaceShown(lab.branches, insertInterventions(point, interventions));
   return {
     branches,
-    moment,
-    seen: moment.event,
+    playhead,
+    seen: playhead.event,
     pendingSeek: { to: 'action', intervention: interventions[0]! },
   };
 }
 
 /** Keeps the first branch, and replaces the second. They diverge at the earliest moment that was changed. */
-function fork(branches: LabBranches, second: Scenario, moment: Playhead): LabBranches {
+function fork(branches: LabBranches, second: Scenario, playhead: Playhead): LabBranches {
   const from =
-    branches.kind === 'two' && branches.shown === 'second' ? earlier(branches.from, moment) : moment;
+    branches.kind === 'two' && branches.shown === 'second' ? earlier(branches.from, playhead) : playhead;
   return { kind: 'two', first: branches.first, second, from, shown: 'second' };
 }
 
@@ -144,14 +149,14 @@ const replaceShown = (branches: LabBranches, scenario: Scenario): LabBranches =>
   branches.kind === 'one' ? { kind: 'one', first: scenario } : { ...branches, [branches.shown]: scenario };
 
 /** Switches to a branch, at the same simulated time. */
-export const showBranch = (lab: ClusterLabState, which: BranchName): ClusterLabState =>
-  lab.branches.kind === 'one' || lab.branches.shown === which
+export const showBranch = (lab: ClusterLabState, branch: BranchName): ClusterLabState =>
+  lab.branches.kind === 'one' || lab.branches.shown === branch
     ? lab
     : {
         ...lab,
-        branches: { ...lab.branches, shown: which },
+        branches: { ...lab.branches, shown: branch },
         seen: lab.branches.from.event,
-        pendingSeek: { to: 'time', time: lab.moment.time },
+        pendingSeek: { to: 'time', time: lab.playhead.time },
       };
 
 /** Discards the branch that isn't shown. */
@@ -163,7 +168,7 @@ export const discardHiddenBranch = (lab: ClusterLabState): ClusterLabState => ({
 /** Replaces the scenario, and seeks to the simulated time that was shown. */
 export const replaceScenario = (lab: ClusterLabState, scenario: Scenario): ClusterLabState => ({
   ...createLabState(scenario),
-  pendingSeek: { to: 'time', time: lab.moment.time },
+  pendingSeek: { to: 'time', time: lab.playhead.time },
 });
 
 /**

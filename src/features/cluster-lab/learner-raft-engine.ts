@@ -41,15 +41,15 @@ export function createLearnerRaftEngine(
     stop = runInSandbox(solutions, main, run, onResult, (message) => {
       stop = () => {};
       if (message === undefined && recording) checkInvariants(scenario, recording);
-      else onRun({ scenario, sentence: message ?? exitedEarlyMessage });
+      else onRun({ scenario, message: message ?? exitedEarlyMessage });
     });
   }
 
   function checkInvariants(scenario: Scenario, recording: Recording): void {
     const monitor = createInvariantMonitor();
     const checkInvariants = () => {
-      const began = scheduler.now();
-      const done = monitor.check(recording.trace, () => scheduler.now() - began > 8);
+      const startedAt = scheduler.now();
+      const done = monitor.check(recording.trace, () => scheduler.now() - startedAt > 8);
       if (done) return onRun({ scenario, recording, invariants: monitor.statuses(), running: false });
       stop = scheduler.schedule(checkInvariants);
     };

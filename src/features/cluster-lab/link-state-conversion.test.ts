@@ -22,7 +22,7 @@ describe('a link', () => {
     const lab = withPlayhead(createLabState(scenario), { ...playheadAt(run(), 437), time: 437.2 });
     const there = applyPendingSeek(labStateFromLink(labStateToLink(lab, false)), run());
     expect(there.branches).toEqual(lab.branches);
-    expect(there.moment).toEqual(lab.moment);
+    expect(there.playhead).toEqual(lab.playhead);
   });
 
   it('opens both branches, and shows the same one', () => {
@@ -36,9 +36,9 @@ describe('a link', () => {
     expect(there.branches).toMatchObject({
       kind: 'two',
       shown: 'second',
-      from: { event: seen.moment.event },
+      from: { event: seen.playhead.event },
     });
-    expect(applyPendingSeek(there, run(shownScenarioOf(there))).moment).toEqual(forked.moment);
+    expect(applyPendingSeek(there, run(shownScenarioOf(there))).playhead).toEqual(forked.playhead);
     expect(labStateFromLink(labStateToLink(showBranch(forked, 'first'), false)).branches).toMatchObject({
       shown: 'first',
     });

@@ -8,29 +8,23 @@ import { parseLabScenario } from './parse-lab-scenario.ts';
  *
  * @throws Error with a message for the learner if a scenario doesn't parse
  */
-export function labStateFromLink({
-  scenario,
-  branch: other,
-  event,
-  time,
-  testFailure,
-}: LabLink): ClusterLabState {
+export function labStateFromLink({ scenario, branch, event, time, testFailure }: LabLink): ClusterLabState {
   const lab = createLabState(parseLabScenario(scenario));
-  const from = { event: other?.from ?? 0, time: 0 };
-  const branches = other
+  const from = { event: branch?.from ?? 0, time: 0 };
+  const branches = branch
     ? ({
         kind: 'two',
         first: lab.branches.first,
-        second: parseLabScenario(other.scenario),
+        second: parseLabScenario(branch.scenario),
         from,
-        shown: other.shown ? 'second' : 'first',
+        shown: branch.shown ? 'second' : 'first',
       } as const)
     : lab.branches;
   return {
     ...lab,
     branches,
     pendingSeek: seekTargetOf(event, time),
-    ...(testFailure !== undefined && { testFailure: { scenario: branches.first, sentence: testFailure } }),
+    ...(testFailure !== undefined && { testFailure: { scenario: branches.first, message: testFailure } }),
   };
 }
 
@@ -46,7 +40,7 @@ function seekTargetOf(event: number | undefined, time: Time | undefined): SeekTa
  * @param usesLearnerCode whether the servers run the learner's code
  */
 export function labStateToLink(lab: ClusterLabState, usesLearnerCode: boolean): LabLink {
-  const { branches, moment, testFailure } = lab;
+  const { branches, playhead, testFailure } = lab;
   return {
     scenario: printScenario(branches.first),
     ...(branches.kind === 'two' && {
@@ -56,8 +50,8 @@ export function labStateToLink(lab: ClusterLabState, usesLearnerCode: boolean): 
         shown: shownBranchOf(lab) === 'second',
       },
     }),
-    ...(moment.event > 0 && { event: moment.event, time: Math.round(moment.time * 10) / 10 }),
+    ...(playhead.event > 0 && { event: playhead.event, time: Math.round(playhead.time * 10) / 10 }),
     ...(usesLearnerCode && { usesSolution: usesLearnerCode }),
-    ...(testFailure?.scenario === branches.first && { testFailure: testFailure.sentence }),
+    ...(testFailure?.scenario === branches.first && { testFailure: testFailure.message }),
   };
 }

@@ -10,7 +10,7 @@ describe('a command that is executed immediately', () => {
       kind: 'cut',
       from: 'n1',
       to: 'n2',
-      ways: 'both',
+      directions: 'both',
     });
     expect(parseLabCommand('client c1 sends set x 5 to n2', known)).toMatchObject({
       kind: 'request',
@@ -29,7 +29,7 @@ describe('a command that is executed immediately', () => {
     ['crahs n1', '“crahs” is not a command. Write: crash n1'],
     ['crash n9', 'There is no node n9.'],
     ['client c1 sends drop x to n1', 'Write: set x 1'],
-  ])('explains what is wrong with “%s”', (line, sentence) => {
-    expect(() => parseLabCommand(line, known)).toThrow(sentence);
+  ])('explains what is wrong with “%s”', (line, message) => {
+    expect(() => parseLabCommand(line, known)).toThrow(message);
   });
 });

@@ -18,7 +18,7 @@ export function parseLabCommand(line: string, known: ScenarioContext): Intervent
     if (first) return first.intervention;
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
-    throw new Error(error.problems[0]!.sentence, { cause: error });
+    throw new Error(error.problems[0]!.message, { cause: error });
   }
   throw new Error('Enter a command, for example: crash n1, or: client c1 sends set x 1 to n1');
 }

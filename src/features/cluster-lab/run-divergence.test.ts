@@ -11,14 +11,16 @@ const frames = indexTrace(recording.trace);
 
 describe('two branches', () => {
   it('differ from the event at which one of them was changed', () => {
-    const moment = playheadAt(recording, 100);
+    const playhead = playheadAt(recording, 100);
     const other = simulateTestScenario(
-      forkScenarioWithInterventions({ scenario, recording, moment }, [{ kind: 'crash', node: 'n1' }]),
+      forkScenarioWithInterventions({ scenario, recording, playhead }, [{ kind: 'crash', node: 'n1' }]),
     );
     const divergence = findDivergence(frames, indexTrace(other.trace));
-    expect(divergence?.event).toBe(moment.event);
-    expect(divergence?.sentence).toMatch(/^Original run, 1\d\d ms: .+\. Changed run, 100 ms: n1 crashes\.$/);
-    expect(findDivergence(frames, indexTrace(other.trace), moment.event)).toEqual(divergence);
+    expect(divergence?.event).toBe(playhead.event);
+    expect(divergence?.description).toMatch(
+      /^Original run, 1\d\d ms: .+\. Changed run, 100 ms: n1 crashes\.$/,
+    );
+    expect(findDivergence(frames, indexTrace(other.trace), playhead.event)).toEqual(divergence);
   });
 
   it('do not differ if they are the same as far as they are known', () => {

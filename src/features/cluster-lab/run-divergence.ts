@@ -7,7 +7,7 @@ import { raftDescription } from '../../systems/raft/description/index.ts';
 export interface RunDivergence {
   /** The index of the first event that differs. */
   readonly event: number;
-  readonly sentence: string;
+  readonly description: string;
 }
 
 /**
@@ -24,5 +24,5 @@ export function findDivergence(first: IndexedTrace, second: IndexedTrace, from =
   if (event === both) return null;
   const describe = (frames: IndexedTrace) =>
     `${frames.trace.events[event]!.at} ms: ${describeEvent(frames, raftDescription, event)}`;
-  return { event, sentence: `Original run, ${describe(first)} Changed run, ${describe(second)}` };
+  return { event, description: `Original run, ${describe(first)} Changed run, ${describe(second)}` };
 }

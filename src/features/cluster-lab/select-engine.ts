@@ -1,5 +1,5 @@
 import { systemFor } from '../../systems/raft/systems.ts';
-import { run } from '../../grading/sandbox/client.ts';
+import { runProgram } from '../../grading/sandbox/client.ts';
 import { watchScenario } from '../../sim/index.ts';
 import { defaultTraceSizeLimits } from '../../sim/trace/validate-trace.ts';
 import type { SolutionSources } from '../exercise/run-in-sandbox.ts';
@@ -25,5 +25,5 @@ export function selectEngineFactory(
         onRun,
         createMessageChannelScheduler(),
       );
-  return (onRun) => createLearnerRaftEngine(solutions, run, onRun, createMessageChannelScheduler());
+  return (onRun) => createLearnerRaftEngine(solutions, runProgram, onRun, createMessageChannelScheduler());
 }

@@ -33,7 +33,7 @@ function engineOf() {
     for (; manual.waiting.length > 0; turns++) manual.turnOnce();
     return turns;
   };
-  return { engine, told: updates, settle, last: () => updates.at(-1) as EngineRunProgress, ...manual };
+  return { engine, updates, settle, last: () => updates.at(-1) as EngineRunProgress, ...manual };
 }
 
 const scenario = parseTestScenario('seed 3\nat 40ms client A sends x to n1');
@@ -60,7 +60,7 @@ describe('an engine', () => {
   });
 
   it('stops a run when another one is requested', () => {
-    const { engine, settle, turnOnce, told: updates, last } = engineOf();
+    const { engine, settle, turnOnce, updates, last } = engineOf();
     engine.runUntil(scenario, 600);
     turnOnce();
     const other = parseTestScenario('seed 4');
@@ -71,7 +71,7 @@ describe('an engine', () => {
   });
 
   it('reports on a long run before it ends', () => {
-    const { engine, settle, told: updates } = engineOf();
+    const { engine, settle, updates } = engineOf();
     engine.runUntil(scenario, 5_000);
     settle();
     const lengths = updates.map((run) => (run as EngineRunProgress).recording.trace.events.length);
@@ -83,10 +83,10 @@ describe('an engine', () => {
   });
 
   it('reports why a scenario cannot be run', () => {
-    const { engine, told: updates, settle } = engineOf();
+    const { engine, updates, settle } = engineOf();
     engine.runUntil({ ...scenario, script: [{ at: 5, intervention: { kind: 'crash', node: 'n9' } }] }, 100);
     settle();
-    expect(updates).toEqual([expect.objectContaining({ sentence: expect.stringContaining('no node n9') })]);
+    expect(updates).toEqual([expect.objectContaining({ message: expect.stringContaining('no node n9') })]);
   });
 
   it('does nothing more once it is closed', () => {

@@ -13,7 +13,7 @@ export interface EngineRunProgress {
 /** A scenario that can't be run, and the reason. */
 export interface EngineFailure {
   readonly scenario: Scenario;
-  readonly sentence: string;
+  readonly message: string;
 }
 
 /** Runs one scenario at a time. */
@@ -55,7 +55,7 @@ export function createMainThreadEngine(
   scheduler: TimeSliceScheduler,
 ): SimulationEngine {
   let current:
-    | { readonly scenario: Scenario; readonly watched: IncrementalRun; readonly monitor: InvariantMonitor }
+    | { readonly scenario: Scenario; readonly simulation: IncrementalRun; readonly monitor: InvariantMonitor }
     | undefined;
   let targetTime: Time = 0;
   let reportedAt = 0;
@@ -63,15 +63,15 @@ export function createMainThreadEngine(
 
   function work(): void {
     cancel = undefined;
-    const { scenario, watched: simulation, monitor } = current!;
-    const began = scheduler.now();
-    const shouldYield = () => scheduler.now() - began > timeSliceMs;
-    const hasReached = simulation.goOn(targetTime, shouldYield);
+    const { scenario, simulation, monitor } = current!;
+    const startedAt = scheduler.now();
+    const shouldYield = () => scheduler.now() - startedAt > timeSliceMs;
+    const hasReached = simulation.advanceTo(targetTime, shouldYield);
     const recording =
-      hasReached || began - reportedAt > reportIntervalMs ? simulation.recording() : undefined;
-    const judged = recording !== undefined && monitor.check(recording.trace, shouldYield);
-    const done = hasReached && judged;
-    if (recording && (done || began - reportedAt > reportIntervalMs)) {
+      hasReached || startedAt - reportedAt > reportIntervalMs ? simulation.recording() : undefined;
+    const isChecked = recording !== undefined && monitor.check(recording.trace, shouldYield);
+    const done = hasReached && isChecked;
+    if (recording && (done || startedAt - reportedAt > reportIntervalMs)) {
       reportedAt = scheduler.now();
       onRun({ scenario, recording, invariants: monitor.statuses(), running: !done });
     }
@@ -88,9 +88,9 @@ export function createMainThreadEngine(
         targetTime = until;
         reportedAt = scheduler.now();
         try {
-          current = { scenario, watched: start(scenario), monitor: createInvariantMonitor() };
+          current = { scenario, simulation: start(scenario), monitor: createInvariantMonitor() };
         } catch (error) {
-          return onRun({ scenario, sentence: (error as Error).message });
+          return onRun({ scenario, message: (error as Error).message });
         }
       }
       cancel ??= scheduler.schedule(work);

@@ -25,14 +25,14 @@ export function roundUpToStep(recording: Recording, { event, time }: Playhead): 
  */
 export function playheadAfterAction(
   recording: Recording,
-  moment: Playhead,
+  playhead: Playhead,
   intervention: Intervention,
 ): Playhead {
   const { events } = recording.trace;
-  const next = events[moment.event];
-  if (next === undefined || next.at > moment.time || !immediateEventKinds(intervention).includes(next.kind))
-    return moment;
-  return { event: endOfStep(events, moment.event + 1), time: moment.time };
+  const next = events[playhead.event];
+  if (next === undefined || next.at > playhead.time || !immediateEventKinds(intervention).includes(next.kind))
+    return playhead;
+  return { event: endOfStep(events, playhead.event + 1), time: playhead.time };
 }
 
 /** The kinds of events that an intervention causes immediately. */

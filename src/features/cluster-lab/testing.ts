@@ -12,6 +12,6 @@ export function simulateTestScenario(
   system: System = testSystem,
 ): Recording {
   const simulation = watchScenario(system, scenario);
-  simulation.goOn(until);
+  simulation.advanceTo(until);
   return simulation.recording();
 }

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { consoleRowsFromOutFile as entries } from '../bootstrap/console-rows.ts';
+import { consoleRowsFromOutFile } from '../bootstrap/console-rows.ts';
 import { compareOutput } from './compare-output.ts';
 
 const compare = (original: string[], output: string[], isComplete = true) =>
-  compareOutput(entries(original), entries(output), isComplete)?.map(({ printed, removed, isChanged }) =>
-    [printed && `${isChanged ? '+' : ''}${printed.text}`, removed && `-${removed.text}`].join(''),
+  compareOutput(consoleRowsFromOutFile(original), consoleRowsFromOutFile(output), isComplete)?.map(
+    ({ printed, removed, isChanged }) =>
+      [printed && `${isChanged ? '+' : ''}${printed.text}`, removed && `-${removed.text}`].join(''),
   );
 
 it.each([

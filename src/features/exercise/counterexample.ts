@@ -30,11 +30,11 @@ export async function linkToCounterexample(
       { minimize: true },
     ),
   );
-  if (typeof runs === 'string' || runs.run.checkResult.kind !== 'broken') return undefined;
+  if (typeof runs === 'string' || runs.run.checkResult.kind !== 'violated') return undefined;
   // A run that stopped at an exception, or at a timestamp in a log line, shows no violation.
-  if (runs.run.trace.events.at(-1)?.kind === 'broke') return undefined;
+  if (runs.run.trace.events.at(-1)?.kind === 'error') return undefined;
   const { trace, checkResult } = runs.shortest ?? runs.run;
-  if (checkResult.kind === 'broken' && isModelFailure(checkResult.sentence)) return undefined;
+  if (checkResult.kind === 'violated' && isModelFailure(checkResult.message)) return undefined;
   if (!showsCause(trace, descriptionOf(exercise))) return undefined;
   return runLink(
     exercise,

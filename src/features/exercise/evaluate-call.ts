@@ -65,9 +65,9 @@ export function evaluateCall(
 function compareResults({ actual, expected }: CallComparison): string {
   const describe = (result: CallResult) =>
     'threw' in result ? `throws \`${result.threw}\`` : `returns \`${inspectInFull(result.returned)}\``;
-  const ofReference = `The reference solution ${describe(expected)}.`;
-  if ('threw' in actual && actual.threw.startsWith('To do')) return ofReference;
+  const referenceNote = `The reference solution ${describe(expected)}.`;
+  if ('threw' in actual && actual.threw.startsWith('To do')) return referenceNote;
   return differencesBetween(expected, actual).differences.length > 0
-    ? `Your code ${describe(actual)}. ${ofReference}`
+    ? `Your code ${describe(actual)}. ${referenceNote}`
     : `Your code ${describe(actual)}, like the reference solution.`;
 }

@@ -59,7 +59,7 @@ export function resolveDependenciesInBrowser(
   grader: BrowserGrader,
   sequence = new GradingSequence(),
 ): Promise<ResolvedDependencies> {
-  const judge = async (dependency: ExerciseId, solution: string): Promise<string | undefined> => {
+  const findProblem = async (dependency: ExerciseId, solution: string): Promise<string | undefined> => {
     const files = await grader.load(dependency);
     const dependencies = Object.fromEntries(
       Object.keys(files.dependencies).map((each) => [each, own[each] ?? '']),
@@ -76,7 +76,7 @@ export function resolveDependenciesInBrowser(
       grader.cache.writePlain(name, key + (problem ?? ''));
     return problem;
   };
-  return chooseDependencySources(answer, { own, stubs, references, judge });
+  return chooseDependencySources(answer, { own, stubs, references, findProblem });
 }
 
 /** Tracks which of a check's sequential gradings is running, so that the whole check can be stopped. */

@@ -25,10 +25,10 @@ it('returns the shortest counterexample, and ignores malformed results', () => {
     read = () => 'rejected';
   }
   const result = modelCheck(exercise, { PriceDatabase });
-  const broken = result.broken!;
-  expect(resultsOf({ kind: 'result', value: broken }, { kind: 'result', value: result }, finished)).toEqual([
-    { ...result, broken },
-  ]);
+  const counterexample = result.counterexample!;
+  expect(
+    resultsOf({ kind: 'result', value: counterexample }, { kind: 'result', value: result }, finished),
+  ).toEqual([{ ...result, counterexample }]);
 });
 
 it('reports an exit without a result', () => {

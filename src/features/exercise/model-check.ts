@@ -13,8 +13,8 @@ import {
 } from './run-in-sandbox.ts';
 
 /** A model checker result, with the details that the page shows. */
-export interface ModelCheckReport extends Omit<ModelCheckResult, 'broken'> {
-  readonly broken?: Counterexample & {
+export interface ModelCheckReport extends Omit<ModelCheckResult, 'counterexample'> {
+  readonly counterexample?: Counterexample & {
     /** The same interleaving with the reference solution. */
     readonly referenceTrace?: Trace;
   };
@@ -26,16 +26,16 @@ const count = v.pipe(v.number(), v.safeInteger());
 
 /** The learner's code runs in the same worker, so the result is untrusted. */
 const resultSchema = v.object({
-  of: v.string(),
-  within: v.string(),
+  subject: v.string(),
+  bounds: v.string(),
   stateCount: count,
   isComplete: v.boolean(),
   fallbacks: boundedArraySchema(truncatedStringSchema, 100),
-  broken: v.optional(
+  counterexample: v.optional(
     v.object({
-      sentence: v.string(),
-      interleavings: v.optional(v.object({ all: count, broken: count })),
-      counterexamplePath: v.object({ world: count, script: v.array(v.any()), until: count }),
+      message: v.string(),
+      interleavings: v.optional(v.object({ all: count, violating: count })),
+      counterexamplePath: v.object({ modelIndex: count, script: v.array(v.any()), until: count }),
       trace: v.pipe(v.unknown(), v.transform(readTrace)),
     }),
   ),
@@ -81,9 +81,9 @@ export function startModelCheck(
 function parseReport(value: UnvalidatedSandboxOutput): ModelCheckReport | undefined {
   const read = v.safeParse(resultSchema, value);
   if (!read.success) return undefined;
-  const { broken, ...report } = read.output;
+  const { counterexample, ...report } = read.output;
   const passingReplay = parseTrace(value['passingReplay']);
-  if (!broken) return { ...report, ...(passingReplay && { passingReplay }) };
+  if (!counterexample) return { ...report, ...(passingReplay && { passingReplay }) };
   const referenceTrace = parseTrace(value['referenceTrace']);
-  return { ...report, broken: { ...broken, ...(referenceTrace && { referenceTrace }) } };
+  return { ...report, counterexample: { ...counterexample, ...(referenceTrace && { referenceTrace }) } };
 }

@@ -52,16 +52,16 @@ async function savedSourcesAsWritten(
 /**
  * The code that an exercise's simulation runs.
  *
- * @param also other exercises whose solutions run in the same system
+ * @param extraIds other exercises whose solutions run in the same system
  * @throws Error if the exercise files fail to load
  */
 export const solutionsForSimulation = async (
   exercise: ExerciseId,
-  also: readonly ExerciseId[] = [],
+  extraIds: readonly ExerciseId[] = [],
   text: string,
 ): Promise<SourcesAsWritten> =>
-  also.length > 0 || text.includes('#exercise/')
-    ? savedSourcesAsWritten([exercise, ...also], { [exercise]: text })
+  extraIds.length > 0 || text.includes('#exercise/')
+    ? savedSourcesAsWritten([exercise, ...extraIds], { [exercise]: text })
     : { sources: { [exercise]: text }, own: [exercise], references: [] };
 
 /**

@@ -1,4 +1,4 @@
-import { run } from '../../grading/sandbox/client.ts';
+import { runProgram } from '../../grading/sandbox/client.ts';
 import { runSolutionInDiagram, type DiagramRunRequest, type DiagramRunResult } from './run-in-diagram.ts';
 import { savedSolutionWithImports } from './saved-solutions.ts';
 
@@ -10,5 +10,5 @@ import { savedSolutionWithImports } from './saved-solutions.ts';
 export async function prepareSavedSolutionRun(request: DiagramRunRequest) {
   const solutions = await savedSolutionWithImports(request.diagram.solution!.exercise);
   return (onResult: (result: DiagramRunResult) => void) =>
-    runSolutionInDiagram(request, solutions, run, onResult);
+    runSolutionInDiagram(request, solutions, runProgram, onResult);
 }

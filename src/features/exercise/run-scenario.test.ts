@@ -34,17 +34,17 @@ describe('a run in the worker', () => {
   });
 
   it('discards the parts of a result that the learner’s code tampered with', () => {
-    const checkResult = { kind: 'unknown', sentence: expect.stringContaining('modified the recording') };
+    const checkResult = { kind: 'unknown', message: expect.stringContaining('modified the recording') };
     expect(
       runWithEvents(
-        { kind: 'result', value: { ...reference, checkResult: { sentence: 5 }, fallbacks: 7 } },
+        { kind: 'result', value: { ...reference, checkResult: { message: 5 }, fallbacks: 7 } },
         finished,
       ).results,
     ).toEqual([{ run: { trace: reference.trace, checkResult, fallbacks: [] } }]);
   });
 
   it('adds the shortest run that fails in the same way', () => {
-    const checkResult = { kind: 'broken', sentence: 'n1 forgot.' };
+    const checkResult = { kind: 'violated', message: 'n1 forgot.' };
     const run = { trace: reference.trace, checkResult, fallbacks: [] };
     const shortest = { ...run, causes: ['0ms  n1 crashes'], scenario: 'seed 1' };
     const events = [run, shortest].map((value) => ({ kind: 'result', value }) as const);

@@ -49,7 +49,8 @@ export function runScenarioInSandbox(
     const referenceTrace = parseTrace(payload['referenceTrace']);
     const run = { trace, ...details, ...(referenceTrace && { referenceTrace }) };
     if (found) found = { run: found.run, shortest: { ...run, causes, scenario } };
-    else found = { run, ...(options.minimize && run.checkResult.kind === 'broken' && { isSearching: true }) };
+    else
+      found = { run, ...(options.minimize && run.checkResult.kind === 'violated' && { isSearching: true }) };
     onResult(found);
   };
   return runInSandbox(
@@ -57,8 +58,8 @@ export function runScenarioInSandbox(
     programSource('scenarioProgram', { exercise, scenario, ...options }, exercise, solutions),
     run,
     onValue,
-    (sentence, failure) => {
-      if (!found) onResult(sentence ?? exitedEarlyMessage, failure);
+    (message, failure) => {
+      if (!found) onResult(message ?? exitedEarlyMessage, failure);
       // If the search times out, the original run stands.
       else if (found.isSearching) onResult({ run: found.run });
     },
@@ -67,14 +68,14 @@ export function runScenarioInSandbox(
 
 const tamperedResult: CheckResult<never> = {
   kind: 'unknown',
-  sentence: 'Your code modified the recording of the run, so the page can’t display it.',
+  message: 'Your code modified the recording of the run, so the page can’t display it.',
 };
 
 const texts = v.fallback(boundedArraySchema(truncatedStringSchema, 500), []);
 
 function isCheckResult(value: unknown): boolean {
-  const { kind, sentence } = (value ?? {}) as Readonly<Record<string, unknown>>;
-  return kind === 'kept' || ((kind === 'broken' || kind === 'unknown') && typeof sentence === 'string');
+  const { kind, message } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  return kind === 'ok' || ((kind === 'violated' || kind === 'unknown') && typeof message === 'string');
 }
 
 /** The learner's code runs in the same worker, so the result is untrusted. */

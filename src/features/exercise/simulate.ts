@@ -1,7 +1,7 @@
-import { run as runProgram } from '../../grading/sandbox/client.ts';
+import { runProgram } from '../../grading/sandbox/client.ts';
 import type { ExerciseId, Failure } from '../../grading/verdict/verdict.ts';
 import type { CounterexamplePath, SolutionScenarioRun } from '../../systems/harness/index.ts';
-import { kept, type CheckResult } from '../../sim/check-result.ts';
+import { ok, type CheckResult } from '../../sim/check-result.ts';
 import type { Trace } from '../../sim/trace/trace.ts';
 import { collectSolutions, type SolutionSources } from './run-in-sandbox.ts';
 import { startModelCheck, type ModelCheckReport } from './model-check.ts';
@@ -22,7 +22,7 @@ export interface SimulationRequest {
   /** The minimal reproduction, with one sentence per step. */
   readonly causes?: readonly string[];
   /** How many interleavings there are, and how many of them fail. */
-  readonly interleavings?: { readonly all: number; readonly broken: number } | undefined;
+  readonly interleavings?: { readonly all: number; readonly violating: number } | undefined;
   /**
    * The code that failed. A shared link contains this version, so that it never gives away a correct
    * solution.
@@ -44,7 +44,7 @@ export interface ShownSimulation extends SimulationRequest {
 }
 
 /** What a model check covered without finding a counterexample. */
-export type ModelCheckCoverage = Pick<ModelCheckReport, 'of' | 'within' | 'stateCount'>;
+export type ModelCheckCoverage = Pick<ModelCheckReport, 'subject' | 'bounds' | 'stateCount'>;
 
 /**
  * Runs the requested simulation in the sandbox.
@@ -74,10 +74,14 @@ export function simulateSolution(
     runProgram,
     (report, failure) => {
       if (typeof report === 'string') return onError(report, failure);
-      const { broken, passingReplay, fallbacks } = report;
-      if (broken)
-        onResult({ ...broken, fallbacks, checkResult: { kind: 'broken', sentence: broken.sentence } });
-      else if (passingReplay) onResult({ trace: passingReplay, fallbacks, checkResult: kept });
+      const { counterexample, passingReplay, fallbacks } = report;
+      if (counterexample)
+        onResult({
+          ...counterexample,
+          fallbacks,
+          checkResult: { kind: 'violated', message: counterexample.message },
+        });
+      else if (passingReplay) onResult({ trace: passingReplay, fallbacks, checkResult: ok });
     },
     counterexamplePath,
   );
@@ -109,9 +113,10 @@ export function searchForCounterexample(
   const runModelCheck = () => {
     if (!hasModelCheck) return onPass(undefined);
     stop = startModelCheck(exercise, withImportsOnly(exercise, solutions), runProgram, (report) => {
-      const broken = typeof report === 'object' && report.broken;
-      if (!broken) return onPass(typeof report === 'object' && report.isComplete ? report : undefined);
-      const { counterexamplePath, interleavings } = broken;
+      const counterexample = typeof report === 'object' && report.counterexample;
+      if (!counterexample)
+        return onPass(typeof report === 'object' && report.isComplete ? report : undefined);
+      const { counterexamplePath, interleavings } = counterexample;
       onCounterexample({
         kind: 'counterexample',
         isModelCheck: true,
@@ -131,7 +136,7 @@ export function searchForCounterexample(
       (runs) => {
         const { run, shortest, isSearching = false } = typeof runs === 'string' ? {} : runs;
         if (!run || isSearching) return;
-        if (run.checkResult.kind !== 'broken') return runModelCheck();
+        if (run.checkResult.kind !== 'violated') return runModelCheck();
         onCounterexample({
           kind: 'counterexample',
           scenario: shortest?.scenario ?? defaultScenario,

@@ -25,7 +25,7 @@ export function simulationFeedback(
   const { kind, run, solutions } = shown;
   const { exercise, code, isShared, description } = current;
   if (shown.code !== code) return undefined;
-  if (run.checkResult.kind === 'kept') {
+  if (run.checkResult.kind === 'ok') {
     if (isShared)
       return {
         isPrimary: true,
@@ -40,14 +40,14 @@ export function simulationFeedback(
       },
     };
   }
-  const { sentence } = run.checkResult;
+  const { message } = run.checkResult;
   if (isShared)
     return {
       isPrimary: true,
       headline: {
         status: 'broken',
         title: 'This code violates a guarantee. Can you fix it?',
-        detail: sentence,
+        detail: message,
       },
     };
   // The run ended at a function that isn't written yet.
@@ -55,18 +55,18 @@ export function simulationFeedback(
   // A counterexample is replayed after each edit, but it's minimal only for the code that it was found for.
   const cause = solutions?.[exercise] === code ? causesOf(shown) : undefined;
   const isRequested = kind === 'harder' || kind === 'shared';
-  if (!isRequested && isModelFailure(sentence)) return undefined;
+  if (!isRequested && isModelFailure(message)) return undefined;
   const isOfferedWithFailure = isRequested || showsCause(run.trace, description);
   return {
-    ...(run.checkResult.kind === 'broken' && { violation: { cause, isOfferedWithFailure } }),
-    ...(isRequested && { headline: { status: 'broken', title: sentence } }),
+    ...(run.checkResult.kind === 'violated' && { violation: { cause, isOfferedWithFailure } }),
+    ...(isRequested && { headline: { status: 'broken', title: message } }),
   };
 }
 
 function causesOf({ causes, interleavings, isModelCheck }: ShownSimulation): string | undefined {
   if (isModelCheck)
     return interleavings
-      ? `${count(interleavings.broken)} of ${count(interleavings.all)} possible event orders fail. This is the shortest.`
+      ? `${count(interleavings.violating)} of ${count(interleavings.all)} possible event orders fail. This is the shortest.`
       : 'This is the shortest sequence of events that makes your code fail.';
   // The search for a minimal reproduction timed out.
   if (!causes) return undefined;
@@ -86,7 +86,7 @@ export function describeSimulatedCode(
   if (scenario !== undefined && owners.own.length + owners.references.length > 1)
     sentences.push(`This simulation runs ${describeSourceOwners(owners)}.`);
   const last = trace.events.at(-1);
-  if (fallbacks.length > 0 && !(last?.kind === 'broke' && last.isUnwritten))
+  if (fallbacks.length > 0 && !(last?.kind === 'error' && last.isUnfinished))
     sentences.push(
       `The reference solution stands in for unwritten code: ${formatList([...new Set(fallbacks)])}.`,
     );
@@ -95,13 +95,13 @@ export function describeSimulatedCode(
 
 /** Feedback for a model check that completed without a counterexample. */
 export const modelCheckFeedback = ({
-  of: scope,
-  within,
+  subject,
+  bounds,
   stateCount,
 }: ModelCheckCoverage): ExerciseFeedback => ({
   status: 'holds',
   title: 'Your code passes in every order of events.',
-  detail: `The model checker explored ${count(stateCount)} states, covering ${scope}. Bounds: ${within}.`,
+  detail: `The model checker explored ${count(stateCount)} states, covering ${subject}. Bounds: ${bounds}.`,
 });
 
 const count = (number: number): string => number.toLocaleString('en');

@@ -119,7 +119,7 @@ describe('a page stays usable, and its work can be exported,', () => {
         const storage = memoryStorage();
         const report = open(storage).importProgress(JSON.stringify(replaceIn(file, path, value)));
         if (report.kind === 'refused') {
-          expect(report.sentence).toMatch(/ Nothing was changed\.$/);
+          expect(report.message).toMatch(/ Nothing was changed\.$/);
           expect(storageContents(storage)).toEqual({});
         } else imported++;
         expectUsable(storage);
@@ -163,10 +163,10 @@ describe('a page stays usable, and its work can be exported,', () => {
 it('a file with an out-of-range timestamp is rejected', () => {
   const file = work();
   for (const at of [maxTimestamp + 1, Number.MAX_SAFE_INTEGER, 1e300]) {
-    const { sentence } = open(memoryStorage()).importProgress(
+    const { message } = open(memoryStorage()).importProgress(
       JSON.stringify({ ...file, predictions: { 'c/l#q': { answer: 'yes', at } } }),
     );
-    expect(sentence).toMatch(
+    expect(message).toMatch(
       /^In the file, predictions › c\/l#q › at should be a time in milliseconds since 1970\./,
     );
   }

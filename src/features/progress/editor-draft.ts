@@ -2,7 +2,7 @@ import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import type { GradedCodeAndSuite } from './stored-verdict.ts';
 import type { SaveStatus } from './history-eviction.ts';
-import { progressStore as pageProgress, type ProgressStore } from './progress-store.ts';
+import { progressStore, type ProgressStore } from './progress-store.ts';
 import type { CodeHistoryKey } from './read-progress.ts';
 import { sameFiles } from './same-files.ts';
 import {
@@ -268,7 +268,7 @@ export function createDraft(
 
 /** Opens a draft in the page's shared store. */
 export const openDraft = (subject: CodeHistoryKey, original: SourceFiles): Draft =>
-  createDraft(pageProgress(), subject, original);
+  createDraft(progressStore(), subject, original);
 
 export type Draft = ReturnType<typeof createDraft>;
 

@@ -73,7 +73,7 @@ describe('a stored record that can’t be read', () => {
   ])('is kept once, however often it’s imported into %s browser', (_, stored) => {
     const storage = memoryStorage(stored);
     const file = exported(memoryStorage(records));
-    expect(open(storage).importProgress(file).sentence).toContain('8 records that this version');
+    expect(open(storage).importProgress(file).message).toContain('8 records that this version');
     open(storage).importProgress(file);
     expect(storage.keys()).toHaveLength(expected.length);
     keepWorking(storage);

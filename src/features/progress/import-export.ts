@@ -98,12 +98,12 @@ export function importIntoStore(
   deleteRedundantVersions(store);
   const report = describeMerge(before, file, after);
   const note = ` The browser’s storage had no room for ${leftOut} of the older versions, so keep the file.`;
-  return leftOut === 0 ? report : { ...report, sentence: report.sentence + note };
+  return leftOut === 0 ? report : { ...report, message: report.message + note };
 }
 
 const rejected = (problem: string) => ({
   kind: 'refused' as const,
-  sentence: `${problem} Nothing was changed.`,
+  message: `${problem} Nothing was changed.`,
 });
 
 /** Reads all of the learner's work. */
@@ -165,11 +165,7 @@ function readUnreadable(store: VersionedStore): UnreadableRecord[] {
 type NewEntry = readonly [name: string, at: number, value: unknown];
 
 /** The versions in `after` that aren't stored yet, including those that are only in memory. */
-function newVersions(
-  store: VersionedStore,
-  { file: imported, before, after }: Plan,
-  clone: string | undefined,
-) {
+function newVersions(store: VersionedStore, { file, before, after }: Plan, clone: string | undefined) {
   const required: NewEntry[] = [];
   const older: NewEntry[] = [];
   for (const [section, kind] of [
@@ -186,7 +182,7 @@ function newVersions(
       const needed = [
         ...local.filter(isProtected),
         local.at(-1),
-        ownProperty(imported[section], id)?.versions.at(-1),
+        ownProperty(file[section], id)?.versions.at(-1),
         versions.at(-1),
       ];
       for (const version of versions.toReversed()) {

@@ -40,8 +40,8 @@ function mergeReviews(
 function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
   const versions = mergeVersions(mine.versions, theirs.versions);
   const newer = newerVerdict(mine.graded, theirs.graded);
-  const isForgotten = !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
-  const graded: StoredVerdict | undefined = isForgotten
+  const losesSolvedMark = !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
+  const graded: StoredVerdict | undefined = losesSolvedMark
     ? newer === mine.graded
       ? withSolvedMark(mine, theirs)
       : withSolvedMark(theirs, mine)
@@ -77,18 +77,20 @@ function withSolvedMark(newer: SavedWork, older: SavedWork): StoredVerdict {
  * stub, and otherwise the later edit wins. The other one is protected.
  */
 function mergeVersions(mine: readonly CodeVersion[], theirs: readonly CodeVersion[]): CodeVersion[] {
-  const [here, there] = [mine.at(-1), theirs.at(-1)];
-  if (!here || !there || sameFiles(here.files, there.files)) return compactHistory([...mine, ...theirs]);
-  const [knowMine, knowTheirs] = [isIn(theirs, here), isIn(mine, there)];
-  const [isStub, isTheirStub] = [here.label === 'original', there.label === 'original'];
+  const [myLatest, theirLatest] = [mine.at(-1), theirs.at(-1)];
+  if (!myLatest || !theirLatest || sameFiles(myLatest.files, theirLatest.files))
+    return compactHistory([...mine, ...theirs]);
+  const [theyHaveMine, weHaveTheirs] = [isIn(theirs, myLatest), isIn(mine, theirLatest)];
+  const [isStub, isTheirStub] = [myLatest.label === 'original', theirLatest.label === 'original'];
   const last = compactHistory([...mine, ...theirs]).at(-1)!;
-  const isMineLater = sameFiles(here.files, last.files);
-  const isMine = knowMine !== knowTheirs ? knowTheirs : isStub !== isTheirStub ? isTheirStub : isMineLater;
-  const [winner, loser] = isMine ? [here, there] : [there, here];
+  const isMineLater = sameFiles(myLatest.files, last.files);
+  const isMine =
+    theyHaveMine !== weHaveTheirs ? weHaveTheirs : isStub !== isTheirStub ? isTheirStub : isMineLater;
+  const [winner, loser] = isMine ? [myLatest, theirLatest] : [theirLatest, myLatest];
   const all = [...mine, ...theirs];
   if (loser.label !== 'original') all.push(asProtected(loser, isMine ? undefined : 'before-import'));
   // A file that a tool merely touched has the latest timestamp, so the winner may need a later one.
-  if (isMine !== isMineLater || here.at === there.at) all.push({ ...winner, at: last.at + 1 });
+  if (isMine !== isMineLater || myLatest.at === theirLatest.at) all.push({ ...winner, at: last.at + 1 });
   return compactHistory(all);
 }
 
@@ -136,9 +138,9 @@ export type ImportReport =
       readonly replaced: readonly string[];
       /** Those whose code was kept because it is newer; the file's code is in their history. */
       readonly keptLocal: readonly string[];
-      readonly sentence: string;
+      readonly message: string;
     }
-  | { readonly kind: 'refused'; readonly sentence: string; readonly isStorageFull?: true };
+  | { readonly kind: 'refused'; readonly message: string; readonly isStorageFull?: true };
 
 /**
  * Summarizes what an import changed.
@@ -170,7 +172,7 @@ export function describeMerge(before: ProgressData, file: ProgressData, after: P
     unreadable === 0
       ? ''
       : ` The file has ${unreadable === 1 ? '1 record' : `${unreadable} records`} that this version of the course can’t read. Your exports will include ${unreadable === 1 ? 'it' : 'them'} unchanged.`;
-  return { kind: 'imported', ...report, sentence: formatReport(groups, hasAnswers) + note };
+  return { kind: 'imported', ...report, message: formatReport(groups, hasAnswers) + note };
 }
 
 function formatReport(

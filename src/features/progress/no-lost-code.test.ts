@@ -283,7 +283,7 @@ it('imports the current code of an export whose protected versions don’t fit, 
   for (const letter of 'abcde')
     full.save(subject, { [path]: stub }, { [path]: letter.repeat(10_000) }, { label: 'before-reset' });
   const empty = open(storageWithQuota(25_000));
-  expect(empty.importProgress(JSON.stringify(full.exportProgress())).sentence).toContain('no room for 3');
+  expect(empty.importProgress(JSON.stringify(full.exportProgress())).message).toContain('no room for 3');
   expect(empty.newest(subject)?.files).toEqual(full.newest(subject)?.files);
 });
 

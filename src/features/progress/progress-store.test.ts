@@ -331,7 +331,7 @@ describe('export and import', () => {
     const before = storageContents(storage);
     expect(desk.importProgress(JSON.stringify(laptop().exportProgress()))).toEqual({
       kind: 'refused',
-      sentence:
+      message:
         'There isn’t enough browser storage to import this file and keep your current code. Nothing was changed.',
       isStorageFull: true,
     });
@@ -348,11 +348,11 @@ describe('export and import', () => {
       '{"format":"lockstep-progress","version":1,"exportedAt":1,"exercises":{"a/b":{"versions":[{"label":"edited","at":1}]}},"examples":{},"predictions":{}}',
       /exercises › a\/b › versions › 1 › files should be present/,
     ],
-  ])('rejects %s with a message', (text, sentence) => {
+  ])('rejects %s with a message', (text, message) => {
     const storage = memoryStorage();
     const report = open(storage).importProgress(text);
     expect(report.kind).toBe('refused');
-    expect(report.sentence).toMatch(sentence);
+    expect(report.message).toMatch(message);
     expect(storageContents(storage)).toEqual({});
   });
 });

@@ -7,7 +7,7 @@ export interface KeyValueStorage {
   /** Keys in use. */
   keys(): string[];
   /** Calls the listener when another tab has changed one of our keys. */
-  onElsewhere?(listener: () => void): void;
+  onExternalChange?(listener: () => void): void;
 }
 
 /** Keeps everything in memory: for tests, and for a browser that forbids storage. */
@@ -35,7 +35,7 @@ export function browserStorage(): KeyValueStorage | undefined {
       setItem: (key, value) => localStorage.setItem(key, value),
       removeItem: (key) => localStorage.removeItem(key),
       keys: () => Object.keys(localStorage),
-      onElsewhere: (listener) =>
+      onExternalChange: (listener) =>
         addEventListener('storage', ({ key }) => {
           if (key === null || key.startsWith('lockstep:')) listener();
         }),

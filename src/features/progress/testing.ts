@@ -19,7 +19,7 @@ export function simulateSharedTabStorage(count: number, items: KeyValueStorage =
         items.removeItem(key);
         changed();
       },
-      onElsewhere: (listener) => void listeners[tabIndex]!.push(listener),
+      onExternalChange: (listener) => void listeners[tabIndex]!.push(listener),
     };
   };
   return {

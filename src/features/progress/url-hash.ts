@@ -79,8 +79,8 @@ async function textOf(hash: string, format: UrlHashFormat): Promise<string> {
   return inflate(fromBase64Url(body.slice(version.length), format), format);
 }
 
-const unopenedLinkError = ({ noun }: UrlHashFormat, why: string) =>
-  new Error(`The ${noun} in this link was not opened: ${why}`);
+const unopenedLinkError = ({ noun }: UrlHashFormat, reason: string) =>
+  new Error(`The ${noun} in this link was not opened: ${reason}`);
 
 const damaged = (format: UrlHashFormat) =>
   unopenedLinkError(format, 'the link is damaged or incomplete. Make sure that you copied all of it.');

@@ -34,7 +34,7 @@ export function createVersionedStore(storage: KeyValueStorage | undefined) {
     byName = undefined;
     listeners.forEach((listener) => listener(isFromOtherTab));
   }
-  backend.onElsewhere?.(() => notify(true));
+  backend.onExternalChange?.(() => notify(true));
 
   const textOf = (key: string) => held.get(key) ?? backend.getItem(key) ?? '';
 
@@ -66,11 +66,10 @@ export function createVersionedStore(storage: KeyValueStorage | undefined) {
     for (const key of all) {
       const { name, writer } = split(key);
       if (name === undefined || open.has(writer)) continue;
-      const ofName = byName.get(name) ?? byName.set(name, []).get(name)!;
-      ofName.push(key);
+      const group = byName.get(name) ?? byName.set(name, []).get(name)!;
+      group.push(key);
     }
-    for (const ofName of byName.values())
-      ofName.sort((a, b) => split(b).at - split(a).at || (a < b ? 1 : -1));
+    for (const group of byName.values()) group.sort((a, b) => split(b).at - split(a).at || (a < b ? 1 : -1));
     return byName;
   }
 

@@ -32,7 +32,7 @@ const minExplanationWords = 6;
 /** A test of the whole task names no specific guarantee, so it can't be offered as a choice. */
 const isCatchAll = ({ meta }: DeclaredTest) => meta.requirement === undefined;
 /** Code that nobody would write at work, which gives the answer away. */
-const givesAway =
+const revealsAnswer =
   / as (?!const)|-readonly|somebody|nobody|void |\(false\)|= true;|\{ \.\.\.\{|slice\(0, 0\)| \| 0|\p{Script=Cyrillic}/u;
 /** Comparing numbers as strings is a JavaScript pitfall, unrelated to the subject. */
 const comparesTexts = /`\$\{[^`]*\}` *[<>=]|String\([^)]*\) *[<>]/;
@@ -52,10 +52,10 @@ export function buildCandidateCards(exercise: ExerciseId, root: string): CardCan
     id: string,
     before: string,
     after: string,
-    judge: (lines: readonly CardDiffLine[]) => Omit<ReviewCard, 'id' | 'lines'> | string,
+    classify: (lines: readonly CardDiffLine[]) => Omit<ReviewCard, 'id' | 'lines'> | string,
   ) {
     const lines = excludedCards.get(bugIdOf(id)) ?? pullRequest(before, after, names);
-    const verdict = typeof lines === 'string' ? lines : judge(lines);
+    const verdict = typeof lines === 'string' ? lines : classify(lines);
     if (typeof verdict === 'string') leftOut.push({ id, reason: verdict });
     else cards.push({ id, lines: lines as readonly CardDiffLine[], ...verdict });
   }
@@ -110,7 +110,7 @@ function pullRequest(
   if (lines.length > limits.lines)
     return `Its functions have ${lines.length} lines, but the limit is ${limits.lines}.`;
   const texts = lines.filter(({ kind }) => kind !== 'same').map(({ text }) => text);
-  if (texts.some((text) => givesAway.test(text))) return 'A cast or a name gives the answer away.';
+  if (texts.some((text) => revealsAnswer.test(text))) return 'A cast or a name gives the answer away.';
   if (texts.some((text) => comparesTexts.test(text)))
     return 'It’s a JavaScript pitfall, unrelated to the lesson’s topic.';
   return lines;

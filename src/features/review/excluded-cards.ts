@@ -119,5 +119,5 @@ const reasons: Readonly<Record<string, readonly string[]>> = {
 
 /** Bug ID → reason. It excludes both the bug and its fix. */
 export const excludedCards: ReadonlyMap<string, string> = new Map(
-  Object.entries(reasons).flatMap(([why, ids]) => ids.map((id) => [id, why] as const)),
+  Object.entries(reasons).flatMap(([reason, ids]) => ids.map((id) => [id, reason] as const)),
 );

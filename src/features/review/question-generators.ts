@@ -25,7 +25,7 @@ import {
 
 const entries = (terms: readonly number[]) => terms.map((term, at) => ({ term, command: `c${at + 1}` }));
 const raftLog = (terms: readonly number[]) => ({
-  after: { index: 0, term: 0 },
+  base: { index: 0, term: 0 },
   entries: terms.map((term) => ({ term, kind: 'no-op' as const })),
 });
 const describeLog = (terms: readonly number[]) =>
@@ -35,8 +35,8 @@ const entriesUpTo = (index: number) =>
 
 /** Numeric choices. Adds `right + 1` if there are fewer than two distinct distractors. */
 function numbers(right: number, others: readonly number[]) {
-  const isFew = new Set(others.filter((other) => other !== right)).size < 2;
-  return { right: String(right), wrong: [...others, ...(isFew ? [right + 1] : [])].map(String) };
+  const needsMoreChoices = new Set(others.filter((other) => other !== right)).size < 2;
+  return { right: String(right), wrong: [...others, ...(needsMoreChoices ? [right + 1] : [])].map(String) };
 }
 
 const voteRejections = {
@@ -262,7 +262,7 @@ function deliveryQuestion(random: Random): GeneratedQuestion | undefined {
   const arrives = random.pick([next, next, next + 1, next - 1]);
   if (waiting.length === 0 || waiting.includes(arrives)) return undefined;
   const messages = waiting.map((sequence) => ({ sequence, command: '' }));
-  const receiver: Receiver = { next, highest: waiting.at(-1)!, waiting: messages };
+  const receiver: Receiver = { next, highest: waiting.at(-1)!, buffered: messages };
   const delivered = onMessage(receiver, { sequence: arrives, command: '' }).effects.flatMap((effect) =>
     effect.kind === 'deliver' ? [effect.message.sequence] : [],
   );
@@ -446,15 +446,15 @@ function membershipQuestion(random: Random): GeneratedQuestion | undefined {
   ]);
   const currentTerm = randomBetween(random, 4, 7);
   const commitIndex = randomBetween(random, 2, 3);
-  const isTooMuch = next.includes(fourth) && next.length !== members.length + 1;
+  const changesSeveral = next.includes(fourth) && next.length !== members.length + 1;
   // Two reasons to reject would make two answers correct.
-  if (isTooMuch && commitIndex < 3) return undefined;
+  if (changesSeveral && commitIndex < 3) return undefined;
   const [change, noOp] = [`members ${formatList(members)}`, `no-op from term ${currentTerm}`];
   const [second, third, waitsFor] = random.pick([
     [change, noOp, 'nothing-committed-in-term'],
     [noOp, change, 'latest-not-committed'],
   ] as const);
-  const rejection = isTooMuch ? 'more-than-one-server' : commitIndex < 3 && waitsFor;
+  const rejection = changesSeveral ? 'more-than-one-server' : commitIndex < 3 && waitsFor;
   return {
     facts: [
       ['n1’s log', `1: no-op from term ${currentTerm - 1}. 2: ${second}. 3: ${third}`],

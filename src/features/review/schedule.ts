@@ -1,5 +1,5 @@
 /** Spaced repetition for the review cards, using the FSRS algorithm (ts-fsrs). */
-import { createEmptyCard, fsrs, Rating, type Card as Memory } from 'ts-fsrs';
+import { createEmptyCard, fsrs, Rating, type Card as FsrsCard } from 'ts-fsrs';
 import { isCoreReviewKey } from '../course/core-review.ts';
 import type { ReviewAttempt } from '../progress/progress-file.ts';
 import { exerciseIdOfCard, isGeneratedQuestion, pseudorandomSortKey } from './card.ts';
@@ -16,8 +16,8 @@ const minIntervalMs = 8 * hour;
  * A card is due from local midnight on its due date, but no sooner than `minIntervalMs` after the last
  * attempt.
  */
-const isDue = ({ due, last_review: last }: Memory, now: number): boolean =>
-  new Date(due).setHours(0, 0, 0, 0) <= now && (last?.getTime() ?? 0) + minIntervalMs <= now;
+const isDue = ({ due, last_review: lastReview }: FsrsCard, now: number): boolean =>
+  new Date(due).setHours(0, 0, 0, 0) <= now && (lastReview?.getTime() ?? 0) + minIntervalMs <= now;
 
 /** Whole days and no fuzzing, so that the same attempts give the same schedule on every machine. */
 const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false, maximum_interval: 180 });
@@ -26,8 +26,8 @@ const scheduler = fsrs({ enable_fuzz: false, enable_short_term: false, maximum_i
  * A card's FSRS state, or undefined if it was never attempted. It's recomputed from the attempts each time,
  * so their origin and arrival order don't matter.
  */
-export function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): Memory | undefined {
-  let memory: Memory | undefined;
+export function memoryOf(reviews: readonly ReviewAttempt[] = [], now: number): FsrsCard | undefined {
+  let memory: FsrsCard | undefined;
   let last = -Infinity;
   for (const { right, at } of reviews.toSorted((one, other) => one.at - other.at)) {
     // Allow a day of clock skew, and ignore later timestamps.

@@ -25,16 +25,16 @@ export function selectBalancedDeck(
   /** For the selected buggy and correct cards: how many there are, and how many each rule flags. */
   const sums = { true: tally(), false: tally() };
   /** One pile per exercise and kind (buggy or correct). */
-  const piles = new Map<string, ScoredCard[]>();
+  const groups = new Map<string, ScoredCard[]>();
   for (const card of cards) {
     const isWrong = card.violation !== undefined;
     const name = `${exerciseIdOfCard(card.id)} ${isWrong}`;
     const scored = { card, isWrong, suspected: guessingRules.map(({ suspects }) => suspects(card)) };
-    piles.set(name, [...(piles.get(name) ?? []), scored]);
+    groups.set(name, [...(groups.get(name) ?? []), scored]);
   }
 
   let repairs = 0;
-  const taken = (pile: readonly ScoredCard[]) => pile.filter(({ card }) => chosen.has(card)).length;
+  const countChosen = (group: readonly ScoredCard[]) => group.filter(({ card }) => chosen.has(card)).length;
 
   /**
    * The best guessing rule's advantage with this card added, plus penalties for length and for an uneven
@@ -47,8 +47,8 @@ export function selectBalancedDeck(
       return (suspects[index]! + (more && suspected[index] ? 1 : 0)) / Math.max(1, all + more);
     };
     const advantages = guessingRules.map((_, index) => Math.abs(share(true, index) - share(false, index)));
-    const isOneTooMany = !isWrong && isRepair(card) === repairs > sums.false.all / 2;
-    return Math.max(...advantages) + (isOneTooMany ? 0.1 : 0) + card.lines.length / 1000;
+    const addsImbalance = !isWrong && isRepair(card) === repairs > sums.false.all / 2;
+    return Math.max(...advantages) + (addsImbalance ? 0.1 : 0) + card.lines.length / 1000;
   }
 
   function take({ card, isWrong, suspected }: ScoredCard): void {
@@ -60,15 +60,15 @@ export function selectBalancedDeck(
     suspected.forEach((is, index) => (sum.suspects[index]! += is ? 1 : 0));
   }
 
-  for (const scored of [...piles.values()].flat()) if (before.includes(scored.card.id)) take(scored);
+  for (const scored of [...groups.values()].flat()) if (before.includes(scored.card.id)) take(scored);
   for (let size = -1; size < chosen.size && chosen.size < count;) {
     size = chosen.size;
     // The exercise with the fewest cards comes first.
-    const shortest = [...piles.values()].toSorted((one, other) => taken(one) - taken(other));
-    for (const pile of shortest) {
-      const free = pile.filter(({ card }) => !names.has(bugIdOf(card.id)));
-      if (sums[`${pile[0]!.isWrong}`].all >= count / 2 || free.length === 0) continue;
-      if (taken(pile) > taken(shortest[0]!) + 3) continue;
+    const shortest = [...groups.values()].toSorted((one, other) => countChosen(one) - countChosen(other));
+    for (const group of shortest) {
+      const free = group.filter(({ card }) => !names.has(bugIdOf(card.id)));
+      if (sums[`${group[0]!.isWrong}`].all >= count / 2 || free.length === 0) continue;
+      if (countChosen(group) > countChosen(shortest[0]!) + 3) continue;
       take(free.reduce((best, each) => (cost(each) < cost(best) ? each : best)));
     }
   }

@@ -108,8 +108,8 @@ export function createSearch() {
     const isKnown = (word: string) =>
       formsOf(word).some((form) => known.has(form)) ||
       (word === prefix && [...known].some((other) => other.startsWith(word)));
-    const ofNames = [...names.values()].flatMap(({ words }) => words);
-    const corrected = typed.map((word) => (isKnown(word) ? word : correctSpelling(word, ofNames)));
+    const nameWords = [...names.values()].flatMap(({ words }) => words);
+    const corrected = typed.map((word) => (isKnown(word) ? word : correctSpelling(word, nameWords)));
     const rest = typed.filter(isKnown);
     for (const words of rest.length > 1 ? [corrected, rest] : [corrected]) {
       const hits = searchWords(words, prefix);

@@ -24,7 +24,7 @@ export interface KeyboardShortcut {
   readonly description: string;
 }
 
-const everywhere: readonly KeyboardShortcut[] = [
+const globalShortcuts: readonly KeyboardShortcut[] = [
   { id: 'progress', keys: ['g', 'p'], description: 'Go to your progress' },
   { id: 'home', keys: ['g', 'h'], description: 'Go to the home page' },
   { id: 'help', keys: ['?'], description: 'Show keyboard shortcuts' },
@@ -34,7 +34,7 @@ export const lessonShortcuts: readonly KeyboardShortcut[] = [
   { id: 'next', keys: ['n'], description: 'Go to the next lesson' },
   { id: 'previous', keys: ['p'], description: 'Go to the previous lesson' },
   { id: 'exercise', keys: ['e'], description: 'Go to this lesson’s exercise' },
-  ...everywhere,
+  ...globalShortcuts,
 ];
 
 /** Available on the page of an exercise. */
@@ -48,7 +48,7 @@ export const exerciseShortcuts: readonly KeyboardShortcut[] = [
   { id: 'history', keys: ['v'], description: 'Open the history' },
   { id: 'next-exercise', keys: ['n'], description: 'Go to the next exercise or lesson' },
   { id: 'lesson', keys: ['l'], description: 'Go back to the lesson' },
-  ...everywhere,
+  ...globalShortcuts,
 ];
 
 export interface TimedKeyPress {
@@ -73,7 +73,9 @@ export function createShortcutMatcher(
       const match = shortcuts.find((shortcut) => shortcut.keys.join(' ') === keys(recent));
       pending = match
         ? []
-        : shortcuts.some(({ keys: all }) => `${all.join(' ')} `.startsWith(`${keys(recent)} `))
+        : shortcuts.some(({ keys: shortcutKeys }) =>
+              `${shortcutKeys.join(' ')} `.startsWith(`${keys(recent)} `),
+            )
           ? recent
           : [];
       if (match || pending.length > 0) return match?.id;

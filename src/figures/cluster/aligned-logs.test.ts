@@ -5,7 +5,7 @@ import type { NodeFrame } from './frame.ts';
 
 function leader(name: string, snapshot: number, terms: readonly number[]): NodeFrame {
   const log = {
-    after: { index: snapshot, term: 1 },
+    base: { index: snapshot, term: 1 },
     entries: terms.map((term) => ({ term, kind: 'no-op' })),
   };
   const state = { role: 'leader', currentTerm: terms.at(-1), commitIndex: snapshot, log };

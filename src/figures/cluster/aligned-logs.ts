@@ -9,12 +9,12 @@ const maxColumns = 100;
 /** The servers' logs as rows of a log grid, which all start at the index `from`. Compacted entries have no term. */
 export function alignLogs(nodes: readonly NodeFrame[]) {
   const lastIndexes = nodes.map(({ server }) =>
-    server ? server.log.after.index + server.log.entries.length : 0,
+    server ? server.log.base.index + server.log.entries.length : 0,
   );
   const from = Math.max(maxColumns, ...lastIndexes) - maxColumns + 1;
   const rows = nodes.map((node, position) => {
     const { name, server } = node;
-    const snapshot = server?.log.after.index ?? 0;
+    const snapshot = server?.log.base.index ?? 0;
     const entries = Array.from(
       { length: lastIndexes[position]! - from + 1 },
       (_, column) => server?.log.entries[from + column - snapshot - 1],

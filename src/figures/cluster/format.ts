@@ -14,12 +14,12 @@ export function formatRole({ status, role, server }: NodeFrame): string {
 /** Describes a message in flight: `“RequestVote, term 3” from n1 to n2`. */
 export function formatFlight(
   { message, role, from, to, copy }: MessageFlight,
-  fate: FlightFrame['status'],
+  status: FlightFrame['status'],
 ): string {
   const { text } = labelOf(raftDescription, { message, role });
-  const what = `“${text}”${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
-  const how = { flies: '', waits: `, queued until ${to} resumes`, lost: ', lost' }[fate];
-  return `${what}${how}`;
+  const subject = `“${text}”${copy ? ', a duplicate,' : ''} from ${from} to ${to}`;
+  const suffix = { 'in-flight': '', queued: `, queued until ${to} resumes`, lost: ', lost' }[status];
+  return `${subject}${suffix}`;
 }
 
 /** Lists cut links by sender: `n1 ↔ n2, n3; n4 → n2`. */

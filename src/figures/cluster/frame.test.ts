@@ -177,7 +177,7 @@ describe('a server', () => {
       role: 'leader',
       nextIndex: { n2: 2 },
       lastApplied: 0,
-      log: { after: { index: 0 } },
+      log: { base: { index: 0 } },
     });
   });
 });
@@ -186,7 +186,7 @@ describe('a message', () => {
   it('is half way when half of its time has passed', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}until 400ms`);
     const [vote] = flying(frame(indexedTrace, 105), 'n1', 'n2');
-    expect(vote).toMatchObject({ progress: 0.5, status: 'flies', opacity: 1 });
+    expect(vote).toMatchObject({ progress: 0.5, status: 'in-flight', opacity: 1 });
   });
 
   it('that is lost by chance ends on its way, and fades', () => {
@@ -200,7 +200,10 @@ describe('a message', () => {
 
   it('whose receiver is down is lost when it gets there', () => {
     const indexedTrace = indexedRaftTrace(3, `${faultFreeScript}at 95ms crash n2\nuntil 400ms`);
-    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, status: 'flies' });
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({
+      progress: 0.5,
+      status: 'in-flight',
+    });
     expect(flying(frame(indexedTrace, 110), 'n1', 'n2')[0]).toMatchObject({ progress: 1, status: 'lost' });
   });
 
@@ -222,13 +225,16 @@ describe('a message', () => {
       3,
       `${faultFreeScript}at 90ms pause n2\nat 180ms resume n2\nuntil 400ms`,
     );
-    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({ progress: 0.5, status: 'flies' });
+    expect(flying(frame(indexedTrace, 105), 'n1', 'n2')[0]).toMatchObject({
+      progress: 0.5,
+      status: 'in-flight',
+    });
     for (const time of [115, 150, 179])
       expect(flying(frame(indexedTrace, time), 'n1', 'n2')[0]).toMatchObject({
         progress: 1,
-        status: 'waits',
+        status: 'queued',
       });
-    expect(frame(indexedTrace, 181).flights.filter(({ status }) => status === 'waits')).toEqual([]);
+    expect(frame(indexedTrace, 181).flights.filter(({ status }) => status === 'queued')).toEqual([]);
   });
 
   it('is queued while its receiver syncs', () => {
@@ -239,7 +245,7 @@ describe('a message', () => {
     );
     const asked = ({ flights }: ClusterFrame) => flights.filter(({ flight }) => flight.role === 'request');
     expect(asked(frame(indexedTrace, 435))).toMatchObject([
-      { progress: 1, status: 'waits', flight: { from: 'e' } },
+      { progress: 1, status: 'queued', flight: { from: 'e' } },
     ]);
   });
 
@@ -265,7 +271,7 @@ describe('a message', () => {
       'n1',
       'n2',
     );
-    expect(open).toMatchObject({ status: 'flies' });
+    expect(open).toMatchObject({ status: 'in-flight' });
     expect(open!.progress).toBeLessThan(1);
   });
 });

@@ -28,11 +28,14 @@ export interface NodeFrame {
   readonly timers: readonly RunningTimer[];
 }
 
-export function clusterFrameAt(indexedTrace: IndexedTrace, { event: wanted, time }: Playhead): ClusterFrame {
-  const event = Math.max(0, Math.min(wanted, indexedTrace.trace.events.length));
+export function clusterFrameAt(
+  indexedTrace: IndexedTrace,
+  { event: requestedEvent, time }: Playhead,
+): ClusterFrame {
+  const event = Math.max(0, Math.min(requestedEvent, indexedTrace.trace.events.length));
   const state = clusterStateAfterEvents(indexedTrace, event);
   const { trace, index } = indexedTrace;
-  const { messages, time: totalLatency } = index.latencyTotals;
+  const { messages, totalLatency } = index.latencyTotals;
   /** The mean latency of the run's messages. */
   const typicalLatency = messages === 0 ? 10 : Math.max(1, totalLatency / messages);
   const flights = [...state.inFlight, ...recentlyLost(indexedTrace, event, time - typicalLatency)];

@@ -6,7 +6,7 @@ export interface FlightFrame {
   readonly flight: MessageFlight;
   /** From 0 at the sender to 1 at the receiver. */
   readonly progress: number;
-  readonly status: 'flies' | 'waits' | 'lost';
+  readonly status: 'in-flight' | 'queued' | 'lost';
   /** 1 while it's in flight. A lost message fades to 0. */
   readonly opacity: number;
 }
@@ -26,23 +26,28 @@ export function positionMessagesInFlight(
   typicalLatency: Time,
 ): readonly FlightFrame[] {
   return flights.flatMap((flight) => {
-    const place = placeOf(flight, state, time, typicalLatency);
-    return place.opacity > 0 ? [{ flight, ...place }] : [];
+    const position = positionOf(flight, state, time, typicalLatency);
+    return position.opacity > 0 ? [{ flight, ...position }] : [];
   });
 }
 
 type Place = Omit<FlightFrame, 'flight'>;
 
-function placeOf(flight: MessageFlight, state: TracedClusterState, time: Time, typicalLatency: Time): Place {
+function positionOf(
+  flight: MessageFlight,
+  state: TracedClusterState,
+  time: Time,
+  typicalLatency: Time,
+): Place {
   const { end, sentAt } = flight;
   const arrival = arrivalOf(flight, typicalLatency);
   const progress = fractionOf(time - sentAt, arrival - sentAt);
   if (end?.lost == null) {
     const to = state.nodes.get(flight.to);
     if (progress >= 1 && (to?.status === 'paused' || to?.isSyncing))
-      return { progress: 1, status: 'waits', opacity: 1 };
+      return { progress: 1, status: 'queued', opacity: 1 };
     // If the run ends before the message arrives, the trace does not say when it would have arrived.
-    return { progress: end ? progress : Math.min(0.94, progress), status: 'flies', opacity: 1 };
+    return { progress: end ? progress : Math.min(0.94, progress), status: 'in-flight', opacity: 1 };
   }
   const stop = stopProgressOf(flight, state, arrival);
   const stopsAt = Math.min(sentAt + stop * (arrival - sentAt), end.lost === 'cut' ? Infinity : end.at);
@@ -50,7 +55,7 @@ function placeOf(flight: MessageFlight, state: TracedClusterState, time: Time, t
   const isLost = (known && end.at === sentAt) || time >= stopsAt;
   return {
     progress: Math.min(progress, stop),
-    status: isLost ? 'lost' : 'flies',
+    status: isLost ? 'lost' : 'in-flight',
     opacity: time < stopsAt ? 1 : 1 - (time - stopsAt) / typicalLatency,
   };
 }
@@ -82,5 +87,5 @@ function stopProgressOf(
   return cut ? Math.max(cutMarkerLinkFraction, fractionOf(cut.since - sentAt, arrival - sentAt)) : 1;
 }
 
-const fractionOf = (part: Time, whole: Time): number =>
-  whole <= 0 ? 1 : Math.max(0, Math.min(1, part / whole));
+const fractionOf = (part: Time, total: Time): number =>
+  total <= 0 ? 1 : Math.max(0, Math.min(1, part / total));

@@ -17,7 +17,7 @@ export const shownRowCount = ({ steps }: IndexedTrace, rows: readonly SequenceRo
 export type PlayheadMove = 'next' | 'back' | 'start' | 'end' | 'next-fault';
 
 const isFault = ({ kind, arrows }: SequenceRow): boolean =>
-  ['crash', 'stop', 'pause', 'cut', 'broke'].includes(kind) || arrows.some(({ end }) => end !== 'arrived');
+  ['crash', 'stop', 'pause', 'cut', 'error'].includes(kind) || arrows.some(({ end }) => end !== 'arrived');
 
 /** Where a move leads. After the last fault, the next one is the first. */
 export function playheadAfterMove(

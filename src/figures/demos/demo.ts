@@ -31,7 +31,7 @@ export interface Demo {
 
 /** Replaces the legend's general wording with what the marks mean in one demo. */
 export interface DemoLegendLabels {
-  /** Dashed bands (`isUnsure`). By default "pending". */
+  /** Dashed bands (`isPending`). By default "pending". */
   readonly pending?: string;
   /** A check mark (`isNewlyDurable`). By default "committed". */
   readonly safe?: string;

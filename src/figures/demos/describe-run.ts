@@ -4,7 +4,7 @@ import type { Demo, PrecomputedDemoData, DemoResult } from './demo.ts';
 /** The text around a figure: the outcome, its cause, and a suggested next step. */
 export interface OutcomeDescription {
   readonly headline: string;
-  readonly sentence: string;
+  readonly description: string;
   /** What the reader can do next. */
   readonly next: string;
 }
@@ -25,7 +25,7 @@ export function describeRun(
   const fix = canFix ? 'Now apply the fix.' : '';
   if (isBroken) {
     const otherwise = choice ? `Try the other action${canFix ? ', then apply the fix' : ''}.` : fix;
-    return { headline, sentence: why, next: isFixed ? '' : (fault?.instruction ?? otherwise) };
+    return { headline, description: why, next: isFixed ? '' : (fault?.instruction ?? otherwise) };
   }
   const others =
     seedVariation !== undefined && failureCount > 0
@@ -33,7 +33,7 @@ export function describeRun(
       : '';
   return {
     headline,
-    sentence: why + others,
+    description: why + others,
     next: isFixed && fault ? 'Drag the handle to try other timings.' : fix,
   };
 }
@@ -46,14 +46,14 @@ export const withFinalPeriod = (text: string): string => (/[.?!]["”]?$/.test(t
  * that it would make dead code: a `return` right below it, or a declaration right above it whose value it
  * overwrites.
  */
-export function fixAsDiff({ code, fixLine: line }: Pick<PrecomputedDemoData, 'code' | 'fixLine'>) {
+export function fixAsDiff({ code, fixLine }: Pick<PrecomputedDemoData, 'code' | 'fixLine'>) {
   const lines: { text: string; change?: 'ins' | 'del' }[] = code.split('\n').map((text) => ({ text }));
-  const [before, fix, after] = [lines[line - 1], lines[line], lines[line + 1]];
+  const [before, fix, after] = [lines[fixLine - 1], lines[fixLine], lines[fixLine + 1]];
   if (!fix) return lines;
   fix.change = 'ins';
   const [, indent, name, value] = /^( *)(?:return\b|(\w+) = (.*))/.exec(fix.text) ?? [];
   if (name === undefined && after?.text.startsWith(`${indent}return`))
-    lines.splice(line, 2, { ...after, change: 'del' }, fix);
+    lines.splice(fixLine, 2, { ...after, change: 'del' }, fix);
   const declaration = name && new RegExp(`^${indent}let ${name}\\b.*? = `).exec(before?.text ?? '');
   if (declaration && !new RegExp(`(?<![.\\w'])${name}\\b`).test(value!)) {
     before!.change = 'del';

@@ -87,7 +87,7 @@ const roleNames = {
   'pre-candidate': 'Pre-vote',
 } as const;
 
-function showServer(state: unknown, timer: string, layout: DiagramLayout): BoxContent {
+function showServer(state: unknown, timerName: string, layout: DiagramLayout): BoxContent {
   const server = readRaftState(state);
   if (!server) return {};
   const { role, currentTerm, log, commitIndex, isNonMember } = server;
@@ -97,14 +97,14 @@ function showServer(state: unknown, timer: string, layout: DiagramLayout): BoxCo
   return {
     ...(!isNonMember && { role: role === 'pre-candidate' ? 'candidate' : role }),
     status: isNonMember ? 'Not a member' : `${roleNames[role]}, term ${currentTerm}`,
-    ...(role !== 'leader' && { timer }),
+    ...(role !== 'leader' && { timer: timerName }),
     sections: [
       {
         storage: 'disk',
-        label: log.after.index > 0 ? `Log after ${log.after.index}` : name,
+        label: log.base.index > 0 ? `Log after ${log.base.index}` : name,
         ...(!showsCommands && { cellWidth: 20 }),
         cells: log.entries.map((entry, offset) => {
-          const index = log.after.index + offset + 1;
+          const index = log.base.index + offset + 1;
           const { term } = entry;
           const content = showsCommands
             ? { term, text: truncateWithEllipsis(entryLabel(entry), 5) }
@@ -171,17 +171,17 @@ const isDrawn = ({ nodes }: ClusterLayout, { from, to }: Link): boolean =>
 
 /** The SVG paths of the links. A link that is cut in only one direction has its ✕ near the receiver. */
 export function drawLinks(
-  places: ClusterLayout,
+  geometry: ClusterLayout,
   cuts: readonly CutLink[],
 ): Record<'links' | 'cut' | 'crosses', string> {
   const paths = { links: '', cut: '', crosses: '' };
   const isCut = (from: NodeId, to: NodeId) => cuts.some((cut) => cut.from === from && cut.to === to);
-  for (const [index, from] of places.nodes.entries())
-    for (const to of places.nodes.slice(0, index)) {
+  for (const [index, from] of geometry.nodes.entries())
+    for (const to of geometry.nodes.slice(0, index)) {
       const [there, back] = [isCut(from, to), isCut(to, from)];
-      paths[there || back ? 'cut' : 'links'] += linePath(places, { from, to }, 1);
+      paths[there || back ? 'cut' : 'links'] += linePath(geometry, { from, to }, 1);
       if (there || back)
-        paths.crosses += crossPath(places.pointOn({ from, to }, there && back ? 0.5 : there ? 0.8 : 0.2));
+        paths.crosses += crossPath(geometry.pointOn({ from, to }, there && back ? 0.5 : there ? 0.8 : 0.2));
     }
   return paths;
 }
@@ -194,21 +194,21 @@ export const trafficParts = ['requests', 'replies', 'arrowheads', 'crosses'] as 
 export type TrafficPaths = Record<(typeof trafficParts)[number], string>;
 
 /** The SVG paths of the messages between servers. Each is an arrow from its sender to its current position. */
-export function drawTraffic(places: ClusterLayout, flights: readonly FlightFrame[]): TrafficPaths {
+export function drawTraffic(geometry: ClusterLayout, flights: readonly FlightFrame[]): TrafficPaths {
   const paths = { requests: '', replies: '', arrowheads: '', crosses: '' };
   // The oldest message on a link comes first, and its line covers those of the others.
   const lines = new Set<string>();
   for (const each of flights) {
     const { flight, status } = each;
-    if (!isDrawn(places, flight)) continue;
+    if (!isDrawn(geometry, flight)) continue;
     const [tip, part] = [
       tipFraction(each),
       labelOf(raftDescription, flight).isReply ? 'replies' : 'requests',
     ] as const;
-    if (status === 'lost') paths.crosses += crossPath(places.pointOn(flight, tip));
-    else paths.arrowheads += arrowheadPath(places, flight, tip);
+    if (status === 'lost') paths.crosses += crossPath(geometry.pointOn(flight, tip));
+    else paths.arrowheads += arrowheadPath(geometry, flight, tip);
     const line = `${flight.from} ${flight.to} ${part}`;
-    if (!lines.has(line)) paths[part] += linePath(places, flight, tip);
+    if (!lines.has(line)) paths[part] += linePath(geometry, flight, tip);
     lines.add(line);
   }
   return paths;
@@ -225,11 +225,14 @@ export interface MessageTarget {
 const maxLabeledMessages = 24;
 
 /** Where the reader can click each message between servers, with a label that covers no box, arrowhead or label. */
-export function placeMessageLabels(places: ClusterLayout, flights: readonly FlightFrame[]): MessageTarget[] {
-  const drawn = flights.filter(({ flight, status }) => status !== 'lost' && isDrawn(places, flight));
+export function placeMessageLabels(
+  geometry: ClusterLayout,
+  flights: readonly FlightFrame[],
+): MessageTarget[] {
+  const drawn = flights.filter(({ flight, status }) => status !== 'lost' && isDrawn(geometry, flight));
   if (drawn.length > maxLabeledMessages) return [];
-  const tips = drawn.map((each) => places.pointOn(each.flight, tipFraction(each)));
-  const taken = [...places.rects, ...tips.map((tip) => rectAround(tip, 12, 12))];
+  const tips = drawn.map((each) => geometry.pointOn(each.flight, tipFraction(each)));
+  const occupied = [...geometry.rects, ...tips.map((tip) => rectAround(tip, 12, 12))];
   return drawn.map(({ flight }, index) => {
     const [text, tip] = [labelOf(raftDescription, flight).text.replace(/, term \d+$/, ''), tips[index]!];
     const [width, height] = [6 * text.length + 4, 14];
@@ -238,8 +241,8 @@ export function placeMessageLabels(places: ClusterLayout, flights: readonly Flig
       .flatMap((dy) =>
         [aside, -aside, 0, 12, -12].map((dx) => rectAround([tip[0] + dx, tip[1] + dy], width, height)),
       )
-      .find((each) => !taken.some((other) => rectsOverlap(each, other)));
-    if (rect) taken.push(rect);
+      .find((each) => !occupied.some((other) => rectsOverlap(each, other)));
+    if (rect) occupied.push(rect);
     return { flight, tip, ...(rect && { label: { text, rect } }) };
   });
 }

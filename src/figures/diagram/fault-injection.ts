@@ -2,7 +2,7 @@ import {
   parseScenario,
   runScenario,
   type Intervention,
-  type OneMessage,
+  type MessageRef,
   type Scenario,
   type Time,
   type Trace,
@@ -29,7 +29,7 @@ export interface InjectedFault extends DiagramAction {
 }
 
 export function availableFaultActions(frame: DiagramFrame): readonly DiagramAction[] {
-  const lose = (packet: OneMessage): Intervention => ({ kind: 'lose', ...packet });
+  const lose = (packet: MessageRef): Intervention => ({ kind: 'lose', ...packet });
   const onBoxes = frame.boxes
     .filter(({ kind }) => kind === 'service')
     .map(({ id: node, name, isDown }): DiagramAction => {
@@ -86,6 +86,6 @@ export function scenarioWithFaults(
 
 /** Runs a case with the course's own code. Invariants are off, because some cases exist to show one being violated. */
 export function simulateDiagramCase(diagramCase: DiagramCase, faults: readonly InjectedFault[]): Trace {
-  const { always: _always, inTheEnd: _inTheEnd, ...system } = diagramCase.system;
+  const { invariant: _always, finalCheck: _inTheEnd, ...system } = diagramCase.system;
   return runScenario(system, scenarioWithFaults(diagramCase, faults)).trace;
 }

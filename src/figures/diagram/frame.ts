@@ -1,4 +1,4 @@
-import type { OneMessage, Time } from '../../sim/index.ts';
+import type { MessageRef, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
 import type { MessageFlight } from '../cluster-state.ts';
 import type {
@@ -46,7 +46,7 @@ export interface MessageFrame extends DiagramLabel {
   /** It was dropped, or its receiver is down. */
   readonly isLost: boolean;
   /** Identifies it on the network. Absent for what travels within a node. */
-  readonly packet?: OneMessage;
+  readonly packet?: MessageRef;
 }
 
 /**

@@ -127,7 +127,7 @@ export function layOutFrame(frame: DiagramFrame, layout: DiagramLayout): Diagram
     rect,
     name: textAt(name, 'label', rect[0] + 10, rect[1] + 13),
   }));
-  const taken = [...boxes, ...groups.map(({ name }) => name)].map(({ rect }) => inflateRect(rect, 2));
+  const occupied = [...boxes, ...groups.map(({ name }) => name)].map(({ rect }) => inflateRect(rect, 2));
   const lines = frame.arrows.map(([from, to]) => {
     const path = pathOf(from, to);
     return {
@@ -155,14 +155,14 @@ export function layOutFrame(frame: DiagramFrame, layout: DiagramLayout): Diagram
       const cost = 2 * distance(center, point) + 60 * Math.abs(fraction - preferred) + 22 * covered;
       return { rect, direction, cost };
     };
-    const isFree = ({ rect }: { rect: Rect }) => !taken.some((other) => rectsOverlap(rect, other));
+    const isFree = ({ rect }: { rect: Rect }) => !occupied.some((other) => rectsOverlap(rect, other));
     const middle = spotAt(preferred, [0, 0]);
     const bestOf = (shifts: readonly DiagramPoint[]) =>
       [middle, ...shifts.flatMap((shift) => fractions.map((fraction) => spotAt(fraction, shift)))]
         .filter(isFree)
         .sort((a, b) => a.cost - b.cost)[0];
     const free = bestOf([[0, 0]]) ?? bestOf(offsets);
-    if (free) taken.push(inflateRect(free.rect, 1.5));
+    if (free) occupied.push(inflateRect(free.rect, 1.5));
     return { ...(free ?? middle), isFree: free !== undefined };
   }
 

@@ -44,7 +44,7 @@ export function serverBoxContent(state: unknown): BoxContent {
         storage: 'disk',
         label: 'Log on disk',
         cells: log.entries.map((entry, offset) => {
-          const index = log.after.index + offset + 1;
+          const index = log.base.index + offset + 1;
           return {
             index,
             term: entry.term,
@@ -126,8 +126,8 @@ function topicOf(step: RaftStep): 'election' | 'log' | 'copy' | undefined {
   const { before, after } = step;
   const isNewElection = after.role === 'candidate' && after.currentTerm > before.currentTerm;
   if (before.role !== after.role || isNewElection || voteIn(step) !== undefined) return 'election';
-  const isKept = before.log.entries.every(({ term }, index) => after.log.entries[index]?.term === term);
-  if (!isKept || successIn(step) === false) return 'log';
+  const isAppendOnly = before.log.entries.every(({ term }, index) => after.log.entries[index]?.term === term);
+  if (!isAppendOnly || successIn(step) === false) return 'log';
   if (lastIndex(after.log) === lastIndex(before.log) && after.commitIndex === before.commitIndex)
     return undefined;
   return after.role === 'leader' ? 'log' : 'copy';

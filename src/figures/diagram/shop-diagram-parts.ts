@@ -26,9 +26,12 @@ export const shopSystem = (events: EventPayloadStyle): System =>
     services: {
       users: busService('users', events, { table: userTable }),
       orders: busService('orders', events, { table: orderTable(2) }),
-      shipping: busService('shipping', events, { work: shipPaidOrder, publishes: 'OrderShipped' }),
+      shipping: busService('shipping', events, {
+        onOrderPaid: shipPaidOrder,
+        completionTopic: 'OrderShipped',
+      }),
     },
-    others: {
+    otherNodes: {
       bus: bus({
         subscribers:
           events === 'thin'
@@ -48,7 +51,7 @@ export const shopSetupScript = [
 ];
 export const paymentScriptLine = (time: number): string => `at ${time}ms client ana sends pay 7 to orders`;
 
-const tablesOn = (disk: Disk) => disk['tables'] as BusServiceState['kept'] | undefined;
+const tablesOn = (disk: Disk) => disk['tables'] as BusServiceState['tables'] | undefined;
 const orderOn = (disk: Disk) => tablesOn(disk)?.rows['7'] as OrderRow | undefined;
 const addressOn = (disk: Disk) => (tablesOn(disk)?.rows['ana'] as UserRow | undefined)?.address;
 const copiedAddressOn = (disk: Disk) =>
@@ -63,8 +66,8 @@ const rowText = (row: ShopRow | null): string =>
       ? `${row.item} for Ana`
       : 'not found';
 
-function eventText({ type, data: { about, copy } }: BusShopEvent): string {
-  const id = about.startsWith('order ') ? ` #${about.slice('order '.length)}` : '';
+function eventText({ type, data: { rowKey, copy } }: BusShopEvent): string {
+  const id = rowKey.startsWith('order ') ? ` #${rowKey.slice('order '.length)}` : '';
   if (!copy) return `${type}${id}`;
   return `${type}${id}: ${'address' in copy.row ? `Ana, ${copy.row.address}` : rowText(copy.row).replace(' for', ',')}`;
 }
@@ -110,7 +113,7 @@ export function shopBoxes(events: EventPayloadStyle): readonly DiagramBox[] {
       wide: [2, isThin ? 180 : 228, 716, 96],
       narrow: isThin ? [60, 179, 220, 96] : [1, 179, 338, 96],
       show: ({ queues }: BusState) => {
-        const queued = Object.values(queues).flatMap(({ waiting }) => waiting);
+        const queued = Object.values(queues).flatMap(({ unacked }) => unacked);
         return {
           status: 'routes events to subscribers',
           sections: [
@@ -173,16 +176,16 @@ export const shopCaptions: Pick<Diagram, 'label' | 'changes' | 'outcome'> = {
           }),
           retryReason: `${receiver} hasn’t acknowledged \`${message.event.type}\`, so ${sender} sends it again.`,
         };
-      case 'ask': {
+      case 'row-query': {
         const [text, what] =
-          message.about === 'user ana' ? ['Address?', 'Ana’s address'] : ['Order #7?', 'what was ordered'];
+          message.rowKey === 'user ana' ? ['Address?', 'Ana’s address'] : ['Order #7?', 'what was ordered'];
         return {
           text,
           reason: `The event doesn’t include ${what}, so shipping queries ${receiver}.`,
           retryReason: `Shipping has no response from ${receiver} and can’t continue without one, so it retries.`,
         };
       }
-      case 'answer':
+      case 'row-response':
         return { kind: 'reply', text: rowText(message.row) };
       default:
         return null;

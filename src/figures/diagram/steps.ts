@@ -95,10 +95,10 @@ function generatedSteps(
   const times = new Set([...events, ...faults].map(({ at }) => at).filter((at) => at > start.time));
   let before = start;
   let frameBefore = buildDiagramFrame(architecture, start);
-  let taken = 0;
+  let nextFault = 0;
   const sent = new Set(sentUpTo(architecture, start));
   /** The sentences since the last fault. Retries and timeouts would repeat them until the end of the run. */
-  const said = new Set<string>();
+  const seenCaptions = new Set<string>();
   /** The boxes for which a caption has said that messages to them are lost. */
   const unreachable = new Set<string>();
   /** The routine sentences since the last step, with the frame of the latest. */
@@ -111,7 +111,7 @@ function generatedSteps(
 
   function visit(now: SystemSnapshot, fault?: InjectedFault): void {
     const frame = buildDiagramFrame(architecture, now);
-    if (fault) said.clear();
+    if (fault) seenCaptions.clear();
     if (fault) unreachable.delete(fault.target);
     // A sentence about several messages is routine only if all of them are lost.
     const fresh = frame.messages
@@ -130,7 +130,7 @@ function generatedSteps(
         fault === faults[0] &&
         cancelsScriptedFaults(diagramCase, fault) &&
         'From here on, the only faults are the ones that you inject.',
-    ].filter((each): each is Sentence => !!each && isNew(said, captionOf([each])));
+    ].filter((each): each is Sentence => !!each && isNew(seenCaptions, captionOf([each])));
     for (const message of fresh) sent.add(keyOf(frame, message));
     before = now;
     frameBefore = frame;
@@ -141,7 +141,7 @@ function generatedSteps(
     open = {
       frame,
       caption: open ? `${open.caption} ${caption}` : caption,
-      faults: faults.slice(0, taken),
+      faults: faults.slice(0, nextFault),
       actsAt: fault ? now.time : now.time + 1,
     };
     if (sentences.some((each) => typeof each === 'string')) closeStep();
@@ -149,8 +149,8 @@ function generatedSteps(
 
   for (const time of [...times].sort((a, b) => a - b)) {
     let count = partitionPoint(events, ({ at }) => at < time);
-    while (faults[taken]?.at === time) {
-      const fault = faults[taken++]!;
+    while (faults[nextFault]?.at === time) {
+      const fault = faults[nextFault++]!;
       count = countAfter(frames, count, fault);
       visit(snapshotAt(frames, time, count), fault);
     }
@@ -160,8 +160,10 @@ function generatedSteps(
 
   const { until } = scenarioWithFaults(diagramCase, faults);
   const end = snapshotAt(frames, until);
-  const broke = events.find((event) => event.kind === 'broke');
-  const outcome: DiagramOutcome = broke ? { kind: 'failed', text: broke.sentence } : diagram.outcome(end);
+  const errorEvent = events.find((event) => event.kind === 'error');
+  const outcome: DiagramOutcome = errorEvent
+    ? { kind: 'failed', text: errorEvent.message }
+    : diagram.outcome(end);
   const last: DiagramStep = {
     // Only heartbeats and retries are still in flight.
     frame: { ...buildDiagramFrame(architecture, end), messages: [] },

@@ -12,13 +12,13 @@ export function bandsFrom(time: TimeRange, changes: readonly LaneChange[]): read
     .filter(({ cell }, position, all) => cell?.isEvent || !isSame(cell, all[position - 1]?.cell));
   return distinct.flatMap(({ at, cell }, position) => {
     if (!cell) return [];
-    const { words, tone, amount, isEvent, isUnsure = false } = cell;
+    const { words, tone, amount, isEvent, isPending = false } = cell;
     const before = distinct[position - 1]?.cell;
-    const isNewlyDurable = at > time[0] && before?.words === words && before.isUnsure === true && !isUnsure;
+    const isNewlyDurable = at > time[0] && before?.words === words && before.isPending === true && !isPending;
     const shown = {
       words,
       tone,
-      isUnsure,
+      isPending,
       isNewlyDurable,
       ...(isEvent && { isEvent }),
       ...(amount !== undefined && { amount }),
@@ -45,7 +45,7 @@ export const toCells = (cell: LaneChange[1]): LaneCell[] =>
   cell ? [typeof cell === 'string' ? { words: cell } : cell] : [];
 
 const isSame = (one: LaneCell | undefined, other: LaneCell | undefined): boolean =>
-  one?.words === other?.words && one?.tone === other?.tone && one?.isUnsure === other?.isUnsure;
+  one?.words === other?.words && one?.tone === other?.tone && one?.isPending === other?.isPending;
 
 /** Clips a period to the time axis. The result is empty if nothing is left of it. */
 export const within =

@@ -112,7 +112,7 @@ const clientStates = (
 ): readonly LaneState[] =>
   events.flatMap((event): LaneState[] => {
     const { at } = event;
-    if (event.kind === 'invoke') return [{ at, cells: [{ words: 'waits', isUnsure: true }] }];
+    if (event.kind === 'invoke') return [{ at, cells: [{ words: 'waits', isPending: true }] }];
     return event.kind === 'return' ? [{ at, cells: toCells(cellOfReply?.(event.reply)) }] : [];
   });
 

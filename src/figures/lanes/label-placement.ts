@@ -58,7 +58,7 @@ export function placeLabels(
   const arrows = messageArrowsAt(figure, layout, now);
   const cuts = cutLinkLines(lanes, layout);
   const bands = lanes.flatMap((lane, index) =>
-    lane.bands.map((band) => ({ lane, nth: index, band, box: bandBox(layout, index, band) })),
+    lane.bands.map((band) => ({ lane, index, band, box: bandBox(layout, index, band) })),
   );
   const shapes = bands.map(({ box }) => box);
   const marks = [
@@ -134,7 +134,7 @@ export function placeLabels(
       footnote({ laneName: name, at: layout.time[0], text: words });
   });
 
-  const crowded = bands.filter(({ band, box }) => {
+  const unlabeled = bands.filter(({ band, box }) => {
     const words = bandLabel(band);
     if (words === '') return false;
     const others = bands.flatMap((each) => (each.band === band ? [] : [each.box]));
@@ -155,15 +155,15 @@ export function placeLabels(
         return fits ? [{ lines, size }] : [];
       }),
     );
-    for (const { lines, size: chosen } of [...layouts, { lines: [words], size }]) {
+    for (const { lines, size: fontSize } of [...layouts, { lines: [words], size }]) {
       const top = box.y + (box.height - lines.length * lineHeight) / 2;
       const isCut =
         layouts.length === 0 &&
         boxesOverlap(cursor, { ...box, width: inset + estimateTextWidthPx(words, size) });
       const x = isCut ? cursor.x + 5 : box.x + inset;
       const placed = lines.map((text, index): LaneLabel => ({
-        ...{ text, size: chosen, kind: isCut ? 'note' : 'band', band },
-        ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(text, chosen), height: lineHeight },
+        ...{ text, size: fontSize, kind: isCut ? 'note' : 'band', band },
+        ...{ x, y: top + index * lineHeight, width: estimateTextWidthPx(text, fontSize), height: lineHeight },
       }));
       if (isCut && band.to < now) break;
       if (placed.every((label) => isFree(label, layouts.length > 0 ? [] : others))) {
@@ -244,7 +244,7 @@ export function placeLabels(
   }
 
   const labeled = new Set(labels.map(({ band }) => band));
-  for (const { lane, nth: index, band, box } of crowded) {
+  for (const { lane, index, band, box } of unlabeled) {
     const words = wordingsOf(band).at(-1)!;
     // A lane that repeats a label, such as "waits", needs it only once.
     const isRepeat = bands.some(
@@ -340,14 +340,14 @@ export function axisTicks({ time: [from, to], xOf, width }: LanesLayout, formatT
     powerOfTen * [1, 2, 5, 10].find((multiple) => multiple * powerOfTen >= minStep)!,
   );
   const ticks: { readonly x: number; readonly center: number; readonly text: string }[] = [];
-  let taken = 0;
+  let occupiedUntil = 0;
   for (let index = Math.ceil(from / step); index * step <= to; index++) {
     const at = Number((index * step).toPrecision(12));
     const text = formatTime(at);
     const half = estimateTextWidthPx(text, size) / 2;
     const center = Math.max(half + 4, Math.min(xOf(at), width - 4 - half));
-    if (center - half < taken) continue;
-    taken = center + half + 6;
+    if (center - half < occupiedUntil) continue;
+    occupiedUntil = center + half + 6;
     ticks.push({ x: xOf(at), center, text });
   }
   return ticks;

@@ -27,7 +27,7 @@ const { lanes, messages } = lanesFromTrace(trace, {
   cellsOfState: (state) =>
     raftDescription
       .state(state)
-      .cells!.map(({ label, isCommitted }) => ({ words: label, isUnsure: !isCommitted })),
+      .cells!.map(({ label, isCommitted }) => ({ words: label, isPending: !isCommitted })),
   labelMessage: (_, { role, to, changesLane }) =>
     role !== 'message' || (to === 'n3' && changesLane) ? '' : undefined,
 });
@@ -37,7 +37,7 @@ describe('the lanes of a run', () => {
   it('show log entries as layers, and mark when they’re committed', () => {
     const payment = n1!.bands.filter(({ words }) => words === 'x=1');
     expect(
-      payment.map(({ from, isUnsure, isNewlyDurable, layer }) => [from, isUnsure, isNewlyDurable, layer]),
+      payment.map(({ from, isPending, isNewlyDurable, layer }) => [from, isPending, isNewlyDurable, layer]),
     ).toEqual([
       [60, true, false, { nth: 1, of: 2 }],
       [80, false, true, { nth: 1, of: 2 }],

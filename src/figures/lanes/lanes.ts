@@ -21,7 +21,7 @@ export interface ComparedScenarios {
 export interface ComparedScenario {
   readonly name: string;
   /** What only the reader knows: "A has crashed." */
-  readonly truth: string;
+  readonly description: string;
   readonly outcome: string;
   readonly isBroken: boolean;
 }
@@ -65,7 +65,7 @@ export interface LaneCell {
   /** Without a tone, it's outlined. */
   readonly tone?: Tone | undefined;
   /** Whether it's still pending: not yet committed, durable or received. */
-  readonly isUnsure?: boolean | undefined;
+  readonly isPending?: boolean | undefined;
   /** Whether it takes no time, like a command. It's drawn as a tick with a label, instead of a box. */
   readonly isEvent?: boolean | undefined;
 }

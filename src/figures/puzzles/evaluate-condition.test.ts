@@ -26,14 +26,17 @@ async function run(program: string): Promise<ConditionSandboxOutput> {
 }
 
 const counterexample = findCounterexample(createStateSpace(paymentModel(noDuplicateCheck))).counterexample!
-  .moves;
-const countViolations = (field: Uint8Array) => field.reduce((one, other) => one + other, 0);
+  .actions;
+const countViolations = (violations: Uint8Array) => violations.reduce((one, other) => one + other, 0);
 
 async function grade(line: string) {
   const reading = await evaluateDuplicateCheckSource(line, run);
   if (reading.kind !== 'condition') return reading.message;
-  const { violations: field, counterexample: game } = modelCheckCondition(reading.condition, counterexample);
-  return [countViolations(field), game && `${game.kind}, ${game.broken}, ${game.moves.length} moves`];
+  const { violations, counterexample: found } = modelCheckCondition(reading.condition, counterexample);
+  return [
+    countViolations(violations),
+    found && `${found.kind}, ${found.violation}, ${found.actions.length} moves`,
+  ];
 }
 
 describe('the reader’s condition', () => {

@@ -70,9 +70,9 @@ export async function evaluateDuplicateCheckSource(
     if (output.failed === 'time') return endless;
     return unfinished(assigns(line) ? 'Did you mean ===?' : 'Keep typing…');
   }
-  const [values, places] = JSON.parse(output.printed) as ConditionTable;
+  const [values, indexes] = JSON.parse(output.printed) as ConditionTable;
   const table = new Map(
-    places.split(' ').map((place, index) => [keyOf(...cases[index]!), values[parseInt(place, 36)]!]),
+    indexes.split(' ').map((digit, index) => [keyOf(...cases[index]!), values[parseInt(digit, 36)]!]),
   );
   const valueIn = ({ id }: PaymentRequest, paid: readonly number[]) => table.get(keyOf(id, paid))!;
   return (
@@ -170,10 +170,10 @@ export function conditionAutocompletions(text: string): {
   const names = Object.keys(members);
   const typed = /(\.?[a-z]*)$/i.exec(text)![1]!;
   const owner = /(paid|payment)$/.exec(text.slice(0, text.length - typed.length))?.[1];
-  const begun = (typed.startsWith('.') && owner ? members[owner]! : typed ? names : []).filter(
+  const matches = (typed.startsWith('.') && owner ? members[owner]! : typed ? names : []).filter(
     (word) => word.startsWith(typed) && word !== typed,
   );
-  if (begun.length > 0) return { prefixLength: typed.length, words: begun };
+  if (matches.length > 0) return { prefixLength: typed.length, words: matches };
   const end = /(paid|payment)$/.exec(text)?.[1];
   if (end) return { prefixLength: 0, words: members[end]! };
   if (/(^|[(=&|!<>]\s*)$/.test(text)) return { prefixLength: 0, words: names };

@@ -21,13 +21,13 @@ export interface ConditionModelCheckResult {
 
 export interface PaymentCounterexample {
   readonly kind: 'own' | 'shortest' | 'third payment';
-  readonly moves: readonly ModelAction<PaymentMessage>[];
+  readonly actions: readonly ModelAction<PaymentMessage>[];
   /** `twice` or `never`: how often Ben was paid. */
-  readonly broken: string;
+  readonly violation: string;
   /** The arguments for which the condition gave the wrong result. */
   readonly failingInput: { readonly payment: PaymentRequest; readonly paid: readonly number[] };
   /** A description of each move, and what Ben received. */
-  readonly story: readonly { readonly move: string; readonly result?: string }[];
+  readonly steps: readonly { readonly move: string; readonly result?: string }[];
 }
 
 /**
@@ -42,11 +42,11 @@ export function modelCheckCondition(
 ): ConditionModelCheckResult {
   const space = createStateSpace(paymentModel(condition, paymentModelBounds));
   const field = createPathCounter(space).field();
-  const ownViolation = space.broken(own.reduce((at, move) => space.after(at, move), space.start));
+  const ownViolation = space.violation(own.reduce((at, move) => space.after(at, move), space.start));
   if (ownViolation === 'twice')
     return {
       violations: field,
-      counterexample: annotate(space, { kind: 'own', moves: own, broken: ownViolation }),
+      counterexample: annotate(space, { kind: 'own', actions: own, violation: ownViolation }),
     };
   const { counterexample } = findCounterexample(space);
   if (counterexample)
@@ -63,28 +63,28 @@ type PaymentSpace = StateSpace<PaymentState, ModelAction<PaymentMessage>>;
 
 function annotate(
   space: PaymentSpace,
-  game: Pick<PaymentCounterexample, 'kind' | 'moves' | 'broken'>,
+  game: Pick<PaymentCounterexample, 'kind' | 'actions' | 'violation'>,
 ): PaymentCounterexample {
   let at = space.start;
   let failingInput: PaymentCounterexample['failingInput'] = {
     payment: { id: 0, euros: paymentAmountEuros },
     paid: [],
   };
-  const story = game.moves.map((move, index) => {
+  const steps = game.actions.map((move, index) => {
     const { state: before } = at.nodes.bank;
     at = space.after(at, move);
     if (move.kind !== 'deliver' || move.packet.message.kind !== 'pay') return { move: describeMove(move) };
     const { id } = move.packet.message;
     failingInput = { payment: { id, euros: paymentAmountEuros }, paid: before.paid };
     const isPaid = at.nodes.bank.state.books.length > before.books.length;
-    const isLast = index === game.moves.length - 1;
+    const isLast = index === game.actions.length - 1;
     const end = isLast ? (isPaid ? ', again' : ', but the bank confirms the payment') : '';
     return {
       move: describeMove(move),
       result: `Ben gets ${isPaid ? `€${paymentAmountEuros}` : 'nothing'}${end}`,
     };
   });
-  return { ...game, failingInput, story };
+  return { ...game, failingInput, steps };
 }
 
 const verbs = { deliver: 'Deliver', lose: 'Lose', copy: 'Copy' } as const;

@@ -54,7 +54,7 @@ export const paymentModel = (
   isLossy: true,
   faults: { copies, ...(crashes > 0 && { crashes: { bank: crashes } }) },
   idleTimeoutNodes: ['phone'],
-  broken: ({ nodes }) => {
+  violation: ({ nodes }) => {
     const { books, forgotten } = nodes.bank.state;
     if (new Set(books).size < books.length) return 'twice';
     return forgotten === null ? null : 'never';

@@ -15,12 +15,12 @@ export const paymentModelBounds = { months: 2, copies: 1 } as const;
 
 type Payments = Puzzle<PaymentNodes, PaymentMessage>;
 const amount = `€${paymentAmountEuros}`;
-const tries = ['first', 'second', 'third'];
+const ordinals = ['first', 'second', 'third'];
 
 /** Ana pays Ben, and the reader is the network between her phone and the bank. */
 export const paymentPuzzle = (rounds: Payments['rounds'] = [withoutRule, withRule]): Payments => ({
   goal: 'Make the bank pay twice.',
-  story: 'Ana sends Ben 50 euros. You are the network: no message arrives unless you deliver it.',
+  intro: 'Ana sends Ben 50 euros. You are the network: no message arrives unless you deliver it.',
   visibleNodes: ['phone', 'bank'],
   rounds,
   displayNode: (node, at) => (node === 'phone' ? phoneOf(at) : bankOf(at)),
@@ -59,13 +59,13 @@ export const paymentPuzzle = (rounds: Payments['rounds'] = [withoutRule, withRul
 const paid = ({ nodes }: PaymentState) => nodes.bank.state.books;
 
 function phoneOf({ nodes, packets }: PaymentState): NodeDisplay {
-  const { tries: tried, isAnswered, month } = nodes.phone.state;
-  const waits = packets.length === 0 ? 'No response' : tried > 1 ? 'Retrying…' : 'Sending…';
+  const { tries, isAnswered, month } = nodes.phone.state;
+  const waits = packets.length === 0 ? 'No response' : tries > 1 ? 'Retrying…' : 'Sending…';
   return {
     name: 'Ana’s phone',
     value: amount,
     unit: 'to Ben',
-    notes: [isAnswered ? 'Paid ✓' : waits, month > 0 ? 'a month later' : `${tries[tried - 1]} attempt`],
+    notes: [isAnswered ? 'Paid ✓' : waits, month > 0 ? 'a month later' : `${ordinals[tries - 1]} attempt`],
   };
 }
 

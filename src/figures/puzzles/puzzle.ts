@@ -6,7 +6,7 @@ export interface Puzzle<States = Readonly<Record<NodeId, unknown>>, Message = un
   /** What to do, as a sentence: “Make the bank pay twice.” */
   readonly goal: string;
   /** Two sentences: what happens, and who the reader is. */
-  readonly story: string;
+  readonly intro: string;
   /** The nodes that the reader sees, from left to right: two or three. */
   readonly visibleNodes: readonly (keyof States & NodeId)[];
   /** Each round adds a rule, a fault that the reader can cause, or both. */

@@ -67,7 +67,7 @@ export function layOutScene(diagram: SceneDiagram, handles: readonly HandlePosit
     Array.from({ length: 21 }, (_, step) => square(x1 + (dx * step) / 20, y1 + (dy * step) / 20, 2)),
   );
   // A handle has arrowheads above and below it.
-  const taken: Area[] = handles.map(({ on, at }) => ({
+  const occupied: Area[] = handles.map(({ on, at }) => ({
     ...square(x(on), y(at), 2 * handleRadius),
     height: 42,
   }));
@@ -79,10 +79,10 @@ export function layOutScene(diagram: SceneDiagram, handles: readonly HandlePosit
       const area = { x, y, ...size };
       const isClipped = Math.min(x, width - x) < size.width / 2 || Math.min(y, sceneHeightPx - y) < 6;
       const covered = (others: readonly Area[]) => others.filter((other) => overlap(area, other)).length;
-      return { area, cost: 1000 * (covered(taken) + Number(isClipped)) + 2 * covered(lines) + rank };
+      return { area, cost: 1000 * (covered(occupied) + Number(isClipped)) + 2 * covered(lines) + rank };
     });
     const { area } = candidates.reduce((best, each) => (each.cost < best.cost ? each : best));
-    taken.push(area);
+    occupied.push(area);
     return area;
   }
 

@@ -92,7 +92,7 @@ const faultLabels: Partial<Record<TraceEvent['kind'], string>> = {
   resume: 'resumes',
   cut: 'link cut',
   heal: 'link healed',
-  broke: 'error',
+  error: 'error',
 };
 
 /** Everything that gets a row or a part of one, in the order of the trace. */
@@ -106,12 +106,12 @@ function occurrencesOf(
   const labels = indexedTrace.index.flights.map((flight) => labelOf(description, flight));
   const declaredLabel = ({ number }: MessageFlight) => labels[number]!;
   const showsMessage = (flight: MessageFlight) =>
-    options.showsMessage?.(flight) ?? (declaredLabel(flight).drawn === 'never' ? false : undefined);
+    options.showsMessage?.(flight) ?? (declaredLabel(flight).visibility === 'never' ? false : undefined);
   const selected = selectMessages(indexedTrace, steps, declaredLabel, { showsMessage });
   const isDelayed = delayedMessages(indexedTrace);
   const occurrences: Occurrence[] = [];
   /** The index of the event at which each node last went down, was paused, or changed its role. */
-  const lastUpheaval = new Map<NodeId, number>();
+  const lastStatusChange = new Map<NodeId, number>();
 
   const arrowOf = (message: MessageFlight, end: SequenceArrow['end']) => {
     const [from, to] = [columnOf.get(message.from), columnOf.get(message.to)];
@@ -128,12 +128,12 @@ function occurrencesOf(
     const links = isLink ? [event, ...step.effects] : [];
     const isDrawn = links.some((each) => 'to' in each && columnOf.has(each.node) && columnOf.has(each.to));
     if (isLink ? !isDrawn : !columnOf.has(node)) continue;
-    if (before.status !== after.status || before.role !== after.role) lastUpheaval.set(node, index);
+    if (before.status !== after.status || before.role !== after.role) lastStatusChange.set(node, index);
 
     const arrow = message && showsMessage(message) !== false && arrowOf(message, 'arrived');
     const note = options.note?.(event);
     if (arrow) {
-      const isOutdated = (lastUpheaval.get(message.from) ?? -1) > message.sent;
+      const isOutdated = (lastStatusChange.get(message.from) ?? -1) > message.sent;
       const isLate = isDelayed(message) || message.copy;
       const sentAt = isOutdated || isLate ? message.sentAt : undefined;
       occurrences.push({ ...arrow, index, at, step, sentAt, isLate, isOptional: !selected.has(message) });

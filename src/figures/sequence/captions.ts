@@ -47,8 +47,8 @@ function describeSteps(context: Context): string[] {
         effects,
         sent: steps.flatMap((step) => step.observed?.sent ?? []),
       };
-    const whole = { ...last, effects, observed };
-    return [describeStep(context, whole, [context.nameOf(first.node)], senders)];
+    const merged = { ...last, effects, observed };
+    return [describeStep(context, merged, [context.nameOf(first.node)], senders)];
   }
   const describe = (step: NodeStep, names: readonly string[]) =>
     describeStep(context, step, names, step.message ? [step.message.from] : []);
@@ -68,34 +68,35 @@ function describeStep(
   names: readonly string[],
   senders: readonly NodeId[],
 ): string {
-  const who = subjectOf(names);
+  const subject = subjectOf(names);
   const { description, nameOf } = context;
   const { event, message, effects, observed } = step;
   const declared = captionText(
     observed &&
       !hasThrown(context.indexedTrace, step.index) &&
-      tryDescribing(() => description.caption?.(observed, who, nameOf)),
+      tryDescribing(() => description.caption?.(observed, subject, nameOf)),
   );
   const sync = effects.find((effect) => effect.kind === 'syncing');
   const cause =
-    message?.role === 'request' ? describeRequest(context, message) : describeFault(context, step, who);
+    message?.role === 'request' ? describeRequest(context, message) : describeFault(context, step, subject);
   return captionText([
-    cause ?? ((!declared || event.kind === 'synced') && describeInput(context, step, who, senders)),
+    cause ?? ((!declared || event.kind === 'synced') && describeInput(context, step, subject, senders)),
     declared,
     step.repeats.length > 1 && `This happens ${step.repeats.length} more times, which aren’t marked.`,
-    sync && `${capitalize(who.it)} ${who.verb('waits')} ${sync.until - sync.at} ms for ${who.its} disk.`,
+    sync &&
+      `${capitalize(subject.it)} ${subject.verb('waits')} ${sync.until - sync.at} ms for ${subject.its} disk.`,
   ]);
 }
 
-function describeFault(context: Context, step: NodeStep, who: Subject): string | undefined {
+function describeFault(context: Context, step: NodeStep, subject: Subject): string | undefined {
   const { event, before } = step;
-  const { name, it, its, verb } = who;
+  const { name, it, its, verb } = subject;
   const leader = before.role === 'leader' && !before.roleName ? `${name}, the leader,` : name;
   switch (event.kind) {
     case 'crash': {
       const { effects, lost } = event;
       const { trace, steps } = context.indexedTrace;
-      const isInterrupted = effects !== null && effects.done < effects.of;
+      const isInterrupted = effects !== null && effects.done < effects.total;
       const executed = trace.events.slice(steps[stepIndexOfEvent(steps, step.index - 1)]?.start, step.index);
       const has = (kind: string) => executed.some((effect) => effect.kind === kind);
       const progress = has('write')
@@ -119,8 +120,8 @@ function describeFault(context: Context, step: NodeStep, who: Subject): string |
         : `${name} ${verb('resumes')}.`;
     case 'start':
       return `${name} ${verb(step.observed?.previous ? 'restarts' : 'starts')}.`;
-    case 'broke':
-      return event.isUnwritten ? `${name} waits for your code.` : `The run ends: ${event.sentence}`;
+    case 'error':
+      return event.isUnfinished ? `${name} waits for your code.` : `The run ends: ${event.message}`;
     default:
       return undefined;
   }
@@ -134,10 +135,15 @@ function describeRequest(context: Context, request: MessageFlight): string {
     : `${client} sends ${command} to ${server}.`;
 }
 
-function describeInput(context: Context, step: NodeStep, who: Subject, senders: readonly NodeId[]): string {
+function describeInput(
+  context: Context,
+  step: NodeStep,
+  subject: Subject,
+  senders: readonly NodeId[],
+): string {
   const { row, indexedTrace, description, nameOf } = context;
   const { event, message } = step;
-  const { name, its, verb } = who;
+  const { name, its, verb } = subject;
   if (event.kind === 'timer') return `${name}’s ${event.timer} ${verb('timer fires', 'timers fire')}.`;
   if (event.kind === 'synced') return `${name} ${verb('has', 'have')} written to ${its} disk.`;
   if (!message) return row.label && `${name}: ${row.label}.`;
@@ -173,28 +179,28 @@ function describeLateness({ row, indexedTrace, description, nameOf }: Context): 
 
 /** Says which of the row's messages are lost or delayed, and why. */
 function describeUndelivered({ row, nameOf }: Context): string[] {
-  function fateOf({ end, message, to }: SequenceArrow): Fate {
+  function reasonOf({ end, message, to }: SequenceArrow): UndeliveredReason {
     if (end === 'lost') return message.end!.lost!;
     return row.before[to]!.status === 'paused' ? 'paused' : 'delayed';
   }
   const undelivered = row.arrows.filter(({ end }) => end !== 'arrived');
-  return unique(undelivered.map(fateOf)).map((fate) => {
-    const messages = undelivered.filter((arrow) => fateOf(arrow) === fate).map(({ message }) => message);
+  return unique(undelivered.map(reasonOf)).map((reason) => {
+    const messages = undelivered.filter((arrow) => reasonOf(arrow) === reason).map(({ message }) => message);
     const senders = formatList(unique(messages.map(({ from }) => nameOf(from))));
     const { name, verb } = subjectOf(unique(messages.map(({ to }) => nameOf(to))));
     const what = row.steps.length > 0 ? 'The message' : `“${row.label}” from ${senders}`;
-    const reasons: Record<Fate, string> = {
+    const reasons: Record<UndeliveredReason, string> = {
       delayed: 'is delayed',
       paused: `has to wait: ${name} ${verb('is', 'are')} paused`,
       loss: 'is lost in the network',
       cut: `is lost: the ${messages.length > 1 ? 'links are' : 'link is'} cut`,
       down: `is lost: ${name} ${verb('is', 'are')} down`,
     };
-    return `${what} to ${name} ${reasons[fate]}.`;
+    return `${what} to ${name} ${reasons[reason]}.`;
   });
 }
 
-type Fate = LossReason | 'delayed' | 'paused';
+type UndeliveredReason = LossReason | 'delayed' | 'paused';
 
 /** The directed links that a `cut` or `heal` row changes. */
 export const linksOf = ({ steps, kind }: SequenceRow): readonly (readonly [NodeId, NodeId])[] =>

@@ -102,7 +102,7 @@ function isRedirect(
   { arrows, steps }: SequenceRow,
 ): boolean {
   const isRoutine = (reply: Parameters<typeof labelOf>[1]) =>
-    reply.role === 'reply' && labelOf(description, reply).drawn === 'routine';
+    reply.role === 'reply' && labelOf(description, reply).visibility === 'routine';
   const flight = arrows[0]?.message;
   if (flight?.role !== 'request') return flight !== undefined && isRoutine(flight);
   const isRetry = trace.events[flight.sent - 1]?.kind === 'retry';

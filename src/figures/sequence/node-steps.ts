@@ -22,7 +22,7 @@ export function nodeStepsOf(
   indexedTrace: IndexedTrace,
   description: SystemDescription,
   { columnOf, nameOf }: Columns,
-  { until = Infinity, marksWrongValues, state: show = (standard) => standard }: SequenceOptions,
+  { until = Infinity, marksWrongValues, state: visibleState = (standard) => standard }: SequenceOptions,
 ): readonly NodeStep[] {
   const { events } = indexedTrace.trace;
   const columns = new Map<number, ColumnState>();
@@ -47,7 +47,7 @@ export function nodeStepsOf(
       const declared =
         observed && tryDescribing(() => description.state?.(observed.after, node, disks.get(node)!));
       const visible =
-        observed && show(declared && isDrawable(declared) ? declared : {}, observed.after, node);
+        observed && visibleState(declared && isDrawable(declared) ? declared : {}, observed.after, node);
       const next = {
         ...(visible ?? before),
         status: kind in statusAfter ? statusAfter[kind] : before.status,
@@ -61,13 +61,13 @@ export function nodeStepsOf(
     const sentences = sentencesOf(
       needsCaption && tryDescribing(() => description.caption?.(observed, subjectOf([nameOf(node)]), nameOf)),
     ).filter((each) => {
-      const times = typeof each === 'string' ? undefined : marked.get(node + each.sentence);
+      const times = typeof each === 'string' ? undefined : marked.get(node + each.explanation);
       times?.push(at);
       return !times;
     });
     const mistakes = marksWrongValues ? sentences.filter((each) => typeof each !== 'string') : [];
     const repeats: Time[] = [];
-    mistakes.forEach(({ sentence }, nth) => marked.set(node + sentence, nth === 0 ? repeats : []));
+    mistakes.forEach(({ explanation }, nth) => marked.set(node + explanation, nth === 0 ? repeats : []));
     const wrongValue = tryDescribing(() => mistakes.map(({ value }) => value).join(', ')) || undefined;
     const isDeclaredRelevant =
       (observed && tryDescribing(() => description.isRelevant?.(observed))) ?? sentences.length > 0;

@@ -16,7 +16,7 @@ export function selectMessages(
 ): ReadonlySet<MessageFlight> {
   const { index } = indexedTrace;
   const isAlwaysRelevant = (flight: MessageFlight) =>
-    flight.role !== 'message' || labelOf(flight).drawn === 'always';
+    flight.role !== 'message' || labelOf(flight).visibility === 'always';
   /** The same for all messages of one broadcast. */
   const broadcastOf = (flight: MessageFlight) => `${flight.from} ${flight.sentAt} ${labelOf(flight).text}`;
   const faulted = faultedMessages(indexedTrace);
@@ -26,7 +26,7 @@ export function selectMessages(
   };
   const sendsSelected = ({ effects }: NodeStep) =>
     effects.some((effect) => {
-      const flight = effect.kind === 'send' && index.ofMessage.get(effect.id)![0]!;
+      const flight = effect.kind === 'send' && index.flightsById.get(effect.id)![0]!;
       // A run can end before the message arrives.
       return (
         flight && (selected.has(flight) || (isAlwaysRelevant(flight) && showsMessage?.(flight) !== false))
@@ -49,13 +49,13 @@ export function selectMessages(
   const arrived = new Set(index.flights.filter(({ end }) => end?.lost === null).map(broadcastOf));
   const failingLinks = new Set<string>();
   for (const flight of index.flights) {
-    const link = `${flight.from} ${flight.to} ${labelOf(flight).drawn ?? labelOf(flight).text.split(' ')[0]}`;
+    const link = `${flight.from} ${flight.to} ${labelOf(flight).visibility ?? labelOf(flight).text.split(' ')[0]}`;
     if (flight.end === null) add(flight, false);
     else if (flight.end.lost === null) failingLinks.delete(link);
     else {
       const { lost } = flight.end;
-      const { drawn, isReply } = labelOf(flight);
-      const isRoutine = drawn === 'routine' && (isReply || lost !== 'cut');
+      const { visibility, isReply } = labelOf(flight);
+      const isRoutine = visibility === 'routine' && (isReply || lost !== 'cut');
       const isFirst = !failingLinks.has(link) && !isRoutine;
       // That a server which is down misses a broadcast goes without saying.
       const isObvious = lost === 'down' && arrived.has(broadcastOf(flight));
@@ -71,7 +71,7 @@ export function selectMessages(
 function faultedMessages({ trace }: IndexedTrace): (flight: MessageFlight) => boolean {
   const keyOf = ({ from, to, nth }: Pick<MessageFlight, 'from' | 'to' | 'nth'>) => `${from} ${to} ${nth}`;
   const keys = new Set(
-    trace.script.flatMap(({ intervention: each }) => ('nth' in each ? [keyOf(each)] : [])),
+    trace.script.flatMap(({ intervention }) => ('nth' in intervention ? [keyOf(intervention)] : [])),
   );
   return (flight) => keys.size > 0 && keys.has(keyOf(flight));
 }

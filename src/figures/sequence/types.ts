@@ -90,7 +90,7 @@ export type RowKind =
   | 'resume'
   | 'cut'
   | 'heal'
-  | 'broke';
+  | 'error';
 
 export interface SequenceArrow {
   readonly message: MessageFlight;

@@ -58,11 +58,11 @@ export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => s
   readonly site?: string;
 }
 
-export const outcomeStyles: Record<ExerciseOutcome, { mark: string; label: string; paint: Tone }> = {
-  'not-started': { mark: '○', label: 'not started', paint: 'quiet' },
-  'in-progress': { mark: '◐', label: 'in progress', paint: 'doing' },
-  solved: { mark: '●', label: 'solved', paint: 'good' },
-  failed: { mark: '✗', label: 'failed', paint: 'bad' },
+export const outcomeStyles: Record<ExerciseOutcome, { mark: string; label: string; tone: Tone }> = {
+  'not-started': { mark: '○', label: 'not started', tone: 'quiet' },
+  'in-progress': { mark: '◐', label: 'in progress', tone: 'doing' },
+  solved: { mark: '●', label: 'solved', tone: 'good' },
+  failed: { mark: '✗', label: 'failed', tone: 'bad' },
 };
 
 /** An exercise's status in a few words: `solved`, `3 of 5 tests pass` or `does not compile`. */
@@ -105,7 +105,7 @@ export function formatScoreboard(
     if (chapter.scenarioCommands) out.push(...formatScenarioCommands(chapter.scenarioCommands, style));
     for (const exercise of chapter.exercises) {
       const { verdict, total } = exercise;
-      const { mark, paint: tone } = outcomeStyles[verdict.outcome];
+      const { mark, tone } = outcomeStyles[verdict.outcome];
       const name = verdict.exercise.split('/')[1]!.padEnd(24);
       out.push(`  ${style[tone](mark)} ${name} ${style[tone](formatStatus(verdict, total))}`);
       for (const line of exercise.reward ?? []) out.push(`      ${line}`);
@@ -189,24 +189,21 @@ function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalS
   ];
 }
 
-function formatHints(
-  { hints = [], unavailableReason: refusal }: RevealedHints,
-  style: TerminalStyle,
-): string[] {
+function formatHints({ hints = [], unavailableReason }: RevealedHints, style: TerminalStyle): string[] {
   const lines = hints.flatMap(({ test, texts }) => [
     `      ${style.doing('?')} ${test}`,
     ...texts.map((hint) => `        hint: ${hint}`),
     '',
   ]);
-  return refusal === undefined ? lines : [...lines, `      ${refusal}`, ''];
+  return unavailableReason === undefined ? lines : [...lines, `      ${unavailableReason}`, ''];
 }
 
 const formatScenarioCommands = (
-  words: NonNullable<ScoreboardChapter['scenarioCommands']>,
+  commands: NonNullable<ScoreboardChapter['scenarioCommands']>,
   style: TerminalStyle,
 ): string[] => [
   style.quiet('  You can use these commands in a scenario:'),
-  ...words.map(([line, meaning]) => `    ${style.doing(`\`${line}\``)}: ${style.quiet(meaning)}`),
+  ...commands.map(([line, meaning]) => `    ${style.doing(`\`${line}\``)}: ${style.quiet(meaning)}`),
   '',
 ];
 

@@ -99,8 +99,8 @@ export async function gradeSubmissions(
     return withReferenceFallbacks(await run, fallbacks);
   };
   const gradeUncached = async (request: GradingInputs, key: string): Promise<Verdict> => {
-    const { exercise, suite: files, imports } = request;
-    const suite = suites.get(exercise) ?? compileSuite(exercise, files, imports);
+    const { exercise, suite: suiteFiles, imports } = request;
+    const suite = suites.get(exercise) ?? compileSuite(exercise, suiteFiles, imports);
     suites.set(exercise, suite);
     const verdict = await gradeInSandbox(request, suite, await workersFor(reuse));
     store.write(key, verdict);
@@ -163,7 +163,7 @@ function candidatesFor(
     own,
     stubs: readDependencySources(exercise, course, readStub),
     references: readDependencySources(exercise, course),
-    judge: async (dependency, text) =>
+    findProblem: async (dependency, text) =>
       unsolvedReason(
         await grade({
           exercise: dependency,

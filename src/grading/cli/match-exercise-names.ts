@@ -10,13 +10,13 @@ import type { ExerciseId } from '../verdict/verdict.ts';
 export function findExercises(
   words: readonly string[],
   ids: readonly ExerciseId[],
-  what = 'exercise',
+  noun = 'exercise',
 ): readonly ExerciseId[] {
   const unknown = words.filter((arg) => matchesOf(arg, ids).length === 0);
   if (unknown.length > 0)
     throw new Error(
       unknown
-        .map((arg) => `There is no ${what} “${arg}”. The closest matches are:\n${list(nearestTo(arg, ids))}`)
+        .map((arg) => `There is no ${noun} “${arg}”. The closest matches are:\n${list(nearestTo(arg, ids))}`)
         .join('\n'),
     );
   const found = new Set(words.flatMap((arg) => matchesOf(arg, ids)));
@@ -31,19 +31,19 @@ export function findExercises(
 export function findUnambiguousExercises(
   words: readonly string[],
   ids: readonly ExerciseId[],
-  what = 'exercise',
+  noun = 'exercise',
 ): readonly ExerciseId[] {
   for (const arg of words) {
-    const found = findExercises([arg], ids, what);
+    const found = findExercises([arg], ids, noun);
     if (found.length > 1)
-      throw new Error(`“${arg}” matches ${found.length} ${what}s. Choose one:\n${list(found)}`);
+      throw new Error(`“${arg}” matches ${found.length} ${noun}s. Choose one:\n${list(found)}`);
   }
-  return findExercises(words, ids, what);
+  return findExercises(words, ids, noun);
 }
 
 export function matchesOf(arg: string, ids: readonly ExerciseId[]): readonly ExerciseId[] {
-  const whole = exercisesMatchingExactly(arg, ids);
-  return whole.length > 0 ? whole : ids.filter((id) => id.includes(nameIn(arg)));
+  const exact = exercisesMatchingExactly(arg, ids);
+  return exact.length > 0 ? exact : ids.filter((id) => id.includes(nameIn(arg)));
 }
 
 /** The exercises with exactly this ID, name or chapter. */

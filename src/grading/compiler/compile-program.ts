@@ -1,4 +1,4 @@
-import type { Program as Tree } from 'acorn';
+import type { Program } from 'acorn';
 import { courseModules } from './course-modules.ts';
 import { compile, CompileError, wrapModule, type CompileOptions } from './compile.ts';
 import { resolveRelative } from './resolve-import.ts';
@@ -85,7 +85,7 @@ const isPath = (specifier: string) => /^[./]/.test(specifier);
  * The imported names that the module itself uses. A name that it only re-exports can be a type, which doesn't
  * exist at run time.
  */
-function usedImports(program: Tree): { name: string; from: string }[] {
+function usedImports(program: Program): { name: string; from: string }[] {
   const reexported = new Set(
     program.body.flatMap((node) =>
       node.type === 'ExportNamedDeclaration'

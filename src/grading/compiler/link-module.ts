@@ -66,9 +66,9 @@ export function linkModule(program: Program, code: string): LinkedModule {
       drop({ start: node.start, end: node.declaration.start }, '');
     } else if (node.type === 'ExportNamedDeclaration') {
       const module = node.source ? load(String(node.source.value)) : undefined;
-      for (const { local, exported: as } of node.specifiers)
+      for (const { local, exported: exportedName } of node.specifiers)
         exported.set(
-          importOrExportName(as),
+          importOrExportName(exportedName),
           module === undefined ? importOrExportName(local) : member(module, importOrExportName(local)),
         );
       drop(node);

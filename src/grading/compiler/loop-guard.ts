@@ -125,7 +125,7 @@ export function createLoopGuard(
     return (latest = { time, cpuTime, iterations, suiteTime });
   }
 
-  function beat(time: number): void {
+  function sendHeartbeat(time: number): void {
     if (time - heartbeatAt < HEARTBEAT_MS) return;
     heartbeatAt = time;
     heartbeat?.();
@@ -134,7 +134,7 @@ export function createLoopGuard(
   function isOverLimit(loopStart: Reading): boolean {
     const since = loopStart.time > turnStart.time ? loopStart : turnStart;
     if (latest.time - since.time <= limitMs) return false;
-    beat(latest.time);
+    sendHeartbeat(latest.time);
     const count = latest.iterations - since.iterations;
     const excused = count <= MAX_EXCUSED_ITERATIONS ? latest.suiteTime - since.suiteTime : 0;
     // On a busy machine, wall-clock time passes while the thread isn't scheduled.
@@ -183,7 +183,7 @@ export function createLoopGuard(
       iterationsAtProgress = iterations;
       // If the next loop's iterations are slow, its limit must not begin only after many of them.
       iterationsUntilReading = 1;
-      beat(time);
+      sendHeartbeat(time);
     },
     begin() {
       beginTurn();

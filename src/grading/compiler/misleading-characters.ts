@@ -31,7 +31,7 @@ const lookAlikes = new Map(
     '...': '…',
     a: 'а', c: 'с', d: 'ԁ', e: 'е', g: 'ɡ', h: 'һ', i: 'і', j: 'ј', l: 'ӏ', o: 'оο', p: 'рρ', s: 'ѕ', v: 'ν', x: 'хχ', y: 'у',
     A: 'АΑ', B: 'ВΒ', C: 'С', E: 'ЕΕ', H: 'НΗ', I: 'ІΙ', J: 'Ј', K: 'КΚ', M: 'МΜ', N: 'Ν', O: 'ОΟ', P: 'РΡ', S: 'Ѕ', T: 'ТΤ', X: 'ХΧ', Y: 'ΥҮ', Z: 'Ζ',
-  }).flatMap(([meant, others]) => [...others].map((other) => [other, meant] as const)),
+  }).flatMap(([ascii, others]) => [...others].map((other) => [other, ascii] as const)),
 ); // oxfmt-ignore
 
 /**
@@ -39,8 +39,8 @@ const lookAlikes = new Map(
  * Japanese and Korean input methods produce.
  */
 const asciiLookAlikeOf = (character: string): string | undefined => {
-  const meant = lookAlikes.get(character) ?? character.normalize('NFKC');
-  return meant !== character && /^[\x21-\x7e]+$/.test(meant) ? meant : undefined;
+  const ascii = lookAlikes.get(character) ?? character.normalize('NFKC');
+  return ascii !== character && /^[\x21-\x7e]+$/.test(ascii) ? ascii : undefined;
 };
 
 export const formatCodePoint = (character: string): string =>
@@ -52,10 +52,10 @@ export function explainMisleadingCharacter(character: string): string | undefine
     invisible[character] ?? (/\p{Cc}|\p{Cf}/u.test(character) ? 'a control character' : undefined);
   if (invisibleName !== undefined && !/[\t\n\r]/.test(character))
     return `There is an invisible character here: ${formatCodePoint(character)}, ${invisibleName}. Delete it.`;
-  const meant = asciiLookAlikeOf(character);
-  return meant === undefined
+  const ascii = asciiLookAlikeOf(character);
+  return ascii === undefined
     ? undefined
-    : `The character ${character} is ${formatCodePoint(character)}, which only looks like ${meant}. Write ${meant} instead.`;
+    : `The character ${character} is ${formatCodePoint(character)}, which only looks like ${ascii}. Write ${ascii} instead.`;
 }
 
 /** The same code with its strings and comments blanked out. */

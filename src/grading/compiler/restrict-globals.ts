@@ -44,13 +44,13 @@ const iteratorHelpers = [
  * grader.
  */
 export function restrictGlobals(scope: typeof globalThis): void {
-  const kept = new Set([...hostGlobals, ...languageGlobals]);
+  const allowed = new Set([...hostGlobals, ...languageGlobals]);
   // Browsers define some globals on the global object's prototypes. Stop at the prototypes that other objects
   // share.
   const shared: (object | null)[] = [EventTarget.prototype, Object.prototype, null];
   for (let object: object = scope; !shared.includes(object); object = Object.getPrototypeOf(object)) {
     for (const name of Object.getOwnPropertyNames(object))
-      if (!kept.has(name) && !name.startsWith('__')) Reflect.deleteProperty(object, name);
+      if (!allowed.has(name) && !name.startsWith('__')) Reflect.deleteProperty(object, name);
   }
   // Redefine these as own properties, so that deleting and enumerating them works the same way in browsers
   // and in Node.

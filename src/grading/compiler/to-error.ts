@@ -73,8 +73,8 @@ function copyError(error: Error, ancestors: Set<unknown>): Error {
   // Firefox's name for a stack overflow.
   const name = error.name === 'InternalError' ? 'RangeError' : error.name;
   const text = typeof message === 'string' ? normalizeErrorMessage(message) : inspectBriefly(message);
-  const why = extraExplanation({ name, message: text });
-  const copy = new Error(why === undefined ? text : `${text}. ${why}`);
+  const explanation = extraExplanation({ name, message: text });
+  const copy = new Error(explanation === undefined ? text : `${text}. ${explanation}`);
   if (cause instanceof Error && !ancestors.has(cause)) copy.cause = copyError(cause, ancestors);
   else if (cause !== undefined && !ancestors.has(cause)) copy.cause = toError(cause);
   return Object.defineProperties(

@@ -32,7 +32,7 @@ const runner = createRunner({
 
 export const { warmUp, isDebugging, problem, subscribeToProblem } = runner;
 
-export const run: typeof runner.run = (request, onEvent) => {
+export const runProgram: typeof runner.run = (request, onEvent) => {
   // A precompiled program is one of the course's own examples, unchanged.
   const onEnd = request.program ? undefined : markPageAsRunningCode();
   return runner.run(request, (event) => {

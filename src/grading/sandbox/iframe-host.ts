@@ -74,7 +74,7 @@ export function startFrame(parent: MessagePort, limits: SandboxLimits): void {
     if (!worker) return reportBlocked(id);
     // A worker sends a message before it runs the program. Until then, a failure can't be the program's.
     let hasStarted = false;
-    const fail = (why: KillReason) => (hasStarted ? end(id, why) : close(id) && reportBlocked(id));
+    const fail = (reason: KillReason) => (hasStarted ? end(id, reason) : close(id) && reportBlocked(id));
     const { port1, port2 } = new MessageChannel();
     // From outside, a worker at a breakpoint looks like a blocked one, so no time passes while a debugger is attached.
     let isDebugging = false;

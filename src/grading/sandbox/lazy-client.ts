@@ -7,13 +7,13 @@ let client: typeof Client | undefined;
 const load = async () => (client ??= await import(/* webpackChunkName: "lockstep-client" */ './client.ts'));
 
 /** Like the client's `run`. The first call loads the client, and later runs start immediately. */
-export function run(request: RunRequest, onEvent: (event: RunEvent) => void): RunHandle {
-  if (client) return client.run(request, onEvent);
+export function runProgram(request: RunRequest, onEvent: (event: RunEvent) => void): RunHandle {
+  if (client) return client.runProgram(request, onEvent);
   let started: RunHandle | undefined;
   let isStopped = false;
   load().then(
-    ({ run }) => {
-      if (!isStopped) started = run(request, onEvent);
+    ({ runProgram }) => {
+      if (!isStopped) started = runProgram(request, onEvent);
     },
     () => onEvent({ kind: 'ended', end: { status: 'unavailable', message: runnerProblems.notLoaded } }),
   );

@@ -18,7 +18,7 @@ const tickMs = 100;
  */
 export function startWatchdog(
   limits: TimeLimits,
-  end: (why: 'blocked' | 'overran') => void,
+  end: (reason: 'blocked' | 'overran') => void,
   passed: () => number | undefined = () => tickMs,
 ): Watchdog {
   let isAlive = false;

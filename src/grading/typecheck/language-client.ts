@@ -93,14 +93,14 @@ export function createLanguageClient(
       timer = setTimeout(fail, timeoutMs, 'The type checker stopped responding and was shut down.');
   }
 
-  function fail(why: string) {
+  function fail(reason: string) {
     clearTimeout(timer);
     worker?.terminate();
     worker = undefined;
     ready = false;
     const pending = [...waiting.values()];
     waiting.clear();
-    for (const { reject } of pending) reject(new LanguageServiceError(why));
+    for (const { reject } of pending) reject(new LanguageServiceError(reason));
   }
 
   function request<K extends LanguageRequestKind>(
@@ -120,9 +120,9 @@ export function createLanguageClient(
     let busy: Promise<unknown> | undefined;
     let newest = 0;
     return async (params: LanguageRequestParams[K]) => {
-      const ticket = ++newest;
+      const requestNumber = ++newest;
       while (busy) await busy.catch(() => {});
-      if (ticket !== newest) return undefined;
+      if (requestNumber !== newest) return undefined;
       const pending = request(kind, params);
       busy = pending;
       try {

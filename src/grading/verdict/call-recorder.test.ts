@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  truncatedCopy as copy,
+  truncatedCopy,
   lengthBeforeTruncation,
   placeholderKey,
   type SerializedValue,
@@ -107,7 +107,7 @@ describe('a copy', () => {
     circular['self'] = circular;
     circular['run'] = () => {};
     circular['cents'] = NaN;
-    const copied = copy(circular);
+    const copied = truncatedCopy(circular);
     expect(JSON.parse(JSON.stringify(copied))).toEqual(copied);
     expect(copied).toMatchObject({
       votes: { [placeholderKey]: "Set [ 'a' ]" },
@@ -120,14 +120,14 @@ describe('a copy', () => {
 
   it('is small, however large the value, and says what is missing', () => {
     const log = Array.from({ length: 1_000 }, () => ({ log: Array(1_000).fill('x'.repeat(1_000)) }));
-    expect(JSON.stringify(copy(log)).length).toBeLessThan(50_000);
-    expect(copy(Array(20).fill(1))).toEqual([
+    expect(JSON.stringify(truncatedCopy(log)).length).toBeLessThan(50_000);
+    expect(truncatedCopy(Array(20).fill(1))).toEqual([
       ...Array(16).fill(1),
       { [placeholderKey]: '4 more, ending with 1' },
     ]);
     expect(
       [0, 1, 16, 17, 200].map((size) =>
-        lengthBeforeTruncation(copy(Array(size).fill(1)) as SerializedValue[]),
+        lengthBeforeTruncation(truncatedCopy(Array(size).fill(1)) as SerializedValue[]),
       ),
     ).toEqual([0, 1, 16, 17, 200]);
   });
@@ -135,6 +135,6 @@ describe('a copy', () => {
   it('of a value that cannot be read says so', () => {
     const { proxy, revoke } = Proxy.revocable({}, {});
     revoke();
-    expect(copy(proxy)).toEqual({ [placeholderKey]: 'something that cannot be read' });
+    expect(truncatedCopy(proxy)).toEqual({ [placeholderKey]: 'something that cannot be read' });
   });
 });

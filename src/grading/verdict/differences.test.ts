@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { inspectInFull as show } from '../compiler/inspect-value.ts';
+import { inspectInFull } from '../compiler/inspect-value.ts';
 import { differencesBetween } from './differences.ts';
 
 const between = (expected: unknown, received: unknown, subset = false) =>
@@ -27,7 +27,7 @@ describe('the difference between two values', () => {
     expect(between(state, without)).toEqual([{ at: 'votedFor', expected: 'null' }]);
     expect(between(without, state)).toEqual([{ at: 'votedFor', received: 'null' }]);
     expect(between(state, { ...state, log: state.log.slice(0, 1) })).toEqual([
-      { at: 'log[1]', expected: show(state.log[1]) },
+      { at: 'log[1]', expected: inspectInFull(state.log[1]) },
     ]);
   });
 
@@ -40,8 +40,8 @@ describe('the difference between two values', () => {
   it('names the item that a list lost or got, and none after it', () => {
     const log = [...state.log, { term: 3, command: 'set x 3' }];
     const without = log.toSpliced(1, 1);
-    expect(between({ log }, { log: without })).toEqual([{ at: 'log[1]', expected: show(log[1]) }]);
-    expect(between({ log: without }, { log })).toEqual([{ at: 'log[1]', received: show(log[1]) }]);
+    expect(between({ log }, { log: without })).toEqual([{ at: 'log[1]', expected: inspectInFull(log[1]) }]);
+    expect(between({ log: without }, { log })).toEqual([{ at: 'log[1]', received: inspectInFull(log[1]) }]);
   });
 
   it('begins with the length of a list that lost more than that', () => {

@@ -39,7 +39,7 @@ const maxValueLength = 60;
 export function explainFailure(testName: string, failure: Failure): FailureExplanation {
   const { testMessage, label, steps = [], calls = [], differences = [], moreDifferences = 0 } = failure;
   const [message, labeled] = [splitText(testMessage), splitText(label)];
-  const [first, ...story] = message.lines;
+  const [first, ...otherLines] = message.lines;
   const test = testSentence(testName);
   const exception =
     failure.kind === 'threw' ? describeException(failure).split(/\n+/).flatMap(splitHeadline) : [];
@@ -53,7 +53,7 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
     ...differences.slice(0, 1).map((difference) => describeDifference(difference, calls.at(-1)?.name)),
   ];
   // A line such as “Minimal reproduction:” introduces the steps, and isn't one of them.
-  const introduction = story.splice(0, story.findIndex((line) => line.endsWith(':')) + 1);
+  const introduction = otherLines.splice(0, otherLines.findIndex((line) => line.endsWith(':')) + 1);
   const link = message.link ?? labeled.link;
   return {
     headline: headline ?? `Failed: ${asSentence(test)}`,
@@ -68,7 +68,7 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
       ...labeled.commands,
       ...introduction,
     ],
-    history: [...steps, ...story],
+    history: [...steps, ...otherLines],
     recordedCount: steps.length,
     keySteps: failure.keySteps ?? [],
     calls: calls.map(printCall),
@@ -121,9 +121,9 @@ function describeException(failure: Failure): string {
   // Version 1.0.0 stored a whole sentence.
   if (/^`[\w.]+` threw /.test(message)) return message;
   const error = asSentence(describeError(failure));
-  const place = thrownIn ? `Line ${thrownIn.line} of \`${thrownIn.exercise}\`` : line && `Line ${line}`;
-  if (name.includes(' ')) return place ? `${place}: ${error}` : error;
-  return place ? `${place} threw ${error}` : `The test stopped with ${error}`;
+  const location = thrownIn ? `Line ${thrownIn.line} of \`${thrownIn.exercise}\`` : line && `Line ${line}`;
+  if (name.includes(' ')) return location ? `${location}: ${error}` : error;
+  return location ? `${location} threw ${error}` : `The test stopped with ${error}`;
 }
 
 /** A path in a list that was returned has no name to start with. */
@@ -131,16 +131,16 @@ const fieldName = (at: string): string =>
   at === 'length' ? 'result.length' : /^(\[|$)/.test(at) ? `result${at}` : at;
 
 function describeDifference({ at, expected, received }: ValueDifference, callee?: string): string {
-  const whole = callee === undefined ? 'the result' : `the result of \`${callee}\``;
+  const resultLabel = callee === undefined ? 'the result' : `the result of \`${callee}\``;
   // A path that isn't code is a test's label for a value.
-  const place = at === '' ? whole : at.includes(' ') ? `“${at}”` : `\`${fieldName(at)}\``;
+  const location = at === '' ? resultLabel : at.includes(' ') ? `“${at}”` : `\`${fieldName(at)}\``;
   const [should, is] = [expected, received].map(mention);
-  if (expected === undefined) return `Expected no ${place}${is ? `, but received ${is}` : ''}.`;
+  if (expected === undefined) return `Expected no ${location}${is ? `, but received ${is}` : ''}.`;
   if (received === undefined)
-    return `Expected ${place}${should ? ` to be ${should}` : ''}, but it’s missing.`;
+    return `Expected ${location}${should ? ` to be ${should}` : ''}, but it’s missing.`;
   return should && is && should !== is
-    ? `Expected ${place} to be ${should}, but received ${is}.`
-    : `${capitalize(place)} isn’t the expected value.`;
+    ? `Expected ${location} to be ${should}, but received ${is}.`
+    : `${capitalize(location)} isn’t the expected value.`;
 }
 
 /** A short value itself, or the kind of a long effect or message. */

@@ -54,11 +54,11 @@ function replaceSolutions(solution: string, comment: string, unfinished: (todo: 
   let replacement: readonly string[] = [];
   let block: string[] = [];
   const begins = new RegExp(`^(\\s*)${comment} BEGIN SOLUTION:?\\s*(.*)$`);
-  const givens = new RegExp(`^\\s*${comment} GIVEN$`);
+  const givenMarker = new RegExp(`^\\s*${comment} GIVEN$`);
   const ends = new RegExp(`^\\s*${comment} END SOLUTION\\s*$`);
   solution.split('\n').forEach((text, index) => {
     const begin = begins.exec(text);
-    const given = givens.test(text);
+    const given = givenMarker.test(text);
     const end = ends.test(text);
     const fail = (problem: string) => {
       throw new Error(`Line ${index + 1}: ${problem}`);

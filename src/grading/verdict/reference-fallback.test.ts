@@ -8,13 +8,13 @@ const references = { 'bank/book': 'book', 'bank/coin': 'coin' };
  * passes.
  */
 async function resolve(solution: string, own: Readonly<Record<string, string>> = {}) {
-  const judged: string[] = [];
+  const checked: string[] = [];
   const stubs = { 'bank/book': 'stub', 'bank/coin': 'stub' };
-  const judge = async (dependency: string, text: string) => {
-    judged.push(dependency);
+  const findProblem = async (dependency: string, text: string) => {
+    checked.push(dependency);
     return text.includes('own') ? undefined : 'passes 1 of its 2 tests';
   };
-  return { ...(await chooseDependencySources(solution, { own, stubs, references, judge })), judged };
+  return { ...(await chooseDependencySources(solution, { own, stubs, references, findProblem })), checked };
 }
 
 it.each([
@@ -39,7 +39,7 @@ it.each([
   expect(await resolve(solution, { 'bank/book': 'wrong' })).toEqual({
     dependencies: { 'bank/book': 'book' },
     fallbacks: [],
-    judged: [],
+    checked: [],
   });
 });
 
@@ -48,7 +48,7 @@ it.each([
   "// import { a } from '#exercise/bank/book';",
   "import { a } from '#exercise/bank/unknown';",
 ])('ignores %s', async (solution) => {
-  expect(await resolve(solution)).toEqual({ dependencies: {}, fallbacks: [], judged: [] });
+  expect(await resolve(solution)).toEqual({ dependencies: {}, fallbacks: [], checked: [] });
 });
 
 it('resolves transitive dependencies, each one once', async () => {
@@ -57,6 +57,6 @@ it('resolves transitive dependencies, each one once', async () => {
   expect(await resolve(solution, { 'bank/book': book, 'bank/coin': 'stub' })).toEqual({
     dependencies: { 'bank/book': book, 'bank/coin': 'coin' },
     fallbacks: [{ exercise: 'bank/coin', reason: 'is not finished' }],
-    judged: ['bank/book'],
+    checked: ['bank/book'],
   });
 });

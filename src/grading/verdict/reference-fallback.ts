@@ -21,7 +21,7 @@ export interface DependencyCandidates {
    *
    * @returns the result of `unsolvedReason` for the verdict
    */
-  judge(dependency: ExerciseId, solution: string): Promise<string | undefined>;
+  findProblem(dependency: ExerciseId, solution: string): Promise<string | undefined>;
 }
 
 /**
@@ -30,7 +30,7 @@ export interface DependencyCandidates {
  */
 export async function chooseDependencySources(
   solution: string,
-  { own, stubs, references, judge }: DependencyCandidates,
+  { own, stubs, references, findProblem }: DependencyCandidates,
 ): Promise<ResolvedDependencies> {
   const dependencies: Record<ExerciseId, string> = {};
   const fallbacks: ReferenceFallback[] = [];
@@ -38,7 +38,7 @@ export async function chooseDependencySources(
     !Object.hasOwn(dependencies, dependency) && Object.hasOwn(references, dependency);
   const fallbackReason = (dependency: ExerciseId, text: string) => {
     if (text === references[dependency]) return undefined;
-    return text === stubs[dependency] || text.trim() === '' ? notFinished : judge(dependency, text);
+    return text === stubs[dependency] || text.trim() === '' ? notFinished : findProblem(dependency, text);
   };
   const add = async (importer: string): Promise<void> => {
     for (const { dependency, runs } of importedBy(importer)) {

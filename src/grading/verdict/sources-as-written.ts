@@ -37,19 +37,19 @@ export const isStarted = (text: string, stub: string): boolean => !['', codeOf(s
  */
 export async function chooseSourcesAsWritten(
   exercises: readonly ExerciseId[],
-  candidates: Omit<DependencyCandidates, 'judge'>,
+  candidates: Omit<DependencyCandidates, 'findProblem'>,
 ): Promise<SourcesAsWritten> {
   const { own, stubs } = candidates;
-  const { dependencies: sources, fallbacks } = await chooseDependencySources(
+  const { dependencies, fallbacks } = await chooseDependencySources(
     exercises.map((exercise) => `import '${dependencySpecifier(exercise)}';`).join('\n'),
     {
       ...candidates,
-      judge: async (id, text) => (isStarted(text, stubs[id] ?? '') ? undefined : 'isn’t started'),
+      findProblem: async (id, text) => (isStarted(text, stubs[id] ?? '') ? undefined : 'isn’t started'),
     },
   );
   return {
-    sources,
-    own: Object.keys(sources).filter((id) => sources[id] === own[id]),
+    sources: dependencies,
+    own: Object.keys(dependencies).filter((id) => dependencies[id] === own[id]),
     references: fallbacks.map(({ exercise }) => exercise),
   };
 }

@@ -98,7 +98,7 @@ export interface ScenarioChecks {
   readonly tests: Readonly<
     Record<
       'buggyCluster' | 'correctCluster',
-      () => { readonly sentence: string; readonly line?: number } | undefined
+      () => { readonly message: string; readonly line?: number } | undefined
     >
   >;
 }
@@ -118,7 +118,7 @@ export function defineScenarioTests({ todo, tests }: ScenarioChecks, options: Te
       const problem = check();
       if (problem === undefined) return;
       if (problem.line !== undefined) (inject('reportLine' as never) as (line: number) => void)(problem.line);
-      expect.fail(problem.sentence);
+      expect.fail(problem.message);
     });
 }
 

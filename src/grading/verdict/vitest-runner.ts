@@ -136,8 +136,8 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
     /** `onAfterRunTask` is not called for a test that skips itself because an earlier one failed. */
     onAfterRetryTask(test: Test) {
       if (test.result?.state !== 'skip') return;
-      const { note: skipped } = test.result as { readonly note?: string };
-      const result = { state: 'skip', ...(skipped !== undefined && { skipped }) } as const;
+      const { note } = test.result as { readonly note?: string };
+      const result = { state: 'skip', ...(note !== undefined && { skipped: note }) } as const;
       write({ type: 'end', test: fullName(test), result });
     }
 

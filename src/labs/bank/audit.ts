@@ -3,7 +3,7 @@ import type { BankComponents, BankSnapshot } from '../../systems/bank/index.ts';
 import { feeRules, formatMoney } from '../../systems/bank/fees.ts';
 import { parseCommand } from '../../systems/bank/parse-command.ts';
 import { buildReadModel, toBankMachine } from '../../systems/bank/components.ts';
-import { balanceOf, FEES, referenceBank, total } from '../../systems/bank/reference.ts';
+import { balanceOf, FEES, referenceBank, totalBalance } from '../../systems/bank/reference.ts';
 import type { SolutionInsideSandbox } from '../sandboxed-solution.ts';
 import type { BankRequest } from './requests.ts';
 
@@ -48,7 +48,7 @@ export function auditBank(
     const step = { text, parsed, before: before!, after: next!, output, expected, referenceResult };
     const id = parsed?.kind === 'request' ? parsed.request.key : text;
     const violation = compareWithReferenceBank(step, firstExecutions.get(id) ?? []);
-    if (violation) return failed(violation.sentence);
+    if (violation) return failed(violation.message);
     const record: AppliedCommand = { client, request: index, text, parsed, output };
     applied.push(record);
     if (output === 'done' && !firstExecutions.has(id)) firstExecutions.set(id, [record]);
@@ -64,7 +64,7 @@ const failed = (message: string): AuditResult => ({ passed: false, messages: [me
 /** Checks that money is conserved: the accounts must hold all deposits minus all withdrawals. */
 function checkConservation(bank: BankSnapshot, applied: readonly AppliedCommand[]): string | undefined {
   const { deposited, withdrawn } = cashFlowOf(applied);
-  const held = total(bank.accounts);
+  const held = totalBalance(bank.accounts);
   if (held === deposited - withdrawn) return undefined;
   return `Deposits total ${formatMoney(deposited)} and withdrawals ${formatMoney(withdrawn)}, but the accounts hold ${formatMoney(held)}.`;
 }
@@ -87,7 +87,7 @@ function summarize(bank: BankSnapshot, applied: readonly AppliedCommand[]): read
   const { accounts } = bank;
   const distinctRequests = new Set(requests).size;
   return [
-    `Deposited ${formatMoney(deposited)}, withdrew ${formatMoney(withdrawn)}, accounts hold ${formatMoney(total(accounts))} (including ${formatMoney(balanceOf(accounts, FEES))} in fees): no money was created or lost.`,
+    `Deposited ${formatMoney(deposited)}, withdrew ${formatMoney(withdrawn)}, accounts hold ${formatMoney(totalBalance(accounts))} (including ${formatMoney(balanceOf(accounts, FEES))} in fees): no money was created or lost.`,
     `Customers submitted ${distinctRequests} requests and retried ${requests.length - distinctRequests} times from another device. No request was executed twice.`,
     `The closing balances on all ${Object.keys(accounts).length} statements match the ledger.`,
   ];

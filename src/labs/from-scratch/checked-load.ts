@@ -15,7 +15,7 @@ const clientCount = 8;
 /** Every write adds 1, so a key's value must equal the number of its acknowledged writes. */
 const keys = ['a', 'b', 'c', 'd', 'e'];
 
-type Completed = Operation<KeyValueCommand, KeyValueOutput> & { readonly answered: object };
+type Completed = Operation<KeyValueCommand, KeyValueOutput> & { readonly response: object };
 
 /**
  * Sends about `commands` reads and writes from concurrent clients, kills and restarts each of `kills` in turn, and prints
@@ -57,11 +57,11 @@ export async function runCheckedLoad(
   const stores = await checkServers();
   const result = checkLinearizable(
     keyValueModel,
-    history.toSorted((a, b) => a.asked.order - b.asked.order),
+    history.toSorted((a, b) => a.invocation.order - b.invocation.order),
   );
-  if (result.kind !== 'kept')
+  if (result.kind !== 'ok')
     throw new Error(
-      `The clients’ history failed the linearizability check. ${escapeControlCharacters(result.sentence)}`,
+      `The clients’ history failed the linearizability check. ${escapeControlCharacters(result.message)}`,
     );
   if (stores.every(({ restored }) => restored === 0))
     throw new Error(
@@ -122,12 +122,18 @@ export async function runCheckedLoad(
         const command: KeyValueCommand = sent % 3 === 0 ? `get ${key}` : `add ${key} 1`;
         // Some reads reach a follower first, which must not serve a stale value.
         const first = sent % 12 === 0 ? at % serverNumbers.length : undefined;
-        const [asked, askedAt] = [timestamp(), performance.now()];
+        const [invocation, invokedAt] = [timestamp(), performance.now()];
         const reply = (await client.submit(command, { first, timeoutMs: Infinity })) as KeyValueOutput;
-        latencies.push(performance.now() - askedAt);
+        latencies.push(performance.now() - invokedAt);
         // A write's result gives its order among those of its key, which saves the checker a search.
-        const place = isRead(command) ? undefined : Number(reply);
-        history.push({ client: `c${at + 1}`, command, asked, answered: { ...timestamp(), reply }, place });
+        const logIndex = isRead(command) ? undefined : Number(reply);
+        history.push({
+          client: `c${at + 1}`,
+          command,
+          invocation,
+          response: { ...timestamp(), reply },
+          logIndex,
+        });
       }
       activeClients--;
     });
@@ -147,12 +153,12 @@ export async function runCheckedLoad(
     print(`Killed ${formatServers(victims, leader)} after ${writes().length} acknowledged writes.`);
     const hasMajority = victims.length === 1;
     if (!hasMajority) await startServers(cluster, victims);
-    const { answered } = await waitFor('a write to commit', () =>
-      writes().find(({ asked }) => asked.order > exited.order),
+    const { response } = await waitFor('a write to commit', () =>
+      writes().find(({ invocation }) => invocation.order > exited.order),
     );
     if (victims.includes(leader))
       print(
-        `  ${hasMajority ? 'Failover' : 'Restart and election'}: ${answered.at - killedAt} ms until a new write committed.`,
+        `  ${hasMajority ? 'Failover' : 'Restart and election'}: ${response.at - killedAt} ms until a new write committed.`,
       );
     const missed = Math.max(...(await cluster.statuses()).map(({ store }) => store!.applied));
     // A leader can keep some entries that its snapshot covers.

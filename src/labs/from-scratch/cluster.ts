@@ -71,14 +71,14 @@ export async function describeServers(cluster: RaftServers): Promise<string> {
   const statuses = await cluster.statuses();
   const lines = serverNumbers.map((server) => {
     const { store, isLeader, term } = statuses.find((status) => status.server === server) ?? {};
-    const facts = store && [
+    const details = store && [
       isLeader && 'leader',
       `term ${term}`,
       `applied ${store.applied}`,
       store.restored > 0 && `restored a snapshot up to ${store.restored}`,
       ...store.values.map(([key, value]) => `${key} = ${value}`),
     ];
-    return `  ${serverName(server)}: ${facts?.filter(Boolean).join(', ') ?? 'down'}`;
+    return `  ${serverName(server)}: ${details?.filter(Boolean).join(', ') ?? 'down'}`;
   });
   return escapeControlCharacters(lines).join('\n');
 }

@@ -25,9 +25,9 @@ export function createHostedRaftRpcHandlers({ exports, guarded }: SolutionInside
   const { init, step } = hostedProgram(() => start as unknown as ServerClass, keyValueStore, snapshotEvery);
   const take = createDelegatingHost(
     { init, step: (state, input) => guarded(() => step(state, input)) },
-    ({ machine, lastApplied: applied, lastRestored: restored }) => ({
+    ({ machine, lastApplied, lastRestored }) => ({
       texts: [],
-      store: { values: Object.entries(machine as KeyValues), applied, restored },
+      store: { values: Object.entries(machine as KeyValues), applied: lastApplied, restored: lastRestored },
     }),
   );
   return {

@@ -59,15 +59,15 @@ const feed = createLogFeed();
 let log = textLogMachine.initial;
 let status: Omit<RaftServerStatus, 'length'> = { isLeader: false, term: 0 };
 /** In characters. A server that logs every message could otherwise fill the disk. */
-let logRoom = 10_000_000;
+let logBytesLeft = 10_000_000;
 
 function writeLog(text: string): void {
-  if (logFolder === undefined || logRoom < 0) return;
+  if (logFolder === undefined || logBytesLeft < 0) return;
   const line = `${new Date().toISOString()} ${escapeControlCharacters(text)}\n`;
-  logRoom -= line.length;
+  logBytesLeft -= line.length;
   appendFileSync(
     `${logFolder}/${self}.log`,
-    logRoom < 0 ? 'This process has logged 10 MB, so the rest is left out.\n' : line,
+    logBytesLeft < 0 ? 'This process has logged 10 MB, so the rest is left out.\n' : line,
   );
 }
 

@@ -28,7 +28,7 @@ it('an inline fact links to its source, and an unknown one is rejected', () => {
 it('every fact names the version that somebody has run or read about', () => {
   const versions = Object.values(facts)
     .flatMap((column) => Object.values(column))
-    .map(({ known }) => ('ran' in known ? known.ran : known.read));
+    .map(({ version }) => ('tested' in version ? version.tested : version.documented));
   for (const version of versions) expect(version).toMatch(/^(\d[\d.-]*\d|all versions|apps\/v1)$/);
 });
 
@@ -36,8 +36,8 @@ it.skipIf(isRenamed)('every fact is used in a lesson', () => {
   const lessons = lessonFiles(repoRoot).map((file) => expandFactTags(readText(`${repoRoot}/${file}`)));
   const unused = Object.values(facts)
     .flatMap((column) => Object.values(column))
-    .filter(({ says, source }) => {
-      const shown = expandFactTags(says);
+    .filter(({ text, source }) => {
+      const shown = expandFactTags(text);
       return !lessons.some(
         (text) => text.includes(`| ${shown} |`) || text.includes(`[${shown}](${source.url} "`),
       );

@@ -12,7 +12,7 @@ export const expandFactTags = (text: string): string =>
     .replace(/<Facts about="(.+?)" \/>/g, (_, topics: string) => tableOf(topics.split(' | ')))
     .replace(/<Fact engine="(.+?)" about="(.+?)" \/>/g, (_, engine: string, about: string) => {
       const fact = factOf(engine, about);
-      return `[${fact.says}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
+      return `[${fact.text}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
     });
 
 function tableOf(topics: readonly string[]): string {
@@ -22,9 +22,9 @@ function tableOf(topics: readonly string[]): string {
     const sources = new Set(
       rowFacts.map((fact) => `[${fact.source.title}](${fact.source.url}), ${versionOf(fact)}`),
     );
-    return [`**${engine}**`, ...rowFacts.map(({ says }) => says), [...sources].join(', ')];
+    return [`**${engine}**`, ...rowFacts.map(({ text }) => text), [...sources].join(', ')];
   });
-  const days = engines.flatMap((engine) => topics.map((about) => factOf(engine, about).source.checked));
+  const days = engines.flatMap((engine) => topics.map((about) => factOf(engine, about).source.checkedOn));
   const head = [monthOf(days.toSorted()[0]!), ...topics, 'source'];
   return [head, head.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
@@ -36,12 +36,12 @@ function factOf(engine: string, about: string): Fact {
 }
 
 /** Such as `run with 4.4.0`. */
-const versionOf = ({ known }: Fact): string =>
-  'ran' in known
-    ? `run with ${known.ran}`
-    : known.read === 'all versions'
-      ? known.read
-      : `version ${known.read}`;
+const versionOf = ({ version }: Fact): string =>
+  'tested' in version
+    ? `run with ${version.tested}`
+    : version.documented === 'all versions'
+      ? version.documented
+      : `version ${version.documented}`;
 
 const monthOf = (day: string): string =>
   new Date(day).toLocaleDateString('en', { month: 'long', year: 'numeric', timeZone: 'UTC' });

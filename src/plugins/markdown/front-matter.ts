@@ -40,12 +40,14 @@ export function checkPages(root = repoRoot): void {
 
 /** Each message starts with the page's file and a colon. */
 export function findFrontMatterProblems(root: string): string[] {
-  const taken = new Map(['/', '/lab/', '/progress/', '/review/'].map((url) => [url, 'a page in src/pages']));
+  const urlOwners = new Map(
+    ['/', '/lab/', '/progress/', '/review/'].map((url) => [url, 'a page in src/pages']),
+  );
   return lessonFiles(root).flatMap((file) => {
     const url = pageUrl(file, root);
-    if (taken.has(url))
-      return `${file}: its URL ${url} belongs to ${taken.get(url)}. Change its name or its "slug".`;
-    taken.set(url, file);
+    if (urlOwners.has(url))
+      return `${file}: its URL ${url} belongs to ${urlOwners.get(url)}. Change its name or its "slug".`;
+    urlOwners.set(url, file);
     // The router takes them for a pattern, so the page would be published as “Page not found”.
     if (/\(.+\)/.test(url))
       return `${file}: Docusaurus can’t serve its URL ${url}, which has parentheses. Change its name or its "slug".`;

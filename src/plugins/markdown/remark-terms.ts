@@ -54,8 +54,8 @@ export default function remarkTerms(
       .sort((a, b) => lessonIndexOf(a.term.lesson) - lessonIndexOf(b.term.lesson))
       .slice(0, maxTermsPerLesson);
     // Work backward, so that earlier offsets stay valid.
-    for (const place of chosen.sort((a, b) => b.index - a.index))
-      mark(place, lessons[lessonIndexOf(place.term.lesson)]!.title);
+    for (const occurrence of chosen.sort((a, b) => b.index - a.index))
+      mark(occurrence, lessons[lessonIndexOf(occurrence.term.lesson)]!.title);
   };
 }
 

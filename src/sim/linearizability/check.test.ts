@@ -27,27 +27,27 @@ const model = { machine: register, isRead: (command: Command) => command === 'ge
 const op = (
   client: string,
   command: Command,
-  asked: number,
-  answered?: number,
+  invocation: number,
+  response?: number,
   reply?: Reply,
 ): Operation<Command, Reply> => ({
   client,
   command,
-  asked: { at: asked, order: asked },
-  answered: answered === undefined ? null : { at: answered, order: answered, reply: reply! },
+  invocation: { at: invocation, order: invocation },
+  response: response === undefined ? null : { at: response, order: response, reply: reply! },
 });
 
 /** A brute-force checker that tries every order. */
-function oracle(history: History<Command, Reply>): 'kept' | 'broken' {
+function oracle(history: History<Command, Reply>): 'ok' | 'violated' {
   const extend = (left: History<Command, Reply>, state: number): boolean =>
-    left.every(({ answered }) => answered === null) ||
+    left.every(({ response }) => response === null) ||
     left.some((next) => {
       const mayBeNext = left.every(
-        (other) => other.answered === null || other.answered.order > next.asked.order || other === next,
+        (other) => other.response === null || other.response.order > next.invocation.order || other === next,
       );
       if (!mayBeNext) return false;
       const { state: after, output } = register.apply(state, next.command);
-      const fits = next.answered === null || deepEqual(next.answered.reply, output);
+      const fits = next.response === null || deepEqual(next.response.reply, output);
       return (
         fits &&
         extend(
@@ -56,7 +56,7 @@ function oracle(history: History<Command, Reply>): 'kept' | 'broken' {
         )
       );
     });
-  return extend(history, register.initial) ? 'kept' : 'broken';
+  return extend(history, register.initial) ? 'ok' : 'violated';
 }
 
 /** Up to six operations at distinct times, each with an optional response and an optional log position. */
@@ -70,25 +70,27 @@ const histories: fc.Arbitrary<History<Command, Reply>> = fc
       reply: fc.integer({ min: 0, max: 3 }),
       moments: fc.tuple(fc.integer({ min: 0, max: 99 }), fc.integer({ min: 0, max: 99 })),
       never: fc.boolean(),
-      place: fc.constantFrom(undefined, 1, 2, 3, 4, 5, 6),
+      logIndex: fc.constantFrom(undefined, 1, 2, 3, 4, 5, 6),
     }),
     { maxLength: 6 },
   )
   .map((generated) =>
-    generated.map(({ command, reply, moments, never, place }, index) => {
+    generated.map(({ command, reply, moments, never, logIndex }, index) => {
       // No two events of a history happen at the same time.
-      const [asked, answered] = moments
+      const [invocation, response] = moments
         .map((moment, side) => moment * 16 + index * 2 + side)
         .sort((a, b) => a - b);
       const given = typeof command === 'object' ? 'ok' : reply;
-      const operation = never ? op('c', command, asked!) : op('c', command, asked!, answered!, given);
-      return { ...operation, place };
+      const operation = never
+        ? op('c', command, invocation!)
+        : op('c', command, invocation!, response!, given);
+      return { ...operation, logIndex };
     }),
   );
 
 describe('checkLinearizable', () => {
   it('agrees with a search of every order, for small histories, whatever the log says', () => {
-    const outcomes = { kept: 0, broken: 0 };
+    const outcomes = { ok: 0, violated: 0 };
     fc.assert(
       fc.property(histories, fc.boolean(), (history, isLogged) => {
         const expected = oracle(history);
@@ -98,7 +100,7 @@ describe('checkLinearizable', () => {
       { numRuns: 5000, seed: 1 },
     );
     // The test proves something only if both outcomes are common.
-    expect(Math.min(outcomes.kept, outcomes.broken)).toBeGreaterThan(500);
+    expect(Math.min(outcomes.ok, outcomes.violated)).toBeGreaterThan(500);
   });
 
   it.each<[string, History<Command, Reply>]>([
@@ -112,7 +114,7 @@ describe('checkLinearizable', () => {
       [op('a', { put: 1 }, 0), op('b', 'get', 5, 6, 0), op('b', 'get', 7, 8, 1)],
     ],
   ])('finds an order: %s', (_, history) => {
-    expect(checkLinearizable(model, history)).toEqual({ kind: 'kept' });
+    expect(checkLinearizable(model, history)).toEqual({ kind: 'ok' });
   });
 
   it.each<[string, History<Command, Reply>]>([
@@ -128,8 +130,8 @@ describe('checkLinearizable', () => {
     ],
     ['a value that nobody wrote', [op('a', 'get', 0, 1, 7)]],
   ])('finds no order: %s', (_, history) => {
-    const event = history.at(-1)!.answered!.order;
-    expect(checkLinearizable(model, history)).toMatchObject({ kind: 'broken', event });
+    const event = history.at(-1)!.response!.order;
+    expect(checkLinearizable(model, history)).toMatchObject({ kind: 'violated', event });
   });
 
   it('checks each key separately, and returns the first wrong response of all', () => {
@@ -153,9 +155,9 @@ describe('checkLinearizable', () => {
       at(key, op('b', 'get', from + 2, from + 3, 0)),
     ];
     const right = [at('x', op('a', { put: 1 }, 0, 1, 'ok')), at('x', op('b', 'get', 2, 3, 1))];
-    expect(checkLinearizable(keyed, right)).toEqual({ kind: 'kept' });
+    expect(checkLinearizable(keyed, right)).toEqual({ kind: 'ok' });
     expect(checkLinearizable(keyed, [...right, ...wrong('z', 20), ...wrong('y', 10)])).toMatchObject({
-      kind: 'broken',
+      kind: 'violated',
       event: 13,
     });
   });
@@ -167,31 +169,31 @@ describe('checkLinearizable', () => {
     const history = [...concurrent, op('w', 'increment', 150), op('r', 'get', 200, 201, 99)];
     expect(checkLinearizable(model, history, { budget: 100 })).toEqual({
       kind: 'unknown',
-      sentence: expect.stringMatching(/11 commands.* 1 of them has no response.* Send fewer/),
+      message: expect.stringMatching(/11 commands.* 1 of them has no response.* Send fewer/),
     });
-    expect(checkLinearizable(model, history).kind).toBe('broken');
+    expect(checkLinearizable(model, history).kind).toBe('violated');
   });
 
   describe('of a hundred clients that wait', () => {
     const waiting = Array.from({ length: 100 }, (_, index) => op(`w${index}`, { put: index }, index));
-    const write = { ...op('a', 'increment', 200, 201, 1), place: 1 };
-    const late = { ...op('b', { put: 500 }, 202), place: 2 };
+    const write = { ...op('a', 'increment', 200, 201, 1), logIndex: 1 };
+    const late = { ...op('b', { put: 500 }, 202), logIndex: 2 };
     const read = (reply: number) => op('r', 'get', 210, 211, reply);
     const check = (history: History<Command, Reply>, isLogged: boolean) =>
       checkLinearizable(model, history, { budget: 1_000, isLogged: () => isLogged });
 
     it('finds the order of the log at once', () => {
       for (const reply of [1, 500])
-        expect(check([...waiting, write, late, read(reply)], false).kind).toBe('kept');
+        expect(check([...waiting, write, late, read(reply)], false).kind).toBe('ok');
     });
 
     it('lets the log decide if there are too many other orders, and if it is certain', () => {
       const history = [...waiting, write, late, read(700)];
       expect(check(history, false).kind).toBe('unknown');
       expect(check(history, true)).toEqual({
-        kind: 'broken',
+        kind: 'violated',
         event: 211,
-        sentence:
+        message:
           'r’s “get” (210 to 211 ms) returned 700, which the order of the log does not explain: there were also a’s “increment” (200 to 201 ms) and b’s “{put=500}” (invoked at 202 ms, no response), so the result could only be 1 or 500.',
       });
     });
@@ -204,14 +206,14 @@ describe('checkLinearizable', () => {
       state = after;
       return op(`c${index % 8}`, index % 3 === 0 ? 'get' : 'increment', index * 10, index * 10 + 75, output);
     });
-    expect(checkLinearizable(model, history)).toEqual({ kind: 'kept' });
+    expect(checkLinearizable(model, history)).toEqual({ kind: 'ok' });
   });
 });
 
 describe('the explanation of a violation', () => {
   const messageFor = (history: History<Command, Reply>) => {
     const result = checkLinearizable(model, history);
-    return result.kind === 'broken' && result.sentence;
+    return result.kind === 'violated' && result.message;
   };
 
   it('names the stale read, the write that it missed, and the right response', () => {

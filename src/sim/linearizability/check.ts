@@ -1,4 +1,4 @@
-import { kept, together, type CheckResult } from '../check-result.ts';
+import { ok, combineResults, type CheckResult } from '../check-result.ts';
 import {
   explainViolation,
   shortestFailingPrefix,
@@ -30,11 +30,11 @@ export function checkLinearizable<State, Command, Reply>(
   const checked = [...partition(history, model.keyOf)].map(([key, part]) =>
     checkKey(model, part, budget, () => isLogged(key)),
   );
-  return together(checked.sort((one, other) => eventOf(one) - eventOf(other)));
+  return combineResults(checked.sort((one, other) => eventOf(one) - eventOf(other)));
 }
 
 const eventOf = (checked: CheckResult<LinearizabilityViolation>): number =>
-  checked.kind === 'broken' ? checked.event : 0;
+  checked.kind === 'violated' ? checked.event : 0;
 
 function partition<Command, Reply>(
   history: History<Command, Reply>,
@@ -56,34 +56,34 @@ function checkKey<State, Command, Reply>(
   budget: number,
   isLogged: () => boolean,
 ): CheckResult<LinearizabilityViolation> {
-  const alongLog: LinearizationSearch<Command, Reply> = (part, accepts) =>
-    findLinearization(model, part, { budget, accepts, alongLog: true });
+  const inLogOrder: LinearizationSearch<Command, Reply> = (part, accepts) =>
+    findLinearization(model, part, { budget, accepts, followsLog: true });
   const inAnyOrder: LinearizationSearch<Command, Reply> = (part, accepts) =>
     findLinearization(model, part, { budget, accepts });
-  const broken = (part: History<Command, Reply>, find: LinearizationSearch<Command, Reply>) =>
-    explainViolation(model, part, find, alongLog);
+  const violation = (part: History<Command, Reply>, find: LinearizationSearch<Command, Reply>) =>
+    explainViolation(model, part, find, inLogOrder);
 
-  const logged = alongLog(history);
-  if (typeof logged === 'object') return kept;
+  const logResult = inLogOrder(history);
+  if (typeof logResult === 'object') return ok;
   // The log's order explains every response in this prefix except the last, so no earlier one can be the
   // violation.
-  const suspect = logged === 'none' ? shortestFailingPrefix(history, alongLog) : [];
-  const found = inAnyOrder(suspect);
-  if (found === 'none') return broken(suspect, inAnyOrder);
-  const all = found === 'gave up' ? found : inAnyOrder(history);
-  if (all === 'none') return broken(shortestFailingPrefix(history, inAnyOrder), inAnyOrder);
-  if (all !== 'gave up') return kept;
-  return logged === 'none' && isLogged() ? broken(suspect, alongLog) : unknown(history, budget);
+  const failingPrefix = logResult === 'none' ? shortestFailingPrefix(history, inLogOrder) : [];
+  const found = inAnyOrder(failingPrefix);
+  if (found === 'none') return violation(failingPrefix, inAnyOrder);
+  const all = found === 'unknown' ? found : inAnyOrder(history);
+  if (all === 'none') return violation(shortestFailingPrefix(history, inAnyOrder), inAnyOrder);
+  if (all !== 'unknown') return ok;
+  return logResult === 'none' && isLogged() ? violation(failingPrefix, inLogOrder) : unknown(history, budget);
 }
 
 function unknown(history: History, budget: number): CheckResult<never> {
-  const pending = history.filter(({ answered }) => answered === null).length;
-  const why =
+  const pending = history.filter(({ response }) => response === null).length;
+  const reason =
     pending === 0
       ? ''
       : ` ${pending} of them ${pending === 1 ? 'has' : 'have'} no response, so they may or may not have taken effect.`;
   return {
     kind: 'unknown',
-    sentence: `The linearizability check gave up after ${budget} steps without finding a valid order for ${history.length} commands.${why} Send fewer concurrent commands, or use different keys.`,
+    message: `The linearizability check gave up after ${budget} steps without finding a valid order for ${history.length} commands.${reason} Send fewer concurrent commands, or use different keys.`,
   };
 }

@@ -4,7 +4,7 @@ import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { CheckResult } from '../check-result.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import { nameOperation, type History, type Operation } from './history.ts';
+import { formatOperation, type History, type Operation } from './history.ts';
 import {
   matchesRecordedReply,
   type ReplyPredicate,
@@ -31,17 +31,20 @@ export function shortestFailingPrefix<Command, Reply>(
   history: History<Command, Reply>,
   find: LinearizationSearch<Command, Reply>,
 ): History<Command, Reply> {
-  const responseOrders = history.flatMap(({ answered }) => answered?.order ?? []).sort((a, b) => a - b);
+  const responseOrders = history.flatMap(({ response }) => response?.order ?? []).sort((a, b) => a - b);
   // Binary search works because every extension of a non-linearizable history is also non-linearizable.
-  const right = partitionPoint(responseOrders.slice(0, -1), (order) => find(upTo(history, order)) !== 'none');
-  return upTo(history, responseOrders[right]!);
+  const validCount = partitionPoint(
+    responseOrders.slice(0, -1),
+    (order) => find(upTo(history, order)) !== 'none',
+  );
+  return upTo(history, responseOrders[validCount]!);
 }
 
 /** The history as of event `order`. Operations that complete later become pending. */
 const upTo = <Command, Reply>(history: History<Command, Reply>, order: number): History<Command, Reply> =>
   history
-    .filter(({ asked }) => asked.order <= order)
-    .map((each) => (each.answered && each.answered.order > order ? { ...each, answered: null } : each));
+    .filter(({ invocation }) => invocation.order <= order)
+    .map((each) => (each.response && each.response.order > order ? { ...each, response: null } : each));
 
 /**
  * Explains in one sentence why the last response of a history is wrong: which results were possible, and
@@ -53,30 +56,32 @@ export function explainViolation<State, Command, Reply>(
   { machine, isRead = () => false }: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
   find: LinearizationSearch<Command, Reply>,
-  alongLog: LinearizationSearch<Command, Reply>,
+  inLogOrder: LinearizationSearch<Command, Reply>,
 ): CheckResult<LinearizabilityViolation> {
-  const event = Math.max(...history.map(({ answered }) => answered?.order ?? -1));
-  const wrong = history.find(({ answered }) => answered?.order === event)!;
-  const isLogged = find === alongLog;
+  const event = Math.max(...history.map(({ response }) => response?.order ?? -1));
+  const failing = history.find(({ response }) => response?.order === event)!;
+  const isLogged = find === inLogOrder;
   /** Whether the operation may have changed the state. */
-  const mayHaveWritten = ({ command, answered, place }: Operation<Command, Reply>) =>
-    answered !== null || (isLogged ? place !== undefined : !isRead(command));
-  const others = history.filter((each) => each !== wrong && mayHaveWritten(each));
-  const culprits = others
-    .filter(({ answered }) => answered !== null && answered.order < wrong.asked.order)
-    .filter((each) => typeof alongLog(history.filter((other) => other !== each)) === 'object');
-  const possible = possibleReplies(machine, history, wrong, find).map((reply) => formatValueCompactly(reply));
-  const isShort = possible.length > 0 && possible.length <= maxListedReplies;
-  const only = isShort ? `, so the result could only be ${formatList(possible, 'or')}` : '';
-  const why =
-    culprits.length > 0
-      ? `${formatList(culprits.map(nameOperation), 'and')} had completed before it started`
+  const mayHaveWritten = ({ command, response, logIndex }: Operation<Command, Reply>) =>
+    response !== null || (isLogged ? logIndex !== undefined : !isRead(command));
+  const others = history.filter((each) => each !== failing && mayHaveWritten(each));
+  const conflicting = others
+    .filter(({ response }) => response !== null && response.order < failing.invocation.order)
+    .filter((each) => typeof inLogOrder(history.filter((other) => other !== each)) === 'object');
+  const possible = possibleReplies(machine, history, failing, find).map((reply) =>
+    formatValueCompactly(reply),
+  );
+  const canListReplies = possible.length > 0 && possible.length <= maxListedReplies;
+  const expected = canListReplies ? `, so the result could only be ${formatList(possible, 'or')}` : '';
+  const reason =
+    conflicting.length > 0
+      ? `${formatList(conflicting.map(formatOperation), 'and')} had completed before it started`
       : others.length > 0
-        ? `there were also ${formatList(others.slice(-4).map(nameOperation), 'and')}`
+        ? `there were also ${formatList(others.slice(-4).map(formatOperation), 'and')}`
         : 'no operation came before it';
-  const judge = isLogged ? 'the order of the log does not explain' : 'no order explains';
-  const sentence = `${nameOperation(wrong)} returned ${formatValueCompactly(wrong.answered!.reply)}, which ${judge}: ${why}${only}.`;
-  return { kind: 'broken', sentence, event };
+  const conclusion = isLogged ? 'the order of the log does not explain' : 'no order explains';
+  const message = `${formatOperation(failing)} returned ${formatValueCompactly(failing.response!.reply)}, which ${conclusion}: ${reason}${expected}.`;
+  return { kind: 'violated', message, event };
 }
 
 const maxListedReplies = 4;
@@ -88,24 +93,24 @@ const maxListedReplies = 4;
 function possibleReplies<State, Command, Reply>(
   machine: StateMachine<State, Command, Reply>,
   history: History<Command, Reply>,
-  wrong: Operation<Command, Reply>,
+  failing: Operation<Command, Reply>,
   find: LinearizationSearch<Command, Reply>,
 ): readonly Reply[] {
   const possible: Reply[] = [];
   while (possible.length <= maxListedReplies) {
     const found = find(history, (operation, reply) =>
-      operation === wrong
+      operation === failing
         ? !possible.some((each) => deepEqual(each, reply))
         : matchesRecordedReply(operation, reply),
     );
-    if (found === 'gave up') return [];
+    if (found === 'unknown') return [];
     if (found === 'none') break;
     const inOrder = found.order.map((index) => history[index]!);
     const outputs = run(
       machine,
       inOrder.map(({ command }) => command),
     );
-    possible.push(outputs[inOrder.indexOf(wrong)]!.output);
+    possible.push(outputs[inOrder.indexOf(failing)]!.output);
   }
   return possible;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { system } from '../fixtures/naive-register.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario } from '../scenario/run.ts';
-import { historyOf, nameOperation } from './history.ts';
+import { historyOf, formatOperation } from './history.ts';
 
 describe('historyOf', () => {
   it('returns each command with its response, or null if there was none', () => {
@@ -15,13 +15,13 @@ describe('historyOf', () => {
       {
         client: 'c1',
         command: { kind: 'put', key: 'x', value: 5 },
-        asked: { at: 0 },
-        answered: { at: 20, reply: 'ok' },
+        invocation: { at: 0 },
+        response: { at: 20, reply: 'ok' },
       },
-      { client: 'c2', command: { kind: 'get', key: 'x' }, asked: { at: 0 }, answered: null },
+      { client: 'c2', command: { kind: 'get', key: 'x' }, invocation: { at: 0 }, response: null },
     ]);
-    expect(history[0]!.asked.order).toBeLessThan(history[1]!.asked.order);
-    expect(history.map(nameOperation)).toEqual([
+    expect(history[0]!.invocation.order).toBeLessThan(history[1]!.invocation.order);
+    expect(history.map(formatOperation)).toEqual([
       'c1’s “put key=x value=5” (0 to 20 ms)',
       'c2’s “get key=x” (invoked at 0 ms, no response)',
     ]);

@@ -3,15 +3,15 @@ import type { NodeId } from '../program.ts';
 import type { Time } from '../time.ts';
 import type { Trace } from '../trace/trace.ts';
 
-/** A client operation: its command, invocation time (`asked`) and response (`answered`). */
+/** A client operation: its command, invocation and response. */
 export interface Operation<Command = unknown, Reply = unknown> {
   readonly client: NodeId;
   readonly command: Command;
-  readonly asked: HistoryTimestamp;
+  readonly invocation: HistoryTimestamp;
   /** Null for a pending operation, which may have taken effect, may still take effect, or may never do so. */
-  readonly answered: (HistoryTimestamp & { readonly reply: Reply }) | null;
+  readonly response: (HistoryTimestamp & { readonly reply: Reply }) | null;
   /** Where the command is in the log, if the run has a log that shows it. */
-  readonly place?: number;
+  readonly logIndex?: number;
 }
 
 export interface HistoryTimestamp {
@@ -31,22 +31,24 @@ export function historyOf<Command = unknown, Reply = unknown>({ events }: Trace)
       const operation = {
         client: event.node,
         command: event.command as Command,
-        asked: { at: event.at, order },
-        answered: null,
+        invocation: { at: event.at, order },
+        response: null,
       };
       open.set(`${event.node} ${event.request}`, operations.push(operation) - 1);
     } else if (event.kind === 'return') {
       const index = open.get(`${event.node} ${event.request}`);
       if (index === undefined) return;
-      const answered = { at: event.at, order, reply: event.reply as Reply };
-      operations[index] = { ...operations[index]!, answered };
+      const response = { at: event.at, order, reply: event.reply as Reply };
+      operations[index] = { ...operations[index]!, response };
     }
   });
   return operations;
 }
 
 /** Formats an operation: `c1’s “put x 5” (10 to 36 ms)`. */
-export function nameOperation({ client, command, asked, answered }: Operation): string {
-  const span = answered ? `${asked.at} to ${answered.at} ms` : `invoked at ${asked.at} ms, no response`;
+export function formatOperation({ client, command, invocation, response }: Operation): string {
+  const span = response
+    ? `${invocation.at} to ${response.at} ms`
+    : `invoked at ${invocation.at} ms, no response`;
   return `${client}’s “${formatValueCompactly(command)}” (${span})`;
 }

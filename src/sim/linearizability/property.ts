@@ -4,7 +4,7 @@ import { checkLinearizable } from './check.ts';
 import { historyOf } from './history.ts';
 import type { SequentialModel } from './search.ts';
 
-/** Creates an `inTheEnd` check that a run's history is linearizable. */
+/** Creates an `finalCheck` check that a run's history is linearizable. */
 export const linearizable =
   <State, Command, Reply>(model: SequentialModel<State, Command, Reply>, budget?: number) =>
   (trace: Trace): CheckResult =>

@@ -9,87 +9,87 @@ export interface RemainingOperations {
   /** `first` is the first operation that may come next, and `after` the next one after it. Null if there is none. */
   first(): number | null;
   after(index: number): number | null;
-  take(index: number): void;
-  putBack(index: number): void;
-  isTaken(index: number): boolean;
-  /** The number of completed operations that haven't been taken yet. */
-  unanswered(): number;
-  /** Bit sets of the taken operations: completed ones (`answered`) and pending ones (`others`). */
-  readonly taken: Readonly<Record<'answered' | 'others', Int32Array>>;
+  remove(index: number): void;
+  restore(index: number): void;
+  isRemoved(index: number): boolean;
+  /** The number of completed operations that haven't been removed yet. */
+  completedCount(): number;
+  /** Bit sets of the removed operations. */
+  readonly removed: Readonly<Record<'completed' | 'pending', Int32Array>>;
 }
 
 interface ListNode {
   readonly index: number;
   readonly isResponse: boolean;
   readonly order: number;
-  before: ListNode | null;
+  previous: ListNode | null;
   next: ListNode | null;
 }
 
 export function createRemainingOperations(history: History): RemainingOperations {
-  const head: ListNode = { index: -1, isResponse: false, order: -1, before: null, next: null };
-  const invocations = history.map(({ asked }, index) => mark(index, false, asked.order));
-  const responses = history.map(({ answered }, index) =>
-    answered ? mark(index, true, answered.order) : null,
+  const head: ListNode = { index: -1, isResponse: false, order: -1, previous: null, next: null };
+  const invocations = history.map(({ invocation }, index) => createNode(index, false, invocation.order));
+  const responses = history.map(({ response }, index) =>
+    response ? createNode(index, true, response.order) : null,
   );
   const listNodes = [...invocations, ...responses]
     .filter((each) => each !== null)
     .sort((a, b) => a.order - b.order);
-  [head, ...listNodes].forEach((each, place, all) => {
-    each.before = all[place - 1] ?? null;
-    each.next = all[place + 1] ?? null;
+  [head, ...listNodes].forEach((each, position, all) => {
+    each.previous = all[position - 1] ?? null;
+    each.next = all[position + 1] ?? null;
   });
   const words = Math.ceil(history.length / 32);
-  const taken = { answered: new Int32Array(words), others: new Int32Array(words) };
-  const bitsOf = (index: number) => (responses[index] ? taken.answered : taken.others);
-  let open = responses.filter((response) => response !== null).length;
+  const removed = { completed: new Int32Array(words), pending: new Int32Array(words) };
+  const bitsOf = (index: number) => (responses[index] ? removed.completed : removed.pending);
+  let completedCount = responses.filter((response) => response !== null).length;
 
   /** A response ends the list of candidates, because its operation must precede all later invocations. */
   const candidateAt = (at: ListNode | null): number | null =>
     at === null || at.isResponse ? null : at.index;
-  const flip = (index: number) => (bitsOf(index)[index >> 5]! ^= 1 << (index & 31));
+  const toggleBit = (index: number) => (bitsOf(index)[index >> 5]! ^= 1 << (index & 31));
 
   return {
     first: () => candidateAt(head.next),
     after: (index) => candidateAt(invocations[index]!.next),
-    take(index) {
-      flip(index);
+    remove(index) {
+      toggleBit(index);
       unlink(invocations[index]!);
       const response = responses[index];
       if (!response) return;
       unlink(response);
-      open -= 1;
+      completedCount -= 1;
     },
-    putBack(index) {
-      flip(index);
+    restore(index) {
+      toggleBit(index);
       const response = responses[index];
       if (response) {
         link(response);
-        open += 1;
+        completedCount += 1;
       }
       link(invocations[index]!);
     },
-    isTaken: (index) => (bitsOf(index)[index >> 5]! & (1 << (index & 31))) !== 0,
-    unanswered: () => open,
-    taken,
+    isRemoved: (index) => (bitsOf(index)[index >> 5]! & (1 << (index & 31))) !== 0,
+    completedCount: () => completedCount,
+    removed,
   };
 }
 
-const mark = (index: number, isResponse: boolean, order: number): ListNode => ({
+const createNode = (index: number, isResponse: boolean, order: number): ListNode => ({
   index,
   isResponse,
   order,
-  before: null,
+  previous: null,
   next: null,
 });
 
 /** An unlinked node keeps its pointers, so `link` can restore it. */
-function unlink(mark: ListNode): void {
-  mark.before!.next = mark.next;
-  if (mark.next) mark.next.before = mark.before;
+function unlink(node: ListNode): void {
+  node.previous!.next = node.next;
+  if (node.next) node.next.previous = node.previous;
 }
 
-function link(mark: ListNode): void {
-  mark.before!.next = mark;
-  if (mark.next) mark.next.before = mark;
+function link(node: ListNode): void {
+  node.previous!.next = node;
+  if (node.next) node.next.previous = node;
 }

@@ -13,7 +13,7 @@ export interface SequentialModel<State, Command, Reply> {
 }
 
 /** The order that was found, as indices into the history, or why there is none. */
-export type LinearizationResult = { readonly order: readonly number[] } | 'none' | 'gave up';
+export type LinearizationResult = { readonly order: readonly number[] } | 'none' | 'unknown';
 
 /** Whether this reply is acceptable for the operation. */
 export type ReplyPredicate<Command, Reply> = (operation: Operation<Command, Reply>, reply: Reply) => boolean;
@@ -25,7 +25,7 @@ export interface LinearizationSearchOptions<Command, Reply> {
    * Try only the log's order. A command that isn't in the log then had no effect if it's pending, and can
    * take effect at any time otherwise.
    */
-  readonly alongLog?: boolean;
+  readonly followsLog?: boolean;
   /** Defaults to comparing with the recorded reply. */
   readonly accepts?: ReplyPredicate<Command, Reply>;
 }
@@ -44,10 +44,10 @@ interface Choice<State> {
 export function findLinearization<State, Command, Reply>(
   { machine, isRead = () => false }: SequentialModel<State, Command, Reply>,
   history: History<Command, Reply>,
-  { budget, alongLog = false, accepts = matchesRecordedReply }: LinearizationSearchOptions<Command, Reply>,
+  { budget, followsLog = false, accepts = matchesRecordedReply }: LinearizationSearchOptions<Command, Reply>,
 ): LinearizationResult {
   const remaining = createRemainingOperations(history);
-  const logged = alongLog ? inLogOrder(history) : [];
+  const logged = followsLog ? inLogOrder(history) : [];
   const previousEqual = previousEqualPending(history);
   const path: { readonly index: number; readonly before: State; readonly others: Choice<State>[] }[] = [];
   /**
@@ -56,14 +56,16 @@ export function findLinearization<State, Command, Reply>(
    */
   const failed = new Map<string, Int32Array[]>();
   let state = machine.initial;
-  let inLog = 0;
+  let logPosition = 0;
   let steps = 0;
 
   const isNextInLog = (index: number): boolean =>
-    history[index]!.place === undefined ? history[index]!.answered !== null : index === logged[inLog];
+    history[index]!.logIndex === undefined
+      ? history[index]!.response !== null
+      : index === logged[logPosition];
   const isNextAmongEquals = (index: number): boolean =>
-    previousEqual[index] === undefined || remaining.isTaken(previousEqual[index]);
-  const isOpen = alongLog ? isNextInLog : isNextAmongEquals;
+    previousEqual[index] === undefined || remaining.isRemoved(previousEqual[index]);
+  const isEligible = followsLog ? isNextInLog : isNextAmongEquals;
 
   /**
    * The operations that can come next. The one that completed first is the most promising, and is last in the
@@ -72,63 +74,64 @@ export function findLinearization<State, Command, Reply>(
   function choices(): Choice<State>[] {
     const found: Choice<State>[] = [];
     for (let index = remaining.first(); index !== null; index = remaining.after(index)) {
-      if (!isOpen(index)) continue;
+      if (!isEligible(index)) continue;
       const operation = history[index]!;
-      const { command, answered } = operation;
+      const { command, response } = operation;
       steps += 1;
       const { state: after, output } = machine.apply(state, command);
       if (!accepts(operation, output)) continue;
       // A read that matches now can be linearized now, so the alternatives needn't be tried.
-      if (answered !== null && isRead(command)) return [{ index, after }];
-      if (answered !== null || alongLog || after !== state) found.push({ index, after });
+      if (response !== null && isRead(command)) return [{ index, after }];
+      if (response !== null || followsLog || after !== state) found.push({ index, after });
     }
     return found.sort((one, other) => endOf(history[other.index]!) - endOf(history[one.index]!));
   }
 
-  const { answered, others: used } = remaining.taken;
-  const configurationKey = (): string => `${inLog} ${answered.join()} ${JSON.stringify(state)}`;
+  const { completed, pending } = remaining.removed;
+  const configurationKey = (): string => `${logPosition} ${completed.join()} ${JSON.stringify(state)}`;
   /** Whether this configuration already failed with at least the same pending operations still available. */
   const isKnownFailure = (): boolean =>
-    failed.get(configurationKey())?.some((before) => before.every((word, at) => (word & ~used[at]!) === 0)) ??
-    false;
+    failed
+      .get(configurationKey())
+      ?.some((before) => before.every((word, at) => (word & ~pending[at]!) === 0)) ?? false;
   const recordFailure = (): void => {
     const name = configurationKey();
     const known = failed.get(name);
-    if (known) known.push(used.slice());
-    else failed.set(name, [used.slice()]);
+    if (known) known.push(pending.slice());
+    else failed.set(name, [pending.slice()]);
   };
 
-  const nothing: Choice<State>[] = [];
-  for (let others = choices(); remaining.unanswered() > 0;) {
-    if (steps > budget) return 'gave up';
+  const noChoices: Choice<State>[] = [];
+  for (let others = choices(); remaining.completedCount() > 0;) {
+    if (steps > budget) return 'unknown';
     const next = others.pop();
     if (next) {
       path.push({ index: next.index, before: state, others });
-      remaining.take(next.index);
-      if (next.index === logged[inLog]) inLog += 1;
+      remaining.remove(next.index);
+      if (next.index === logged[logPosition]) logPosition += 1;
       state = next.after;
-      others = failed.size > 0 && isKnownFailure() ? nothing : choices();
+      others = failed.size > 0 && isKnownFailure() ? noChoices : choices();
     } else {
       const last = path.pop();
       if (last === undefined) return 'none';
-      if (others !== nothing) recordFailure();
-      remaining.putBack(last.index);
-      if (last.index === logged[inLog - 1]) inLog -= 1;
+      if (others !== noChoices) recordFailure();
+      remaining.restore(last.index);
+      if (last.index === logged[logPosition - 1]) logPosition -= 1;
       ({ before: state, others } = last);
     }
   }
   return { order: path.map(({ index }) => index) };
 }
 
-export const matchesRecordedReply = ({ answered }: Operation, reply: unknown): boolean =>
-  answered === null || deepEqual(answered.reply, reply);
+export const matchesRecordedReply = ({ response }: Operation, reply: unknown): boolean =>
+  response === null || deepEqual(response.reply, reply);
 
-const endOf = ({ answered }: Operation): number => answered?.order ?? Number.MAX_SAFE_INTEGER;
+const endOf = ({ response }: Operation): number => response?.order ?? Number.MAX_SAFE_INTEGER;
 
 const inLogOrder = (history: History): readonly number[] =>
   [...history.keys()]
-    .filter((index) => history[index]!.place !== undefined)
-    .sort((one, other) => history[one]!.place! - history[other]!.place!);
+    .filter((index) => history[index]!.logIndex !== undefined)
+    .sort((one, other) => history[one]!.logIndex! - history[other]!.logIndex!);
 
 /**
  * For each pending operation, the index of the previous pending one with an equal command. They're
@@ -137,9 +140,11 @@ const inLogOrder = (history: History): readonly number[] =>
 function previousEqualPending(history: History): readonly (number | undefined)[] {
   const previousEqual: (number | undefined)[] = [];
   const last = new Map<string, number>();
-  const inOrder = [...history.entries()].sort(([, one], [, other]) => one.asked.order - other.asked.order);
-  for (const [index, { command, answered }] of inOrder) {
-    if (answered !== null) continue;
+  const inOrder = [...history.entries()].sort(
+    ([, one], [, other]) => one.invocation.order - other.invocation.order,
+  );
+  for (const [index, { command, response }] of inOrder) {
+    if (response !== null) continue;
     const text = JSON.stringify(command);
     previousEqual[index] = last.get(text);
     last.set(text, index);

@@ -3,7 +3,7 @@ import type { StateSpace } from './state-space.ts';
 
 export interface CounterexampleSearchResult<Action> {
   /** A shortest path to a violation, and its description. Null if none was found within the limit. */
-  readonly counterexample: { readonly moves: readonly Action[]; readonly broken: string } | null;
+  readonly counterexample: { readonly actions: readonly Action[]; readonly violation: string } | null;
   /** The number of distinct states visited. */
   readonly stateCount: number;
   /**
@@ -31,42 +31,42 @@ export function* findCounterexampleIncrementally<State, Action>(
   maxStates = 1_000_000,
 ): Steps<CounterexampleSearchResult<Action>> {
   let yielded = 0;
-  const cameFrom = new Map<string, { readonly key: string; readonly move: Action } | null>();
-  cameFrom.set(space.keyOf(space.start), null);
+  const parents = new Map<string, { readonly key: string; readonly action: Action } | null>();
+  parents.set(space.keyOf(space.start), null);
   let frontier = [space.start];
   while (frontier.length > 0) {
     const next: State[] = [];
     for (const state of frontier) {
-      if (cameFrom.size - yielded > statesPerYield) {
+      if (parents.size - yielded > statesPerYield) {
         yield;
-        yielded = cameFrom.size;
+        yielded = parents.size;
       }
       const key = space.keyOf(state);
-      for (const move of space.moves(state)) {
-        const after = space.after(state, move);
+      for (const action of space.actions(state)) {
+        const after = space.after(state, action);
         const reached = space.keyOf(after);
-        if (cameFrom.has(reached)) continue;
-        cameFrom.set(reached, { key, move });
-        const broken = space.broken(after);
-        if (broken !== null) {
-          const moves = pathTo(reached, cameFrom);
-          return { counterexample: { moves, broken }, stateCount: cameFrom.size, isComplete: false };
+        if (parents.has(reached)) continue;
+        parents.set(reached, { key, action });
+        const violation = space.violation(after);
+        if (violation !== null) {
+          const actions = pathTo(reached, parents);
+          return { counterexample: { actions, violation }, stateCount: parents.size, isComplete: false };
         }
         next.push(after);
       }
-      if (cameFrom.size > maxStates)
-        return { counterexample: null, stateCount: cameFrom.size, isComplete: false };
+      if (parents.size > maxStates)
+        return { counterexample: null, stateCount: parents.size, isComplete: false };
     }
     frontier = next;
   }
-  return { counterexample: null, stateCount: cameFrom.size, isComplete: true };
+  return { counterexample: null, stateCount: parents.size, isComplete: true };
 }
 
 function pathTo<Action>(
   key: string,
-  cameFrom: ReadonlyMap<string, { readonly key: string; readonly move: Action } | null>,
+  parents: ReadonlyMap<string, { readonly key: string; readonly action: Action } | null>,
 ): Action[] {
-  const moves: Action[] = [];
-  for (let last = cameFrom.get(key); last; last = cameFrom.get(last.key)) moves.push(last.move);
-  return moves.reverse();
+  const actions: Action[] = [];
+  for (let last = parents.get(key); last; last = parents.get(last.key)) actions.push(last.action);
+  return actions.reverse();
 }

@@ -5,14 +5,14 @@ import { enabledTimeouts, type StateSpace } from './state-space.ts';
 export interface PathCounts {
   readonly all: number;
   /** How many of them pass through a violation. */
-  readonly broken: number;
+  readonly violating: number;
   /** The minimum number of actions to reach a violation, or Infinity. */
-  readonly nearest: number;
+  readonly stepsToViolation: number;
 }
 
 /** A complete path. `states` holds the initial state and the state after each action. */
 export interface CompletePath<State, Action> {
-  readonly moves: readonly Action[];
+  readonly actions: readonly Action[];
   readonly states: readonly State[];
 }
 
@@ -23,11 +23,12 @@ export interface CompletePath<State, Action> {
 export function createPathCounter<State extends PendingWork, Action>(space: StateSpace<State, Action>) {
   const counts = new Map<string, PathCounts>();
   const outcomesByState = new Map<string, Uint8Array>();
-  const next = (at: State) => space.moves(at).map((move) => space.after(at, move));
+  const next = (at: State) => space.actions(at).map((action) => space.after(at, action));
 
   function count(at: State): PathCounts {
-    const isBroken = space.broken(at) !== null;
-    if (isTerminalState(at)) return { all: 1, broken: Number(isBroken), nearest: isBroken ? 0 : Infinity };
+    const isViolated = space.violation(at) !== null;
+    if (isTerminalState(at))
+      return { all: 1, violating: Number(isViolated), stepsToViolation: isViolated ? 0 : Infinity };
     const key = space.keyOf(at);
     const known = counts.get(key);
     if (known) return known;
@@ -35,8 +36,10 @@ export function createPathCounter<State extends PendingWork, Action>(space: Stat
     const all = sum(paths.map(({ all }) => all));
     const counted = {
       all,
-      broken: isBroken ? all : sum(paths.map(({ broken }) => broken)),
-      nearest: isBroken ? 0 : 1 + Math.min(...paths.map(({ nearest }) => nearest)),
+      violating: isViolated ? all : sum(paths.map(({ violating }) => violating)),
+      stepsToViolation: isViolated
+        ? 0
+        : 1 + Math.min(...paths.map(({ stepsToViolation }) => stepsToViolation)),
     };
     counts.set(key, counted);
     return counted;
@@ -44,8 +47,8 @@ export function createPathCounter<State extends PendingWork, Action>(space: Stat
 
   /** One byte per path: 1 if it has a violation, otherwise 0. */
   function field(at: State = space.start): Uint8Array {
-    if (isTerminalState(at) || space.broken(at) !== null)
-      return new Uint8Array(count(at).all).fill(Number(space.broken(at) !== null));
+    if (isTerminalState(at) || space.violation(at) !== null)
+      return new Uint8Array(count(at).all).fill(Number(space.violation(at) !== null));
     const key = space.keyOf(at);
     let known = outcomesByState.get(key);
     if (!known) outcomesByState.set(key, (known = concatenate(next(at).map(field))));
@@ -54,21 +57,21 @@ export function createPathCounter<State extends PendingWork, Action>(space: Stat
 
   /** Returns the path with this zero-based number. */
   function nth(number: number): CompletePath<State, Action> {
-    const moves: Action[] = [];
+    const actions: Action[] = [];
     const states = [space.start];
     for (let at = space.start; !isTerminalState(at); states.push(at)) {
-      for (const move of space.moves(at)) {
-        const after = space.after(at, move);
+      for (const action of space.actions(at)) {
+        const after = space.after(at, action);
         const { all } = count(after);
         if (number < all) {
-          moves.push(move);
+          actions.push(action);
           at = after;
           break;
         }
         number -= all;
       }
     }
-    return { moves, states };
+    return { actions, states };
   }
 
   /** Returns the number of the first path that begins with these actions. */
@@ -91,7 +94,7 @@ export function createPathCounter<State extends PendingWork, Action>(space: Stat
 }
 
 /** The parts of a state that determine whether it's terminal. */
-type PendingWork = Pick<GlobalState, 'packets' | 'left'> & {
+type PendingWork = Pick<GlobalState, 'packets' | 'faultBudget'> & {
   readonly nodes: Readonly<Record<string, NodeLocalState>>;
 };
 
@@ -102,11 +105,11 @@ export const isTerminalState = (at: PendingWork): boolean =>
 const sum = (numbers: readonly number[]): number => numbers.reduce((one, other) => one + other, 0);
 
 function concatenate(parts: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(sum(parts.map(({ length }) => length)));
+  const result = new Uint8Array(sum(parts.map(({ length }) => length)));
   let at = 0;
   for (const part of parts) {
-    whole.set(part, at);
+    result.set(part, at);
     at += part.length;
   }
-  return whole;
+  return result;
 }

@@ -31,9 +31,9 @@ export interface GlobalState<States = Readonly<Record<NodeId, unknown>>, Message
   readonly nodes: { readonly [Node in keyof States]: NodeLocalState<States[Node]> };
   /** The packets in flight, in the order in which they were sent. */
   readonly packets: readonly Packet<Message>[];
-  readonly left: FaultBudget;
+  readonly faultBudget: FaultBudget;
   /** A history variable: whatever the invariant needs to know about earlier states. */
-  readonly past: unknown;
+  readonly history: unknown;
 }
 
 /** A transition: a delivery, a network fault, a crash or a timeout. */
@@ -56,15 +56,15 @@ export interface ModelSpec<States = Readonly<Record<NodeId, unknown>>, Message =
   /** Whether a node can also crash between two effects. */
   readonly canCrashMidStep?: boolean;
   /** Actions that are applied to produce the initial state, such as a first timeout. */
-  readonly opening?: readonly ModelAction<Message>[];
+  readonly initialActions?: readonly ModelAction<Message>[];
   /** Whenever no packet is in flight, these nodes' timers fire automatically until one sends something. */
   readonly idleTimeoutNodes?: readonly (keyof States & NodeId)[];
   /** Selects packets to drop when they're sent, because they'd change nothing. */
-  isSilent?(packet: Packet<Message>): boolean;
-  readonly past?: {
+  isIgnored?(packet: Packet<Message>): boolean;
+  readonly history?: {
     readonly start: unknown;
-    add(past: unknown, nodes: GlobalState<States, Message>['nodes']): unknown;
+    add(history: unknown, nodes: GlobalState<States, Message>['nodes']): unknown;
   };
   /** The invariant: describes the violation, or returns null. Once violated, it must stay violated. */
-  broken(state: GlobalState<States, Message>): string | null;
+  violation(state: GlobalState<States, Message>): string | null;
 }

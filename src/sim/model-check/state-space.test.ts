@@ -27,32 +27,32 @@ type Two = { readonly a: null; readonly b: string };
 const two = (write: (received: string) => Effect<string>[], rest: Partial<ModelSpec<Two, string>> = {}) =>
   createStateSpace<Two, string>({
     nodes: { a: sender('b', 'x', 'y'), b: listener(write) },
-    broken: ({ nodes }) => (nodes.b.state === 'yx' ? 'y came first' : null),
+    violation: ({ nodes }) => (nodes.b.state === 'yx' ? 'y came first' : null),
     ...rest,
   });
-const kinds = (moves: readonly ModelAction[]) => moves.map(({ kind }) => kind);
+const kinds = (actions: readonly ModelAction[]) => actions.map(({ kind }) => kind);
 
 describe('a space', () => {
   it('offers each message once, and then what can be done to it', () => {
     const space = two(() => [], { isLossy: true, faults: { copies: 1, crashes: { b: 1 } } });
-    expect(kinds(space.moves(space.start))).toEqual([
+    expect(kinds(space.actions(space.start))).toEqual([
       'deliver', 'deliver', 'copy', 'copy', 'lose', 'lose', 'crash',
     ]); // oxfmt-ignore
-    const copied = space.after(space.start, space.moves(space.start)[2]!);
+    const copied = space.after(space.start, space.actions(space.start)[2]!);
     expect(copied.packets).toHaveLength(3);
-    expect(kinds(space.moves(copied))).toEqual(['deliver', 'deliver', 'lose', 'lose', 'crash']);
+    expect(kinds(space.actions(copied))).toEqual(['deliver', 'deliver', 'lose', 'lose', 'crash']);
   });
 
   it('finds a shortest counterexample', () => {
     const found = findCounterexample(two(() => []));
     expect(found.counterexample).toMatchObject({
-      broken: 'y came first',
-      moves: [{ packet: { message: 'y' } }, {}],
+      violation: 'y came first',
+      actions: [{ packet: { message: 'y' } }, {}],
     });
   });
 
   it('proves that there is none', () => {
-    const space = two(() => [], { broken: () => null });
+    const space = two(() => [], { violation: () => null });
     expect(findCounterexample(space)).toEqual({ counterexample: null, stateCount: 5, isComplete: true });
     expect(findCounterexample(space, 2)).toMatchObject({ counterexample: null, isComplete: false });
   });
@@ -60,7 +60,7 @@ describe('a space', () => {
   it('keeps the disk in a crash, and loses the memory and what was not synced', () => {
     const diskAfter = (...effects: Effect<string>[]) => {
       const space = two(() => effects, { faults: { crashes: { b: 1 } } });
-      const received = space.after(space.start, space.moves(space.start)[0]!);
+      const received = space.after(space.start, space.actions(space.start)[0]!);
       const { b } = space.after(received, { kind: 'crash', node: 'b' }).nodes;
       expect(b.state).toBe('');
       return b.disk;
@@ -77,10 +77,10 @@ describe('a space', () => {
       canCrashMidStep: true,
       faults: { crashes: { b: 1 } },
     });
-    const torn = space.moves(space.start).find((move) => 'effects' in move)!;
-    const { nodes, left } = space.after(space.start, torn);
+    const torn = space.actions(space.start).find((move) => 'effects' in move)!;
+    const { nodes, faultBudget } = space.after(space.start, torn);
     expect(nodes.b.disk).toEqual({ k: 1 });
-    expect(left.crashes['b']).toBe(0);
+    expect(faultBudget.crashes['b']).toBe(0);
   });
 
   it('fires a timer when somebody lets it, or when nothing is under way', () => {
@@ -93,36 +93,36 @@ describe('a space', () => {
     };
     const rules: ModelSpec<{ readonly p: number }, string> = {
       nodes: { p: timerCounter },
-      broken: () => null,
+      violation: () => null,
     };
     expect(createStateSpace({ ...rules, idleTimeoutNodes: ['p'] }).start.nodes.p.state).toBe(1);
     const space = createStateSpace({ ...rules, faults: { timeouts: { 'p t': 3 } } });
-    const [timeout] = space.moves(space.start);
+    const [timeout] = space.actions(space.start);
     const fired = space.after(space.start, timeout!);
     expect(fired.nodes.p.state).toBe(1);
-    expect(space.moves(fired)).toEqual([]);
+    expect(space.actions(fired)).toEqual([]);
     const opened = createStateSpace({
       ...rules,
       faults: { timeouts: { 'p t': 1 } },
-      opening: [timeout!],
+      initialActions: [timeout!],
     }).start;
-    expect(opened).toMatchObject({ nodes: { p: { state: 1 } }, left: { timeouts: { 'p t': 0 } } });
+    expect(opened).toMatchObject({ nodes: { p: { state: 1 } }, faultBudget: { timeouts: { 'p t': 0 } } });
   });
 });
 
 describe('createPathCounter', () => {
   const space = two(() => [], { isLossy: true, faults: { copies: 1 } });
   const paths = createPathCounter(space);
-  const { all, broken } = paths.count(space.start);
+  const { all, violating } = paths.count(space.start);
   const field = paths.field();
 
   it('are as many as the moves allow, and each has a number', () => {
     expect(field).toHaveLength(all);
-    expect(field.reduce((one, other) => one + other, 0)).toBe(broken);
+    expect(field.reduce((one, other) => one + other, 0)).toBe(violating);
     for (let number = 0; number < all; number++) {
-      const { moves, states } = paths.nth(number);
-      expect(paths.numberOf(moves)).toBe(number);
-      expect(states.some((at) => space.broken(at) !== null)).toBe(field[number] === 1);
+      const { actions, states } = paths.nth(number);
+      expect(paths.numberOf(actions)).toBe(number);
+      expect(states.some((at) => space.violation(at) !== null)).toBe(field[number] === 1);
     }
   });
 });

@@ -10,7 +10,7 @@ import type {
 
 /**
  * A transition system: an initial state, the enabled actions (`moves`), their successors (`after`) and an
- * invariant (`broken`).
+ * invariant (`violation`).
  */
 export interface StateSpace<State = GlobalState, Action = ModelAction> {
   readonly start: State;
@@ -18,11 +18,11 @@ export interface StateSpace<State = GlobalState, Action = ModelAction> {
    * The enabled actions. Their order depends only on the packets, so it's the same for two programs that send
    * the same messages.
    */
-  moves(at: State): readonly Action[];
-  after(at: State, move: Action): State;
+  actions(at: State): readonly Action[];
+  after(at: State, action: Action): State;
   /** A key that's equal for equal states. */
   keyOf(at: State): string;
-  broken(at: State): string | null;
+  violation(at: State): string | null;
 }
 
 interface NodeTransition {
@@ -91,12 +91,12 @@ function explore(spec: ModelSpec): StateSpace {
 
   function withOutcome(at: GlobalState, name: NodeId, { node, sent }: NodeTransition): GlobalState {
     const nodes = { ...at.nodes, [name]: node };
-    const packets = spec.isSilent ? sent.filter((packet) => !spec.isSilent!(packet)) : sent;
-    const past = spec.past ? spec.past.add(at.past, nodes) : at.past;
-    return { ...at, nodes, past, packets: [...at.packets, ...packets] };
+    const packets = spec.isIgnored ? sent.filter((packet) => !spec.isIgnored!(packet)) : sent;
+    const history = spec.history ? spec.history.add(at.history, nodes) : at.history;
+    return { ...at, nodes, history, packets: [...at.packets, ...packets] };
   }
 
-  const feed = (at: GlobalState, name: NodeId, input: Input<unknown>, effects?: number): GlobalState =>
+  const handleInput = (at: GlobalState, name: NodeId, input: Input<unknown>, effects?: number): GlobalState =>
     withOutcome(at, name, outcomeOf(name, at.nodes[name]!, input, effects));
 
   const fire = (at: GlobalState, name: NodeId, timer: string): GlobalState => {
@@ -116,7 +116,7 @@ function explore(spec: ModelSpec): StateSpace {
   }
 
   function initialState(): GlobalState {
-    const left = { copies: 0, crashes: {}, timeouts: {}, ...spec.faults };
+    const faultBudget = { copies: 0, crashes: {}, timeouts: {}, ...spec.faults };
     const unstarted = (name: NodeId): NodeLocalState => ({
       state: spec.nodes[name]!.init(name, names),
       disk: {},
@@ -124,23 +124,23 @@ function explore(spec: ModelSpec): StateSpace {
       timers: [],
     });
     const nodes = Object.fromEntries(names.map((name) => [name, unstarted(name)]));
-    const before: GlobalState = { nodes, packets: [], left, past: spec.past?.start ?? null };
+    const before: GlobalState = { nodes, packets: [], faultBudget, history: spec.history?.start ?? null };
     const start = (at: GlobalState, name: NodeId) =>
       withOutcome(at, name, restart(name, { node: at.nodes[name]!, sent: [] }));
     return fireIdleTimers(names.reduce(start, before));
   }
 
   /** The actions on packets in flight. Equal packets count once. */
-  function packetMoves({ nodes, packets, left }: GlobalState): ModelAction[] {
+  function packetActions({ nodes, packets, faultBudget }: GlobalState): ModelAction[] {
     const texts = new Map(packets.map((packet) => [numbers.textOf(packet), packet]));
     const sorted = [...texts].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, packet]) => packet);
     const all = (kind: 'deliver' | 'copy' | 'lose') =>
       sorted.map((packet): ModelAction => ({ kind, packet }));
     return [
       ...all('deliver'),
-      ...(left.copies > 0 ? all('copy') : []),
+      ...(faultBudget.copies > 0 ? all('copy') : []),
       ...(spec.isLossy ? all('lose') : []),
-      ...(spec.canCrashMidStep ? sorted.flatMap((packet) => midStepCrashes(packet, nodes, left)) : []),
+      ...(spec.canCrashMidStep ? sorted.flatMap((packet) => midStepCrashes(packet, nodes, faultBudget)) : []),
     ];
   }
 
@@ -154,10 +154,10 @@ function explore(spec: ModelSpec): StateSpace {
     return effects.slice(1).map((_, index) => ({ kind: 'deliver', packet, effects: index + 1 }));
   }
 
-  function moves(at: GlobalState): ModelAction[] {
-    const { crashes } = at.left;
+  function actions(at: GlobalState): ModelAction[] {
+    const { crashes } = at.faultBudget;
     return [
-      ...packetMoves(at),
+      ...packetActions(at),
       ...Object.keys(crashes).flatMap((node): ModelAction[] =>
         crashes[node]! > 0 ? [{ kind: 'crash', node }] : [],
       ),
@@ -165,37 +165,43 @@ function explore(spec: ModelSpec): StateSpace {
     ];
   }
 
-  function after(at: GlobalState, move: ModelAction): GlobalState {
-    switch (move.kind) {
+  function after(at: GlobalState, action: ModelAction): GlobalState {
+    switch (action.kind) {
       case 'copy': {
-        const packets = at.packets.toSpliced(indexOfPacket(at, move.packet) + 1, 0, { ...move.packet });
-        return { ...at, packets, left: { ...at.left, copies: at.left.copies - 1 } };
+        const packets = at.packets.toSpliced(indexOfPacket(at, action.packet) + 1, 0, { ...action.packet });
+        return { ...at, packets, faultBudget: { ...at.faultBudget, copies: at.faultBudget.copies - 1 } };
       }
       case 'lose':
-        return fireIdleTimers(without(at, move.packet));
+        return fireIdleTimers(without(at, action.packet));
       case 'deliver': {
-        const { packet, effects } = move;
+        const { packet, effects } = action;
         const rest = without(at, packet);
-        const charged =
-          effects === undefined ? rest : { ...rest, left: decrement(at.left, 'crashes', packet.to) };
-        return fireIdleTimers(feed(charged, packet.to, arrival(packet), effects));
+        const withBudgetSpent =
+          effects === undefined
+            ? rest
+            : { ...rest, faultBudget: decrement(at.faultBudget, 'crashes', packet.to) };
+        return fireIdleTimers(handleInput(withBudgetSpent, packet.to, arrival(packet), effects));
       }
       case 'crash': {
-        const outcome = restart(move.node, { node: at.nodes[move.node]!, sent: [] });
+        const outcome = restart(action.node, { node: at.nodes[action.node]!, sent: [] });
         return fireIdleTimers(
-          withOutcome({ ...at, left: decrement(at.left, 'crashes', move.node) }, move.node, outcome),
+          withOutcome(
+            { ...at, faultBudget: decrement(at.faultBudget, 'crashes', action.node) },
+            action.node,
+            outcome,
+          ),
         );
       }
       case 'timeout': {
-        const left = decrement(at.left, 'timeouts', `${move.node} ${move.timer}`);
-        return fireIdleTimers(fire({ ...at, left }, move.node, move.timer));
+        const faultBudget = decrement(at.faultBudget, 'timeouts', `${action.node} ${action.timer}`);
+        return fireIdleTimers(fire({ ...at, faultBudget }, action.node, action.timer));
       }
     }
   }
 
   function indexOfPacket({ packets }: GlobalState, packet: Packet): number {
-    const place = packets.indexOf(packet);
-    return place >= 0 ? place : packets.findIndex((each) => numbers.of(each) === numbers.of(packet));
+    const index = packets.indexOf(packet);
+    return index >= 0 ? index : packets.findIndex((each) => numbers.of(each) === numbers.of(packet));
   }
   const without = (at: GlobalState, packet: Packet): GlobalState => ({
     ...at,
@@ -203,25 +209,25 @@ function explore(spec: ModelSpec): StateSpace {
   });
 
   return {
-    start: (spec.opening ?? []).reduce(after, initialState()),
-    moves,
+    start: (spec.initialActions ?? []).reduce(after, initialState()),
+    actions,
     after,
-    keyOf: ({ nodes, packets, left, past }) =>
+    keyOf: ({ nodes, packets, faultBudget, history }) =>
       [
         names.map((name) => numbers.of(nodes[name])),
         packets.map(numbers.of).sort((one, other) => one - other),
-        numbers.of(left),
-        numbers.of(past),
+        numbers.of(faultBudget),
+        numbers.of(history),
       ].join('|'),
-    broken: spec.broken,
+    violation: spec.violation,
   };
 }
 
 /** The timers that can fire early. */
 export const enabledTimeouts = ({
   nodes,
-  left: { timeouts },
-}: Pick<GlobalState, 'left'> & {
+  faultBudget: { timeouts },
+}: Pick<GlobalState, 'faultBudget'> & {
   readonly nodes: Readonly<Record<NodeId, NodeLocalState>>;
 }): ModelAction<never>[] =>
   Object.keys(timeouts).flatMap((both): ModelAction<never>[] => {
@@ -239,9 +245,9 @@ function arrival(packet: Packet): Input<unknown> {
 }
 const arrivals = new WeakMap<Packet, Input<unknown>>();
 
-const decrement = (left: FaultBudget, of: 'crashes' | 'timeouts', key: string): FaultBudget => ({
-  ...left,
-  [of]: { ...left[of], [key]: left[of][key]! - 1 },
+const decrement = (budget: FaultBudget, of: 'crashes' | 'timeouts', key: string): FaultBudget => ({
+  ...budget,
+  [of]: { ...budget[of], [key]: budget[of][key]! - 1 },
 });
 
 function applyEffect(from: NodeId, { node, sent }: NodeTransition, effect: Effect<unknown>): NodeTransition {
@@ -285,7 +291,7 @@ const synced = (node: NodeLocalState): NodeLocalState => ({
 function createInterner() {
   const numbers = new Map<string, number>();
   const known = new WeakMap<object, { readonly text: string; readonly number: number }>();
-  const numbered = (text: string): number => {
+  const numberOfText = (text: string): number => {
     let number = numbers.get(text);
     if (number === undefined) numbers.set(text, (number = numbers.size));
     return number;
@@ -294,13 +300,14 @@ function createInterner() {
     let found = known.get(data);
     if (found === undefined) {
       const text = JSON.stringify(data);
-      known.set(data, (found = { text, number: numbered(text) }));
+      known.set(data, (found = { text, number: numberOfText(text) }));
     }
     return found;
   };
   const isObject = (data: unknown): data is object => typeof data === 'object' && data !== null;
   return {
-    of: (data: unknown): number => (isObject(data) ? intern(data).number : numbered(JSON.stringify(data))),
+    of: (data: unknown): number =>
+      isObject(data) ? intern(data).number : numberOfText(JSON.stringify(data)),
     textOf: (data: object): string => intern(data).text,
   };
 }

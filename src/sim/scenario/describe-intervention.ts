@@ -42,8 +42,8 @@ export function describeIntervention(intervention: Intervention): string {
   }
 }
 
-const describeLink = ({ from, to, ways }: Link): string =>
-  ways === 'both' ? `between ${from} and ${to}` : `from ${from} to ${to}`;
+const describeLink = ({ from, to, directions }: Link): string =>
+  directions === 'both' ? `between ${from} and ${to}` : `from ${from} to ${to}`;
 
 function describeCrashPoint(point: CrashPoint): string {
   if ('before' in point) return `right before ${point.before}${point.nth ? ` ${point.nth}` : ''}`;
@@ -52,8 +52,8 @@ function describeCrashPoint(point: CrashPoint): string {
 }
 
 export function ordinal(number: number): string {
-  const teen = number % 100 >= 11 && number % 100 <= 13;
-  return `${number}${teen ? 'th' : (['th', 'st', 'nd', 'rd'][number % 10] ?? 'th')}`;
+  const isTeen = number % 100 >= 11 && number % 100 <= 13;
+  return `${number}${isTeen ? 'th' : (['th', 'st', 'nd', 'rd'][number % 10] ?? 'th')}`;
 }
 
 /** `a is cut off from b and c`, or `a, b and c with d are cut off from each other` */

@@ -22,7 +22,7 @@ describe('watchScenario', () => {
     const whole = runScenario(ticking, parseScenario(`${text}\nuntil 300ms`)).trace;
     const run = watch(text);
     let increments = 1;
-    while (!run.goOn(300, () => true)) increments += 1;
+    while (!run.advanceTo(300, () => true)) increments += 1;
     expect(increments).toBeGreaterThan(40);
     expect(run.recording().trace.events).toEqual(whole.events);
     expect(run.recording().until).toBe(300);
@@ -30,7 +30,7 @@ describe('watchScenario', () => {
 
   it('records the length of the trace after each event of the world', () => {
     const run = watch('');
-    run.goOn(10);
+    run.advanceTo(10);
     // Two nodes start and set a timer. Then both timers fire and are set again.
     expect(run.recording().marks).toEqual([
       { at: 0, events: 0 },
@@ -45,17 +45,17 @@ describe('watchScenario', () => {
     const run = watch('at 15ms client c sends x to a', {
       program: () => inputLoggingProgram((input) => (input.kind === 'request' ? [send('z', '')] : [])),
     });
-    expect(run.goOn(500)).toBe(true);
+    expect(run.advanceTo(500)).toBe(true);
     const { halted, trace } = run.recording();
     expect(halted).toBe(true);
-    expect(trace.events.at(-1)).toMatchObject({ kind: 'broke', node: 'a' });
-    expect(run.goOn(900)).toBe(true);
+    expect(trace.events.at(-1)).toMatchObject({ kind: 'error', node: 'a' });
+    expect(run.advanceTo(900)).toBe(true);
     expect(run.recording().trace.events).toHaveLength(trace.events.length);
   });
 
   it('halts when the trace is full', () => {
     const run = watch('', {}, 30);
-    expect(run.goOn(10_000)).toBe(true);
+    expect(run.advanceTo(10_000)).toBe(true);
     expect(run.recording().halted).toBe(true);
     expect(run.recording().until).toBeLessThan(100);
   });

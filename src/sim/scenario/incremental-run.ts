@@ -29,7 +29,7 @@ export interface IncrementalRun {
    * Runs all events up to and including `until`. Returns false if `shouldYield` interrupted it: call it again
    * to continue.
    */
-  goOn(until: Time, shouldYield?: () => boolean): boolean;
+  advanceTo(until: Time, shouldYield?: () => boolean): boolean;
   recording(): Recording;
 }
 
@@ -66,7 +66,7 @@ export function watchScenario<State, Message, Command, Reply>(
   }
 
   return {
-    goOn(time, shouldYield = () => false) {
+    advanceTo(time, shouldYield = () => false) {
       if (halted) return true;
       const done = advance(time, shouldYield);
       // There may be more events at the time at which the run was interrupted.

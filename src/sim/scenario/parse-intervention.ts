@@ -9,44 +9,44 @@ interface CommandSyntax {
   readonly read: (values: PlaceholderValueTypes) => Intervention;
 }
 
-const forms: readonly CommandSyntax[] = [
-  form('cut {link}', 'cut n1 -> n2', ({ link }) => ({ kind: 'cut', ...link })),
-  form('heal everything', 'heal everything', () => ({ kind: 'heal-all' })),
-  form('heal {link}', 'heal n1 <-> n2', ({ link }) => ({ kind: 'heal', ...link })),
-  form('partition {groups}', 'partition n1 | n2 n3', ({ groups }) => ({ kind: 'partition', groups })),
+const grammar: readonly CommandSyntax[] = [
+  syntax('cut {link}', 'cut n1 -> n2', ({ link }) => ({ kind: 'cut', ...link })),
+  syntax('heal everything', 'heal everything', () => ({ kind: 'heal-all' })),
+  syntax('heal {link}', 'heal n1 <-> n2', ({ link }) => ({ kind: 'heal', ...link })),
+  syntax('partition {groups}', 'partition n1 | n2 n3', ({ groups }) => ({ kind: 'partition', groups })),
 
-  form('crash {node}', 'crash n1', ({ node }) => ({ kind: 'crash', node })),
-  form('crash {node} after effect {count}', 'crash n1 after effect 2', ({ node, count }) => ({
+  syntax('crash {node}', 'crash n1', ({ node }) => ({ kind: 'crash', node })),
+  syntax('crash {node} after effect {count}', 'crash n1 after effect 2', ({ node, count }) => ({
     kind: 'crash',
     node,
     point: { after: count },
   })),
-  form('crash {node} after {effect}', 'crash n1 after persist', ({ node, effect }) => ({
+  syntax('crash {node} after {effect}', 'crash n1 after persist', ({ node, effect }) => ({
     kind: 'crash',
     node,
     point: { after: effect },
   })),
-  form('crash {node} before {effect}', 'crash n1 before send', ({ node, effect }) => ({
+  syntax('crash {node} before {effect}', 'crash n1 before send', ({ node, effect }) => ({
     kind: 'crash',
     node,
     point: { before: effect },
   })),
-  form('crash {node} before {effect} {count}', 'crash n1 before persist 2', ({ node, effect, count }) => ({
+  syntax('crash {node} before {effect} {count}', 'crash n1 before persist 2', ({ node, effect, count }) => ({
     kind: 'crash',
     node,
     point: { before: effect, nth: count },
   })),
-  form('stop {node}', 'stop n1', ({ node }) => ({ kind: 'stop', node })),
-  form('restart {node}', 'restart n1', ({ node }) => ({ kind: 'restart', node })),
-  form('pause {node}', 'pause n1', ({ node }) => ({ kind: 'pause', node })),
-  form('resume {node}', 'resume n1', ({ node }) => ({ kind: 'resume', node })),
-  form('fire {word} of {node}', 'fire election of n1', ({ word, node }) => ({
+  syntax('stop {node}', 'stop n1', ({ node }) => ({ kind: 'stop', node })),
+  syntax('restart {node}', 'restart n1', ({ node }) => ({ kind: 'restart', node })),
+  syntax('pause {node}', 'pause n1', ({ node }) => ({ kind: 'pause', node })),
+  syntax('resume {node}', 'resume n1', ({ node }) => ({ kind: 'resume', node })),
+  syntax('fire {word} of {node}', 'fire election of n1', ({ word, node }) => ({
     kind: 'fire',
     node,
     timer: word,
   })),
 
-  form('client {client} sends {command} to {node}', 'client c1 sends deposit 5 to n1', (request) => ({
+  syntax('client {client} sends {command} to {node}', 'client c1 sends deposit 5 to n1', (request) => ({
     kind: 'request',
     client: request.client,
     to: request.node,
@@ -61,46 +61,50 @@ const forms: readonly CommandSyntax[] = [
     unsynced: word as 'lost',
   })),
   ...disk('torn writes {percent}', 'torn writes 50%', ({ percent }) => ({ torn: percent })),
-  ...disk('syncs take {time}', 'syncs take 900ms', ({ time }) => ({ syncTakes: time })),
-  clock('is right', () => ({ ahead: 0 })),
-  clock('is {time} ahead', ({ time }) => ({ ahead: time })),
-  clock('is {time} behind', ({ time }) => ({ ahead: 0 - time })),
+  ...disk('syncs take {time}', 'syncs take 900ms', ({ time }) => ({ syncLatency: time })),
+  clock('is right', () => ({ offset: 0 })),
+  clock('is {time} ahead', ({ time }) => ({ offset: time })),
+  clock('is {time} behind', ({ time }) => ({ offset: 0 - time })),
   clock('runs true', () => ({ drift: 0 })),
   clock('runs {drift} fast', ({ drift }) => ({ drift })),
   clock('runs {drift} slow', ({ drift }) => ({ drift: 0 - drift })),
 
-  form('lose message {count} from {from} to {to}', 'lose message 2 from n1 to n2', ({ count, from, to }) => ({
-    kind: 'lose',
-    from,
-    to,
-    nth: count,
-  })),
-  form(
+  syntax(
+    'lose message {count} from {from} to {to}',
+    'lose message 2 from n1 to n2',
+    ({ count, from, to }) => ({
+      kind: 'lose',
+      from,
+      to,
+      nth: count,
+    }),
+  ),
+  syntax(
     'duplicate message {count} from {from} to {to} after {time}',
     'duplicate message 2 from n1 to n2 after 30ms',
     ({ count, from, to, time }) => ({ kind: 'duplicate', from, to, nth: count, after: time }),
   ),
-  form(
+  syntax(
     'delay message {count} from {from} to {to} by {time}',
     'delay message 2 from n1 to n2 by 30ms',
     ({ count, from, to, time }) => ({ kind: 'delay', from, to, nth: count, by: time }),
   ),
   ...(['crashes', 'pauses', 'cuts', 'partitions'] as const).map((of) =>
-    form(
+    syntax(
       `${of} every {time} for {shortest} to {longest} until {until}`,
       `${of} every 500ms for 50ms to 200ms until 5s`,
       ({ time, shortest, longest, until }) => ({
         kind: 'random-faults',
         of,
         every: time,
-        lasting: [shortest, longest],
+        duration: [shortest, longest],
         until,
       }),
     ),
   ),
 ];
 
-function form(pattern: string, example: string, read: CommandSyntax['read']): CommandSyntax {
+function syntax(pattern: string, example: string, read: CommandSyntax['read']): CommandSyntax {
   return { pattern, example, read };
 }
 
@@ -111,10 +115,10 @@ type Settings<Kind extends 'network' | 'disk' | 'clock'> = (
 /** A setting for all links, or for one. */
 function network(pattern: string, example: string, faults: Settings<'network'>): CommandSyntax[] {
   return [
-    form(pattern, example, (all) => ({ kind: 'network', faults: faults(all) })),
-    form(`${pattern} on {link}`, `${example} on n1 -> n2`, (all) => {
-      const { from, to, ways }: Link = all.link;
-      return { kind: 'network', link: { from, to, ways }, faults: faults(all) };
+    syntax(pattern, example, (all) => ({ kind: 'network', faults: faults(all) })),
+    syntax(`${pattern} on {link}`, `${example} on n1 -> n2`, (all) => {
+      const { from, to, directions }: Link = all.link;
+      return { kind: 'network', link: { from, to, directions }, faults: faults(all) };
     }),
   ];
 }
@@ -122,8 +126,8 @@ function network(pattern: string, example: string, faults: Settings<'network'>):
 /** A setting for all disks, or for one. */
 function disk(pattern: string, example: string, faults: Settings<'disk'>): CommandSyntax[] {
   return [
-    form(pattern, example, (all) => ({ kind: 'disk', faults: faults(all) })),
-    form(`${pattern} on {node}`, `${example} on n1`, (all) => ({
+    syntax(pattern, example, (all) => ({ kind: 'disk', faults: faults(all) })),
+    syntax(`${pattern} on {node}`, `${example} on n1`, (all) => ({
       kind: 'disk',
       node: all.node,
       faults: faults(all),
@@ -133,7 +137,7 @@ function disk(pattern: string, example: string, faults: Settings<'disk'>): Comma
 
 function clock(pattern: string, faults: Settings<'clock'>): CommandSyntax {
   const example = pattern.replace('{time}', '30ms').replace('{drift}', '10%');
-  return form(`clock of {node} ${pattern}`, `clock of n1 ${example}`, (all) => ({
+  return syntax(`clock of {node} ${pattern}`, `clock of n1 ${example}`, (all) => ({
     kind: 'clock',
     node: all.node,
     faults: faults(all),
@@ -141,9 +145,9 @@ function clock(pattern: string, faults: Settings<'clock'>): CommandSyntax {
 }
 
 /** An example of every command. */
-export const interventionSyntaxExamples: readonly string[] = forms.map(({ example }) => example);
+export const interventionSyntaxExamples: readonly string[] = grammar.map(({ example }) => example);
 
-const matchers = forms.map(({ pattern, read }) => {
+const matchers = grammar.map(({ pattern, read }) => {
   const source = pattern
     .replaceAll(' ', '\\s+')
     .replaceAll(/\{(\w+)\}/g, (_, placeholder: keyof PlaceholderValueTypes) => {
@@ -169,10 +173,11 @@ export function parseIntervention(text: string): Intervention | string {
 function describeSyntaxError(text: string): string {
   const [word = ''] = text.split(/\s+/);
   const firstWord = ({ pattern }: CommandSyntax) => pattern.split(' ')[0]!;
-  const words = [...new Set(forms.map(firstWord))];
-  const near = words.includes(word) ? word : closestMatch(word, words);
-  if (near === undefined) return `“${text}” is not a command. Commands begin with ${words.join(', ')}.`;
-  const examples = forms.filter((each) => firstWord(each) === near).map(({ example }) => example);
-  const wrong = near === word ? `“${text}” is not a valid ${word} command.` : `“${word}” is not a command.`;
-  return `${wrong} Write: ${examples.join(', or: ')}`;
+  const words = [...new Set(grammar.map(firstWord))];
+  const closest = words.includes(word) ? word : closestMatch(word, words);
+  if (closest === undefined) return `“${text}” is not a command. Commands begin with ${words.join(', ')}.`;
+  const examples = grammar.filter((each) => firstWord(each) === closest).map(({ example }) => example);
+  const problem =
+    closest === word ? `“${text}” is not a valid ${word} command.` : `“${word}” is not a command.`;
+  return `${problem} Write: ${examples.join(', or: ')}`;
 }

@@ -8,7 +8,7 @@ const problems = (text: string, known?: ScenarioContext) => {
     parseScenario(text, known);
   } catch (error) {
     expect(error).toBeInstanceOf(ScenarioError);
-    return (error as ScenarioError).problems.map(({ line, sentence }) => `${line}: ${sentence}`);
+    return (error as ScenarioError).problems.map(({ line, message }) => `${line}: ${message}`);
   }
   return [];
 };
@@ -34,7 +34,7 @@ describe('parseScenario', () => {
       seed: 7,
       nodes: ['n1', 'n2', 'n3'],
       script: [
-        { at: 0, intervention: { kind: 'cut', from: 'n1', to: 'n2', ways: 'one' } },
+        { at: 0, intervention: { kind: 'cut', from: 'n1', to: 'n2', directions: 'one' } },
         { at: 120, intervention: { kind: 'crash', node: 'n1' } },
         { at: 120, intervention: { kind: 'restart', node: 'n1' } },
         { at: 1620, intervention: { kind: 'stop', node: 'n2' } },
@@ -50,8 +50,8 @@ describe('parseScenario', () => {
   });
 
   it.each<[string, unknown]>([
-    ['cut a<->b', { kind: 'cut', from: 'a', to: 'b', ways: 'both' }],
-    ['heal  a  ->  b-2', { kind: 'heal', from: 'a', to: 'b-2', ways: 'one' }],
+    ['cut a<->b', { kind: 'cut', from: 'a', to: 'b', directions: 'both' }],
+    ['heal  a  ->  b-2', { kind: 'heal', from: 'a', to: 'b-2', directions: 'one' }],
     ['heal everything', { kind: 'heal-all' }],
     ['partition a b | c | d', { kind: 'partition', groups: [['a', 'b'], ['c'], ['d']] }],
     ['crash a after effect 2', { kind: 'crash', node: 'a', point: { after: 2 } }],
@@ -72,21 +72,21 @@ describe('parseScenario', () => {
       'latency about 10ms on a -> b',
       {
         kind: 'network',
-        link: { from: 'a', to: 'b', ways: 'one' },
+        link: { from: 'a', to: 'b', directions: 'one' },
         faults: { latency: { kind: 'exponential', mean: 10 } },
       },
     ],
     ['loss 2.5%', { kind: 'network', faults: { loss: 0.025 } }],
     [
       'duplication 7% on a <-> b',
-      { kind: 'network', link: { from: 'a', to: 'b', ways: 'both' }, faults: { duplication: 0.07 } },
+      { kind: 'network', link: { from: 'a', to: 'b', directions: 'both' }, faults: { duplication: 0.07 } },
     ],
     ['reordering 100%', { kind: 'network', faults: { reordering: 1 } }],
     ['unsynced writes are some on a', { kind: 'disk', node: 'a', faults: { unsynced: 'some' } }],
     ['torn writes 50%', { kind: 'disk', faults: { torn: 0.5 } }],
-    ['syncs take 2s on n1', { kind: 'disk', node: 'n1', faults: { syncTakes: 2000 } }],
-    ['clock of a is 30ms behind', { kind: 'clock', node: 'a', faults: { ahead: -30 } }],
-    ['clock of a is right', { kind: 'clock', node: 'a', faults: { ahead: 0 } }],
+    ['syncs take 2s on n1', { kind: 'disk', node: 'n1', faults: { syncLatency: 2000 } }],
+    ['clock of a is 30ms behind', { kind: 'clock', node: 'a', faults: { offset: -30 } }],
+    ['clock of a is right', { kind: 'clock', node: 'a', faults: { offset: 0 } }],
     ['clock of a runs 0.5% fast', { kind: 'clock', node: 'a', faults: { drift: 5_000 } }],
     ['clock of a runs 10% slow', { kind: 'clock', node: 'a', faults: { drift: -100_000 } }],
     ['lose message 2 from a to b', { kind: 'lose', from: 'a', to: 'b', nth: 2 }],
@@ -97,7 +97,7 @@ describe('parseScenario', () => {
     ['delay message 2 from a to b by 9ms', { kind: 'delay', from: 'a', to: 'b', nth: 2, by: 9 }],
     [
       'cuts every 500ms for 50ms to 200ms until 5s',
-      { kind: 'random-faults', of: 'cuts', every: 500, lasting: [50, 200], until: 5000 },
+      { kind: 'random-faults', of: 'cuts', every: 500, duration: [50, 200], until: 5000 },
     ],
   ])('understands: %s', (line, what) => {
     expect(interventionsOf(line)).toEqual([what]);
@@ -143,8 +143,8 @@ describe('parseScenario', () => {
       'delay message 0 from a to b by 5ms',
       'Messages on a link are numbered from 1, so there is no message 0.',
     ],
-  ])('rejects: %s', (line, sentence) => {
-    expect(problems(line, { nodes: ['a', 'b', 'n1'] })[0]).toContain(sentence);
+  ])('rejects: %s', (line, message) => {
+    expect(problems(line, { nodes: ['a', 'b', 'n1'] })[0]).toContain(message);
   });
 
   it('rejects a second seed line', () => {

@@ -29,13 +29,14 @@ export function parseScenario(text: string, context: ScenarioContext = {}): Scen
     const lineText = raw.trim();
     if (lineText.startsWith('#')) builder.readComment(lineText);
     if (lineText === '' || lineText.startsWith('#')) return;
-    builder.note(index + 1, builder.readHead(lineText) ?? builder.readCommand(lineText, index + 1));
+    builder.report(index + 1, builder.readHead(lineText) ?? builder.readCommand(lineText, index + 1));
   });
   const nodes = builder.head.nodes.length > 0 ? builder.head.nodes : context.nodes;
-  for (const { line, intervention: what } of builder.script) {
-    builder.note(
+  for (const { line, intervention } of builder.script) {
+    builder.report(
       line,
-      (nodes && validateIntervention(what, nodes)) ?? validateCommandText(what, context.readCommand),
+      (nodes && validateIntervention(intervention, nodes)) ??
+        validateCommandText(intervention, context.readCommand),
     );
   }
   if (builder.problems.length > 0) throw new ScenarioError(builder.problems.sort((a, b) => a.line - b.line));
@@ -61,8 +62,8 @@ class ScenarioBuilder {
   private at = 0;
   private comment = '';
 
-  note(line: number, sentence: string | undefined): void {
-    if (sentence) this.problems.push({ line, sentence });
+  report(line: number, message: string | undefined): void {
+    if (message) this.problems.push({ line, message });
   }
 
   /**
@@ -86,13 +87,13 @@ class ScenarioBuilder {
   readCommand(lineText: string, line: number): string {
     const timed = readTimedCommand(lineText, this.at);
     if (typeof timed === 'string') return timed;
-    const what = parseIntervention(timed.command);
-    if (typeof what === 'string') return what;
+    const intervention = parseIntervention(timed.command);
+    if (typeof intervention === 'string') return intervention;
     const { at, event } = timed;
     this.at = at;
-    const says = this.comment === '' ? {} : { says: this.comment };
+    const caption = this.comment === '' ? {} : { caption: this.comment };
     this.comment = '';
-    this.script.push({ at, ...(event === undefined ? {} : { event }), intervention: what, ...says, line });
+    this.script.push({ at, ...(event === undefined ? {} : { event }), intervention, ...caption, line });
     return noError;
   }
 }

@@ -71,7 +71,7 @@ function readGroups(text: string): NodeId[][] {
 
 function readLink(text: string): Link {
   const [from, to] = text.split(/\s*<?->\s*/) as [NodeId, NodeId];
-  return { from, to, ways: text.includes('<->') ? 'both' : 'one' };
+  return { from, to, directions: text.includes('<->') ? 'both' : 'one' };
 }
 
 function readLatency(text: string): Latency {

@@ -9,9 +9,11 @@ import { ordinal, describeIntervention } from './describe-intervention.ts';
 const name = fc.stringMatching(/^[A-Za-z]\w{0,4}(-\w{1,3})?$/);
 const time = fc.nat({ max: 100_000 });
 const chance = fc.nat({ max: 1000 }).map((thousandths) => thousandths / 1000);
-const ways = fc.constantFrom('one' as const, 'both' as const);
+const directions = fc.constantFrom('one' as const, 'both' as const);
 const ends = fc.tuple(name, name).filter(([from, to]) => from !== to);
-const link = fc.record({ ends, ways }).map(({ ends: [from, to], ways }) => ({ from, to, ways }));
+const link = fc
+  .record({ ends, directions })
+  .map(({ ends: [from, to], directions }) => ({ from, to, directions }));
 const count = fc.integer({ min: 1, max: 999 });
 const effect = fc.constantFrom(...effectKinds);
 const command = fc.oneof(
@@ -70,7 +72,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
       faults: fc.oneof(
         fc.constantFrom('lost' as const, 'kept' as const, 'some' as const).map((unsynced) => ({ unsynced })),
         chance.map((torn) => ({ torn })),
-        time.map((syncTakes) => ({ syncTakes })),
+        time.map((syncLatency) => ({ syncLatency })),
       ),
     })
     .map(({ node, faults }) => ({ kind: 'disk', faults, ...node }) as Intervention),
@@ -78,7 +80,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
     kind: fc.constant('clock' as const),
     node: name,
     faults: fc.oneof(
-      fc.integer({ min: -5000, max: 5000 }).map((ahead) => ({ ahead })),
+      fc.integer({ min: -5000, max: 5000 }).map((offset) => ({ offset })),
       fc.integer({ min: -999_999, max: 999_999 }).map((drift) => ({ drift })),
     ),
   }),
@@ -95,7 +97,7 @@ const interventions: fc.Arbitrary<Intervention> = fc.oneof(
     kind: fc.constant('random-faults' as const),
     of: fc.constantFrom('crashes' as const, 'pauses' as const, 'cuts' as const, 'partitions' as const),
     every: count,
-    lasting: span,
+    duration: span,
     until: time,
   }),
 );

@@ -27,7 +27,7 @@ export function printScript(script: readonly ScriptLine[]): string[] {
           ? ''
           : `at ${printTime(line.at)} `;
     previousTime = line.at;
-    const comment = line.says === undefined ? [] : [`# ${line.says}`];
+    const comment = line.caption === undefined ? [] : [`# ${line.caption}`];
     return [...comment, ...printIntervention(line.intervention).map((command) => when + command)];
   });
 }
@@ -78,7 +78,7 @@ export function printIntervention(intervention: Intervention): string[] {
         `delay message ${intervention.nth} from ${intervention.from} to ${intervention.to} by ${printTime(intervention.by)}`,
       ];
     case 'random-faults': {
-      const [shortest, longest] = intervention.lasting.map(printTime);
+      const [shortest, longest] = intervention.duration.map(printTime);
       return [
         `${intervention.of} every ${printTime(intervention.every)} for ${shortest} to ${longest} until ${printTime(intervention.until)}`,
       ];
@@ -86,7 +86,8 @@ export function printIntervention(intervention: Intervention): string[] {
   }
 }
 
-const printLink = ({ from, to, ways }: Link): string => `${from} ${ways === 'both' ? '<->' : '->'} ${to}`;
+const printLink = ({ from, to, directions }: Link): string =>
+  `${from} ${directions === 'both' ? '<->' : '->'} ${to}`;
 
 const printPoint = (point: CrashPoint): string =>
   'before' in point
@@ -113,16 +114,16 @@ const printLinkFaults = ({ latency, loss, duplication, reordering }: Partial<Lin
   ...(reordering === undefined ? [] : [`reordering ${printPercent(reordering)}`]),
 ];
 
-const printDiskFaults = ({ unsynced, torn, syncTakes }: Partial<DiskFaults>): string[] => [
+const printDiskFaults = ({ unsynced, torn, syncLatency }: Partial<DiskFaults>): string[] => [
   ...(unsynced === undefined ? [] : [`unsynced writes are ${unsynced}`]),
   ...(torn === undefined ? [] : [`torn writes ${printPercent(torn)}`]),
-  ...(syncTakes === undefined ? [] : [`syncs take ${printTime(syncTakes)}`]),
+  ...(syncLatency === undefined ? [] : [`syncs take ${printTime(syncLatency)}`]),
 ];
 
-const printClockFaults = ({ ahead, drift }: Partial<ClockFaults>): string[] => [
-  ...(ahead === undefined
+const printClockFaults = ({ offset, drift }: Partial<ClockFaults>): string[] => [
+  ...(offset === undefined
     ? []
-    : [ahead === 0 ? 'is right' : `is ${printTime(Math.abs(ahead))} ${ahead > 0 ? 'ahead' : 'behind'}`]),
+    : [offset === 0 ? 'is right' : `is ${printTime(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`]),
   ...(drift === undefined
     ? []
     : [drift === 0 ? 'runs true' : `runs ${Math.abs(drift) / 10_000}% ${drift > 0 ? 'fast' : 'slow'}`]),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { send, setTimer } from '../effects.ts';
-import { keptUnless } from '../check-result.ts';
+import { toCheckResult } from '../check-result.ts';
 import type { Effect } from '../program.ts';
 import { inputLoggingProgram, type InputLog } from '../world/test-helpers.ts';
 import { parseScenario } from './parse.ts';
@@ -33,21 +33,21 @@ describe('runScenario', () => {
     ],
     ['crashes every 1ms for 1ms to 2ms until 99999s', 'occur more than 1000 times'],
     ['cuts every 1ms for 1ms to 2ms until 600ms\n'.repeat(2), 'occur more than 1000 times'],
-  ])('rejects one that would freeze the page: %s', (text, sentence) => {
-    expect(() => run(text)).toThrow(sentence);
+  ])('rejects one that would freeze the page: %s', (text, message) => {
+    expect(() => run(text)).toThrow(message);
   });
 
   it('stops when the check after each event fails', () => {
-    const always: System<InputLog, string>['always'] = (world) =>
+    const invariant: System<InputLog, string>['invariant'] = (world) =>
       world.state('b').length > 1 ? 'b has heard of it' : undefined;
-    const { failure, world } = run('client c1 sends hello to a\nat 100ms crash a', { always });
-    expect(failure).toEqual({ kind: 'broken', of: 'always', sentence: 'b has heard of it' });
+    const { failure, world } = run('client c1 sends hello to a\nat 100ms crash a', { invariant });
+    expect(failure).toEqual({ kind: 'violated', source: 'invariant', message: 'b has heard of it' });
     expect(world.now).toBe(20);
   });
 
   it('checks the whole run at the end', () => {
-    const { checkResult } = run('', { inTheEnd: ({ events }) => keptUnless(`${events.length} events`) });
-    expect(checkResult).toEqual({ kind: 'broken', of: 'inTheEnd', sentence: '2 events' });
+    const { checkResult } = run('', { finalCheck: ({ events }) => toCheckResult(`${events.length} events`) });
+    expect(checkResult).toEqual({ kind: 'violated', source: 'finalCheck', message: '2 events' });
   });
 
   it('reports a broken rule as a failure, and ends the trace with it', () => {
@@ -55,13 +55,13 @@ describe('runScenario', () => {
       program: () => inputLoggingProgram(() => [send('z', '')]),
     });
     expect(failure).toEqual({
-      kind: 'broken',
-      of: 'rule',
+      kind: 'violated',
+      source: 'error',
       node: 'a',
-      sentence: 'a sent a message to z, which doesn’t exist. The nodes are a, b.',
+      message: 'a sent a message to z, which doesn’t exist. The nodes are a, b.',
     });
-    expect(trace.events.at(-1)).toMatchObject({ kind: 'broke' });
-    expect(trace.events.filter(({ kind }) => kind === 'broke')).toHaveLength(1);
+    expect(trace.events.at(-1)).toMatchObject({ kind: 'error' });
+    expect(trace.events.filter(({ kind }) => kind === 'error')).toHaveLength(1);
   });
 
   it('gives up a run that never settles, and says so at the end of the trace', () => {
@@ -70,10 +70,10 @@ describe('runScenario', () => {
       parseScenario('', system),
       { budget: 50 },
     );
-    expect(failure?.sentence).toMatch(
+    expect(failure?.message).toMatch(
       /^The run is still going after 50 events, .*[ab]’s again timer fires next/,
     );
-    expect(trace.events.at(-1)).toMatchObject({ kind: 'broke', sentence: failure?.sentence });
+    expect(trace.events.at(-1)).toMatchObject({ kind: 'error', message: failure?.message });
   });
 
   it('can return the world before its first event, to run it step by step', () => {
@@ -87,10 +87,10 @@ describe('runScenario', () => {
 describe('formatRun', () => {
   it('ends with the result of the checks', () => {
     expect(formatRun(run(''))).toBe('  0ms  a starts\n  0ms  b starts\n\nAll guarantees held.\n');
-    const sentence = 'Nothing happened.';
-    const formatted = (kind: 'broken' | 'unknown') =>
-      formatRun(run('', { inTheEnd: () => ({ kind, sentence }) }));
-    expect(formatted('broken')).toMatch(/\n\nBroken: Nothing happened\.\n$/);
+    const message = 'Nothing happened.';
+    const formatted = (kind: 'violated' | 'unknown') =>
+      formatRun(run('', { finalCheck: () => ({ kind, message }) }));
+    expect(formatted('violated')).toMatch(/\n\nBroken: Nothing happened\.\n$/);
     expect(formatted('unknown')).toMatch(/\n\nInconclusive: Nothing happened\.\n$/);
   });
 });

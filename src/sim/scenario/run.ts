@@ -1,6 +1,6 @@
-import type { SomeFaults } from '../faults.ts';
+import type { PartialFaults } from '../faults.ts';
 import type { Script } from '../intervention.ts';
-import { kept, type CheckResult } from '../check-result.ts';
+import { ok, type CheckResult } from '../check-result.ts';
 import type { NodeId, Program } from '../program.ts';
 import type { Time } from '../time.ts';
 import { maxParticipants, type Trace } from '../trace/trace.ts';
@@ -19,9 +19,9 @@ export interface System<State = unknown, Message = unknown, Command = unknown, R
   /** @param scenario the one that's starting, if the run has one */
   program(node: NodeId, scenario?: Scenario): Program<State, Message, Command, Reply>;
   /** See `WorldOptions`. */
-  readonly keepsMessages?: boolean;
+  readonly retainsMessages?: boolean;
   readonly clients?: ClientOptions<Reply>;
-  readonly faults?: SomeFaults;
+  readonly faults?: PartialFaults;
   /**
    * Parses a client command in a scenario, such as `deposit 5`. By default, commands are JSON or text.
    *
@@ -29,9 +29,9 @@ export interface System<State = unknown, Message = unknown, Command = unknown, R
    */
   readCommand?(text: string): Command;
   /** An invariant, checked after every event. Returns a message if it's violated. */
-  always?(world: World<State, Command>): string | undefined;
+  invariant?(world: World<State, Command>): string | undefined;
   /** A property of the whole run, checked when it ends. */
-  inTheEnd?(trace: Trace, world: World<State, Command>): CheckResult;
+  finalCheck?(trace: Trace, world: World<State, Command>): CheckResult;
 }
 
 export interface ScenarioRun<State = unknown, Command = unknown> {
@@ -45,15 +45,15 @@ export interface ScenarioRun<State = unknown, Command = unknown> {
   readonly error?: WorldError;
 }
 
-/** Why a run failed: a program caused a `WorldError` (`rule`), or one of the system's checks failed. */
+/** Why a run failed: a program caused a `WorldError` (`error`), or one of the system's checks failed. */
 export interface RunViolation {
-  readonly of: 'rule' | 'always' | 'inTheEnd';
-  readonly sentence: string;
+  readonly source: 'error' | 'invariant' | 'finalCheck';
+  readonly message: string;
   /** The node whose program broke the rule, if it is known. */
   readonly node?: NodeId;
 }
 
-type ViolatedResult = RunViolation & { readonly kind: 'broken' };
+type ViolatedResult = RunViolation & { readonly kind: 'violated' };
 
 export interface RunScenarioOptions {
   readonly trace?: boolean | number | 'clients';
@@ -72,41 +72,44 @@ export function runScenario<State, Message, Command, Reply>(
   { budget, ...options }: RunScenarioOptions = {},
 ): ScenarioRun<State, Command> {
   const world = startScenario(system, scenario, options);
-  const { end, error } = runUntilViolation(system, world, scenario.until ?? undefined, budget);
-  const trace = end ? withEnd(world.trace(), world.now, end) : world.trace();
-  const checkResult = end ?? inTheEnd(system.inTheEnd?.(trace, world) ?? kept);
+  const { violation, error } = runUntilViolation(system, world, scenario.until ?? undefined, budget);
+  const trace = violation ? withErrorEvent(world.trace(), world.now, violation) : world.trace();
+  const checkResult = violation ?? toFinalResult(system.finalCheck?.(trace, world) ?? ok);
   return {
     world,
     trace,
     checkResult,
-    failure: checkResult.kind === 'broken' ? checkResult : null,
+    failure: checkResult.kind === 'violated' ? checkResult : null,
     ...(error && { error }),
   };
 }
 
-const inTheEnd = (result: CheckResult): CheckResult<RunViolation> =>
-  result.kind === 'broken' ? { ...result, of: 'inTheEnd' } : result;
+const toFinalResult = (result: CheckResult): CheckResult<RunViolation> =>
+  result.kind === 'violated' ? { ...result, source: 'finalCheck' } : result;
 
 function runUntilViolation<State, Message, Command, Reply>(
-  { always }: System<State, Message, Command, Reply>,
+  { invariant }: System<State, Message, Command, Reply>,
   world: World<State, Command>,
   until: Time | undefined,
   budget: number | undefined,
-): { readonly end?: ViolatedResult; readonly error?: WorldError } {
+): { readonly violation?: ViolatedResult; readonly error?: WorldError } {
   try {
-    const sentence = world.run({ until, budget, stopIf: always && (() => always(world)) });
-    return sentence === undefined ? {} : { end: { kind: 'broken', of: 'always', sentence } };
+    const message = world.run({ until, budget, stopIf: invariant && (() => invariant(world)) });
+    return message === undefined ? {} : { violation: { kind: 'violated', source: 'invariant', message } };
   } catch (error) {
     if (!(error instanceof WorldError)) throw error;
-    const { message: sentence, node } = error;
-    return { end: { kind: 'broken', of: 'rule', sentence, ...(node !== undefined && { node }) }, error };
+    const { message, node } = error;
+    return {
+      violation: { kind: 'violated', source: 'error', message, ...(node !== undefined && { node }) },
+      error,
+    };
   }
 }
 
 /** Appends the reason to the trace of an aborted run, for consumers that have only the trace. */
-function withEnd(trace: Trace, at: Time, { of, sentence, node }: RunViolation): Trace {
-  if (of !== 'rule' || node === undefined || trace.events.at(-1)?.kind === 'broke') return trace;
-  return { ...trace, events: [...trace.events, { at, kind: 'broke', node, sentence }] };
+function withErrorEvent(trace: Trace, at: Time, { source, message, node }: RunViolation): Trace {
+  if (source !== 'error' || node === undefined || trace.events.at(-1)?.kind === 'error') return trace;
+  return { ...trace, events: [...trace.events, { at, kind: 'error', node, message }] };
 }
 
 /** The limit on a scenario's random faults, because each line generates all of its faults at once. */
@@ -118,14 +121,17 @@ const maxRandomFaults = 1_000;
  * @throws WorldError
  */
 function enforceSizeLimits(nodes: readonly NodeId[], script: Script): void {
-  const clients = script.flatMap(({ intervention: what }) => (what.kind === 'request' ? [what.client] : []));
+  const clients = script.flatMap(({ intervention }) =>
+    intervention.kind === 'request' ? [intervention.client] : [],
+  );
   const names = new Set([...nodes, ...clients]).size;
   if (names > maxParticipants)
     throw new WorldError(
       `This scenario has ${names} nodes and clients, but the limit is ${maxParticipants}.`,
     );
   const randomFaults = script.reduce(
-    (sum, { intervention: what }) => (what.kind === 'random-faults' ? sum + what.until / what.every : sum),
+    (sum, { intervention }) =>
+      intervention.kind === 'random-faults' ? sum + intervention.until / intervention.every : sum,
     0,
   );
   if (randomFaults > maxRandomFaults)
@@ -151,7 +157,7 @@ export function startScenario<State, Message, Command, Reply>(
   return createWorld({
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, system.program(name, scenario)])),
-    keepsMessages: system.keepsMessages,
+    retainsMessages: system.retainsMessages,
     clients: system.clients,
     faults: system.faults,
     script: script as Script<Command | string>,

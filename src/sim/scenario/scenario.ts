@@ -19,7 +19,7 @@ export interface Scenario {
 export interface ScenarioProblem {
   /** The first line is 1. */
   readonly line: number;
-  readonly sentence: string;
+  readonly message: string;
 }
 
 /** A scenario that cannot be parsed. The message lists every problem with its line. */
@@ -28,7 +28,7 @@ export class ScenarioError extends Error {
   readonly problems: readonly ScenarioProblem[];
 
   constructor(problems: readonly ScenarioProblem[]) {
-    super(problems.map(({ line, sentence }) => `Line ${line}: ${sentence}`).join('\n'));
+    super(problems.map(({ line, message }) => `Line ${line}: ${message}`).join('\n'));
     this.problems = problems;
   }
 }

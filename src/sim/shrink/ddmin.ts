@@ -9,18 +9,18 @@ export function* ddmin<Item>(
   items: readonly Item[],
   fails: (items: readonly Item[]) => Steps<boolean>,
 ): Steps<readonly Item[]> {
-  let kept = items;
+  let remaining = items;
   let parts = 2;
-  while (kept.length > 0) {
-    const size = Math.ceil(kept.length / parts);
-    const smaller = yield* removeOneChunk(kept, size, fails);
+  while (remaining.length > 0) {
+    const size = Math.ceil(remaining.length / parts);
+    const smaller = yield* removeOneChunk(remaining, size, fails);
     if (smaller) {
-      kept = smaller;
+      remaining = smaller;
       parts = Math.max(parts - 1, 2);
     } else if (size === 1) break;
-    else parts = Math.min(parts * 2, kept.length);
+    else parts = Math.min(parts * 2, remaining.length);
   }
-  return kept;
+  return remaining;
 }
 
 function* removeOneChunk<Item>(

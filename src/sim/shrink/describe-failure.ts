@@ -18,7 +18,7 @@ export const describeFailure = (shrunk: ShrinkResult): string =>
 export function describeShrunk({ scenario, failure, lines, runs }: ShrinkResult): string[] {
   const steps = describeScript(scenario.script);
   return [
-    `With seed ${scenario.seed}: ${failure.sentence}`,
+    `With seed ${scenario.seed}: ${failure.message}`,
     steps.length === 0
       ? 'It fails even without any faults.'
       : `Minimal reproduction (${steps.length} of ${lines} lines, found in ${runs} runs):`,
@@ -28,4 +28,4 @@ export function describeShrunk({ scenario, failure, lines, runs }: ShrinkResult)
 
 /** Describes each line of a script, with its time. */
 export const describeScript = (script: Script): string[] =>
-  script.map(({ at, intervention: what }) => `  ${`${at}ms`.padStart(7)}  ${describeIntervention(what)}`);
+  script.map(({ at, intervention }) => `  ${`${at}ms`.padStart(7)}  ${describeIntervention(intervention)}`);

@@ -18,7 +18,7 @@ export function pinRandomness(scenario: Scenario, trace: Trace, nodes: readonly 
   };
   const lines = [
     noRandomFaults,
-    ...messageFaults(trace).map((what) => ({ at: 0, intervention: what })),
+    ...messageFaults(trace).map((intervention) => ({ at: 0, intervention })),
     ...script,
   ];
   // The sort is stable, so lines with the same time keep their order.
@@ -43,6 +43,6 @@ function messageFaults(trace: Trace): Intervention[] {
     if (nth === undefined) return [];
     if (event.kind === 'duplicate') return [{ kind: 'duplicate', from, to, nth, after: event.after }];
     if (event.kind === 'delay') return [{ kind: 'delay', from, to, nth, by: event.by }];
-    return event.why === 'loss' ? [{ kind: 'lose', from, to, nth }] : [];
+    return event.reason === 'loss' ? [{ kind: 'lose', from, to, nth }] : [];
   });
 }

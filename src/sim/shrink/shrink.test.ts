@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { system } from '../fixtures/naive-register.ts';
 import { system as pingAck } from '../fixtures/ping-ack.ts';
 import { send } from '../effects.ts';
-import { keptUnless } from '../check-result.ts';
+import { toCheckResult } from '../check-result.ts';
 import { parseScenario } from '../scenario/parse.ts';
 import { runScenario, type System } from '../scenario/run.ts';
 import { hashTrace } from '../trace/hash.ts';
@@ -61,7 +61,7 @@ describe('shrink', () => {
     expect(shrunk.lines).toBeGreaterThan(50);
     expect(shrunk.scenario.script.length).toBeLessThanOrEqual(4);
     expect(runScenario(system, shrunk.scenario).failure).toEqual(shrunk.failure);
-    expect(shrunk.failure.of).toBe('inTheEnd');
+    expect(shrunk.failure.source).toBe('finalCheck');
   });
 
   it('keeps only lines that are necessary', () => {
@@ -81,8 +81,8 @@ describe('shrink', () => {
             ? Array.from({ length: 9 }, (_, n) => send(n % 2 ? 'b' : 'c', `${n}`))
             : [],
         ),
-      inTheEnd: (_, world) =>
-        keptUnless(world.state('b').includes('a: 5') ? undefined : 'b has never heard of 5.'),
+      finalCheck: (_, world) =>
+        toCheckResult(world.state('b').includes('a: 5') ? undefined : 'b has never heard of 5.'),
     };
     const seeds = Array.from({ length: 100 }, (_, index) => index + 1);
     const scenario = parseScenario('loss 50%', talkative);
@@ -101,12 +101,12 @@ describe('shrink', () => {
         inputLoggingProgram((input) =>
           input.kind === 'request' && input.command === 'bang' ? [send('z', '')] : [],
         ),
-      inTheEnd: ({ events }) =>
-        keptUnless(events.some(({ kind }) => kind === 'crash') ? 'Somebody crashed.' : undefined),
+      finalCheck: ({ events }) =>
+        toCheckResult(events.some(({ kind }) => kind === 'crash') ? 'Somebody crashed.' : undefined),
     };
     const scenario = parseScenario('client c1 sends bang to a\nat 5ms crash b\nat 20ms crash a', twoBugs);
     const shrunk = shrink(twoBugs, scenario)!;
-    expect(shrunk.failure.of).toBe('rule');
+    expect(shrunk.failure.source).toBe('error');
     expect(shrunk.scenario.script).toHaveLength(1);
   });
 
@@ -146,11 +146,11 @@ describe('describeFailure', () => {
   it('ends with a scenario that fails with the same sentence', () => {
     const text = description.split('To reproduce it, run this scenario in the browser or in Node:\n')[1]!;
     const { failure } = runScenario(system, parseScenario(text, system));
-    expect(description).toContain(failure!.sentence);
+    expect(description).toContain(failure!.message);
   });
 
   it('says if the system fails without any intervention', () => {
-    const broken = { ...system, inTheEnd: () => keptUnless('It is always wrong.') };
+    const broken = { ...system, finalCheck: () => toCheckResult('It is always wrong.') };
     const text = describeFailure(shrink(broken, parseScenario('crash primary', system))!);
     expect(text).toContain('With seed 1: It is always wrong.\nIt fails even without any faults.\n');
   });

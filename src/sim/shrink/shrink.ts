@@ -27,7 +27,7 @@ export interface ShrinkScenarioOptions {
   /** How many events a run may have. A longer one is discarded, because it is not a simpler example. The default is the limit of `runScenario`. */
   readonly events?: number;
   /** The smallest number of nodes with which the scenario makes sense. The default is 1. */
-  readonly fewest?: number;
+  readonly minNodes?: number;
   /** Whether the requests that remain keep their times and amounts, by which a reader tells them apart. */
   readonly keepsRequests?: boolean;
   /**
@@ -47,7 +47,7 @@ export const shrink = <State, Message, Command, Reply>(
 export function* shrinkInSteps<State, Message, Command, Reply>(
   system: System<State, Message, Command, Reply>,
   scenario: Scenario,
-  { runs = 2000, events, fewest: minNodes = 1, keepsRequests = false, reference }: ShrinkScenarioOptions = {},
+  { runs = 2000, events, minNodes = 1, keepsRequests = false, reference }: ShrinkScenarioOptions = {},
 ): Steps<ShrinkResult | null> {
   yield;
   const first = attempt(system, scenario, events);
@@ -61,7 +61,7 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
     yield;
     runCount += 1;
     const run = attempt(system, candidate, events);
-    if (run?.failure?.of !== best.failure.of) return false;
+    if (run?.failure?.source !== best.failure.source) return false;
     if (reference && attempt(reference, candidate, events)?.failure !== null) return false;
     best = { scenario: candidate, failure: run.failure, now: run.world.now };
     return true;
@@ -80,7 +80,7 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
     );
     const nodes = namesOf(system, best.scenario);
     if (nodes.length > minNodes)
-      yield* leaveOutNode(nodes, best.scenario.script, (nodes) => failsWith({ nodes }));
+      yield* removeNode(nodes, best.scenario.script, (nodes) => failsWith({ nodes }));
     const ends = best.scenario.until ?? best.now;
     const earlier = [best.now, Math.floor(ends / 2), Math.floor((ends * 9) / 10)].filter(
       (until) => until < (best.scenario.until ?? 0),
@@ -115,14 +115,14 @@ function* simplifyLines(
 ): Steps<void> {
   for (let index = 0; index < script().length; index++) {
     if (keepsRequests && script()[index]!.intervention.kind === 'request') continue;
-    const above = script()[index - 1]?.at ?? 0;
-    yield* tryUntilSuccess(simplerScriptLineCandidates(script()[index]!, above), (line) =>
+    const previousTime = script()[index - 1]?.at ?? 0;
+    yield* tryUntilSuccess(simplerScriptLineCandidates(script()[index]!, previousTime), (line) =>
       fails(script().with(index, line)),
     );
   }
 }
 
-function* leaveOutNode(
+function* removeNode(
   nodes: readonly NodeId[],
   script: readonly ScriptLine[],
   fails: (nodes: readonly NodeId[]) => Steps<boolean>,

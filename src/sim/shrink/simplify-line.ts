@@ -3,10 +3,10 @@ import type { Latency } from '../latency.ts';
 import type { Time } from '../time.ts';
 
 /** Simpler versions of a script line, the simplest first. None is earlier than `above`, the time of the line above. */
-export function simplerScriptLineCandidates(line: ScriptLine, above: Time): ScriptLine[] {
+export function simplerScriptLineCandidates(line: ScriptLine, previousTime: Time): ScriptLine[] {
   return [
-    ...simplerInterventions(line.intervention).map((what) => ({ ...line, intervention: what })),
-    ...(line.event === undefined ? earlier(line.at, above).map((at) => ({ ...line, at })) : []),
+    ...simplerInterventions(line.intervention).map((intervention) => ({ ...line, intervention })),
+    ...(line.event === undefined ? earlier(line.at, previousTime).map((at) => ({ ...line, at })) : []),
   ];
 }
 
@@ -26,30 +26,35 @@ const smaller = (value: number, candidates: readonly number[]): number[] =>
 
 const round = (time: number, step: Time): Time => Math.floor(time / step) * step;
 
-function simplerInterventions(what: Intervention): Intervention[] {
-  switch (what.kind) {
+function simplerInterventions(intervention: Intervention): Intervention[] {
+  switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return what.ways === 'both'
+      return intervention.directions === 'both'
         ? [
-            { ...what, ways: 'one' },
-            { ...what, from: what.to, to: what.from, ways: 'one' },
+            { ...intervention, directions: 'one' },
+            { ...intervention, from: intervention.to, to: intervention.from, directions: 'one' },
           ]
         : [];
     case 'crash':
-      return what.point ? [{ kind: 'crash', node: what.node }] : [];
+      return intervention.point ? [{ kind: 'crash', node: intervention.node }] : [];
     case 'duplicate':
-      return shorter(what.after).map((after) => ({ ...what, after }));
+      return shorter(intervention.after).map((after) => ({ ...intervention, after }));
     case 'delay':
-      return shorter(what.by)
+      return shorter(intervention.by)
         .filter((by) => by > 0)
-        .map((by) => ({ ...what, by }));
+        .map((by) => ({ ...intervention, by }));
     case 'request':
-      return simplerCommands(what.command).map((command) => ({ ...what, command }));
+      return simplerCommands(intervention.command).map((command) => ({ ...intervention, command }));
     case 'network': {
-      const { latency } = what.faults;
+      const { latency } = intervention.faults;
       if (!latency || latency.kind === 'constant') return [];
-      return [{ ...what, faults: { ...what.faults, latency: { kind: 'constant', ms: middle(latency) } } }];
+      return [
+        {
+          ...intervention,
+          faults: { ...intervention.faults, latency: { kind: 'constant', ms: middle(latency) } },
+        },
+      ];
     }
     default:
       return [];

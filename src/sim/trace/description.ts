@@ -33,9 +33,9 @@ export interface SystemDescription<State = unknown, Message = unknown, Command =
    * Says what a node did in a step. Give a reason only if the step confirms it, because the node can have any bug.
    * The diagram itself describes faults, and the requests and responses of clients.
    *
-   * @param who the subject of the sentences, which is plural if several nodes did the same
+   * @param subject the subject of the sentences, which is plural if several nodes did the same
    */
-  caption?(step: ObservedStep<State, Message>, who: Subject, nameOf: (node: NodeId) => string): Caption;
+  caption?(step: ObservedStep<State, Message>, subject: Subject, nameOf: (node: NodeId) => string): Caption;
   /** Whether a step that changes nothing visible gets a row. By default, it does if it has a caption. */
   isRelevant?(step: ObservedStep<State, Message>): boolean;
   /** The times between which a run makes no progress, if it stalls. Its diagram has one row for them. */
@@ -51,7 +51,7 @@ export interface MessageLabel {
    * By default, a message is drawn if it has an effect, or if it's the first of its kind that a link loses. The loss
    * of a `routine` one, such as a heartbeat, isn't drawn.
    */
-  readonly drawn?: 'always' | 'routine' | 'never' | undefined;
+  readonly visibility?: 'always' | 'routine' | 'never' | undefined;
 }
 
 export type NodeRole = 'leader' | 'follower' | 'candidate';
@@ -105,20 +105,20 @@ export interface ObservedStep<State = unknown, Message = unknown> {
 /** A sentence that reports a broken rule, and the value that the diagram marks with ✗. */
 export interface WrongValue {
   readonly value: string;
-  readonly sentence: string;
+  readonly explanation: string;
 }
 
 /** Whole sentences. Empty ones are left out. */
 export type Caption = string | WrongValue | false | undefined | readonly Caption[];
 
-export const wrong = (value: string, sentence: string): WrongValue => ({ value, sentence });
+export const wrong = (value: string, explanation: string): WrongValue => ({ value, explanation });
 
 export const sentencesOf = (caption: Caption): readonly (string | WrongValue)[] =>
   Array.isArray(caption) ? caption.flatMap(sentencesOf) : caption ? [caption as string | WrongValue] : [];
 
 export const captionText = (caption: Caption): string =>
   sentencesOf(caption)
-    .map((each) => (typeof each === 'string' ? each : each.sentence))
+    .map((each) => (typeof each === 'string' ? each : each.explanation))
     .join(' ');
 
 /** A node's steps before this one, latest first, for as long as they pass the test. */

@@ -50,7 +50,7 @@ export function formatEvent(event: TraceEvent, labelMessage: (id: number) => str
     case 'note':
       return `${event.node}: ${event.text}`;
     case 'lose':
-      return `${labelMessage(event.id)} from ${event.node} to ${event.to} ${describeLoss(event.why, event.to)}`;
+      return `${labelMessage(event.id)} from ${event.node} to ${event.to} ${describeLoss(event.reason, event.to)}`;
     case 'duplicate':
       return `the network duplicates ${labelMessage(event.id)} from ${event.node} to ${event.to}; the duplicate arrives ${event.after}ms later`;
     case 'delay':
@@ -62,7 +62,7 @@ export function formatEvent(event: TraceEvent, labelMessage: (id: number) => str
     case 'retry':
       return `${event.node} retries request ${event.request}, sending it to ${event.to}`;
     case 'crash': {
-      const where = event.effects ? ` after ${event.effects.done} of ${event.effects.of} effects` : '';
+      const where = event.effects ? ` after ${event.effects.done} of ${event.effects.total} effects` : '';
       const lost =
         event.lost.length > 0
           ? `, and loses its unsynced writes to ${[...new Set(event.lost)].join(', ')}`
@@ -81,8 +81,8 @@ export function formatEvent(event: TraceEvent, labelMessage: (id: number) => str
       return `the link from ${event.node} to ${event.to} is healed`;
     case 'settings':
       return describeIntervention(event.change);
-    case 'broke':
-      return `the run ends: ${event.sentence}`;
+    case 'error':
+      return `the run ends: ${event.message}`;
   }
 }
 
@@ -90,8 +90,8 @@ export function formatEvent(event: TraceEvent, labelMessage: (id: number) => str
 const messageLabel = (id: number, message: unknown): string =>
   message === undefined ? `#${id}` : `#${id} “${formatValueCompactly(message)}”`;
 
-function describeLoss(why: LossReason, to: string): string {
-  switch (why) {
+function describeLoss(reason: LossReason, to: string): string {
+  switch (reason) {
     case 'loss':
       return 'is lost';
     case 'cut':

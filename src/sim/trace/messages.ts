@@ -33,7 +33,7 @@ export function messagesOf({ events }: Trace): ReadonlyMap<number, TracedMessage
       const { at: sentAt, node: from, id, nth, to, role, message, request } = event;
       messages.set(id, { id, nth, from, to, role, message, request, sentAt, sent: index, ends: [] });
     } else if (event.kind === 'deliver' || event.kind === 'lose') {
-      const lost = event.kind === 'lose' ? event.why : null;
+      const lost = event.kind === 'lose' ? event.reason : null;
       messages.get(event.id)?.ends.push({ at: event.at, index, lost });
     }
   });

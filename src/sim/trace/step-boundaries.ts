@@ -15,7 +15,7 @@ const stepStartKinds: ReadonlySet<TraceEvent['kind']> = new Set([
   'cut',
   'heal',
   'settings',
-  'broke',
+  'error',
 ]);
 
 /**

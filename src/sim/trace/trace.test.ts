@@ -147,8 +147,8 @@ describe('spansOf', () => {
       traceOf([
         at(1, { kind: 'pause', node: 'a' }),
         at(4, { kind: 'resume', node: 'a' }),
-        at(5, { kind: 'cut', from: 'a', to: 'b', ways: 'both' }),
-        at(6, { kind: 'heal', from: 'b', to: 'a', ways: 'one' }),
+        at(5, { kind: 'cut', from: 'a', to: 'b', directions: 'both' }),
+        at(6, { kind: 'heal', from: 'b', to: 'a', directions: 'one' }),
         at(7, { kind: 'pause', node: 'b' }),
         at(8, { kind: 'crash', node: 'b' }),
         at(9, { kind: 'restart', node: 'b' }),

@@ -49,7 +49,7 @@ export type TraceEvent =
       readonly kind: 'lose';
       readonly to: NodeId;
       readonly id: number;
-      readonly why: LossReason;
+      readonly reason: LossReason;
     } & EventLocation)
   | ({
       readonly kind: 'duplicate';
@@ -84,10 +84,10 @@ export type TraceEvent =
   | { readonly at: Time; readonly kind: 'settings'; readonly change: Intervention }
   /** A `WorldError`, with its message. The run ends here. */
   | ({
-      readonly kind: 'broke';
-      readonly sentence: string;
+      readonly kind: 'error';
+      readonly message: string;
       /** The run stopped at a function that the learner hasn't implemented yet. */
-      readonly isUnwritten?: true;
+      readonly isUnfinished?: true;
     } & EventLocation);
 
 interface EventLocation {
@@ -125,5 +125,5 @@ export type LossReason = 'loss' | 'cut' | 'down';
 /** For a crash within a step: how many of its effects were executed. */
 export interface EffectsDoneBeforeCrash {
   readonly done: number;
-  readonly of: number;
+  readonly total: number;
 }

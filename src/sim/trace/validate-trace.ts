@@ -49,15 +49,15 @@ export function readTrace(data: unknown, bounds = defaultTraceSizeLimits): Trace
     throw new TypeError('This trace is missing its seed or its script.');
 
   const estimateSize = createSizeEstimator(bounds.values);
-  let left = bounds.reads - estimateSize(script) - estimateSize(others);
-  if (!(left >= 0))
+  let budget = bounds.reads - estimateSize(script) - estimateSize(others);
+  if (!(budget >= 0))
     throw new TypeError('This trace is too large, or contains values that aren’t plain data.');
   let end = 0;
   for (let now = 0; end < events.length && end < bounds.events; end++) {
     const size = measureEvent(events[end], now, estimateSize);
     if (typeof size === 'string') throw new TypeError(`Event ${end} of this trace ${size}.`);
-    left -= size;
-    if (left < 0 || size > maxEventValues) break;
+    budget -= size;
+    if (budget < 0 || size > maxEventValues) break;
     now = (events[end] as TraceEvent).at;
   }
   if (end === events.length) return data as Trace;
@@ -96,8 +96,8 @@ function isIntervention(value: unknown): boolean {
 }
 
 function isScriptLine(value: unknown): boolean {
-  const { at, intervention: what, says } = (value ?? {}) as Untrusted<Trace['script'][number]>;
-  return isTime(at) && isIntervention(what) && (says === undefined || isText(says));
+  const { at, intervention, caption } = (value ?? {}) as Untrusted<Trace['script'][number]>;
+  return isTime(at) && isIntervention(intervention) && (caption === undefined || isText(caption));
 }
 
 /** Each kind of event as a type of its own. */
@@ -107,9 +107,9 @@ type EventOf<Kind, Event = TraceEvent> = Event extends { readonly kind: infer Ki
     : never
   : never;
 
-const here = { node: isName };
-const changed = { ...here, state: isData };
-const message = { ...here, to: isName, id: isNumber };
+const location = { node: isName };
+const changed = { ...location, state: isData };
+const message = { ...location, to: isName, id: isNumber };
 
 /** The fields of each kind of event, besides its kind and its time. */
 const kinds: {
@@ -126,31 +126,31 @@ const kinds: {
     message: isData,
     request: isNumber,
   },
-  write: { ...here, key: isText, value: isData, append: isFlag, synced: isFlag },
-  sync: here,
-  syncing: { ...here, until: isTime },
-  apply: { ...here, position: isNumber, command: isData },
-  'set-timer': { ...here, timer: isText, due: isTime },
-  'cancel-timer': { ...here, timer: isText },
-  note: { ...here, text: isText },
-  lose: { ...message, why: (value) => value === 'loss' || value === 'cut' || value === 'down' },
+  write: { ...location, key: isText, value: isData, append: isFlag, synced: isFlag },
+  sync: location,
+  syncing: { ...location, until: isTime },
+  apply: { ...location, position: isNumber, command: isData },
+  'set-timer': { ...location, timer: isText, due: isTime },
+  'cancel-timer': { ...location, timer: isText },
+  note: { ...location, text: isText },
+  lose: { ...message, reason: (value) => value === 'loss' || value === 'cut' || value === 'down' },
   duplicate: { ...message, after: isTime },
   delay: { ...message, by: isTime },
-  invoke: { ...here, request: isNumber, to: isName, command: isData },
-  return: { ...here, request: isNumber, from: isName, reply: isData },
-  retry: { ...here, request: isNumber, to: isName },
+  invoke: { ...location, request: isNumber, to: isName, command: isData },
+  return: { ...location, request: isNumber, from: isName, reply: isData },
+  retry: { ...location, request: isNumber, to: isName },
   crash: {
-    ...here,
+    ...location,
     effects: (value) => value === null || isFields(value),
     lost: (value) => isListOf(value, isText),
   },
-  stop: here,
-  pause: here,
-  resume: here,
-  cut: { ...here, to: isName },
-  heal: { ...here, to: isName },
+  stop: location,
+  pause: location,
+  resume: location,
+  cut: { ...location, to: isName },
+  heal: { ...location, to: isName },
   settings: { change: isIntervention },
-  broke: { ...here, sentence: isText, isUnwritten: (value) => value === undefined || value === true },
+  error: { ...location, message: isText, isUnfinished: (value) => value === undefined || value === true },
 };
 
 /**

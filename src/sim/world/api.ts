@@ -1,4 +1,4 @@
-import type { SomeFaults } from '../faults.ts';
+import type { PartialFaults } from '../faults.ts';
 import type { Intervention, Script } from '../intervention.ts';
 import type { NodeId, Program } from '../program.ts';
 import type { Time } from '../time.ts';
@@ -10,12 +10,12 @@ export interface WorldOptions<State, Message, Command, Reply> {
   readonly seed: number;
   readonly nodes: Readonly<Record<NodeId, Program<State, Message, Command, Reply>>>;
   readonly clients?: ClientOptions<Reply>;
-  readonly faults?: SomeFaults;
+  readonly faults?: PartialFaults;
   /**
    * Whether `duplicate` works for any message that was ever sent. Its copy arrives `after` ms from now, even if the
    * link is cut, because it counts as having been in the network all along.
    */
-  readonly keepsMessages?: boolean;
+  readonly retainsMessages?: boolean;
   readonly script?: Script<Command | string>;
   /**
    * Parses a client command, as written in a scenario.

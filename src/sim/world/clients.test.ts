@@ -94,7 +94,7 @@ describe('a client', () => {
         requestAt(0, 'c1', 'a', 'x'),
         { at: 70, intervention: { kind: 'restart', node: 'a' } },
       ],
-      { clients: { retryAfter: 50, insists: true } },
+      { clients: { retryAfter: 50, retriesSameNode: true } },
     );
     expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1', '120 c1 return #1 1']);
   });
@@ -117,10 +117,10 @@ describe('a client', () => {
   it('gives up after the maximum number of tries', () => {
     const cut = (to: string): ScriptLine<string> => ({
       at: 0,
-      intervention: { kind: 'cut', from: 'c1', to, ways: 'one' },
+      intervention: { kind: 'cut', from: 'c1', to, directions: 'one' },
     });
     const { told: history } = run([cut('a'), cut('b'), requestAt(0, 'c1', 'a', 'x')], {
-      clients: { retryAfter: 50, tries: 3 },
+      clients: { retryAfter: 50, maxAttempts: 3 },
     });
     expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1']);
   });
@@ -133,16 +133,16 @@ describe('a client', () => {
       '40 c1 return #1 1',
     ]);
     const inCircles = run([requestAt(0, 'c1', 'a', 'x')], {
-      clients: { redirect, tries: 3 },
+      clients: { redirect, maxAttempts: 3 },
       first: counter('a'),
     });
     expect(inCircles.told).toEqual(['0 c1 invoke #1', '20 c1 retry #1', '40 c1 retry #1']);
   });
 
   it('continues to wait after a reply that is not a response, and then retries', () => {
-    const isAnswer = (answer: number | { ask: string }) => typeof answer === 'number';
+    const isFinalReply = (answer: number | { ask: string }) => typeof answer === 'number';
     const { told: history } = run([requestAt(0, 'c1', 'a', 'x')], {
-      clients: { isAnswer, retryAfter: 50 },
+      clients: { isFinalReply, retryAfter: 50 },
       first: counter('nobody'),
     });
     expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '70 c1 return #1 1']);

@@ -10,9 +10,9 @@ export interface ClientOptions<Reply = unknown> {
    */
   readonly retryAfter?: Time;
   /** Whether to retry at the same node, because no other node can handle the request. */
-  readonly insists?: boolean;
+  readonly retriesSameNode?: boolean;
   /** The maximum number of attempts, including the first. The default is 10. */
-  readonly tries?: number;
+  readonly maxAttempts?: number;
   /** The clients that make only one attempt. */
   readonly withoutRetries?: readonly NodeId[];
   /** The node to which a reply redirects the client. Null or undefined if the reply does not redirect it. */
@@ -21,7 +21,7 @@ export interface ClientOptions<Reply = unknown> {
    * Whether a reply completes the request. If not, the client keeps waiting. By default, every reply except a
    * redirect does.
    */
-  isAnswer?(reply: Reply): boolean;
+  isFinalReply?(reply: Reply): boolean;
 }
 
 interface PendingRequest {
@@ -37,30 +37,37 @@ interface Client {
 }
 
 export function createClients(
-  core: SharedWorldState,
+  world: SharedWorldState,
   network: Network,
   nodes: readonly NodeId[],
-  { retryAfter, insists = false, tries = 10, withoutRetries, redirect, isAnswer = () => true }: ClientOptions,
+  {
+    retryAfter,
+    retriesSameNode = false,
+    maxAttempts = 10,
+    withoutRetries,
+    redirect,
+    isFinalReply = () => true,
+  }: ClientOptions,
 ) {
-  const { queue, recorder } = core;
+  const { queue, recorder } = world;
   const clients = new Map<NodeId, Client>();
   const canRetry = ({ id }: Client, { attempts }: PendingRequest) =>
-    attempts < tries && !withoutRetries?.includes(id);
+    attempts < maxAttempts && !withoutRetries?.includes(id);
 
   function sendAttempt(client: Client, request: number, pending: PendingRequest): void {
     pending.attempts += 1;
     network.transmit(network.link(client.id, pending.to), pending.command, request);
     if (retryAfter === undefined || !canRetry(client, pending)) return;
     const attempt = pending.attempts;
-    const next = insists ? pending.to : nodes[(nodes.indexOf(pending.to) + 1) % nodes.length]!;
+    const next = retriesSameNode ? pending.to : nodes[(nodes.indexOf(pending.to) + 1) % nodes.length]!;
     const resend = () => retry(client, request, pending, next);
-    const isUnanswered = () => client.open.get(request)?.attempts === attempt;
-    queue.push(createScheduledTask(resend, isUnanswered), core.now + retryAfter);
+    const isPending = () => client.open.get(request)?.attempts === attempt;
+    queue.push(createScheduledTask(resend, isPending), world.now + retryAfter);
   }
 
   function retry(client: Client, request: number, pending: PendingRequest, to: NodeId): void {
     pending.to = to;
-    recorder?.push({ at: core.now, kind: 'retry', node: client.id, request, to });
+    recorder?.push({ at: world.now, kind: 'retry', node: client.id, request, to });
     sendAttempt(client, request, pending);
   }
 
@@ -74,7 +81,7 @@ export function createClients(
       const request = ++client.requests;
       const pending = { command, to, attempts: 0 };
       client.open.set(request, pending);
-      recorder?.push({ at: core.now, kind: 'invoke', node: id, request, to, command });
+      recorder?.push({ at: world.now, kind: 'invoke', node: id, request, to, command });
       sendAttempt(client, request, pending);
     },
 
@@ -83,16 +90,16 @@ export function createClients(
       const client = clients.get(link.to)!;
       const pending = client.open.get(request);
       const node = client.id;
-      recorder?.push({ at: core.now, kind: 'deliver', node, from: link.from, id });
+      recorder?.push({ at: world.now, kind: 'deliver', node, from: link.from, id });
       if (!pending) return;
       const redirectTarget = redirect?.(message);
       if (typeof redirectTarget === 'string' && nodes.includes(redirectTarget)) {
         if (canRetry(client, pending)) retry(client, request, pending, redirectTarget);
         return;
       }
-      if (!isAnswer(message)) return;
+      if (!isFinalReply(message)) return;
       client.open.delete(request);
-      recorder?.push({ at: core.now, kind: 'return', node, request, from: link.from, reply: message });
+      recorder?.push({ at: world.now, kind: 'return', node, request, from: link.from, reply: message });
     },
   };
 }

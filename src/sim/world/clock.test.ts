@@ -19,8 +19,8 @@ describe('a clock', () => {
   });
 
   it('is ahead or behind by the given time', () => {
-    expect(clockWith({ ahead: 30 }).read(100)).toBe(130);
-    expect(clockWith({ ahead: -30 }).read(100)).toBe(70);
+    expect(clockWith({ offset: 30 }).read(100)).toBe(130);
+    expect(clockWith({ offset: -30 }).read(100)).toBe(70);
   });
 
   it('needs less true time for a span when it runs fast, and more when it runs slow', () => {
@@ -36,7 +36,7 @@ describe('a clock', () => {
     const clock = createClock();
     clock.change({ drift: 1_000_000 }, 100);
     expect([100, 101, 110].map(clock.read)).toEqual([100, 102, 120]);
-    clock.change({ ahead: 0 }, 200);
+    clock.change({ offset: 0 }, 200);
     expect([200, 210].map(clock.read)).toEqual([200, 220]);
     clock.change({ drift: 0 }, 210);
     expect([210, 220].map(clock.read)).toEqual([220, 230]);
@@ -59,7 +59,7 @@ describe('clock skew in a world', () => {
   };
 
   it('gives each node its own time, and makes the timers of a fast clock fire early', () => {
-    const { a, b } = run({ a: { drift: 100_000, ahead: 5 } });
+    const { a, b } = run({ a: { drift: 100_000, offset: 5 } });
     expect(b).toEqual([0, 100, 200, 300, 400, 500, 600, 700, 800, 900, 1000]);
     expect(a.slice(0, 3)).toEqual([5, 105, 205]);
     expect(a.length).toBeGreaterThan(b.length - 1);

@@ -19,7 +19,7 @@ export function createClock() {
     spanOf: (span: Time): Time => (rate === million ? span : Math.ceil((span * million) / rate)),
     /** Changes the faults of the clock. Timers that are already running still fire at the time for which they were set. */
     change(faults: Partial<ClockFaults>, time: Time): void {
-      read = faults.ahead === undefined ? now(time) : time + faults.ahead;
+      read = faults.offset === undefined ? now(time) : time + faults.offset;
       since = time;
       if (faults.drift !== undefined) rate = million + faults.drift;
     },

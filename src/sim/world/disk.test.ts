@@ -147,7 +147,7 @@ describe('a disk', () => {
 });
 
 describe('syncs that take time', () => {
-  const slow = { disk: { syncTakes: 100 }, ...tenMsLatency };
+  const slow = { disk: { syncLatency: 100 }, ...tenMsLatency };
   const writes = inputLoggingProgram((input) =>
     input.kind === 'message' && input.message === 'write' ? [persist('x', 1), send('b', 'written')] : [],
   );

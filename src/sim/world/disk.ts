@@ -36,9 +36,9 @@ export function createDisk(random: Random) {
     crash({ unsynced, torn: chance }: DiskFaults): string[] {
       // They stay in the page cache, where a later power failure can still lose them.
       if (unsynced === 'kept') return [];
-      const survivors = unsynced === 'lost' ? 0 : random.integer(cached.length + 1);
-      const lost = cached.slice(survivors);
-      cached.length = survivors;
+      const durableCount = unsynced === 'lost' ? 0 : random.integer(cached.length + 1);
+      const lost = cached.slice(durableCount);
+      cached.length = durableCount;
       sync();
       if (lost.length > 0 && chance > 0 && random.chance(chance))
         applyWrite(durable, { ...lost[0]!, value: tornWriteMarker });

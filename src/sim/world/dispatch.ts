@@ -14,10 +14,10 @@ import type { createNodeRunner } from './node-runner.ts';
 
 /** Handles each entry of the queue when its time comes. */
 export function createDispatcher(
-  core: SharedWorldState,
+  world: SharedWorldState,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
-  steps: ReturnType<typeof createNodeRunner>,
+  runner: ReturnType<typeof createNodeRunner>,
   clients: ReturnType<typeof createClients>,
 ) {
   const counts = { delivered: 0 };
@@ -35,17 +35,17 @@ export function createDispatcher(
       return true;
     }
     const host = hosts.get(link.to)!;
-    if (host.status === 'down' || isBusy(host, core.now)) return deliverToStopped(host, envelope);
+    if (host.status === 'down' || isBusy(host, world.now)) return deliverToStopped(host, envelope);
     counts.delivered += 1;
-    const clock = host.clock.read(core.now);
-    if (link.role === 'message') steps.feed(host, { kind: 'message', clock, from: link.from, message }, id);
-    else steps.feed(host, { kind: 'request', clock, client: link.from, request, command: message }, id);
+    const clock = host.clock.read(world.now);
+    if (link.role === 'message') runner.feed(host, { kind: 'message', clock, from: link.from, message }, id);
+    else runner.feed(host, { kind: 'request', clock, client: link.from, request, command: message }, id);
     return true;
   }
 
   /** A message waits for a node that is paused or syncs, and is lost if the node is down. */
   function deliverToStopped(host: Host, envelope: ScheduledMessage): boolean {
-    if (isBusy(host, core.now)) {
+    if (isBusy(host, world.now)) {
       host.waiting.push(envelope);
       return false;
     }
@@ -53,19 +53,19 @@ export function createDispatcher(
     return true;
   }
 
-  function fireTimer(alarm: ScheduledTimer): boolean {
-    const { host, timer } = alarm;
-    if (!alarm.live) return false;
-    if (alarm.due > core.now) {
-      core.queue.push(alarm, alarm.due);
+  function fireTimer(scheduled: ScheduledTimer): boolean {
+    const { host, timer } = scheduled;
+    if (!scheduled.isActive) return false;
+    if (scheduled.due > world.now) {
+      world.queue.push(scheduled, scheduled.due);
       return false;
     }
-    if (isBusy(host, core.now)) {
-      host.waiting.push(alarm);
+    if (isBusy(host, world.now)) {
+      host.waiting.push(scheduled);
       return false;
     }
     host.timers.delete(timer);
-    steps.feed(host, { kind: 'timer', clock: host.clock.read(core.now), timer });
+    runner.feed(host, { kind: 'timer', clock: host.clock.read(world.now), timer });
     return true;
   }
 
@@ -77,16 +77,16 @@ export function createDispatcher(
       host.waiting.push(sync);
       return false;
     }
-    steps.endSync(sync);
+    runner.endSync(sync);
     return true;
   }
 
   /** Returns false if the entry has become stale, or must wait for a paused node. Then nothing happened, and it does not count as an event. */
   function dispatch(entry: ScheduledEvent): boolean {
     switch (entry.kind) {
-      case 'envelope':
+      case 'message':
         return arrive(entry);
-      case 'alarm':
+      case 'timer':
         return fireTimer(entry);
       case 'sync':
         return endSync(entry);
@@ -100,13 +100,13 @@ export function createDispatcher(
   /** Would this entry cause an event if it were dispatched now? */
   function isDue(entry: ScheduledEvent): boolean {
     switch (entry.kind) {
-      case 'envelope': {
+      case 'message': {
         const { isDropped, link } = entry;
         const host = hosts.get(link.to);
         return !isDropped && (link.cut || !host || !isBusy(host, entry.at));
       }
-      case 'alarm':
-        return entry.live && entry.due <= entry.at && !isBusy(entry.host, entry.at);
+      case 'timer':
+        return entry.isActive && entry.due <= entry.at && !isBusy(entry.host, entry.at);
       case 'sync':
         return entry.host.syncing === entry && entry.host.status !== 'paused';
       case 'task':

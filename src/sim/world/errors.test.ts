@@ -15,16 +15,16 @@ function runFailing(step: (state: never, input: never) => unknown, options: { ch
     nodes: { a: program, b: inputLoggingProgram() as never },
     ...options,
   });
-  let sentence = '';
+  let message = '';
   try {
     world.run();
   } catch (error) {
     expect(error).toBeInstanceOf(WorldError);
-    sentence = (error as Error).message;
+    message = (error as Error).message;
   }
-  return { sentence, world };
+  return { message, world };
 }
-const effects = (...list: unknown[]) => runFailing((state) => ({ state, effects: list })).sentence;
+const effects = (...list: unknown[]) => runFailing((state) => ({ state, effects: list })).message;
 
 describe('the error for a program that breaks a rule', () => {
   it.each<[string, (state: { list: number[] }) => unknown, string]>([
@@ -93,8 +93,8 @@ describe('the error for a program that breaks a rule', () => {
       },
       'is circular',
     ],
-  ])('%s', (_, step, sentence) => {
-    expect(runFailing(step as never).sentence).toContain(sentence);
+  ])('%s', (_, step, message) => {
+    expect(runFailing(step as never).message).toContain(message);
   });
 
   it.each([
@@ -118,8 +118,8 @@ describe('the error for a program that breaks a rule', () => {
       { kind: 'reply', client: 'c9', request: 1, reply: 1 },
       'a replied to c9, which hasn’t sent a request. Reply to the client that sent the request.',
     ],
-  ])('an effect: %j', (effect, sentence) => {
-    expect(effects(effect)).toContain(sentence);
+  ])('an effect: %j', (effect, message) => {
+    expect(effects(effect)).toContain(message);
   });
 
   it('names the message, timer or request that the program was handling', () => {
@@ -127,7 +127,7 @@ describe('the error for a program that breaks a rule', () => {
       if (input.kind !== 'start') throw new Error('no');
       return [];
     });
-    const sentence = (what: Intervention) => {
+    const message = (what: Intervention) => {
       const world = createWorld({
         seed: 1,
         nodes: { a: failing, b: inputLoggingProgram(emitEffectsOnStart(send('a', 'hello'))) },
@@ -140,10 +140,10 @@ describe('the error for a program that breaks a rule', () => {
       }
       return '';
     };
-    expect(sentence({ kind: 'heal-all' })).toBe(
+    expect(message({ kind: 'heal-all' })).toBe(
       'a threw while handling the message “hello” from b: Error: no',
     );
-    expect(sentence({ kind: 'fire', node: 'a', timer: 'tick' })).toBe(
+    expect(message({ kind: 'fire', node: 'a', timer: 'tick' })).toBe(
       'a threw while handling its timer tick: Error: no',
     );
     const quick = { kind: 'request', client: 'c1', to: 'a', command: { kind: 'put', value: 5 } } as const;
@@ -152,13 +152,13 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('ends the trace, and the world does not continue', () => {
-    const { sentence, world } = runFailing(() => {
+    const { message, world } = runFailing(() => {
       throw new Error('no');
     });
     const { events } = world.trace();
     expect(events.at(-2)).toMatchObject({ kind: 'start', node: 'a' });
-    expect(events.at(-1)).toEqual({ at: 0, kind: 'broke', node: 'a', sentence });
-    expect(() => world.step()).toThrow(sentence);
+    expect(events.at(-1)).toEqual({ at: 0, kind: 'error', node: 'a', message });
+    expect(() => world.step()).toThrow(message);
     expect(world.trace().events).toEqual(events);
   });
 
@@ -217,7 +217,7 @@ describe('the error for a program that breaks a rule', () => {
   });
 
   it('does not appear if checks are off', () => {
-    expect(runFailing(() => ({ state: new Map(), effects: [] }), { checks: false }).sentence).toBe('');
+    expect(runFailing(() => ({ state: new Map(), effects: [] }), { checks: false }).message).toBe('');
   });
 });
 
@@ -238,14 +238,14 @@ describe('a world rejects invalid options', () => {
       { disk: { unsynced: 'maybe' } },
       '“unsynced writes are” must be followed by lost, kept or some, but received maybe.',
     ],
-  ])('faults: %j', (faults, sentence) => {
-    expect(() => createWorld({ seed: 1, nodes, faults: faults as never })).toThrow(new WorldError(sentence));
+  ])('faults: %j', (faults, message) => {
+    expect(() => createWorld({ seed: 1, nodes, faults: faults as never })).toThrow(new WorldError(message));
   });
 
   it.each<[unknown, string]>([
     [{ kind: 'crash', node: 'z' }, 'There is no node z. The nodes are a, b.'],
     [
-      { kind: 'cut', from: 'a', to: 'a', ways: 'both' },
+      { kind: 'cut', from: 'a', to: 'a', directions: 'both' },
       'There is no link from a to itself. Name two different nodes.',
     ],
     [{ kind: 'partition', groups: [['a', 'b']] }, 'A partition needs at least two non-empty groups.'],
@@ -270,11 +270,11 @@ describe('a world rejects invalid options', () => {
       'The delay of a message must be a non-negative whole number of milliseconds, but received -3.',
     ],
     [
-      { kind: 'random-faults', of: 'rains', every: 1, lasting: [1, 2], until: 3 },
+      { kind: 'random-faults', of: 'rains', every: 1, duration: [1, 2], until: 3 },
       'A recurring fault must be crashes, pauses, cuts or partitions, but received rains.',
     ],
     [
-      { kind: 'random-faults', of: 'cuts', every: 0, lasting: [1, 2], until: 3 },
+      { kind: 'random-faults', of: 'cuts', every: 0, duration: [1, 2], until: 3 },
       'The interval of a recurring fault must be at least 1 ms, but received 0.',
     ],
     [
@@ -282,20 +282,20 @@ describe('a world rejects invalid options', () => {
       'Clock drift must be a whole number of parts per million above -1000000, but received -1000000.',
     ],
     [
-      { kind: 'clock', node: 'a', faults: { ahead: 0.5 } },
+      { kind: 'clock', node: 'a', faults: { offset: 0.5 } },
       'A clock offset must be a whole number of milliseconds, but received 0.5.',
     ],
     [
       { kind: 'crsh', node: 'a' },
       'Unknown action “crsh”. Did you mean crash? The valid actions are cut, heal,',
     ],
-  ])('interventions, in a script and by hand: %j', (what, sentence) => {
+  ])('interventions, in a script and by hand: %j', (what, message) => {
     const world = createWorld({ seed: 1, nodes });
-    expect(() => world.do(what as Intervention)).toThrow(sentence);
+    expect(() => world.do(what as Intervention)).toThrow(message);
     expect(world.trace().script).toEqual([]);
     expect(() =>
       createWorld({ seed: 1, nodes, script: [{ at: 0, intervention: what as Intervention }] }),
-    ).toThrow(sentence);
+    ).toThrow(message);
   });
 
   it('names and seeds', () => {

@@ -32,8 +32,8 @@ export function stepThrewError(node: NodeId, input: Input<unknown>, error: unkno
       node,
       error,
     );
-  const inPlace = error instanceof TypeError && isFrozenMutationMessage(error.message);
-  return inPlace
+  const isMutation = error instanceof TypeError && isFrozenMutationMessage(error.message);
+  return isMutation
     ? new WorldError(
         `${node} mutated its input while handling ${describeInput(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,
         node,
@@ -120,13 +120,13 @@ export function budgetExceededError(
     until === undefined
       ? `The run is still going after ${budget} events, at ${position}. It might never end, so give it an end time.`
       : `The run did not reach ${until} ms within ${budget} events. It is at ${position}. Generate fewer events, or raise the event budget.`,
-    next?.kind === 'alarm' ? next.host.id : next?.kind === 'envelope' ? next.link.to : undefined,
+    next?.kind === 'timer' ? next.host.id : next?.kind === 'message' ? next.link.to : undefined,
   );
 }
 
 function describeNextEvent(next: ScheduledEvent | undefined): string {
-  if (next?.kind === 'alarm') return `${next.host.id}’s ${next.timer} timer fires next`;
-  if (next?.kind === 'envelope') return `a message from ${next.link.from} to ${next.link.to} comes next`;
+  if (next?.kind === 'timer') return `${next.host.id}’s ${next.timer} timer fires next`;
+  if (next?.kind === 'message') return `a message from ${next.link.from} to ${next.link.to} comes next`;
   if (next?.kind === 'sync') return `the disk of ${next.host.id} is ready next`;
   return 'the script continues';
 }

@@ -9,41 +9,41 @@ export type AnyEffect = Effect<unknown, unknown>;
 
 /** Creates the function that executes one effect of a node. */
 export function createEffectExecutor(
-  core: SharedWorldState,
+  world: SharedWorldState,
   network: Network,
   nodes: readonly NodeId[],
   isClient: (name: NodeId) => boolean,
 ) {
-  const { queue, recorder } = core;
+  const { queue, recorder } = world;
 
   function setTimer(host: Host, timer: string, after: Duration): void {
     if (!isDuration(after)) throw invalidTimerError(host.id, timer, after);
     const local = typeof after === 'number' ? after : after[0] + host.random.integer(after[1] - after[0] + 1);
-    const due = core.now + host.clock.spanOf(local);
-    recorder?.push({ at: core.now, kind: 'set-timer', node: host.id, timer, due });
+    const due = world.now + host.clock.spanOf(local);
+    recorder?.push({ at: world.now, kind: 'set-timer', node: host.id, timer, due });
     const running = host.timers.get(timer);
     // A timer that is postponed many times has only one entry in the queue. If the entry comes up too early, it goes back into the queue.
     if (running && running.at <= due) {
       running.due = due;
       return;
     }
-    if (running) running.live = false;
-    const alarm: ScheduledTimer = { at: 0, sequence: 0, kind: 'alarm', host, timer, due, live: true };
-    host.timers.set(timer, alarm);
-    queue.push(alarm, due);
+    if (running) running.isActive = false;
+    const scheduled: ScheduledTimer = { at: 0, sequence: 0, kind: 'timer', host, timer, due, isActive: true };
+    host.timers.set(timer, scheduled);
+    queue.push(scheduled, due);
   }
 
   function cancelTimer(host: Host, timer: string): void {
     const running = host.timers.get(timer);
     if (!running) return;
-    running.live = false;
+    running.isActive = false;
     host.timers.delete(timer);
-    recorder?.push({ at: core.now, kind: 'cancel-timer', node: host.id, timer });
+    recorder?.push({ at: world.now, kind: 'cancel-timer', node: host.id, timer });
   }
 
   function write(host: Host, key: string, value: unknown, append: boolean, synced: boolean): void {
     host.disk.write(key, value, append, synced);
-    recorder?.push({ at: core.now, kind: 'write', node: host.id, key, value, append, synced });
+    recorder?.push({ at: world.now, kind: 'write', node: host.id, key, value, append, synced });
   }
 
   return function perform(host: Host, effect: AnyEffect | null | undefined): void {
@@ -60,11 +60,11 @@ export function createEffectExecutor(
         return write(host, effect.key, effect.record, true, effect.sync !== false);
       case 'sync':
         host.disk.sync();
-        recorder?.push({ at: core.now, kind: 'sync', node });
+        recorder?.push({ at: world.now, kind: 'sync', node });
         return;
       case 'apply': {
         const { position, command } = effect;
-        recorder?.push({ at: core.now, kind: 'apply', node, position, command });
+        recorder?.push({ at: world.now, kind: 'apply', node, position, command });
         return;
       }
       case 'setTimer':
@@ -75,7 +75,7 @@ export function createEffectExecutor(
         if (!isClient(effect.client)) throw unknownClientError(node, effect.client);
         return network.transmit(network.link(node, effect.client), effect.reply, effect.request);
       case 'note':
-        recorder?.push({ at: core.now, kind: 'note', node, text: effect.text });
+        recorder?.push({ at: world.now, kind: 'note', node, text: effect.text });
         return;
       default:
         throw unknownEffectError(node, effect satisfies null | undefined);

@@ -9,46 +9,46 @@ import type { createNodeRunner } from './node-runner.ts';
 
 /** Creates the function that applies an intervention, which must already be validated. */
 export function createInterventionExecutor(
-  core: SharedWorldState,
+  world: SharedWorldState,
   hosts: ReadonlyMap<NodeId, Host>,
   network: Network,
-  steps: ReturnType<typeof createNodeRunner>,
+  runner: ReturnType<typeof createNodeRunner>,
   clients: ReturnType<typeof createClients>,
   parseCommand: (command: unknown) => unknown,
 ) {
-  const { recorder, queue } = core;
+  const { recorder, queue } = world;
   const host = (id: NodeId): Host => hosts.get(id)!;
 
   function pause(node: Host): void {
     if (node.status !== 'up') return;
     node.status = 'paused';
-    recorder?.push({ at: core.now, kind: 'pause', node: node.id });
+    recorder?.push({ at: world.now, kind: 'pause', node: node.id });
   }
 
   function resume(node: Host): void {
     if (node.status !== 'paused') return;
     node.status = 'up';
-    recorder?.push({ at: core.now, kind: 'resume', node: node.id });
+    recorder?.push({ at: world.now, kind: 'resume', node: node.id });
     const waiting: ScheduledEvent[] = node.waiting;
     node.waiting = [];
-    for (const entry of waiting) queue.push(entry, core.now);
+    for (const entry of waiting) queue.push(entry, world.now);
   }
 
   function fire(node: Host, timer: string): void {
     if (node.status === 'down') return;
     const running = node.timers.get(timer);
-    if (running) running.live = false;
-    const alarm = {
+    if (running) running.isActive = false;
+    const scheduled = {
       at: 0,
       sequence: 0,
-      kind: 'alarm',
+      kind: 'timer',
       host: node,
       timer,
-      due: core.now,
-      live: true,
+      due: world.now,
+      isActive: true,
     } as const;
-    node.timers.set(timer, alarm);
-    queue.push(alarm, core.now);
+    node.timers.set(timer, scheduled);
+    queue.push(scheduled, world.now);
   }
 
   /** The links between nodes of different groups. */
@@ -56,66 +56,68 @@ export function createInterventionExecutor(
     return groups.flatMap((group, index) =>
       groups
         .slice(index + 1)
-        .flatMap((other) => group.flatMap((from) => other.map((to): Link => ({ from, to, ways: 'both' })))),
+        .flatMap((other) =>
+          group.flatMap((from) => other.map((to): Link => ({ from, to, directions: 'both' }))),
+        ),
     );
   }
 
-  return function intervene(what: Intervention): void {
-    switch (what.kind) {
+  return function intervene(intervention: Intervention): void {
+    switch (intervention.kind) {
       case 'cut':
-        return network.cut(what);
+        return network.cut(intervention);
       case 'heal':
-        return network.heal(what);
+        return network.heal(intervention);
       case 'partition':
-        return between(what.groups).forEach(network.cut);
+        return between(intervention.groups).forEach(network.cut);
       case 'heal-all':
         return network.healAll();
       case 'crash': {
-        const node = host(what.node);
-        if (what.point) node.crashPoint = what.point;
-        else if (node.status !== 'down') steps.crash(node, null);
+        const node = host(intervention.node);
+        if (intervention.point) node.crashPoint = intervention.point;
+        else if (node.status !== 'down') runner.crash(node, null);
         return;
       }
       case 'stop':
-        if (host(what.node).status !== 'down') steps.stop(host(what.node));
+        if (host(intervention.node).status !== 'down') runner.stop(host(intervention.node));
         return;
       case 'restart':
-        if (host(what.node).status === 'down') steps.start(host(what.node));
+        if (host(intervention.node).status === 'down') runner.start(host(intervention.node));
         return;
       case 'pause':
-        return pause(host(what.node));
+        return pause(host(intervention.node));
       case 'resume':
-        return resume(host(what.node));
+        return resume(host(intervention.node));
       case 'fire':
-        return fire(host(what.node), what.timer);
+        return fire(host(intervention.node), intervention.timer);
       case 'request':
-        return clients.request(what.client, what.to, parseCommand(what.command));
+        return clients.request(intervention.client, intervention.to, parseCommand(intervention.command));
       case 'lose':
-        return network.injectFault(what, { lose: true });
+        return network.injectFault(intervention, { lose: true });
       case 'duplicate':
-        return network.injectFault(what, { duplicate: what.after });
+        return network.injectFault(intervention, { duplicate: intervention.after });
       case 'delay':
-        return network.injectFault(what, { delay: what.by });
+        return network.injectFault(intervention, { delay: intervention.by });
       case 'network':
-        network.change(what.faults, what.link);
+        network.change(intervention.faults, intervention.link);
         break;
       case 'disk':
-        for (const node of what.node === undefined ? hosts.values() : [host(what.node)])
-          node.diskFaults = { ...node.diskFaults, ...what.faults };
+        for (const node of intervention.node === undefined ? hosts.values() : [host(intervention.node)])
+          node.diskFaults = { ...node.diskFaults, ...intervention.faults };
         break;
       case 'clock':
-        host(what.node).clock.change(what.faults, core.now);
+        host(intervention.node).clock.change(intervention.faults, world.now);
         break;
       case 'random-faults':
-        for (const line of generateFaults(what, core.now, core.seed, [...hosts.keys()]))
+        for (const line of generateFaults(intervention, world.now, world.seed, [...hosts.keys()]))
           queue.push(
             createScheduledTask(() => intervene(line.intervention)),
             line.at,
           );
         break;
       default:
-        return what satisfies never;
+        return intervention satisfies never;
     }
-    recorder?.push({ at: core.now, kind: 'settings', change: what });
+    recorder?.push({ at: world.now, kind: 'settings', change: intervention });
   };
 }

@@ -26,7 +26,7 @@ export type ScheduledEvent = ScheduledMessage | ScheduledTimer | ScheduledSyncCo
 
 /** A message in flight. */
 export interface ScheduledMessage extends QueueEntry {
-  readonly kind: 'envelope';
+  readonly kind: 'message';
   readonly link: LinkState;
   readonly id: number;
   readonly nth: number;
@@ -38,12 +38,12 @@ export interface ScheduledMessage extends QueueEntry {
 
 /** A running timer. */
 export interface ScheduledTimer extends QueueEntry {
-  readonly kind: 'alarm';
+  readonly kind: 'timer';
   readonly host: Host;
   readonly timer: string;
   /** When the timer fires. If it was reset, this can be later than its time in the queue. */
   due: Time;
-  live: boolean;
+  isActive: boolean;
 }
 
 /** The end of a sync that takes time. */
@@ -105,8 +105,8 @@ export interface LinkState {
   cut: boolean;
   /** How many messages were sent on this link. */
   sent: number;
-  /** Every message so far, with `keepsMessages`. */
-  readonly kept: ScheduledMessage[];
+  /** Every message so far, with `retainsMessages`. */
+  readonly retained: ScheduledMessage[];
   /** The latest arrival time of the messages that keep their order. */
   latest: Time;
   /**

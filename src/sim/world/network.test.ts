@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { send } from '../effects.ts';
-import type { LinkFaults, SomeFaults } from '../faults.ts';
+import type { LinkFaults, PartialFaults } from '../faults.ts';
 import type { Intervention, ScriptLine } from '../intervention.ts';
 import { messagesOf } from '../trace/messages.ts';
 import { emitEffectsOnStart, inputLoggingProgram, tenMsLatency, type InputLog } from './test-helpers.ts';
@@ -29,7 +29,7 @@ const flood = (network: Partial<LinkFaults>, seed = 1) => {
 };
 
 /** For 100 ms, node a sends hello to b and c every 10 ms, and b sends it to a. */
-const talk = (script: readonly ScriptLine[], faults: SomeFaults = tenMsLatency) => {
+const talk = (script: readonly ScriptLine[], faults: PartialFaults = tenMsLatency) => {
   const chatter = (...to: string[]) =>
     inputLoggingProgram((input) =>
       input.kind === 'start' || input.kind === 'timer'
@@ -120,19 +120,19 @@ describe('a link', () => {
 describe('a cut', () => {
   it('stops only one direction, until the link heals', () => {
     const { ab, ac, ba } = talk([
-      at(25, { kind: 'cut', from: 'a', to: 'b', ways: 'one' }),
-      at(65, { kind: 'heal', from: 'a', to: 'b', ways: 'one' }),
+      at(25, { kind: 'cut', from: 'a', to: 'b', directions: 'one' }),
+      at(65, { kind: 'heal', from: 'a', to: 'b', directions: 'one' }),
     ]);
     expect({ ab, ac, ba }).toEqual({ ab: 5, ac: 10, ba: 10 });
   });
 
   it('stops both directions if requested', () => {
-    const { ab, ac, ba } = talk([at(25, { kind: 'cut', from: 'a', to: 'b', ways: 'both' })]);
+    const { ab, ac, ba } = talk([at(25, { kind: 'cut', from: 'a', to: 'b', directions: 'both' })]);
     expect({ ab, ac, ba }).toEqual({ ab: 2, ac: 10, ba: 2 });
   });
 
   it('loses the messages in flight, and records the reason for each', () => {
-    const { world } = talk([at(5, { kind: 'cut', from: 'a', to: 'b', ways: 'one' })]);
+    const { world } = talk([at(5, { kind: 'cut', from: 'a', to: 'b', directions: 'one' })]);
     const first = [...messagesOf(world.trace()).values()].filter(
       ({ from, to }) => from === 'a' && to === 'b',
     );
@@ -150,9 +150,9 @@ describe('a cut', () => {
 
   it('is recorded once for each direction, and not again if the link is already cut', () => {
     const { world } = talk([
-      at(5, { kind: 'cut', from: 'a', to: 'b', ways: 'both' }),
-      at(6, { kind: 'cut', from: 'a', to: 'b', ways: 'one' }),
-      at(7, { kind: 'heal', from: 'b', to: 'a', ways: 'one' }),
+      at(5, { kind: 'cut', from: 'a', to: 'b', directions: 'both' }),
+      at(6, { kind: 'cut', from: 'a', to: 'b', directions: 'one' }),
+      at(7, { kind: 'heal', from: 'b', to: 'a', directions: 'one' }),
     ]);
     const changes = world
       .trace()
@@ -169,11 +169,11 @@ describe('a cut', () => {
 
 describe('a setting of the network', () => {
   it('changes all links or a single one from that time on', () => {
-    const loss = (link?: { from: string; to: string; ways: 'one' | 'both' }) =>
+    const loss = (link?: { from: string; to: string; directions: 'one' | 'both' }) =>
       talk([at(45, { kind: 'network', faults: { loss: 1 }, ...(link && { link }) })]);
     expect(loss()).toMatchObject({ ab: 5, ac: 5, ba: 5 });
-    expect(loss({ from: 'a', to: 'b', ways: 'one' })).toMatchObject({ ab: 5, ac: 10, ba: 10 });
-    expect(loss({ from: 'a', to: 'b', ways: 'both' })).toMatchObject({ ab: 5, ac: 10, ba: 5 });
+    expect(loss({ from: 'a', to: 'b', directions: 'one' })).toMatchObject({ ab: 5, ac: 10, ba: 10 });
+    expect(loss({ from: 'a', to: 'b', directions: 'both' })).toMatchObject({ ab: 5, ac: 10, ba: 5 });
   });
 
   it('also applies to clients that appear later', () => {

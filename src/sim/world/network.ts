@@ -1,5 +1,5 @@
 import type { Faults, LinkFaults } from '../faults.ts';
-import type { Link, OneMessage } from '../intervention.ts';
+import type { Link, MessageRef } from '../intervention.ts';
 import { sampleLatency } from '../latency.ts';
 import type { NodeId } from '../program.ts';
 import { randomStream } from '../random-streams.ts';
@@ -9,12 +9,12 @@ import type { SharedWorldState, ScheduledMessage, LinkState, MessageFault } from
 export type Network = ReturnType<typeof createNetwork>;
 
 export function createNetwork(
-  core: SharedWorldState,
+  world: SharedWorldState,
   initial: Faults['network'],
   isNode: (name: NodeId) => boolean,
-  keepsMessages = false,
+  retainsMessages = false,
 ) {
-  const { queue, recorder } = core;
+  const { queue, recorder } = world;
   const links = new Map<NodeId, Map<NodeId, LinkState>>();
   let defaultFaults = initial;
   let messages = 0;
@@ -23,7 +23,7 @@ export function createNetwork(
     let found = links.get(from)?.get(to);
     if (!found) {
       const faults = from === to ? loopback : defaultFaults;
-      found = openLink(core.seed, from, to, faults, roleOf(isNode(from), isNode(to)));
+      found = openLink(world.seed, from, to, faults, roleOf(isNode(from), isNode(to)));
       if (!links.has(from)) links.set(from, new Map());
       links.get(from)!.set(to, found);
     }
@@ -35,9 +35,9 @@ export function createNetwork(
     const { faults, faultRandom } = on;
     const id = ++messages;
     const nth = ++on.sent;
-    if (keepsMessages) on.kept.push(envelope(on, id, nth, message, request));
+    if (retainsMessages) on.retained.push(envelope(on, id, nth, message, request));
     recorder?.push({
-      at: core.now,
+      at: world.now,
       kind: 'send',
       node: on.from,
       to: on.to,
@@ -48,94 +48,95 @@ export function createNetwork(
       request,
     });
     const latency = sampleLatency(faults.latency, on.latencies);
-    const order = on.scriptedFaults.size > 0 ? on.scriptedFaults.get(nth) : undefined;
-    if (on.cut) return lost(on, id, 'cut');
-    if ((faults.loss > 0 && faultRandom.chance(faults.loss)) || order?.lose) return lost(on, id, 'loss');
+    const fault = on.scriptedFaults.size > 0 ? on.scriptedFaults.get(nth) : undefined;
+    if (on.cut) return recordLoss(on, id, 'cut');
+    if ((faults.loss > 0 && faultRandom.chance(faults.loss)) || fault?.lose)
+      return recordLoss(on, id, 'loss');
 
-    let arrival = core.now + latency;
-    let extraDelay = order?.delay ?? 0;
+    let arrival = world.now + latency;
+    let extraDelay = fault?.delay ?? 0;
     if (faults.reordering > 0 && faultRandom.chance(faults.reordering))
       extraDelay += 1 + sampleLatency(faults.latency, faultRandom);
     if (extraDelay > 0) {
       arrival += extraDelay;
-      recorder?.push({ at: core.now, kind: 'delay', node: on.from, to: on.to, id, by: extraDelay });
+      recorder?.push({ at: world.now, kind: 'delay', node: on.from, to: on.to, id, by: extraDelay });
     } else {
       if (arrival < on.latest) arrival = on.latest;
       on.latest = arrival;
     }
     queue.push(envelope(on, id, nth, message, request), arrival);
 
-    let copy = order?.duplicate;
+    let copy = fault?.duplicate;
     if (faults.duplication > 0 && faultRandom.chance(faults.duplication))
       copy ??= sampleLatency(faults.latency, faultRandom);
     if (copy !== undefined) {
-      recorder?.push({ at: core.now, kind: 'duplicate', node: on.from, to: on.to, id, after: copy });
+      recorder?.push({ at: world.now, kind: 'duplicate', node: on.from, to: on.to, id, after: copy });
       queue.push(envelope(on, id, nth, message, request), arrival + copy);
     }
   }
 
-  function lost(on: LinkState, id: number, why: LossReason): void {
-    recorder?.push({ at: core.now, kind: 'lose', node: on.from, to: on.to, id, why });
+  function recordLoss(on: LinkState, id: number, reason: LossReason): void {
+    recorder?.push({ at: world.now, kind: 'lose', node: on.from, to: on.to, id, reason });
   }
 
-  const ways = ({ from, to, ways }: Link): LinkState[] =>
-    ways === 'both' ? [link(from, to), link(to, from)] : [link(from, to)];
+  const linksOf = ({ from, to, directions }: Link): LinkState[] =>
+    directions === 'both' ? [link(from, to), link(to, from)] : [link(from, to)];
 
   function setCut(on: LinkState, cut: boolean): void {
     if (on.cut === cut) return;
     on.cut = cut;
-    recorder?.push({ at: core.now, kind: cut ? 'cut' : 'heal', node: on.from, to: on.to });
+    recorder?.push({ at: world.now, kind: cut ? 'cut' : 'heal', node: on.from, to: on.to });
   }
 
   return {
     link,
     transmit,
-    lost,
-    cut: (pair: Link) => ways(pair).forEach((on) => setCut(on, true)),
-    heal: (pair: Link) => ways(pair).forEach((on) => setCut(on, false)),
+    lost: recordLoss,
+    cut: (pair: Link) => linksOf(pair).forEach((on) => setCut(on, true)),
+    heal: (pair: Link) => linksOf(pair).forEach((on) => setCut(on, false)),
     healAll: () => links.forEach((from) => from.forEach((on) => setCut(on, false))),
 
     change(faults: Partial<LinkFaults>, pair?: Link): void {
-      const changed = pair ? ways(pair) : [...links.values()].flatMap((from) => [...from.values()]);
+      const changed = pair ? linksOf(pair) : [...links.values()].flatMap((from) => [...from.values()]);
       for (const on of changed) if (on.from !== on.to) on.faults = { ...on.faults, ...faults };
       if (!pair) defaultFaults = { ...defaultFaults, ...faults };
     },
 
     /** Applies a scripted fault to one message: now if it's in flight, or later when it's sent. */
-    injectFault({ from, to, nth }: OneMessage, order: MessageFault): void {
+    injectFault({ from, to, nth }: MessageRef, fault: MessageFault): void {
       const on = link(from, to);
-      if (nth > on.sent) on.scriptedFaults.set(nth, { ...on.scriptedFaults.get(nth), ...order });
+      if (nth > on.sent) on.scriptedFaults.set(nth, { ...on.scriptedFaults.get(nth), ...fault });
       const copies =
-        nth > on.sent ? [] : messagesInFlight(core).filter((each) => each.link === on && each.nth === nth);
-      const old = on.kept[nth - 1];
-      if (old && order.duplicate !== undefined) {
+        nth > on.sent ? [] : messagesInFlight(world).filter((each) => each.link === on && each.nth === nth);
+      const old = on.retained[nth - 1];
+      if (old && fault.duplicate !== undefined) {
         recorder?.push({
-          at: core.now,
+          at: world.now,
           kind: 'duplicate',
           node: from,
           to,
           id: old.id,
-          after: order.duplicate,
+          after: fault.duplicate,
         });
-        return queue.push({ ...old, link: { ...on, cut: false } }, core.now + order.duplicate);
+        return queue.push({ ...old, link: { ...on, cut: false } }, world.now + fault.duplicate);
       }
       for (const each of copies) {
-        if (order.duplicate === undefined) each.isDropped = true;
-        if (order.lose) lost(on, each.id, 'loss');
-        const after = order.delay ?? order.duplicate;
+        if (fault.duplicate === undefined) each.isDropped = true;
+        if (fault.lose) recordLoss(on, each.id, 'loss');
+        const after = fault.delay ?? fault.duplicate;
         if (after === undefined) continue;
-        const again = envelope(on, each.id, nth, each.message, each.request);
-        if (order.delay === undefined)
-          recorder?.push({ at: core.now, kind: 'duplicate', node: from, to, id: each.id, after });
-        else recorder?.push({ at: core.now, kind: 'delay', node: from, to, id: each.id, by: after });
-        queue.push(again, each.at + after);
+        const copy = envelope(on, each.id, nth, each.message, each.request);
+        if (fault.delay === undefined)
+          recorder?.push({ at: world.now, kind: 'duplicate', node: from, to, id: each.id, after });
+        else recorder?.push({ at: world.now, kind: 'delay', node: from, to, id: each.id, by: after });
+        queue.push(copy, each.at + after);
       }
     },
   };
 }
 
 const messagesInFlight = ({ queue }: SharedWorldState): ScheduledMessage[] =>
-  queue.items().filter((item): item is ScheduledMessage => item.kind === 'envelope' && !item.isDropped);
+  queue.items().filter((item): item is ScheduledMessage => item.kind === 'message' && !item.isDropped);
 
 const envelope = (
   link: LinkState,
@@ -146,7 +147,7 @@ const envelope = (
 ): ScheduledMessage => ({
   at: 0,
   sequence: 0,
-  kind: 'envelope',
+  kind: 'message',
   link,
   id,
   nth,
@@ -179,7 +180,7 @@ const openLink = (
   faults,
   cut: false,
   sent: 0,
-  kept: [],
+  retained: [],
   latest: 0,
   latencies: randomStream(seed, `latency ${from} ${to}`),
   faultRandom: randomStream(seed, `fate ${from} ${to}`),

@@ -17,26 +17,26 @@ import { freezeAndValidatePlainData } from '../../lib/data/validate-data.ts';
 
 /** Feeds inputs to nodes, and starts, stops and crashes them. */
 export function createNodeRunner(
-  core: SharedWorldState,
+  world: SharedWorldState,
   network: Network,
   perform: ReturnType<typeof createEffectExecutor>,
   nodes: readonly NodeId[],
   checks: boolean,
 ) {
-  const { recorder } = core;
+  const { recorder } = world;
 
   /**
    * Runs a step of the node and executes its effects. `message` is the ID of the message or request, if the
    * input is one.
    */
-  function feed(host: Host, input: Input<unknown>, message = 0): void {
+  function handleInput(host: Host, input: Input<unknown>, message = 0): void {
     let step: StepResult<unknown, unknown> | undefined;
     let { state } = host;
     try {
       step = takeStep(host, input, checks);
       if (!waitsForDisk(host, step)) state = step.state;
     } finally {
-      recorder?.push(inputEvent(core.now, host, input, message, state));
+      recorder?.push(inputEvent(world.now, host, input, message, state));
     }
     host.state = state;
     if (waitsForDisk(host, step)) holdUntilSynced(host, step);
@@ -49,11 +49,11 @@ export function createNodeRunner(
     isDone?: (effect: AnyEffect) => boolean,
   ): void {
     for (let done = 0; done < effects.length; done++) {
-      if (crashesHere(host, effects, done)) return crash(host, { done, of: effects.length });
+      if (crashesHere(host, effects, done)) return crash(host, { done, total: effects.length });
       if (!isDone?.(effects[done]!)) perform(host, effects[done]!);
     }
     if (crashesHere(host, effects, effects.length)) {
-      crash(host, { done: effects.length, of: effects.length });
+      crash(host, { done: effects.length, total: effects.length });
     }
   }
 
@@ -66,10 +66,10 @@ export function createNodeRunner(
       if (isWrite(effect)) perform(host, { ...effect, sync: false });
       else if (isTimerEffect(effect)) perform(host, effect);
     if (host.syncing) return void host.syncing.steps.push(step);
-    const until = core.now + host.diskFaults.syncTakes;
-    recorder?.push({ at: core.now, kind: 'syncing', node: host.id, until });
-    host.syncing = { at: 0, sequence: 0, kind: 'sync', host, since: core.now, steps: [step] };
-    core.queue.push(host.syncing, until);
+    const until = world.now + host.diskFaults.syncLatency;
+    recorder?.push({ at: world.now, kind: 'syncing', node: host.id, until });
+    host.syncing = { at: 0, sequence: 0, kind: 'sync', host, since: world.now, steps: [step] };
+    world.queue.push(host.syncing, until);
   }
 
   /** Completes the steps that waited for the sync, and then requeues the deferred events. */
@@ -78,21 +78,21 @@ export function createNodeRunner(
     host.syncing = null;
     const { state } = steps.at(-1)!;
     const { id: node, state: before } = host;
-    recorder?.push({ at: core.now, kind: 'synced', node, ...(state !== before && { state }) });
+    recorder?.push({ at: world.now, kind: 'synced', node, ...(state !== before && { state }) });
     host.state = state;
     for (const { effects } of steps) if (host.status === 'up') executeEffects(host, effects, isDoneBefore);
-    core.queue.pushFirst(host.waiting.splice(0), core.now);
+    world.queue.pushFirst(host.waiting.splice(0), world.now);
   }
 
   function crash(host: Host, effects: EffectsDoneBeforeCrash | null): void {
     const lost = host.disk.crash(host.diskFaults);
-    recorder?.push({ at: core.now, kind: 'crash', node: host.id, effects, lost });
+    recorder?.push({ at: world.now, kind: 'crash', node: host.id, effects, lost });
     markDown(host);
   }
 
   function stop(host: Host): void {
     host.disk.sync();
-    recorder?.push({ at: core.now, kind: 'stop', node: host.id });
+    recorder?.push({ at: world.now, kind: 'stop', node: host.id });
     markDown(host);
   }
 
@@ -101,10 +101,10 @@ export function createNodeRunner(
     host.status = 'down';
     host.crashPoint = null;
     host.syncing = null;
-    for (const alarm of host.timers.values()) alarm.live = false;
+    for (const timer of host.timers.values()) timer.isActive = false;
     host.timers.clear();
     for (const entry of host.waiting.splice(0)) {
-      if (entry.kind === 'envelope') network.lost(entry.link, entry.id, 'down');
+      if (entry.kind === 'message') network.lost(entry.link, entry.id, 'down');
     }
   }
 
@@ -125,10 +125,10 @@ export function createNodeRunner(
     init(host);
     const disk = host.disk.read();
     if (checks) freezeAndValidatePlainData(disk, 'disk');
-    feed(host, { kind: 'start', clock: host.clock.read(core.now), disk });
+    handleInput(host, { kind: 'start', clock: host.clock.read(world.now), disk });
   }
 
-  return { init, feed, endSync, crash, stop, start };
+  return { init, feed: handleInput, endSync, crash, stop, start };
 }
 
 function takeStep(
@@ -155,7 +155,7 @@ function takeStep(
 
 /** Whether this step must stay invisible, because it or an earlier one is waiting for a slow sync. */
 const waitsForDisk = ({ diskFaults, syncing }: Host, { effects }: StepResult<unknown, unknown>): boolean =>
-  syncing !== null || (diskFaults.syncTakes > 0 && effects.some(isSynced));
+  syncing !== null || (diskFaults.syncLatency > 0 && effects.some(isSynced));
 
 const isWrite = (effect: AnyEffect) => effect?.kind === 'persist' || effect?.kind === 'append';
 const isTimerEffect = (effect: AnyEffect) => effect?.kind === 'setTimer' || effect?.kind === 'cancelTimer';

@@ -27,7 +27,7 @@ describe('a crash within a step', () => {
     const crash = world.trace().events.find((event) => event.kind === 'crash');
     return {
       done: crash?.effects?.done,
-      of: crash?.effects?.of,
+      of: crash?.effects?.total,
       heard,
       disk: world.state('a')[0],
     };
@@ -38,7 +38,7 @@ describe('a crash within a step', () => {
       fc.property(fc.integer({ min: 0, max: effects.length }), (after) => {
         expect(crashAt({ after })).toEqual({
           done: after,
-          of: 5,
+          total: 5,
           heard: ['a: one', 'a: two'].slice(0, [0, 0, 1, 1, 2, 2][after]),
           disk: after === 0 ? 'start' : after < 5 ? 'start {"x":1}' : 'start {"x":1,"y":2}',
         });
@@ -104,7 +104,7 @@ describe('a node that is down', () => {
     });
     world.run();
     expect(world.trace().events.filter(({ kind }) => kind === 'lose')).toEqual([
-      { at: 10, kind: 'lose', node: 'a', to: 'b', id: 1, why: 'down' },
+      { at: 10, kind: 'lose', node: 'a', to: 'b', id: 1, reason: 'down' },
     ]);
     expect(world.trace().events.some(({ kind }) => kind === 'timer')).toBe(false);
   });
@@ -162,7 +162,7 @@ describe('a node that is paused', () => {
     const crashed = world(at(15, { kind: 'pause', node: 'b' }), at(25, { kind: 'crash', node: 'b' }));
     crashed.run({ until: 26 });
     expect(crashed.trace().events.filter((event) => event.kind === 'lose')).toMatchObject([
-      { at: 25, id: 2, why: 'down' },
+      { at: 25, id: 2, reason: 'down' },
     ]);
   });
 });

@@ -27,13 +27,13 @@ export const validateParticipantName = (name: NodeId): ValidationError =>
 export const validateFaults = ({ network, disk }: Faults): ValidationError =>
   firstError(validateLinkFaults(network), validateDiskFaults(disk));
 
-export function validateIntervention(what: Intervention, nodes: readonly NodeId[]): ValidationError {
-  switch (what.kind) {
+export function validateIntervention(intervention: Intervention, nodes: readonly NodeId[]): ValidationError {
+  switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return validateLink(what);
+      return validateLink(intervention);
     case 'partition':
-      return validateGroups(what.groups);
+      return validateGroups(intervention.groups);
     case 'heal-all':
       return undefined;
     case 'crash':
@@ -42,52 +42,56 @@ export function validateIntervention(what: Intervention, nodes: readonly NodeId[
     case 'pause':
     case 'resume':
     case 'fire':
-      return validateNode(what.node, nodes);
+      return validateNode(intervention.node, nodes);
     case 'request':
-      return nodes.includes(what.client)
-        ? `${what.client} is a node, and only clients send requests. Give the client another name.`
-        : firstError(validateParticipantName(what.client), validateNode(what.to, nodes));
+      return nodes.includes(intervention.client)
+        ? `${intervention.client} is a node, and only clients send requests. Give the client another name.`
+        : firstError(validateParticipantName(intervention.client), validateNode(intervention.to, nodes));
     case 'network':
-      return firstError(what.link && validateLink(what.link), validateLinkFaults(what.faults));
+      return firstError(
+        intervention.link && validateLink(intervention.link),
+        validateLinkFaults(intervention.faults),
+      );
     case 'disk':
       return firstError(
-        what.node === undefined ? undefined : validateNode(what.node, nodes),
-        validateDiskFaults(what.faults),
+        intervention.node === undefined ? undefined : validateNode(intervention.node, nodes),
+        validateDiskFaults(intervention.faults),
       );
     case 'clock':
-      return firstError(validateNode(what.node, nodes), validateClockFaults(what.faults));
+      return firstError(validateNode(intervention.node, nodes), validateClockFaults(intervention.faults));
     case 'lose':
-      return firstError(validateLink(what), validateMessageNumber(what.nth));
+      return firstError(validateLink(intervention), validateMessageNumber(intervention.nth));
     case 'duplicate':
       return firstError(
-        validateLink(what),
-        validateMessageNumber(what.nth),
-        validateTime('The delay of a duplicate must be', what.after),
+        validateLink(intervention),
+        validateMessageNumber(intervention.nth),
+        validateTime('The delay of a duplicate must be', intervention.after),
       );
     case 'delay':
       return firstError(
-        validateLink(what),
-        validateMessageNumber(what.nth),
-        validateTime('The delay of a message must be', what.by),
+        validateLink(intervention),
+        validateMessageNumber(intervention.nth),
+        validateTime('The delay of a message must be', intervention.by),
       );
     case 'random-faults':
-      return validateRandomFaults(what);
+      return validateRandomFaults(intervention);
     default:
-      return unknownKind((what satisfies never as { kind?: unknown }).kind);
+      return unknownKind((intervention satisfies never as { kind?: unknown }).kind);
   }
 }
 
 /** Validates a client command that's given as text, by parsing it with `readCommand`. */
 export function validateCommandText(
-  what: Intervention,
+  intervention: Intervention,
   readCommand?: (text: string) => unknown,
 ): ValidationError {
-  if (what.kind !== 'request' || typeof what.command !== 'string' || !readCommand) return undefined;
+  if (intervention.kind !== 'request' || typeof intervention.command !== 'string' || !readCommand)
+    return undefined;
   try {
-    readCommand(what.command);
+    readCommand(intervention.command);
     return undefined;
   } catch (error) {
-    return `“${what.command}” is not a command. ${error instanceof Error ? error.message : String(error)}`;
+    return `“${intervention.command}” is not a command. ${error instanceof Error ? error.message : String(error)}`;
   }
 }
 
@@ -120,18 +124,18 @@ const validateMessageNumber = (nth: number): ValidationError =>
     ? undefined
     : `Messages on a link are numbered from 1, so there is no message ${nth}.`;
 
-const validateTime = (what: string, time: unknown): ValidationError =>
+const validateTime = (prefix: string, time: unknown): ValidationError =>
   isTime(time)
     ? undefined
-    : `${what} a non-negative whole number of milliseconds, but received ${String(time)}.`;
+    : `${prefix} a non-negative whole number of milliseconds, but received ${String(time)}.`;
 
-function validateRandomFaults({ of, every, lasting, until }: RandomFaults): ValidationError {
+function validateRandomFaults({ of, every, duration, until }: RandomFaults): ValidationError {
   if (!['crashes', 'pauses', 'cuts', 'partitions'].includes(of))
     return `A recurring fault must be crashes, pauses, cuts or partitions, but received ${String(of)}.`;
   if (!isTime(every) || every === 0)
     return `The interval of a recurring fault must be at least 1 ms, but received ${every}.`;
-  if (!isDuration(lasting))
-    return `The duration of a recurring fault must be a range in milliseconds, but received ${String(lasting)}.`;
+  if (!isDuration(duration))
+    return `The duration of a recurring fault must be a range in milliseconds, but received ${String(duration)}.`;
   return isTime(until)
     ? undefined
     : `The end time of a recurring fault must be a whole number of milliseconds, but received ${until}.`;
@@ -157,30 +161,30 @@ function validateLatency(latency: Latency): ValidationError {
       : latency.kind === 'uniform'
         ? [latency.from, latency.to]
         : [latency.mean];
-  const bad = times.find((time) => !isTime(time));
-  if (bad !== undefined)
-    return `A latency must be a non-negative whole number of milliseconds, but received ${bad}.`;
+  const invalid = times.find((time) => !isTime(time));
+  if (invalid !== undefined)
+    return `A latency must be a non-negative whole number of milliseconds, but received ${invalid}.`;
   return latency.kind === 'uniform' && latency.from > latency.to
     ? `A latency cannot be from ${latency.from} to ${latency.to} ms. Put the smaller number first.`
     : undefined;
 }
 
-const validateDiskFaults = ({ unsynced, torn, syncTakes = 0 }: Partial<DiskFaults>): ValidationError =>
+const validateDiskFaults = ({ unsynced, torn, syncLatency = 0 }: Partial<DiskFaults>): ValidationError =>
   firstError(
     unsynced === undefined || ['lost', 'kept', 'some'].includes(unsynced)
       ? undefined
       : `“unsynced writes are” must be followed by lost, kept or some, but received ${unsynced}.`,
     validateProbability('torn', torn),
-    isTime(syncTakes)
+    isTime(syncLatency)
       ? undefined
-      : `A sync time must be a non-negative whole number of milliseconds, but received ${String(syncTakes)}.`,
+      : `A sync time must be a non-negative whole number of milliseconds, but received ${String(syncLatency)}.`,
   );
 
-const validateClockFaults = ({ ahead = 0, drift = 0 }: Partial<ClockFaults>): ValidationError =>
+const validateClockFaults = ({ offset = 0, drift = 0 }: Partial<ClockFaults>): ValidationError =>
   firstError(
-    Number.isSafeInteger(ahead)
+    Number.isSafeInteger(offset)
       ? undefined
-      : `A clock offset must be a whole number of milliseconds, but received ${ahead}.`,
+      : `A clock offset must be a whole number of milliseconds, but received ${offset}.`,
     Number.isSafeInteger(drift) && drift > -1_000_000
       ? undefined
       : `Clock drift must be a whole number of parts per million above -1000000, but received ${drift}.`,

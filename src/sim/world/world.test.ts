@@ -58,7 +58,7 @@ describe('a world', () => {
       world.run();
       return world;
     };
-    const cut = { kind: 'cut', from: 'a', to: 'b', ways: 'one' } as const;
+    const cut = { kind: 'cut', from: 'a', to: 'b', directions: 'one' } as const;
     expect(run([{ at: 10, intervention: cut }]).state('b')).toEqual(['start']);
     expect(run([{ at: 11, intervention: cut }]).state('b')).toEqual(['start', 'a: hello']);
     expect(run([{ at: 0, intervention: { kind: 'network', faults: { loss: 1 } } }]).state('b')).toEqual([

@@ -49,23 +49,23 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     throwIfInvalid(checks ? freezeAndValidatePlainData(parsed, 'A command') : undefined);
     return parsed;
   };
-  const validate = (what: Intervention) =>
-    validateIntervention(what, nodes) ?? validateCommandText(what, options.readCommand);
+  const validate = (intervention: Intervention) =>
+    validateIntervention(intervention, nodes) ?? validateCommandText(intervention, options.readCommand);
   for (const line of script) throwIfInvalid(validate(line.intervention));
 
   const recorder = options.trace === false ? null : createTraceRecorder(options.trace);
-  const core: SharedWorldState = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
+  const shared: SharedWorldState = { now: 0, seed, queue: createEventQueue<ScheduledEvent>(), recorder };
   const hosts = new Map<NodeId, Host>();
-  const network = createNetwork(core, faults.network, (name) => hosts.has(name), options.keepsMessages);
+  const network = createNetwork(shared, faults.network, (name) => hosts.has(name), options.retainsMessages);
   for (const [id, program] of Object.entries(options.nodes))
     hosts.set(id, createHost(id, program as AnyProgram, seed, faults));
   for (const host of hosts.values()) for (const to of nodes) host.links.set(to, network.link(host.id, to));
-  const clients = createClients(core, network, nodes, (options.clients ?? {}) as ClientOptions);
-  const perform = createEffectExecutor(core, network, nodes, clients.has);
-  const steps = createNodeRunner(core, network, perform, nodes, checks);
-  for (const host of hosts.values()) steps.init(host);
-  const intervene = createInterventionExecutor(core, hosts, network, steps, clients, parseCommand);
-  const { dispatch, isDue, counts } = createDispatcher(core, hosts, network, steps, clients);
+  const clients = createClients(shared, network, nodes, (options.clients ?? {}) as ClientOptions);
+  const perform = createEffectExecutor(shared, network, nodes, clients.has);
+  const runner = createNodeRunner(shared, network, perform, nodes, checks);
+  for (const host of hosts.values()) runner.init(host);
+  const intervene = createInterventionExecutor(shared, hosts, network, runner, clients, parseCommand);
+  const { dispatch, isDue, counts } = createDispatcher(shared, hosts, network, runner, clients);
 
   const fullScript: ScriptLine[] = [...script];
   const manualLines = script.filter((line) => line.event !== undefined).sort((a, b) => a.event! - b.event!);
@@ -74,15 +74,15 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
 
   // Entries with the same time happen in the order in which they enter the queue.
   const schedule = (line: ScriptLine) =>
-    core.queue.push(
+    shared.queue.push(
       createScheduledTask(() => intervene(line.intervention)),
       line.at,
     );
   const byTime = script.filter((line) => line.event === undefined);
   for (const line of byTime) if (line.at > 0 || !needsRunningNodes(line.intervention)) schedule(line);
   for (const host of hosts.values())
-    core.queue.push(
-      createScheduledTask(() => steps.start(host)),
+    shared.queue.push(
+      createScheduledTask(() => runner.start(host)),
       0,
     );
   for (const line of byTime) if (line.at === 0 && needsRunningNodes(line.intervention)) schedule(line);
@@ -90,7 +90,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
   /** Runs the next event, if it comes no later than `until`. Returns whether there was one. */
   function advance(until: Time): boolean {
     if (fatalError) throw fatalError;
-    const { queue } = core;
+    const { queue } = shared;
     for (let entry = queue.peek(); ; entry = queue.peek()) {
       const line = manualLines[0];
       if (line?.event === events && comesBefore(line, entry)) {
@@ -99,14 +99,14 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
         continue;
       }
       if (entry === undefined || entry.at > until) return false;
-      const before = core.now;
+      const before = shared.now;
       queue.pop();
-      core.now = entry.at;
+      shared.now = entry.at;
       if (dispatch(entry)) {
         events += 1;
         return true;
       }
-      core.now = before;
+      shared.now = before;
     }
   }
 
@@ -118,18 +118,18 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     next === undefined || line.at <= next.at || isDue(next);
 
   function replayManualLine(line: ScriptLine, next: ScheduledEvent | undefined): void {
-    core.now = Math.max(core.now, Math.min(line.at, next?.at ?? line.at));
+    shared.now = Math.max(shared.now, Math.min(line.at, next?.at ?? line.at));
     intervene(line.intervention);
   }
 
   /** Records a program's `WorldError` in the trace, and prevents the run from continuing. */
-  function guarded<Result>(act: () => Result): Result {
+  function recordingErrors<Result>(act: () => Result): Result {
     try {
       return act();
     } catch (error) {
       if (error instanceof WorldError && error.node !== undefined && error !== fatalError) {
         fatalError = error;
-        recorder?.push({ at: core.now, kind: 'broke', node: error.node, sentence: error.message });
+        recorder?.push({ at: shared.now, kind: 'error', node: error.node, message: error.message });
       }
       throw error;
     }
@@ -143,7 +143,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
 
   return {
     get now() {
-      return core.now;
+      return shared.now;
     },
     get events() {
       return events;
@@ -162,26 +162,26 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
     state: (node) => hostOf(node).state as State,
     status: (node) => hostOf(node).status,
     view: (node) => hostOf(node) as NodeView<State>,
-    step: () => guarded(() => advance(Infinity)),
+    step: () => recordingErrors(() => advance(Infinity)),
     run({ until, budget = defaultEventBudget, stopIf } = {}) {
       const last = until ?? Infinity;
-      const stop = guarded(() => {
+      const stop = recordingErrors(() => {
         for (let left = budget; advance(last); left--) {
           if (left <= 0) return budgetExceeded;
-          const sentence = stopIf?.();
-          if (sentence !== undefined) return sentence;
+          const reason = stopIf?.();
+          if (reason !== undefined) return reason;
         }
         return undefined;
       });
       // Thrown outside `guarded`, because the run can continue with a larger budget.
-      if (stop === budgetExceeded) throw budgetExceededError(budget, core.now, core.queue.peek(), until);
-      if (stop === undefined && until !== undefined && core.now < until) core.now = until;
+      if (stop === budgetExceeded) throw budgetExceededError(budget, shared.now, shared.queue.peek(), until);
+      if (stop === undefined && until !== undefined && shared.now < until) shared.now = until;
       return stop;
     },
-    do(what) {
-      throwIfInvalid(validate(what));
-      fullScript.push({ at: core.now, event: events, intervention: what });
-      guarded(() => intervene(what));
+    do(intervention) {
+      throwIfInvalid(validate(intervention));
+      fullScript.push({ at: shared.now, event: events, intervention });
+      recordingErrors(() => intervene(intervention));
     },
     trace: () => ({
       version: traceVersion,
@@ -196,9 +196,9 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
 }
 
 /** At time 0, faults of links and disks begin before the nodes start. An intervention that needs a running node comes after. */
-const needsRunningNodes = (what: Intervention): boolean =>
-  ['stop', 'restart', 'pause', 'resume', 'fire', 'request'].includes(what.kind) ||
-  (what.kind === 'crash' && what.point === undefined);
+const needsRunningNodes = (intervention: Intervention): boolean =>
+  ['stop', 'restart', 'pause', 'resume', 'fire', 'request'].includes(intervention.kind) ||
+  (intervention.kind === 'crash' && intervention.point === undefined);
 
 function throwIfInvalid(error: string | undefined): void {
   if (error !== undefined) throw new WorldError(error);

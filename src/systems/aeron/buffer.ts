@@ -48,7 +48,7 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
 
   getStringAscii(index: number): string {
     const length = this.getInt(index);
-    const codes = Array.from({ length }, (_, at) => this.getByte(index + 4 + at));
+    const codes = Array.from({ length }, (_, i) => this.getByte(index + 4 + i));
     return String.fromCharCode(...codes);
   }
 
@@ -71,7 +71,7 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
     if (nonAscii !== undefined)
       throw new RangeError(`“${nonAscii}” in “${value}” is not an ASCII character.`);
     this.putInt(index, value.length);
-    for (let at = 0; at < value.length; at++) this.putByte(index + 4 + at, value.charCodeAt(at));
+    for (let i = 0; i < value.length; i++) this.putByte(index + 4 + i, value.charCodeAt(i));
     return 4 + value.length;
   }
 
@@ -96,8 +96,8 @@ export class ExpandableArrayBuffer implements MutableDirectBuffer {
 /** Copies `length` bytes from `offset` into a hex string. */
 export function bytesOf(buffer: DirectBuffer, offset: number, length: number): Bytes {
   let bytes = '';
-  for (let at = offset; at < offset + length; at++)
-    bytes += (buffer.getByte(at) & 0xff).toString(16).padStart(2, '0');
+  for (let i = offset; i < offset + length; i++)
+    bytes += (buffer.getByte(i) & 0xff).toString(16).padStart(2, '0');
   return bytes;
 }
 
@@ -107,7 +107,7 @@ export const byteLengthOf = (bytes: Bytes): number => bytes.length / 2;
 /** A buffer that contains these bytes at `offset`. Services must not assume that a message begins at 0. */
 export function bufferOf(bytes: Bytes, offset = 0): ExpandableArrayBuffer {
   const buffer = new ExpandableArrayBuffer(offset + byteLengthOf(bytes));
-  for (let at = 0; at < byteLengthOf(bytes); at++)
-    buffer.putByte(offset + at, Number.parseInt(bytes.slice(2 * at, 2 * at + 2), 16));
+  for (let i = 0; i < byteLengthOf(bytes); i++)
+    buffer.putByte(offset + i, Number.parseInt(bytes.slice(2 * i, 2 * i + 2), 16));
   return buffer;
 }

@@ -8,14 +8,14 @@ const replyLost = [bid, 'at 625ms crash m0 before send', 'until 1500ms'];
 
 describe('a client whose reply was lost with the leader', () => {
   it('waits forever if it does not retry, although its bid was applied', () => {
-    const { answers, members } = runCluster(auction, replyLost);
-    expect(answers).toEqual([]);
+    const { responses, members } = runCluster(auction, replyLost);
+    expect(responses).toEqual([]);
     expect(members[1]!.service).toMatchObject({ auction: { bestPrice: 110, currentWinningCustomerId: 7 } });
   });
 
   it('retries, and is rejected by a service that does not recognize the repeated bid', () => {
-    const { answers, members } = runCluster(auction, replyLost, { retries: true });
-    expect(answers).toEqual(['refused, best is 110 by 7']);
+    const { responses, members } = runCluster(auction, replyLost, { retries: true });
+    expect(responses).toEqual(['refused, best is 110 by 7']);
     expect(members[1]!.log.filter(({ kind }) => kind === 'SessionMessage')).toHaveLength(2);
   });
 
@@ -29,11 +29,11 @@ describe('a client whose reply was lost with the leader', () => {
 
 describe('a client', () => {
   it('sends requests that arrived before its session as soon as the session is open', () => {
-    const { answers, sent } = runCluster(auction, [
+    const { responses, sent } = runCluster(auction, [
       'at 10ms client ana sends "bid 110 by 7" to client',
       'until 600ms',
     ]);
-    expect(answers).toEqual(['accepted, best is 110 by 7']);
+    expect(responses).toEqual(['accepted, best is 110 by 7']);
     expect(sent('SessionMessage')).toHaveLength(1);
   });
 
@@ -61,20 +61,20 @@ describe('a client', () => {
   ];
 
   it('connects again when it has missed both the new leader and the end of its session', () => {
-    const { answers, notes } = runCluster(auction, missedBoth, { retries: true });
+    const { responses, notes } = runCluster(auction, missedBoth, { retries: true });
     expect(notes).toContain('client: has received nothing for 1000 ms, so it reconnects');
-    expect(answers).toEqual(['accepted, best is 110 by 7']);
+    expect(responses).toEqual(['accepted, best is 110 by 7']);
   });
 
   it('repeats no request in a new session if it does not retry', () => {
-    const { answers, sent, members } = runCluster(auction, missedBoth);
-    expect({ answers, asked: sent('SessionMessage').length }).toEqual({ answers: [], asked: 1 });
+    const { responses, sent, members } = runCluster(auction, missedBoth);
+    expect({ responses, sent: sent('SessionMessage').length }).toEqual({ responses: [], sent: 1 });
     expect(members[1]!.sessions).toHaveLength(1);
   });
 
   it('accepts a response once, and notes messages that match none of its requests', () => {
-    const { answers, notes } = runCluster(auction, [bid, 'at 600ms duplication 100%', 'until 900ms']);
-    expect(answers).toHaveLength(1);
+    const { responses, notes } = runCluster(auction, [bid, 'at 600ms duplication 100%', 'until 900ms']);
+    expect(responses).toHaveLength(1);
     expect(notes).toContain('client: receives: accepted, best is 110 by 7');
   });
 });

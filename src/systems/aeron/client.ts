@@ -31,13 +31,13 @@ export interface ClientMessageCodec {
    */
   encode(text: string, correlationId: number, buffer: MutableDirectBuffer): number;
   /**
-   * Decodes a response into text (`words`) and the correlation ID of its request. The ID is null for an
+   * Decodes a response into text and the correlation ID of its request. The ID is null for an
    * unsolicited message.
    */
   decode(
     buffer: DirectBuffer,
     length: number,
-  ): { readonly correlationId: number | null; readonly words: string };
+  ): { readonly correlationId: number | null; readonly text: string };
 }
 
 export interface AeronClientState {
@@ -45,10 +45,10 @@ export interface AeronClientState {
   readonly leaderMemberId: number;
   readonly leadershipTermId: number;
   readonly clusterSessionId: number | null;
-  readonly connects: number;
-  readonly requests: number;
+  readonly lastConnectId: number;
+  readonly lastRequestId: number;
   /** Requests that are still waiting for a response. */
-  readonly open: readonly PendingRequest[];
+  readonly pending: readonly PendingRequest[];
   /** When the client sent its first message since it last received one, or null if it has sent none since. */
   readonly silentSince: Time | null;
 }
@@ -88,9 +88,9 @@ export function aeronClientProgram(
   const { members, protocol, timings, retries } = options;
   const newLeaderTimeout = 2 * timings.leaderHeartbeatTimeout;
   const connect = (state: AeronClientState, leaderMemberId: number): [AeronClientState, Effects] => {
-    const correlationId = state.connects + 1;
+    const correlationId = state.lastConnectId + 1;
     return [
-      { ...state, connects: correlationId, leaderMemberId, clusterSessionId: null, silentSince: null },
+      { ...state, lastConnectId: correlationId, leaderMemberId, clusterSessionId: null, silentSince: null },
       [
         send(members[leaderMemberId]!, { kind: 'SessionConnectRequest', correlationId }),
         setTimer('connect', timings.leaderHeartbeatTimeout >> 1),
@@ -115,7 +115,7 @@ export function aeronClientProgram(
           }),
         ];
   const resendPending = (state: AeronClientState): Effects =>
-    retries ? state.open.flatMap(({ payload }) => offer(state, payload)) : [];
+    retries ? state.pending.flatMap(({ payload }) => offer(state, payload)) : [];
 
   function onEgress(state: AeronClientState, message: EgressMessage): [AeronClientState, Effects] {
     switch (message.kind) {
@@ -124,8 +124,8 @@ export function aeronClientProgram(
       case 'NewLeaderEvent': {
         if (message.clusterSessionId !== state.clusterSessionId) return [state, []];
         const { leaderMemberId, leadershipTermId } = message;
-        const moved = { ...state, leaderMemberId, leadershipTermId };
-        return [moved, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...resendPending(moved)]];
+        const updated = { ...state, leaderMemberId, leadershipTermId };
+        return [updated, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...resendPending(updated)]];
       }
       case 'SessionEvent':
         return onSessionEvent(state, message);
@@ -143,20 +143,20 @@ export function aeronClientProgram(
       detail,
     }: ClusterMessageOf<'SessionEvent'>,
   ): [AeronClientState, Effects] {
-    const isConnectResponse = state.clusterSessionId === null && correlationId === state.connects;
+    const isConnectResponse = state.clusterSessionId === null && correlationId === state.lastConnectId;
     if (code === 'REDIRECT' && isConnectResponse) return connect(state, leaderMemberId);
     if (code === 'OK' && isConnectResponse) {
-      const opened = {
+      const connected = {
         ...state,
         clusterSessionId,
         leaderMemberId,
         leadershipTermId,
-        open: state.open.map((request) => ({ ...request, wasOffered: true })),
+        pending: state.pending.map((request) => ({ ...request, wasOffered: true })),
       };
       // Requests that arrived before there was a session are sent here for the first time.
-      const toSend = state.open.filter(({ wasOffered }) => retries || !wasOffered);
-      const effects = toSend.flatMap(({ payload }) => offer(opened, payload));
-      return [opened, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...effects]];
+      const toSend = state.pending.filter(({ wasOffered }) => retries || !wasOffered);
+      const effects = toSend.flatMap(({ payload }) => offer(connected, payload));
+      return [connected, [setTimer('keep-alive', timings.sessionTimeout >> 2), ...effects]];
     }
     if (code === 'CLOSED' && clusterSessionId === state.clusterSessionId) {
       const [reconnecting, effects] = connect(state, state.leaderMemberId);
@@ -166,11 +166,11 @@ export function aeronClientProgram(
   }
 
   function onResponse(state: AeronClientState, bytes: Bytes): [AeronClientState, Effects] {
-    const { correlationId, words: text } = protocol.decode(bufferOf(bytes), byteLengthOf(bytes));
-    const pending = state.open.find((open) => open.correlationId === correlationId);
-    if (!pending) return [state, [note(`receives: ${text}`)]];
-    const open = state.open.filter((other) => other !== pending);
-    return [{ ...state, open }, [reply({ client: pending.user, request: pending.request }, text)]];
+    const { correlationId, text } = protocol.decode(bufferOf(bytes), byteLengthOf(bytes));
+    const match = state.pending.find((each) => each.correlationId === correlationId);
+    if (!match) return [state, [note(`receives: ${text}`)]];
+    const pending = state.pending.filter((other) => other !== match);
+    return [{ ...state, pending }, [reply({ client: match.user, request: match.request }, text)]];
   }
 
   function onRequest(
@@ -179,17 +179,17 @@ export function aeronClientProgram(
     request: number,
     text: string,
   ): [AeronClientState, Effects] {
-    const known = state.open.find((open) => open.user === user && open.request === request);
-    if (known) return [state, offer(state, known.payload)];
+    const existing = state.pending.find((each) => each.user === user && each.request === request);
+    if (existing) return [state, offer(state, existing.payload)];
     const buffer = new ExpandableArrayBuffer();
-    const correlationId = state.requests + 1;
+    const correlationId = state.lastRequestId + 1;
     const length = protocol.encode(text, correlationId, buffer);
-    const payload = { bytes: bytesOf(buffer, 0, length), says: text };
+    const payload = { bytes: bytesOf(buffer, 0, length), text };
     const next = {
       ...state,
-      requests: correlationId,
-      open: [
-        ...state.open,
+      lastRequestId: correlationId,
+      pending: [
+        ...state.pending,
         { user, request, correlationId, payload, wasOffered: state.clusterSessionId !== null },
       ],
     };
@@ -202,9 +202,9 @@ export function aeronClientProgram(
       leaderMemberId: 0,
       leadershipTermId: -1,
       clusterSessionId: null,
-      connects: 0,
-      requests: 0,
-      open: [],
+      lastConnectId: 0,
+      lastRequestId: 0,
+      pending: [],
       silentSince: null,
     }),
     step(before, input) {
@@ -213,7 +213,7 @@ export function aeronClientProgram(
           case 'start':
             // A restarted client has lost its counters. It starts them from its clock, so that it never
             // reuses a correlation ID and can't match a late response to a new request.
-            return connect({ ...before, connects: input.clock, requests: input.clock }, 0);
+            return connect({ ...before, lastConnectId: input.clock, lastRequestId: input.clock }, 0);
           case 'message':
             return onEgress({ ...before, silentSince: null }, input.message as EgressMessage);
           case 'request':

@@ -6,7 +6,7 @@ import type { MemberOptions } from './consensus/step-context.ts';
 import { member } from './member.ts';
 import type { ClusterMessage } from './messages.ts';
 import type { ClusteredService } from './service.ts';
-import { quick } from './timings.ts';
+import { defaultTimings } from './timings.ts';
 
 /** An application for the cluster: a service, and the protocol between the service and its clients. */
 export interface Application {
@@ -19,7 +19,7 @@ export interface ClusterOptions extends Partial<MemberOptions> {
   /** Client processes, each with its own session. Users send their requests to one of them. */
   readonly clients?: readonly NodeId[];
   readonly retries?: boolean;
-  readonly refusals?: number;
+  readonly rejections?: number;
 }
 
 export type AeronNodeState = AeronMemberState | AeronClientState;
@@ -38,8 +38,8 @@ export function clusterSystem(
     members: count = 3,
     clients = ['client'],
     retries = false,
-    timings = quick,
-    refusals,
+    timings = defaultTimings,
+    rejections,
   }: ClusterOptions = {},
 ): ClusterSystem {
   const members = membersOf(count);
@@ -53,7 +53,7 @@ export function clusterSystem(
             memberId: members.indexOf(node),
             service,
             timings,
-            refusals,
+            rejections,
             describe: (bytes) => describeMessage(protocol, bytes),
           }),
     readCommand: (text) => text,
@@ -66,7 +66,7 @@ export function clusterSystem(
  */
 function describeMessage({ decode }: ClientMessageCodec, bytes: Bytes): string {
   try {
-    return decode(bufferOf(bytes), byteLengthOf(bytes)).words;
+    return decode(bufferOf(bytes), byteLengthOf(bytes)).text;
   } catch {
     return `${byteLengthOf(bytes)} bytes`;
   }

@@ -13,7 +13,7 @@ export interface ContainerOptions {
   /**
    * How many times back pressure rejects an offer or a timer request before it's accepted. The default is 0.
    */
-  readonly refusals?: number;
+  readonly rejections?: number;
   /** Formats a message that a service has sent, for the trace. */
   readonly describe?: (bytes: Bytes) => string;
 }
@@ -23,13 +23,13 @@ export interface ServiceContainer {
   start(context: CallbackContext, snapshot: readonly Bytes[] | null): void;
   /** Passes an entry to the service. @throws Error that names the member, callback and position if the service throws */
   apply(entry: AeronLogEntry, context: CallbackContext): readonly ServiceCall[];
-  takeSnapshot(context: CallbackContext): TakenSnapshot;
+  takeSnapshot(context: CallbackContext): SnapshotResult;
   /** Calls `onRoleChange` if the role has changed. */
   changeRole(context: CallbackContext): void;
   fields(): unknown;
 }
 
-interface TakenSnapshot {
+interface SnapshotResult {
   readonly messages: readonly Bytes[];
   readonly calls: readonly ServiceCall[];
 }
@@ -43,11 +43,11 @@ interface TakenSnapshot {
 export function createContainer({
   memberId,
   service: create,
-  refusals = 0,
+  rejections = 0,
   describe = (bytes) => `${byteLengthOf(bytes)} bytes`,
 }: ContainerOptions): ServiceContainer {
   let service: ClusteredService;
-  const host = createServiceCluster({ memberId, refusals, describe });
+  const host = createServiceCluster({ memberId, rejections, describe });
   let random = seededRandom(memberId + 1);
   let role: Role = 'FOLLOWER';
 
@@ -66,7 +66,7 @@ export function createContainer({
     }
     try {
       const calls = withFakeGlobals({ now, random: () => random.next() }, () =>
-        host.during(callback, context, run),
+        host.recordCalls(callback, context, run),
       );
       return [...clockReads, ...calls];
     } catch (error) {
@@ -115,12 +115,12 @@ export function createContainer({
 }
 
 /**
- * The fields of a service as plain data, for the trace. Functions, buffers and the objects in `without` are
+ * The fields of a service as plain data, for the trace. Functions, buffers and the objects in `excluded` are
  * omitted. Maps and sets become arrays in iteration order.
  */
-function fieldsOf(service: object, without: readonly unknown[], depth = 6): unknown {
+function fieldsOf(service: object, excluded: readonly unknown[], depth = 6): unknown {
   const toPlain = (value: unknown, depthLeft: number): unknown => {
-    if (typeof value === 'function' || value instanceof ExpandableArrayBuffer || without.includes(value))
+    if (typeof value === 'function' || value instanceof ExpandableArrayBuffer || excluded.includes(value))
       return undefined;
     if (typeof value !== 'object' || value === null)
       return typeof value === 'bigint' || typeof value === 'symbol' || isNonFinite(value)

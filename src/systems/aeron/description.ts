@@ -26,7 +26,7 @@ const entryLabels = (log: AeronLog): readonly string[] =>
   log.flatMap((entry) => {
     if (entry.kind === 'TimerEvent') return `timer ${entry.correlationId}`;
     if (entry.kind === 'ClusterActionRequest') return 'snapshot request';
-    return 'payload' in entry ? entry.payload.says : [];
+    return 'payload' in entry ? entry.payload.text : [];
   });
 
 const quote = (labels: readonly string[]) => formatList(labels.map((label) => `“${label}”`));
@@ -40,23 +40,28 @@ export const aeronDescription = {
     switch (message.kind) {
       case 'SessionMessage':
       case 'SessionEgress':
-        return { text: message.payload.says, isReply: message.kind === 'SessionEgress', drawn: 'always' };
+        return {
+          text: message.payload.text,
+          isReply: message.kind === 'SessionEgress',
+          visibility: 'always',
+        };
       case 'Log': {
         const labels = entryLabels(message.entries).join(', ');
-        return { text: `append ${labels || 'entry'}`, drawn: 'routine' };
+        return { text: `append ${labels || 'entry'}`, visibility: 'routine' };
       }
       case 'AppendPosition':
-        return { text: 'ack', isReply: true, drawn: 'routine' };
+        return { text: 'ack', isReply: true, visibility: 'routine' };
       case 'CommitPosition':
-        return { text: 'committed', drawn: 'routine' };
+        return { text: 'committed', visibility: 'routine' };
       case 'NewLeaderEvent':
         return { text: 'new leader' };
       default:
-        return { text: message.kind, drawn: 'never' };
+        return { text: message.kind, visibility: 'never' };
     }
   },
   state(state) {
-    if (!isMember(state)) return { text: state.open.map(({ user }) => `for ${capitalize(user)}`).join(', ') };
+    if (!isMember(state))
+      return { text: state.pending.map(({ user }) => `for ${capitalize(user)}`).join(', ') };
     return {
       role: isLeading(state) ? 'leader' : 'follower',
       text: state.timers.map(formatTimer).join(', '),
@@ -65,10 +70,10 @@ export const aeronDescription = {
       ),
     };
   },
-  caption: (step, who, nameOf) =>
+  caption: (step, subject, nameOf) =>
     isMember(step.after)
-      ? explainMember(step as AeronStep, who)
-      : explainClient(step as AeronStep<AeronClientState>, who, nameOf),
+      ? explainMember(step as AeronStep, subject)
+      : explainClient(step as AeronStep<AeronClientState>, subject, nameOf),
 } satisfies AeronDescription;
 
 function explainClient(
@@ -77,13 +82,13 @@ function explainClient(
   nameOf: (node: string) => string,
 ): Caption {
   if (input.kind !== 'message') return '';
-  const answered = before.open.find(
-    ({ correlationId }) => !after.open.some((each) => each.correlationId === correlationId),
+  const completed = before.pending.find(
+    ({ correlationId }) => !after.pending.some((each) => each.correlationId === correlationId),
   );
-  if (answered && input.message.kind === 'SessionEgress')
-    return `${nameOf(answered.user)} gets the response to “${answered.payload.says}”: “${input.message.payload.says}”.`;
+  if (completed && input.message.kind === 'SessionEgress')
+    return `${nameOf(completed.user)} gets the response to “${completed.payload.text}”: “${input.message.payload.text}”.`;
   const pending = quote(
-    sent.flatMap((message) => (message.kind === 'SessionMessage' ? message.payload.says : [])),
+    sent.flatMap((message) => (message.kind === 'SessionMessage' ? message.payload.text : [])),
   );
   return (
     pending &&
@@ -92,7 +97,7 @@ function explainClient(
 }
 
 /** The log entries that a member's service applies in a step. */
-export const appliedIn = ({ input, before, after }: AeronStep): AeronLog =>
+export const appliedEntries = ({ input, before, after }: AeronStep): AeronLog =>
   input.kind === 'start'
     ? []
     : after.log.filter(
@@ -122,7 +127,8 @@ export const timerCalls = (step: AeronStep): readonly string[] =>
   effectsOf(step, 'note')
     .map(({ text }) => text)
     .filter(
-      (text, at, all) => /^\w+Timer\(/.test(text) && !all.includes(text.replace(/false$/, 'true'), at + 1),
+      (text, index, all) =>
+        /^\w+Timer\(/.test(text) && !all.includes(text.replace(/false$/, 'true'), index + 1),
     );
 
 function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
@@ -133,8 +139,8 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
       step.previous &&
       `${after.commitPosition > 0 ? 'After loading the snapshot' : 'Without a snapshot'}, ${its} service has ${serviceFields(after) || 'no public fields'}.`
     );
-  const [added, applied] = [after.log.slice(before.log.length), appliedIn(step)];
-  const [stores, applies] = [
+  const [added, applied] = [after.log.slice(before.log.length), appliedEntries(step)];
+  const [addedText, appliedText] = [
     quote(entryLabels(added)),
     quote(entryLabels(applied.filter(({ kind }) => kind !== 'ClusterActionRequest'))),
   ];
@@ -154,12 +160,13 @@ function explainMember(step: AeronStep, { name, its, verb }: Subject): Caption {
         : `${name} is no longer the leader.`),
     deleted && `${name} ${verb('deletes')} ${deleted}, which was never committed.`,
     isLeading(after) && expired && `Timer ${expired.correlationId} was due at ${expired.deadline} ms.`,
-    stores && `${name} ${verb('appends')} ${stores} to ${its} log.`,
-    applies && isLeading(before) && `A majority has ${applies}, so ${name} commits and applies it.`,
-    applies && !isLeading(before) && `${name} ${verb('applies', 'apply')} ${applies} from the log.`,
-    applies && effectsOf(step, 'note').map(({ text }) => text.startsWith('reads ') && `${service} ${text}.`),
+    addedText && `${name} ${verb('appends')} ${addedText} to ${its} log.`,
+    appliedText && isLeading(before) && `A majority has ${appliedText}, so ${name} commits and applies it.`,
+    appliedText && !isLeading(before) && `${name} ${verb('applies', 'apply')} ${appliedText} from the log.`,
+    appliedText &&
+      effectsOf(step, 'note').map(({ text }) => text.startsWith('reads ') && `${service} ${text}.`),
     // The trace can't see private fields.
-    applies &&
+    appliedText &&
       serviceFields(after) &&
       !matchesLeader &&
       `${service} ${serviceChanges(step) || 'changes none of its fields'}.`,
@@ -180,9 +187,9 @@ export const aeronElectionsDescription: AeronDescription = {
   names: aeronDescription.names,
   message(message) {
     if (message.kind === 'Vote')
-      return { text: `vote ${message.vote ? 'granted' : 'denied'}`, isReply: true, drawn: 'always' };
+      return { text: `vote ${message.vote ? 'granted' : 'denied'}`, isReply: true, visibility: 'always' };
     const label = aeronDescription.message(message);
-    return label.drawn === 'never' ? { ...label, drawn: 'routine' } : label;
+    return label.visibility === 'never' ? { ...label, visibility: 'routine' } : label;
   },
   state(state) {
     if (!isMember(state)) return {};

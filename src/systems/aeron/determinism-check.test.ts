@@ -22,10 +22,10 @@ const withBug = (
 
 describe('the determinism check', () => {
   it.each([1, 2, 3, 4, 5, 6])('finds nothing wrong with a correct auction (seed %i)', (seed) => {
-    const { sentence, answers } = checkDeterminism(auction, { requests, seed, refusals: seed % 2 });
-    expect(sentence).toBeNull();
-    expect(answers).toHaveLength(requests.length);
-    expect(answers.at(-1)).toBe('accepted, best is 160 by 1');
+    const { violation, responses } = checkDeterminism(auction, { requests, seed, rejections: seed % 2 });
+    expect(violation).toBeNull();
+    expect(responses).toHaveLength(requests.length);
+    expect(responses.at(-1)).toBe('accepted, best is 160 by 1');
   });
 
   it('finds a service that reads the clock', () => {
@@ -38,7 +38,7 @@ describe('the determinism check', () => {
         },
       };
     });
-    expect(check(service).sentence).toMatch(
+    expect(check(service).violation).toMatch(
       /^Member \d differs from member \d at log position \d+, after “.*”: lastBidAt is \d+ on member \d, and \d+ on member \d\. Both applied/,
     );
   });
@@ -47,7 +47,7 @@ describe('the determinism check', () => {
     const service = withBug((it) => ({
       onSessionOpen: () => Object.assign(it, { ticket: Math.floor(1_000_000 * Math.random()) }),
     }));
-    expect(check(service).sentence).toMatch(/after SessionOpenEvent: ticket is/);
+    expect(check(service).violation).toMatch(/after SessionOpenEvent: ticket is/);
   });
 
   it('finds a service whose state depends on its role', () => {
@@ -61,7 +61,7 @@ describe('the determinism check', () => {
         onNewLeadershipTermEvent: () => Object.assign(it, { wasLeader: cluster.role === 'LEADER' }),
       };
     });
-    expect(check(service).sentence).toMatch(/wasLeader is (true|false)/);
+    expect(check(service).violation).toMatch(/wasLeader is (true|false)/);
   });
 
   it('finds state that is not in the snapshot, and names the snapshot', () => {
@@ -75,7 +75,7 @@ describe('the determinism check', () => {
         },
       };
     });
-    expect(check(service).sentence).toMatch(
+    expect(check(service).violation).toMatch(
       /bids is .*Member \d had been restarted, from the snapshot at position \d+ and the log\./,
     );
   });
@@ -87,7 +87,7 @@ describe('the determinism check', () => {
         while (image && !image.isEndOfStream) image.poll(() => undefined, 1);
       },
     }));
-    expect(check(service).sentence).toMatch(/auction\.bestPrice is \d+ on member \d, and \d+ on member \d/);
+    expect(check(service).violation).toMatch(/auction\.bestPrice is \d+ on member \d, and \d+ on member \d/);
   });
 
   it('finds a service that ignores a rejected offer, because its snapshot lacks the state', () => {
@@ -97,7 +97,7 @@ describe('the determinism check', () => {
         publication.offer(buffer, 0, 16);
       },
     }));
-    expect(check(service, { refusals: 1 }).sentence).toMatch(/auction\.bestPrice is 0 on member \d/);
+    expect(check(service, { rejections: 1 }).violation).toMatch(/auction\.bestPrice is 0 on member \d/);
   });
 
   it.each([
@@ -113,7 +113,7 @@ describe('the determinism check', () => {
         throw new Error('the file is missing');
       },
     }));
-    expect(check(service).sentence).toMatch(
+    expect(check(service).violation).toMatch(
       new RegExp(`The service of member \\d threw in ${callback} at log position \\d+: the file is missing`),
     );
   });
@@ -125,7 +125,7 @@ describe('the determinism check', () => {
         cluster.scheduleTimer(1, 100);
       },
     }));
-    expect(check(service).sentence).toMatch(/scheduling timers is not allowed from onStart/);
+    expect(check(service).violation).toMatch(/scheduling timers is not allowed from onStart/);
   });
 
   it('passes messages at an offset: a service that reads from 0 reads the wrong bytes', () => {
@@ -138,6 +138,6 @@ describe('the determinism check', () => {
         length: number,
       ) => AuctionClusteredService.prototype.onSessionMessage.call(it, session, timestamp, buffer, 0, length),
     }));
-    expect(check(service).answers).not.toContain('accepted, best is 160 by 1');
+    expect(check(service).responses).not.toContain('accepted, best is 160 by 1');
   });
 });

@@ -14,8 +14,8 @@ export interface DeterminismCheckResult {
    * The failure message, which names the member, the position and the first difference. Null if the check
    * passed.
    */
-  readonly sentence: string | null;
-  readonly answers: readonly string[];
+  readonly violation: string | null;
+  readonly responses: readonly string[];
 }
 
 /**
@@ -31,7 +31,7 @@ export function checkDeterminism(
   const members = membersOf(options.members ?? 3);
   const system = {
     ...clusterSystem(application, { retries: true, ...options }),
-    always: clusterInvariants(),
+    invariant: clusterInvariants(),
   };
   const snapshot = (at: number) => members.map((member) => `at ${at}ms fire snapshot of ${member}`);
   const half = Math.ceil(requests.length / 2);
@@ -57,6 +57,6 @@ export function checkDeterminism(
     `until ${end + 2_500}ms`,
   ];
   const { trace, failure } = runScenario(system, parseScenario(lines.join('\n'), system));
-  const answers = trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : []));
-  return { sentence: failure?.sentence ?? null, answers };
+  const responses = trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : []));
+  return { violation: failure?.message ?? null, responses };
 }

@@ -25,8 +25,8 @@ export {
 } from './service.ts';
 export type { AeronCluster, EgressListener } from './client-library.ts';
 export { clusterSystem, type Application, type ClusterOptions } from './cluster.ts';
-export { quick, type Timings } from './timings.ts';
-export { createSolo, type SingleMember } from './single-member.ts';
+export { defaultTimings, type Timings } from './timings.ts';
+export { createSingleMember, type SingleMember } from './single-member.ts';
 export { clusterInvariants } from './invariants.ts';
 export type { ClusterMessage } from './messages.ts';
 export type { LogEvent } from './log.ts';

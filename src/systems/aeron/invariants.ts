@@ -28,16 +28,16 @@ function createRunCheck(): InvariantCheck {
   const leaders = new Map<number, number>();
   const entries = new Map<number, { readonly json: string; readonly timestamp: number }>();
   const services = new Map<number, ReplicatedState>();
-  const seen = new Map<string, AeronMemberState>();
+  const lastStates = new Map<string, AeronMemberState>();
   /** The position up to which each member's log has been checked. It goes back when a restarted member replays its log. */
-  const checked = new Map<string, number>();
+  const checkedUpTo = new Map<string, number>();
 
   return (world) => {
     for (const node of world.nodes) {
       const state = world.state(node);
-      const before = seen.get(node);
+      const before = lastStates.get(node);
       if (!isMember(state) || before === state) continue;
-      seen.set(node, state);
+      lastStates.set(node, state);
       const violation =
         checkRole(state) ??
         checkLog(node, state) ??
@@ -57,18 +57,18 @@ function createRunCheck(): InvariantCheck {
   }
 
   function checkLog(node: string, { memberId, log, commitPosition }: AeronMemberState): string | undefined {
-    const from = Math.min(checked.get(node) ?? 0, commitPosition);
-    checked.set(node, commitPosition);
-    let last = entries.get(from)?.timestamp ?? 0;
+    const from = Math.min(checkedUpTo.get(node) ?? 0, commitPosition);
+    checkedUpTo.set(node, commitPosition);
+    let lastTimestamp = entries.get(from)?.timestamp ?? 0;
     for (const entry of entriesBetween(log, from, commitPosition)) {
-      if (entry.timestamp < last)
-        return `On member ${memberId}, time goes backward at position ${entry.position}, from ${last} to ${entry.timestamp}.`;
-      last = entry.timestamp;
+      if (entry.timestamp < lastTimestamp)
+        return `On member ${memberId}, time goes backward at position ${entry.position}, from ${lastTimestamp} to ${entry.timestamp}.`;
+      lastTimestamp = entry.timestamp;
       const json = JSON.stringify(entry);
-      const known = entries.get(entry.position);
-      if (known === undefined) entries.set(entry.position, { json, timestamp: entry.timestamp });
-      else if (known.json !== json)
-        return `At position ${entry.position}, member ${memberId} has committed ${json}, but another member has committed ${known.json}.`;
+      const existing = entries.get(entry.position);
+      if (existing === undefined) entries.set(entry.position, { json, timestamp: entry.timestamp });
+      else if (existing.json !== json)
+        return `At position ${entry.position}, member ${memberId} has committed ${json}, but another member has committed ${existing.json}.`;
     }
     return undefined;
   }
@@ -81,20 +81,20 @@ function createRunCheck(): InvariantCheck {
     const current: ReplicatedState = {
       memberId,
       service,
-      module: moduleOf(state),
+      moduleState: moduleStateOf(state),
       starts,
       snapshotPosition: snapshot?.logPosition ?? 0,
     };
     const other = services.get(commitPosition);
     if (other === undefined) services.set(commitPosition, current);
     if (other === undefined || commitPosition === 0) return undefined;
-    const inService = describeFirstDifference(other.service, current.service);
-    const difference = inService ?? describeFirstDifference(other.module, current.module);
+    const serviceDifference = describeFirstDifference(other.service, current.service);
+    const difference = serviceDifference ?? describeFirstDifference(other.moduleState, current.moduleState);
     if (difference === undefined) return undefined;
     const [restarted] = [current, other].filter(({ starts }) => starts > 1);
-    const timersOf = ({ module }: ReplicatedState) =>
-      formatList(module.timers.map(formatTimer)) || 'no timer';
-    if (inService === undefined && difference.path.startsWith('timers'))
+    const timersOf = ({ moduleState }: ReplicatedState) =>
+      formatList(moduleState.timers.map(formatTimer)) || 'no timer';
+    if (serviceDifference === undefined && difference.path.startsWith('timers'))
       return `The members’ timers differ ${describeEntry(log, commitPosition)}: member ${memberId} has ${timersOf(current)}, and member ${other.memberId} has ${timersOf(other)}.`;
     return [
       `Member ${memberId} differs from member ${other.memberId} at log position ${commitPosition}, ${describeEntry(log, commitPosition)}:`,
@@ -109,13 +109,13 @@ function createRunCheck(): InvariantCheck {
 interface ReplicatedState {
   readonly memberId: number;
   readonly service: unknown;
-  readonly module: ReturnType<typeof moduleOf>;
+  readonly moduleState: ReturnType<typeof moduleStateOf>;
   readonly starts: number;
   readonly snapshotPosition: number;
 }
 
 /** What the consensus module stores for the service. It is the same on every member, so it is part of the snapshot. */
-const moduleOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: AeronMemberState) => ({
+const moduleStateOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: AeronMemberState) => ({
   sessions: sessions.map(({ id, responseChannel, isClosing }) => ({ id, responseChannel, isClosing })),
   timers,
   serviceMessages,
@@ -123,18 +123,18 @@ const moduleOf = ({ sessions, timers, serviceMessages, nextServiceMessageId }: A
 });
 
 /** Most events change neither the service nor what the consensus module stores for it. They need no comparison. */
-const isUnchanged = (one: AeronMemberState, other: AeronMemberState): boolean =>
-  one.commitPosition === other.commitPosition &&
-  one.service === other.service &&
-  one.sessions === other.sessions &&
-  one.timers === other.timers &&
-  one.serviceMessages === other.serviceMessages &&
-  one.nextServiceMessageId === other.nextServiceMessageId;
+const isUnchanged = (before: AeronMemberState, after: AeronMemberState): boolean =>
+  before.commitPosition === after.commitPosition &&
+  before.service === after.service &&
+  before.sessions === after.sessions &&
+  before.timers === after.timers &&
+  before.serviceMessages === after.serviceMessages &&
+  before.nextServiceMessageId === after.nextServiceMessageId;
 
 function describeEntry(log: readonly AeronLogEntry[], position: number): string {
   const entry = log.find((each) => each.position === position);
   if (!entry) return 'at a snapshot';
   if (entry.kind === 'SessionMessage' || entry.kind === 'ServiceMessage')
-    return `after “${entry.payload.says}”`;
+    return `after “${entry.payload.text}”`;
   return `after ${entry.kind}`;
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { entriesBetween, frameLength, isEntryBoundary, truncate, type LogEvent } from './log.ts';
-import { logOf, tick } from './testing.ts';
+import { logOf, timerEvent } from './testing.ts';
 
-const payload = (length: number) => ({ bytes: '00'.repeat(length), says: '' });
+const payload = (length: number) => ({ bytes: '00'.repeat(length), text: '' });
 
 describe('the length of an entry', () => {
   // The block lengths are from aeron-cluster-codecs.xml. An SBE header of 8 bytes and a frame header of 32 precede each block.
@@ -35,7 +35,7 @@ describe('the length of an entry', () => {
 });
 
 describe('a log', () => {
-  const log = logOf(tick(), tick(), tick(1));
+  const log = logOf(timerEvent(), timerEvent(), timerEvent(1));
 
   it('is truncated between entries: an entry that ends at the position stays', () => {
     expect(truncate(log, 128).map(({ position }) => position)).toEqual([64, 128]);

@@ -40,7 +40,7 @@ export type ClusterAction = 'SNAPSHOT';
 export interface Payload {
   readonly bytes: Bytes;
   /** The message as text, for the trace. Services don't see it. */
-  readonly says: string;
+  readonly text: string;
 }
 
 export const frameHeaderLength = 32;

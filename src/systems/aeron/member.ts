@@ -106,11 +106,11 @@ function onFollowerHeartbeat(context: MemberStepContext): void {
 
 /** Handles a request that an operator makes with `ClusterTool`. Only the leader accepts it, and appends it to the log. */
 function requestSnapshot(context: MemberStepContext): void {
-  const { underWay } = context.state;
+  const { inFlight } = context.state;
   if (!isLeading(context.state)) addNote(context, 'ignores SNAPSHOT: it isn’t the leader');
-  else if (underWay.action !== null) addNote(context, 'ignores SNAPSHOT: SNAPSHOT is in progress');
+  else if (inFlight.action !== null) addNote(context, 'ignores SNAPSHOT: SNAPSHOT is in progress');
   else {
-    updateState(context, { underWay: { ...underWay, action: 'SNAPSHOT' } });
+    updateState(context, { inFlight: { ...inFlight, action: 'SNAPSHOT' } });
     publish(context, { kind: 'ClusterActionRequest', action: 'SNAPSHOT' });
   }
 }

@@ -26,10 +26,10 @@ describe('the recording log', () => {
   });
 
   it('marks terms as invalid that begin after a truncation, but keeps their entries', () => {
-    const cut = invalidate([term(0, 0), term(1, 320), term(2, 640)], 320);
-    expect(cut).toHaveLength(3);
-    expect(cut.map(({ isValid }) => isValid)).toEqual([true, true, false]);
-    expect(lastTerm(cut)?.leadershipTermId).toBe(1);
+    const invalidated = invalidate([term(0, 0), term(1, 320), term(2, 640)], 320);
+    expect(invalidated).toHaveLength(3);
+    expect(invalidated.map(({ isValid }) => isValid)).toEqual([true, true, false]);
+    expect(lastTerm(invalidated)?.leadershipTermId).toBe(1);
   });
 });
 

@@ -8,7 +8,7 @@ export interface LogReplayResult {
    * Request text → the responses that its session received. There are several if the log contains the request
    * more than once.
    */
-  readonly answers: ReadonlyMap<string, readonly string[]>;
+  readonly responses: ReadonlyMap<string, readonly string[]>;
   /** The fields of the service after the last entry. */
   readonly service: unknown;
 }
@@ -18,7 +18,7 @@ export interface LogReplayResult {
  * an oracle.
  */
 export function replay({ service, protocol }: Application, log: AeronLog): LogReplayResult {
-  const describe = (bytes: Bytes) => protocol.decode(bufferOf(bytes), byteLengthOf(bytes)).words;
+  const describe = (bytes: Bytes) => protocol.decode(bufferOf(bytes), byteLengthOf(bytes)).text;
   const container = createContainer({ memberId: 0, service, describe });
   const responses = new Map<string, readonly string[]>();
   let sessions: { id: number; responseChannel: string; isClosing: boolean }[] = [];
@@ -32,11 +32,11 @@ export function replay({ service, protocol }: Application, log: AeronLog): LogRe
     }
     const calls = container.apply(entry, contextAt(entry.position, entry.timestamp));
     if (entry.kind === 'SessionMessage') {
-      const texts = calls.flatMap((call) => (call.kind === 'egress' ? [call.payload.says] : []));
-      responses.set(entry.payload.says, [...(responses.get(entry.payload.says) ?? []), ...texts]);
+      const texts = calls.flatMap((call) => (call.kind === 'egress' ? [call.payload.text] : []));
+      responses.set(entry.payload.text, [...(responses.get(entry.payload.text) ?? []), ...texts]);
     }
     if (entry.kind === 'SessionCloseEvent')
       sessions = sessions.filter(({ id }) => id !== entry.clusterSessionId);
   }
-  return { answers: responses, service: container.fields() };
+  return { responses, service: container.fields() };
 }

@@ -43,7 +43,7 @@ export interface ServiceCluster {
    *
    * @returns the calls that the service made during it
    */
-  during(
+  recordCalls(
     callback: keyof ClusteredService,
     nextContext: CallbackContext,
     run: () => void,
@@ -61,13 +61,13 @@ export interface ServiceCluster {
 
 export interface ServiceClusterOptions {
   readonly memberId: number;
-  readonly refusals: number;
+  readonly rejections: number;
   readonly describe: (bytes: Bytes) => string;
 }
 
 export function createServiceCluster({
   memberId,
-  refusals,
+  rejections,
   describe,
 }: ServiceClusterOptions): ServiceCluster {
   let context: CallbackContext;
@@ -76,14 +76,14 @@ export function createServiceCluster({
   let rejectedAttempts = 0;
   const sessions = new Map<number, ClientSession>();
   const isBackPressured = (): boolean => {
-    if (rejectedAttempts >= refusals) {
+    if (rejectedAttempts >= rejections) {
       rejectedAttempts = 0;
       return false;
     }
     rejectedAttempts += 1;
     return true;
   };
-  let toConsensusModule = createPublication(isBackPressured);
+  let publication = createPublication(isBackPressured);
 
   /** As in Aeron, a callback that runs only on one member must not add anything to the log that all members share. */
   function assertAllowed(method: string): void {
@@ -105,7 +105,7 @@ export function createServiceCluster({
 
   const payloadOf = (buffer: DirectBuffer, offset: number, length: number): Payload => {
     const bytes = bytesOf(buffer, offset, length);
-    return { bytes, says: describe(bytes) };
+    return { bytes, text: describe(bytes) };
   };
 
   function sessionOf(id: number): ClientSession | null {
@@ -122,20 +122,20 @@ export function createServiceCluster({
   }
 
   const createSession = (id: number): ClientSession => {
-    const known = () => context.sessions.find((session) => session.id === id);
-    const { responseChannel } = known()!;
+    const findSession = () => context.sessions.find((session) => session.id === id);
+    const { responseChannel } = findSession()!;
     const egress = createPublication(isBackPressured);
     return {
       id,
       responseChannel,
       get isClosing() {
-        return known()?.isClosing ?? true;
+        return findSession()?.isClosing ?? true;
       },
-      close: () => void (known() && cluster.closeClientSession(id)),
+      close: () => void (findSession() && cluster.closeClientSession(id)),
       offer(buffer, offset, length) {
         assertAllowed('offer');
         if (context.role !== 'LEADER') return MOCKED_OFFER;
-        if (known() === undefined) return NOT_CONNECTED;
+        if (findSession() === undefined) return NOT_CONNECTED;
         const result = egress.claim(sessionHeaderLength + length);
         if (result > 0)
           calls.push({ kind: 'egress', clusterSessionId: id, payload: payloadOf(buffer, offset, length) });
@@ -168,14 +168,14 @@ export function createServiceCluster({
       attempt('cancelTimer', [correlationId], { kind: 'cancel', correlationId }),
     offer(buffer, offset, length) {
       assertAllowed('offer');
-      const result = toConsensusModule.claim(sessionHeaderLength + length);
+      const result = publication.claim(sessionHeaderLength + length);
       if (result > 0) calls.push({ kind: 'offer', payload: payloadOf(buffer, offset, length) });
       return result;
     },
     idleStrategy: { reset: () => undefined, idle: () => undefined },
   };
 
-  function during(
+  function recordCalls(
     name: keyof ClusteredService,
     nextContext: CallbackContext,
     run: () => void,
@@ -187,7 +187,7 @@ export function createServiceCluster({
     // A new service runs in a new process, without the objects of the old one.
     if (name === 'onStart') {
       sessions.clear();
-      toConsensusModule = createPublication(isBackPressured);
+      publication = createPublication(isBackPressured);
     }
     try {
       run();
@@ -197,7 +197,7 @@ export function createServiceCluster({
     return calls;
   }
 
-  return { cluster, during, sessionOf, removeSession, isBackPressured };
+  return { cluster, recordCalls, sessionOf, removeSession, isBackPressured };
 }
 
 /** The length of the header that Aeron writes before each message of a service. */

@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 import { bytesOf, ExpandableArrayBuffer } from './buffer.ts';
 import { timedAuction } from './services/timed-auction.ts';
-import { createSolo } from './single-member.ts';
+import { createSingleMember } from './single-member.ts';
 
 it('a service on a single member responds to messages and keeps its timers', () => {
-  const solo = createSolo({ service: timedAuction.service, refusals: 1 });
-  const ask = (words: string, timestamp: number) => {
+  const member = createSingleMember({ service: timedAuction.service, rejections: 1 });
+  const sendRequest = (text: string, timestamp: number) => {
     const buffer = new ExpandableArrayBuffer();
-    const length = timedAuction.protocol.encode(words, 1, buffer);
-    const payload = { bytes: bytesOf(buffer, 0, length), says: words };
-    return Object.keys(solo.take({ kind: 'SessionMessage', clusterSessionId: 2, payload }, timestamp));
+    const length = timedAuction.protocol.encode(text, 1, buffer);
+    const payload = { bytes: bytesOf(buffer, 0, length), text };
+    return Object.keys(member.apply({ kind: 'SessionMessage', clusterSessionId: 2, payload }, timestamp));
   };
-  expect(ask('open 1 for 500ms', 100)).toEqual(['session 2 receives']);
-  expect([...solo.timers]).toEqual([[1, 600]]);
-  expect(Object.keys(solo.take({ kind: 'TimerEvent', correlationId: 1 }, 600))).toHaveLength(3);
-  expect([...solo.timers]).toEqual([]);
+  expect(sendRequest('open 1 for 500ms', 100)).toEqual(['session 2 receives']);
+  expect([...member.timers]).toEqual([[1, 600]]);
+  expect(Object.keys(member.apply({ kind: 'TimerEvent', correlationId: 1 }, 600))).toHaveLength(3);
+  expect([...member.timers]).toEqual([]);
 });
 
 it.each([
@@ -26,7 +26,7 @@ it.each([
     let time: number | undefined;
     const service = () =>
       Object.assign(timedAuction.service(), { onTimerEvent: () => void (time = Date.now()) });
-    createSolo({ service, ...options }).take({ kind: 'TimerEvent', correlationId: 1 }, 600);
+    createSingleMember({ service, ...options }).apply({ kind: 'TimerEvent', correlationId: 1 }, 600);
     expect(time).toBe(expected);
   },
 );

@@ -10,10 +10,10 @@ export interface SingleMember {
    *
    * @returns `session N receives` → the messages sent to that session
    */
-  take(event: LogEvent, timestamp: Time): Readonly<Record<string, readonly string[]>>;
+  apply(event: LogEvent, timestamp: Time): Readonly<Record<string, readonly string[]>>;
   /** The pending timers. The event of a timer removes it. */
   readonly timers: ReadonlyMap<number, Time>;
-  become(role: Role): void;
+  changeRole(role: Role): void;
 }
 
 interface SingleMemberOptions extends Omit<ContainerOptions, 'memberId'> {
@@ -24,7 +24,7 @@ interface SingleMemberOptions extends Omit<ContainerOptions, 'memberId'> {
   readonly clockAheadMs?: number;
 }
 
-export function createSolo({ clockAheadMs = 0, ...options }: SingleMemberOptions): SingleMember {
+export function createSingleMember({ clockAheadMs = 0, ...options }: SingleMemberOptions): SingleMember {
   const container = createContainer({ memberId: 0, ...options });
   const timers = new Map<number, Time>();
   const sessions = [1, 2, 3].map((id) => ({ id, responseChannel: `client-${id}`, isClosing: false }));
@@ -33,7 +33,7 @@ export function createSolo({ clockAheadMs = 0, ...options }: SingleMemberOptions
   container.changeRole(context);
   return {
     timers,
-    take(event, timestamp) {
+    apply(event, timestamp) {
       const position = context.logPosition + frameLength(event);
       context = { ...context, clock: timestamp + clockAheadMs, logPosition: position, timestamp };
       if (event.kind === 'TimerEvent') timers.delete(event.correlationId);
@@ -42,11 +42,11 @@ export function createSolo({ clockAheadMs = 0, ...options }: SingleMemberOptions
         if (call.kind === 'schedule') timers.set(call.correlationId, call.deadline);
         if (call.kind === 'cancel') timers.delete(call.correlationId);
         if (call.kind === 'egress')
-          (received[`session ${call.clusterSessionId} receives`] ??= []).push(call.payload.says);
+          (received[`session ${call.clusterSessionId} receives`] ??= []).push(call.payload.text);
       }
       return received;
     },
-    become(role) {
+    changeRole(role) {
       context = { ...context, role };
       container.changeRole(context);
     },

@@ -8,7 +8,7 @@ import { clusterInvariants } from './invariants.ts';
 import { echo } from './services/echo.ts';
 import { frameLength, type AeronLog, type AeronLogEntry, type LogEvent } from './log.ts';
 import type { RecordingLogEntry, TermEntry } from './recording-log.ts';
-import { quick } from './timings.ts';
+import { defaultTimings } from './timings.ts';
 
 /** Member 0 without a simulated world. A test drives it one step at a time. */
 export interface TestMember {
@@ -29,8 +29,8 @@ export function createTestMember({ service }: Application = echo, options: Clust
     members: names,
     memberId: 0,
     service,
-    timings: quick,
-    refusals: options.refusals,
+    timings: defaultTimings,
+    rejections: options.rejections,
   });
   let state = initialState('m0', names);
   let effects: readonly Effect<ClusterMessage>[] = [];
@@ -70,7 +70,7 @@ export function logOf(...events: readonly (LogEvent & { readonly term?: number }
 }
 
 /** An event whose entry is 64 bytes long. */
-export const tick = (term = 0) => ({ kind: 'TimerEvent', correlationId: 0, term }) as const;
+export const timerEvent = (term = 0) => ({ kind: 'TimerEvent', correlationId: 0, term }) as const;
 
 export const term = (leadershipTermId: number, termBaseLogPosition: number): TermEntry => ({
   type: 'TERM',
@@ -89,16 +89,16 @@ export const memberDiskWith = (
 
 /** Runs the lines of a scenario, by default with three members and a client. */
 export function runCluster(application: Application, lines: readonly string[], options: ClusterOptions = {}) {
-  const system = { ...clusterSystem(application, options), always: clusterInvariants() };
+  const system = { ...clusterSystem(application, options), invariant: clusterInvariants() };
   const { world, trace, failure } = runScenario(
     system,
     parseScenario(['seed 15', 'latency 10ms', ...lines].join('\n'), system),
   );
-  if (failure) throw new Error(failure.sentence);
+  if (failure) throw new Error(failure.message);
   return {
     trace,
     members: world.nodes.map((node) => world.state(node)).filter(isMember),
-    answers: trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : [])),
+    responses: trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : [])),
     notes: trace.events.flatMap((event) => (event.kind === 'note' ? [`${event.node}: ${event.text}`] : [])),
     sent: <Kind extends ClusterMessage['kind']>(kind: Kind) =>
       trace.events.flatMap((event) => {

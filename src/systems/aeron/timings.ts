@@ -19,7 +19,7 @@ export interface Timings {
 }
 
 /** Shorter than Aeron's defaults, so that a diagram of a failover fits on a page. */
-export const quick: Timings = {
+export const defaultTimings: Timings = {
   startupCanvassTimeout: 1_000,
   leaderHeartbeatTimeout: 500,
   leaderHeartbeatInterval: 100,

@@ -1,3 +1,3 @@
 /** `#course/metrics`: recorded cluster metrics, against which a learner tests an alert rule. */
-export { metricRuns, describeMoment, type MetricRun, type MetricRunName } from './metric-runs.ts';
+export { metricRuns, describePhase, type MetricRun, type MetricRunName } from './metric-runs.ts';
 export { describeSample } from './metric-sample.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import type { MetricsSample } from '#solution/operations/alert';
 import { cachedTest } from '../../../test/course/cached.ts';
-import { metricRuns, describeMoment } from './metric-runs.ts';
+import { metricRuns, describePhase } from './metric-runs.ts';
 import { recordClusterMetrics } from './record-metrics.ts';
 
 it('the recorded metrics match the simulation', () =>
@@ -14,33 +14,36 @@ it('the recorded metrics match the simulation', () =>
   }));
 
 it('no threshold on a single metric is correct in all runs, for any duration', () => {
-  const most = (of: (member: MetricsSample['members'][number]) => number) => (sample: MetricsSample) =>
-    Math.max(...sample.members.map(of));
-  const numbers: Readonly<Record<string, (sample: MetricsSample) => number>> = {
+  const maxOf = (read: (member: MetricsSample['members'][number]) => number) => (sample: MetricsSample) =>
+    Math.max(...sample.members.map(read));
+  const metrics: Readonly<Record<string, (sample: MetricsSample) => number>> = {
     'members that are down': ({ members }) => members.filter(({ isUp }) => !isUp).length,
     'changes of the leader': ({ leaderChanges }) => leaderChanges,
     'slowest answer': ({ maxLatencyMs }) => maxLatencyMs,
-    'time of a sync': most(({ fsyncMs }) => fsyncMs),
-    'entries behind': most(({ replicationLag }) => replicationLag),
-    'room used': most(({ diskUsedPercent }) => diskUsedPercent),
+    'time of a sync': maxOf(({ fsyncMs }) => fsyncMs),
+    'entries behind': maxOf(({ replicationLag }) => replicationLag),
+    'room used': maxOf(({ diskUsedPercent }) => diskUsedPercent),
   };
-  const right = Object.entries(numbers).flatMap(([name, read]) => {
-    const all = metricRuns.map(({ incidentFrom, samples }) => ({ incidentFrom, values: samples.map(read) }));
+  const validRules = Object.entries(metrics).flatMap(([name, read]) => {
+    const all = metricRuns.map(({ incidentStart, samples }) => ({
+      incidentStart,
+      values: samples.map(read),
+    }));
     const limits = [...new Set(all.flatMap(({ values }) => values))];
     return limits.flatMap((limit) =>
       Array.from({ length: 30 }, (_, nth) => nth + 1)
         .filter((seconds) =>
-          all.every(({ incidentFrom, values }) => {
+          all.every(({ incidentStart, values }) => {
             const at = firstRun(values, (value) => value >= limit, seconds);
-            return incidentFrom === null
+            return incidentStart === null
               ? at === null
-              : at !== null && at >= incidentFrom && at <= incidentFrom + 30;
+              : at !== null && at >= incidentStart && at <= incidentStart + 30;
           }),
         )
         .map((seconds) => `${name}: ${limit} for ${seconds} s`),
     );
   });
-  expect(right).toEqual([]);
+  expect(validRules).toEqual([]);
 });
 
 /** The second in which the condition has held for so long. */
@@ -56,7 +59,7 @@ function firstRun<Value>(
 
 it('describes the situation at each second of a run', () => {
   const upgrade = metricRuns.find(({ name }) => name === 'upgrade')!;
-  expect([39, 40, 82].map((second) => describeMoment(upgrade, second))).toEqual([
+  expect([39, 40, 82].map((second) => describePhase(upgrade, second))).toEqual([
     'nothing was wrong',
     'n3 was restarted for the upgrade',
     'n1 was restarted for the upgrade',

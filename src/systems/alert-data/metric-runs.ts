@@ -2,13 +2,13 @@ import type { MetricsSample } from '#solution/operations/alert';
 import { parseMetricSample } from './metric-sample.ts';
 import recorded from './recorded.json' with { type: 'json' };
 
-export type MetricRunName = 'slow-disk' | 'upgrade' | 'burst' | 'cut-off' | 'no-room';
+export type MetricRunName = 'slow-disk' | 'upgrade' | 'burst' | 'partitioned' | 'disk-full';
 
 /** The metrics of one simulated run of a cluster. `npm run maintain -- generate examples` records them. */
 export interface MetricRun {
   readonly name: MetricRunName;
   /** The second from which the alert should fire, or null if it never should. */
-  readonly incidentFrom: number | null;
+  readonly incidentStart: number | null;
   /** The situation from each of these seconds on, phrased to follow “At 82 s …”. */
   readonly phases: readonly (readonly [from: number, what: string])[];
   /** One for each second. */
@@ -16,10 +16,10 @@ export interface MetricRun {
 }
 
 const descriptions: readonly Omit<MetricRun, 'samples'>[] = [
-  { name: 'slow-disk', incidentFrom: 40, phases: [[40, 'each fsync on the leader took 400 ms']] },
+  { name: 'slow-disk', incidentStart: 40, phases: [[40, 'each fsync on the leader took 400 ms']] },
   {
     name: 'upgrade',
-    incidentFrom: null,
+    incidentStart: null,
     phases: [
       [40, 'n3 was restarted for the upgrade'],
       [45, 'n3 was back after the upgrade'],
@@ -31,14 +31,14 @@ const descriptions: readonly Omit<MetricRun, 'samples'>[] = [
   },
   {
     name: 'burst',
-    incidentFrom: null,
+    incidentStart: null,
     phases: [
       [40, 'a reporting job kept all disks busy'],
       [47, 'the disks were fast again'],
     ],
   },
-  { name: 'cut-off', incidentFrom: 40, phases: [[40, 'n3 was partitioned from the other two']] },
-  { name: 'no-room', incidentFrom: 40, phases: [[40, 'the disks were filling up']] },
+  { name: 'partitioned', incidentStart: 40, phases: [[40, 'n3 was partitioned from the other two']] },
+  { name: 'disk-full', incidentStart: 40, phases: [[40, 'the disks were filling up']] },
 ];
 
 export const metricRuns: readonly MetricRun[] = descriptions.map((run) => ({
@@ -47,5 +47,5 @@ export const metricRuns: readonly MetricRun[] = descriptions.map((run) => ({
 }));
 
 /** Describes the situation at this second of the run. */
-export const describeMoment = ({ phases }: MetricRun, second: number): string =>
+export const describePhase = ({ phases }: MetricRun, second: number): string =>
   phases.findLast(([from]) => from <= second)?.[1] ?? 'nothing was wrong';

@@ -34,15 +34,15 @@ export function parseMetricSample(text: string): MetricsSample {
 export const describeSample = ({ members, maxLatencyMs }: MetricsSample): string =>
   [
     `slowest request ${maxLatencyMs} ms, ${Math.max(...members.map((member) => member.diskUsedPercent))}% of storage used`,
-    ...members.map(describeMember).filter((facts) => facts !== undefined),
+    ...members.map(describeMember).filter((details) => details !== undefined),
   ].join('; ');
 
 function describeMember({ name, isUp, isLeader, fsyncMs, replicationLag }: Member): string | undefined {
-  const facts = [
+  const details = [
     ...(isUp ? [] : ['is down']),
     ...(isLeader ? ['is the leader'] : []),
     ...(isUp && fsyncMs > 0 ? [`fsyncs in ${fsyncMs} ms`] : []),
     ...(replicationLag > 1 ? [`is ${replicationLag} entries behind`] : []),
   ];
-  return facts.length === 0 ? undefined : `${name} ${facts.join(', ')}`;
+  return details.length === 0 ? undefined : `${name} ${details.join(', ')}`;
 }

@@ -33,8 +33,8 @@ const plans: Readonly<Record<MetricRunName, RunPlan>> = {
     script: 'at 40s syncs take 300ms\nat 45s syncs take 5ms',
     size: (second) => (second >= 40 && second < 45 ? 60 : 1),
   },
-  'cut-off': { script: 'at 40s partition n3 | n1 n2' },
-  'no-room': { size: (second) => (second >= 40 ? 160 : 1) },
+  partitioned: { script: 'at 40s partition n3 | n1 n2' },
+  'disk-full': { size: (second) => (second >= 40 ? 160 : 1) },
 };
 
 /** The storage quota. As in etcd, every version of a value takes space, so the store tracks only sizes. */
@@ -48,10 +48,10 @@ const store: StateMachine<number, number, 'stored' | 'no space'> = {
 const servers = ['n1', 'n2', 'n3'];
 const paymentIntervalMs = 100;
 /** etcd's default timing: a heartbeat every 100 ms, and an election timeout of one to two seconds. */
-const etcd = { electionTimeout: [1000, 2000], heartbeatEvery: 100, snapshotAfter: 200 } as const;
+const etcdTimings = { electionTimeout: [1000, 2000], heartbeatEvery: 100, snapshotAfter: 200 } as const;
 const system: System<Server<number, number>, Message<number, number>, number | AdminCommand, Reply> = {
   nodes: servers,
-  program: () => raftServer(store, etcd),
+  program: () => raftServer(store, etcdTimings),
   clients: { ...retryingClients, retryAfter: 1000 },
   readCommand: Number,
 };
@@ -69,12 +69,12 @@ export const recordClusterMetrics = (): string =>
 /** Runs a cluster, and samples its metrics once per second. */
 function record(plan: RunPlan, seconds = 100): readonly MetricsSample[] {
   const world = startCluster(plan, seconds);
-  const times = trackLatencies(world);
+  const readLatencies = trackLatencies(world);
   const leaders = ['n1'];
   return Array.from({ length: seconds }, (_, index) => {
     world.run({ until: (index + 1) * 1000, budget: 1_000_000 });
-    const { maxLatencyMs, syncs } = times();
-    const committed = servers.map((name) => world.state(name).commitIndex);
+    const { maxLatencyMs, syncs } = readLatencies();
+    const commitIndexes = servers.map((name) => world.state(name).commitIndex);
     const members = servers.map((name, at): Member => {
       const { role, machine } = world.state(name);
       const isUp = world.status(name) !== 'down';
@@ -83,7 +83,7 @@ function record(plan: RunPlan, seconds = 100): readonly MetricsSample[] {
         isUp,
         isLeader: isUp && role.kind === 'leader',
         fsyncMs: mean(syncs[name] ?? []),
-        replicationLag: Math.max(...committed) - committed[at]!,
+        replicationLag: Math.max(...commitIndexes) - commitIndexes[at]!,
         diskUsedPercent: Math.round((machine / quota) * 100),
       };
     });
@@ -109,18 +109,18 @@ function startCluster(
 /** Returns a function that reports the slowest response and the sync durations since its last call. */
 function trackLatencies(world: World<Server<number, number>>) {
   const startedAt = new Map<string, Time>();
-  let seen = 0;
+  let cursor = 0;
   return () => {
     const { events } = world.trace();
     const syncs: Record<string, Time[]> = {};
     let maxLatencyMs = 0;
-    for (const event of events.slice(seen)) {
+    for (const event of events.slice(cursor)) {
       if (event.kind === 'invoke' || event.kind === 'syncing') startedAt.set(event.node, event.at);
       if (event.kind === 'synced') (syncs[event.node] ??= []).push(event.at - startedAt.get(event.node)!);
       if (event.kind === 'return')
         maxLatencyMs = Math.max(maxLatencyMs, Math.round(event.at - startedAt.get(event.node)!));
     }
-    seen = events.length;
+    cursor = events.length;
     return { maxLatencyMs, syncs };
   };
 }

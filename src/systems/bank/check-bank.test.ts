@@ -49,7 +49,7 @@ describe('the failure report of a run', () => {
     const { scenario, report } = duplicatePayment;
     const system = bankSystem({ ...referenceBank, ...clearsRecords });
     const { failure } = runScenario(system, parseScenario(scenario, system));
-    expect(report).toContain(failure!.sentence);
+    expect(report).toContain(failure!.message);
   });
 
   it('names the function and the command if the bank throws', () => {
@@ -86,8 +86,8 @@ describe('the failure report of a run', () => {
         return referenceBank.applyCommand(bank, command, rules);
       },
     ],
-  ])('reports it if the bank %s', (_, sentence, applyCommand) => {
-    expect(firstFailure({ applyCommand })!.report).toMatch(sentence);
+  ])('reports it if the bank %s', (_, message, applyCommand) => {
+    expect(firstFailure({ applyCommand })!.report).toMatch(message);
   });
 
   it('reports a bank whose history changes in the next release', () => {

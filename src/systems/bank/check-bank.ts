@@ -36,7 +36,7 @@ export interface FailingRun {
 }
 
 /** Limits the shrinking of a failing run, because the learner is waiting for the result. */
-const shrinkBudget = { runs: 45, events: 5_000, fewest: 4 };
+const shrinkBudget = { runs: 45, events: 5_000, minNodes: 4 };
 
 /**
  * Runs the scenario of a seed against a learner's bank. If a property is violated, shrinks the scenario by
@@ -47,12 +47,12 @@ const shrinkBudget = { runs: 45, events: 5_000, fewest: 4 };
  */
 export function* checkSeedInSteps(components: BankComponents, seed: number): Steps<FailingRun | null> {
   const scenario = generateBankScenario(seed);
-  const first = runOnce(components, scenario);
-  if (!first) return null;
-  const { property } = first;
+  const failure = runOnce(components, scenario);
+  if (!failure) return null;
+  const { property } = failure;
   const shrunk =
-    (yield* shrinkCommands(components, property, first.received, scenario)) ??
-    (yield* shrinkWithFaults(components, property, upTo(first.at, scenario)));
+    (yield* shrinkCommands(components, property, failure.receivedCommands, scenario)) ??
+    (yield* shrinkWithFaults(components, property, truncateAt(failure.at, scenario)));
   const failingRun = (
     lines: readonly string[],
     scenario: Scenario,
@@ -65,12 +65,12 @@ export function* checkSeedInSteps(components: BankComponents, seed: number): Ste
     formatTrace: () => formatTrace(trace),
   });
   if (!shrunk) {
-    const sentence = `With seed ${seed}: ${first.sentence} This didn’t happen again when the run was repeated, so the bank is not deterministic.`;
-    return failingRun([sentence], scenario, first.run);
+    const message = `With seed ${seed}: ${failure.message} This didn’t happen again when the run was repeated, so the bank is not deterministic.`;
+    return failingRun([message], scenario, failure.run);
   }
   yield;
-  const [sentence, ...details] = describeShrunk(shrunk);
-  const lines = [sentence!, ...blameRaft(components, scenario, first), ...details];
+  const [message, ...details] = describeShrunk(shrunk);
+  const lines = [message!, ...raftBugHint(components, scenario, failure), ...details];
   yield;
   return failingRun(lines, shrunk.scenario, runScenario(bankSystem(components, property), shrunk.scenario));
 }
@@ -84,12 +84,12 @@ function* shrinkWithFaults(
   const system = bankSystem(components, property);
   let scenario = original;
   for (const kinds of faultKindGroups) {
-    const script = scenario.script.filter(({ intervention: what }) => !kinds.includes(what.kind));
+    const script = scenario.script.filter(({ intervention }) => !kinds.includes(intervention.kind));
     if (script.length === scenario.script.length) continue;
     yield;
     const { failure, world } = runScenario(system, { ...scenario, script });
-    if (failure && (failure.of === 'rule') === (property === 'execution'))
-      scenario = upTo(world.now, { ...scenario, script });
+    if (failure && (failure.source === 'error') === (property === 'execution'))
+      scenario = truncateAt(world.now, { ...scenario, script });
   }
   return yield* shrinkInSteps(system, scenario, shrinkBudget);
 }
@@ -106,7 +106,7 @@ const faultKindGroups: readonly (readonly Intervention['kind'][])[] = [
 ];
 
 /** Drops the script lines after `end`, because they can't have caused the failure. */
-const upTo = (end: Time, scenario: Scenario): Scenario => ({
+const truncateAt = (end: Time, scenario: Scenario): Scenario => ({
   ...scenario,
   script: scenario.script.filter(({ at }) => at <= end),
   until: end,
@@ -118,11 +118,11 @@ export const findViolation = (components: BankComponents, seed: number): RunFail
 
 interface RunFailure {
   readonly property: BankProperty;
-  readonly sentence: string;
+  readonly message: string;
   readonly at: Time;
   readonly run: ScenarioRun;
   /** The commands that the bank had received when the property was violated. */
-  readonly received: readonly SubmittedCommand[];
+  readonly receivedCommands: readonly SubmittedCommand[];
 }
 
 function runOnce(components: BankComponents, scenario: Scenario): RunFailure | null {
@@ -130,34 +130,34 @@ function runOnce(components: BankComponents, scenario: Scenario): RunFailure | n
   const run = runScenario(system, scenario);
   const { failure, world } = run;
   if (!failure) return null;
-  const { received: receivedCommands } = system.auditOf(world);
+  const { receivedCommands } = system.checkerOf(world);
   return {
     property: violatedPropertyIn(system, world, failure),
-    sentence: failure.sentence,
+    message: failure.message,
     at: world.now,
     run,
-    received: receivedCommands,
+    receivedCommands,
   };
 }
 
 /** A state machine that throws or returns an invalid result violates the `execution` property. */
-const violatedPropertyIn = (system: BankSystem, world: World, { of }: RunViolation): BankProperty =>
-  of === 'rule' ? 'execution' : system.violationIn(world)!.property;
+const violatedPropertyIn = (system: BankSystem, world: World, { source }: RunViolation): BankProperty =>
+  source === 'error' ? 'execution' : system.violationIn(world)!.property;
 
 /**
  * Adds a hint if the bug is in the learner's Raft server, which is the case if the same scenario passes on the
  * reference servers. How the bank applies the log doesn't depend on the server, so only some violations
  * qualify.
  */
-function blameRaft(
+function raftBugHint(
   components: BankComponents,
   scenario: Scenario,
-  { property, sentence }: RunFailure,
+  { property, message }: RunFailure,
 ): readonly string[] {
   const mayBeRaft =
     property === 'raft' ||
     property === 'liveness' ||
-    (property === 'execution' && !isBankFunctionError(sentence));
+    (property === 'execution' && !isBankFunctionError(message));
   if (!mayBeRaft || runOnce({ ...components, createRaftNode }, scenario)) return [];
   return [
     'The bug isn’t in your bank: this run passes on the reference Raft servers. Check your solution to raft/raft-node.',

@@ -22,7 +22,7 @@ export const bankDescription: SystemDescription<unknown, AuditTrailMessage, stri
     'Ana-laptop': 'Ana’s laptop',
     'Ben-phone': 'Ben’s phone',
   },
-  message: ({ kind }) => ({ text: kind, drawn: 'never' }),
+  message: ({ kind }) => ({ text: kind, visibility: 'never' }),
   response: (reply) =>
     reply.kind === 'done' ? { text: String(reply.output) } : raftDescription.response(reply),
   state(state) {
@@ -72,10 +72,12 @@ function checkEffect(old: BankSnapshot, bank: BankSnapshot, command: string): Ca
   const name = Object.keys(bank.accounts).findLast(
     (each) => balanceOf(bank.accounts, each) !== balanceOf(expected.accounts, each),
   );
-  const early = Object.keys(old.records).filter((key) => key in expected.records && !(key in bank.records));
+  const deletedEarly = Object.keys(old.records).filter(
+    (key) => key in expected.records && !(key in bank.records),
+  );
   return [
-    early.length > 0 &&
-      wrong('records deleted', `On day ${bank.today}, ${formatList(early)} can still be retried.`),
+    deletedEarly.length > 0 &&
+      wrong('records deleted', `On day ${bank.today}, ${formatList(deletedEarly)} can still be retried.`),
     name &&
       wrong(
         `${name}’s balance`,
@@ -93,23 +95,23 @@ function checkEffect(old: BankSnapshot, bank: BankSnapshot, command: string): Ca
 
 function explainApply({ node, before, after }: RaftStep): Caption {
   const commands = after.log.entries
-    .slice(before.lastApplied - after.log.after.index, after.lastApplied - after.log.after.index)
+    .slice(before.lastApplied - after.log.base.index, after.lastApplied - after.log.base.index)
     .flatMap((entry) => (entry.kind === 'no-op' ? [] : formatEntry(entry)));
   if (commands.length === 0) return '';
   const [old, bank] = [before.machine, after.machine] as [BankSnapshot, BankSnapshot];
-  const onlyIn = (one: BankSnapshot, other: BankSnapshot) =>
+  const keysOnlyIn = (one: BankSnapshot, other: BankSnapshot) =>
     formatList(Object.keys(one.records).filter((key) => !(key in other.records)));
-  const [recorded, forgotten] = [onlyIn(bank, old), onlyIn(old, bank)];
+  const [recorded, deleted] = [keysOnlyIn(bank, old), keysOnlyIn(old, bank)];
   const entry = bank.trail[old.trail.length];
   const keys = formatList(commands.flatMap((command) => /^\S+(?= on day)/.exec(command) ?? []));
   const isRetry =
     commands.length === 1 &&
     after.log.entries
-      .slice(0, before.lastApplied - after.log.after.index)
+      .slice(0, before.lastApplied - after.log.base.index)
       .some((each) => formatEntry(each) === commands[0]);
   return [
     `${node} commits and applies ${formatList(commands.map((command) => `“${command}”`))}.`,
-    forgotten && `The bank deletes its record of ${forgotten}.`,
+    deleted && `The bank deletes its record of ${deleted}.`,
     isRetry &&
       (recorded || entry) &&
       wrong(

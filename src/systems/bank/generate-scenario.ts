@@ -28,8 +28,8 @@ const customers = ['Ana', 'Ben', 'Cleo'] as const;
  */
 export function generateBankScenario(seed: number): Scenario {
   const random = randomStream(seed, 'bank faults');
-  const letter = seed % 2 === 0 ? 's' : 'n';
-  const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, at) => `${letter}${at + 1}`);
+  const prefix = seed % 2 === 0 ? 's' : 'n';
+  const members = Array.from({ length: random.pick([3, 3, 5]) }, (_, index) => `${prefix}${index + 1}`);
   const generatedFaults = [
     ...environmentFaults(random, members),
     ...randomFaults(random, members),
@@ -40,25 +40,27 @@ export function generateBankScenario(seed: number): Scenario {
   const nodes = [...members, statementNodeId];
   const faults = [...generatedFaults, ...healAll(nodes, generatedFaults)].map(afterSetup);
   // Few random crashes come late enough for the snapshot to have a new day and a new fee rule.
-  if (letter === 's')
+  if (prefix === 's')
     faults.push(
       scriptLine(faultsEndAt + 10, { kind: 'crash', node: 's1' }),
       scriptLine(faultsEndAt + 20, { kind: 'restart', node: 's1' }),
     );
   const dayEnds = randomDayEnds(random);
   const requests = customers.flatMap((name) => requestsOf(random, name, members, dayEnds));
-  const last = Math.max(...requests.map(({ at }) => at));
+  const lastRequestAt = Math.max(...requests.map(({ at }) => at));
   const script = [...faults, ...requests, ...adminRequests(random, members, dayEnds)].sort(
     (one, other) => one.at - other.at,
   );
-  return { title: `Seed ${seed}`, system: '', seed, nodes, script, until: last + 800 };
+  return { title: `Seed ${seed}`, system: '', seed, nodes, script, until: lastRequestAt + 800 };
 }
 
 /** Shifts a fault to after the setup phase, because Raft's fault generators start at time 0. */
-function afterSetup({ at, intervention: what }: ScriptLine): ScriptLine {
-  const moved: Intervention =
-    what.kind === 'random-faults' ? { ...what, until: what.until + faultsStartAt } : what;
-  return { at: at + faultsStartAt, intervention: moved };
+function afterSetup({ at, intervention }: ScriptLine): ScriptLine {
+  const shifted: Intervention =
+    intervention.kind === 'random-faults'
+      ? { ...intervention, until: intervention.until + faultsStartAt }
+      : intervention;
+  return { at: at + faultsStartAt, intervention: shifted };
 }
 
 /** In some runs, servers start elections although they have a live leader. */
@@ -85,16 +87,16 @@ function requestsOf(
 ): ScriptLine[] {
   const request = requestToAnyMember(random, members);
   const dayAt = (time: Time) => 1 + dayEnds.filter((dayEnd) => dayEnd <= time).length;
-  const letter = name[0]!.toLowerCase();
+  const prefix = name[0]!.toLowerCase();
   const [phone, laptop] = [`${name}-phone`, `${name}-laptop`];
   const setup = [`open ${name}`, `deposit ${random.pick(['60.00', '100.00', '250.00'])} to ${name}`];
   const lines = [
-    request(400, phone, `${letter}1 on day 1: ${setup[0]}`),
-    request(550, phone, `${letter}2 on day 1: ${setup[1]}`),
+    request(400, phone, `${prefix}1 on day 1: ${setup[0]}`),
+    request(550, phone, `${prefix}2 on day 1: ${setup[1]}`),
   ];
-  const commands = lines.map(({ intervention: what }) => (what as { readonly command: string }).command);
+  const commands = lines.map(({ intervention }) => (intervention as { readonly command: string }).command);
   for (const at of randomTimes(random, random.pick([200, 350]))) {
-    const command = `${letter}${commands.length + 1} on day ${dayAt(faultsStartAt + at - offlineMs)}: ${randomCommand(random, name)}`;
+    const command = `${prefix}${commands.length + 1} on day ${dayAt(faultsStartAt + at - offlineMs)}: ${randomCommand(random, name)}`;
     const [first, other] = random.chance(0.5) ? [phone, laptop] : [laptop, phone];
     commands.push(command);
     lines.push(request(faultsStartAt + at, first, command));

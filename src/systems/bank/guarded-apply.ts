@@ -21,10 +21,10 @@ export function applyValidated({ apply }: BankMachine, bank: BankSnapshot, text:
  * Like `applyValidated`, but also checks determinism: it blocks clocks and random numbers, and applies the command twice.
  */
 export function applyGuarded({ initial, apply }: BankMachine, bank: BankSnapshot, text: string): Transition {
-  const applySealed = () =>
+  const applyDeterministic = () =>
     runDeterministic('applyCommand', () => apply(bank, text), 'use only the function’s arguments');
   deepFreeze(bank);
-  const result = deepFreeze(applyValidated({ initial, apply: applySealed }, bank, text));
+  const result = deepFreeze(applyValidated({ initial, apply: applyDeterministic }, bank, text));
   const difference = describeFirstDifference(result, apply(bank, text));
   if (difference)
     throw new WorldError(
@@ -45,18 +45,18 @@ export function withErrorContext<Result>(name: string, where: string, run: () =>
 
 function formatError(name: string, where: string, error: unknown): string {
   if (error instanceof NotDeterministic) return `${error.message} It happened ${where}.`;
-  const what = error instanceof Error ? `${error.name}: ${error.message}` : formatValueCompactly(error);
-  const isInPlace =
+  const detail = error instanceof Error ? `${error.name}: ${error.message}` : formatValueCompactly(error);
+  const isMutation =
     error instanceof TypeError && /read.?only|not extensible|Cannot (add|delete|assign)/i.test(error.message);
-  return `${name} ${isInPlace ? 'changed an existing entry of the audit trail' : 'threw'} ${where}: ${what}`;
+  return `${name} ${isMutation ? 'changed an existing entry of the audit trail' : 'threw'} ${where}: ${detail}`;
 }
 
 /**
  * Whether an error message is about one of the learner's bank functions, rather than the Raft server that
  * calls them.
  */
-export const isBankFunctionError = (sentence: string): boolean =>
-  /^(applyCommand|entriesAfter|restoreBank|StatementReadModel)\b/.test(sentence);
+export const isBankFunctionError = (message: string): boolean =>
+  /^(applyCommand|entriesAfter|restoreBank|StatementReadModel)\b/.test(message);
 
 /** What's wrong with a result, as a phrase that follows the function's name. Undefined if it's valid. */
 function validateResult({ state, output }: Transition): string | undefined {

@@ -17,29 +17,29 @@ import type { BankSnapshot } from './types.ts';
 
 /** Checks the invariants of one run. Call `check` after every event. */
 export interface BankMonitor {
-  readonly audit: DifferentialChecker;
+  readonly checker: DifferentialChecker;
   check(): BankViolation | undefined;
 }
 
 export function createBankMonitor(components: BankComponents, world: World): BankMonitor {
-  const checker = createChecker({ machines: false });
-  const checkRaft = watchInvariants(world, checker);
-  const audit = createDifferentialChecker(toBankMachine(components, feeRules));
-  const checkFinalStatements = watchStatement(components, world, audit);
+  const raftChecker = createChecker({ compareMachines: false });
+  const checkRaft = watchInvariants(world, raftChecker);
+  const checker = createDifferentialChecker(toBankMachine(components, feeRules));
+  const checkFinalStatements = watchStatement(components, world, checker);
   const members = world.nodes
     .filter((node) => node !== statementNodeId)
     .map((node) => ({ node, view: world.view(node), state: null as unknown }));
   return {
-    audit,
+    checker,
     check() {
       const raftViolation = checkRaft();
-      if (raftViolation) return { property: 'raft', sentence: raftViolation.sentence };
+      if (raftViolation) return { property: 'raft', message: raftViolation.message };
       const changed = members.filter(({ view, state }) => view.state !== state);
       for (const member of changed) member.state = member.view.state;
-      const violation = audit.follow(checker.committed);
+      const violation = checker.catchUp(raftChecker.committed);
       if (violation) return violation;
       for (const { node, state } of changed) {
-        const violation = checkRecovery(node, state) ?? checkMember(node, observe(state)!, audit);
+        const violation = checkRecovery(node, state) ?? checkMember(node, observe(state)!, checker);
         if (violation) return violation;
       }
       return checkFinalStatements();
@@ -56,7 +56,7 @@ function checkRecovery(node: NodeId, state: unknown): BankViolation | undefined 
   if (!difference) return undefined;
   return {
     property: 'recovery',
-    sentence: `${node} restarted, and no longer agrees with the log: after ${lastApplied} entries, its ${difference.path} is ${difference.one} instead of ${difference.other}.`,
+    message: `${node} restarted, and no longer agrees with the log: after ${lastApplied} entries, its ${difference.path} is ${difference.one} instead of ${difference.other}.`,
   };
 }
 
@@ -67,15 +67,15 @@ function checkRecovery(node: NodeId, state: unknown): BankViolation | undefined 
 function checkMember(
   node: NodeId,
   { machine, lastApplied }: RaftServerView,
-  { after }: DifferentialChecker,
+  { stateAfter }: DifferentialChecker,
 ): BankViolation | undefined {
-  const [actual, replayed] = [machine as BankSnapshot, after(lastApplied)];
+  const [actual, replayed] = [machine as BankSnapshot, stateAfter(lastApplied)];
   if (!replayed) return undefined;
   const name = Object.keys(replayed.accounts).find(
     (name) => balanceOf(actual.accounts, name) !== balanceOf(replayed.accounts, name),
   );
   if (name === undefined && actual.trail.length === replayed.trail.length) return undefined;
-  return { property: 'raft', sentence: describeMismatch(node, lastApplied, actual, replayed, name) };
+  return { property: 'raft', message: describeMismatch(node, lastApplied, actual, replayed, name) };
 }
 
 function describeMismatch(
@@ -87,22 +87,22 @@ function describeMismatch(
 ): string {
   if (name === undefined)
     return `After ${entries} log entries, the audit trail on ${node} has ${actual.trail.length} entries, but should have ${replayed.trail.length}.`;
-  const [is, should] = [actual, replayed].map((bank) => formatMoney(balanceOf(bank.accounts, name)));
-  return `After ${entries} log entries, ${name} has ${is} on ${node}, but should have ${should}.`;
+  const [balance, expected] = [actual, replayed].map((bank) => formatMoney(balanceOf(bank.accounts, name)));
+  return `After ${entries} log entries, ${name} has ${balance} on ${node}, but should have ${expected}.`;
 }
 
 /** Compares the full state of each running member with a replay of the same entries. */
 export function checkMemberStates(
   { nodes, state, status }: World,
-  { after }: DifferentialChecker,
+  { stateAfter }: DifferentialChecker,
 ): BankViolation | undefined {
   for (const node of nodes) {
     const server = status(node) === 'down' ? null : observe(state(node));
-    const replayed = server && after(server.lastApplied);
+    const replayed = server && stateAfter(server.lastApplied);
     if (!replayed || deepEqual(server.machine, replayed)) continue;
     return {
       property: 'raft',
-      sentence: `After ${server.lastApplied} log entries, the bank on ${node} differs from a replay of the same entries.`,
+      message: `After ${server.lastApplied} log entries, the bank on ${node} differs from a replay of the same entries.`,
     };
   }
   return undefined;
@@ -112,31 +112,31 @@ export function checkMemberStates(
 function watchStatement(
   components: BankComponents,
   world: World,
-  audit: DifferentialChecker,
+  checker: DifferentialChecker,
 ): () => BankViolation | undefined {
   if (!world.nodes.includes(statementNodeId)) return () => undefined;
   const node = world.view(statementNodeId);
-  const final = new Map<string, string>();
+  const finalBalances = new Map<string, string>();
   let position = -1;
   return () => {
     const state = node.state as StatementState;
     if (state.position === position) return undefined;
     position = state.position;
     const getStatement = statementsOf(components, state);
-    const bank = audit.after(audit.length - 1)!;
+    const bank = checker.stateAfter(checker.length - 1)!;
     for (const name of Object.keys(bank.accounts))
       for (let day = 1; day < bank.today; day++) {
         const { closing, isFinal } = getStatement(name, day);
         // After a crash, the read model can be older than before, and then it doesn't report this day as final.
         if (!isFinal) continue;
-        const [key, now] = [`${name} ${day}`, formatMoney(closing)];
-        const before = final.get(key);
-        if (before !== undefined && before !== now)
+        const [key, current] = [`${name} ${day}`, formatMoney(closing)];
+        const before = finalBalances.get(key);
+        if (before !== undefined && before !== current)
           return {
             property: 'statement',
-            sentence: `The statement of ${name} for day ${day} was final, and ended with ${before}. Now it ends with ${now}.`,
+            message: `The statement of ${name} for day ${day} was final, and ended with ${before}. Now it ends with ${current}.`,
           };
-        final.set(key, now);
+        finalBalances.set(key, current);
       }
     return undefined;
   };
@@ -163,7 +163,7 @@ export function checkStatement(
   if (missing)
     return {
       property: 'statement',
-      sentence: `The statements are stuck after ${node.position} of ${bank.trail.length} audit trail entries. They never received request ${missing.key}, from day ${missing.day}, and it’s now day ${bank.today}.`,
+      message: `The statements are stuck after ${node.position} of ${bank.trail.length} audit trail entries. They never received request ${missing.key}, from day ${missing.day}, and it’s now day ${bank.today}.`,
     };
   const getStatement = statementsOf(components, node);
   for (const name of Object.keys(bank.accounts)) {
@@ -172,7 +172,7 @@ export function checkStatement(
     if (closing !== balance)
       return {
         property: 'statement',
-        sentence: `${name} has ${formatMoney(balance)} in the bank, but the statement’s closing balance is ${formatMoney(closing)}.`,
+        message: `${name} has ${formatMoney(balance)} in the bank, but the statement’s closing balance is ${formatMoney(closing)}.`,
       };
   }
   return undefined;

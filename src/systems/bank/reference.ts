@@ -9,7 +9,7 @@ export { FEES } from '#solution/capstone/ledger';
 export const balanceOf = (accounts: BankSnapshot['accounts'], name: string): number =>
   accounts[name]?.balance ?? 0;
 
-export const total = (accounts: BankSnapshot['accounts']): number =>
+export const totalBalance = (accounts: BankSnapshot['accounts']): number =>
   Object.values(accounts).reduce((sum, { balance }) => sum + balance, 0);
 
 /** The servers have the same messages and the same log as those that learners write: no pre-votes, no snapshots. */

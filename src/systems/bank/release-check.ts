@@ -9,21 +9,21 @@ import { toBankMachine, type BankComponents } from './components.ts';
  */
 export function checkNextRelease(
   components: BankComponents,
-  { applied, after, length }: DifferentialChecker,
+  { applied, stateAfter, length }: DifferentialChecker,
 ): BankViolation | undefined {
-  const { trail } = after(length - 1)!;
-  const next = toBankMachine(components, nextFeeRules);
-  let bank = next.initial;
-  for (const { text } of applied) bank = next.apply(bank, text).state;
+  const { trail } = stateAfter(length - 1)!;
+  const nextRelease = toBankMachine(components, nextFeeRules);
+  let bank = nextRelease.initial;
+  for (const { text } of applied) bank = nextRelease.apply(bank, text).state;
   if (deepEqual(bank.trail, trail)) return undefined;
-  const at = trail.findIndex((entry, index) => !deepEqual(entry, bank.trail[index]));
-  const [was, is] = [trail[at], bank.trail[at]].map((entry) =>
+  const mismatch = trail.findIndex((entry, index) => !deepEqual(entry, bank.trail[index]));
+  const [original, replayed] = [trail[mismatch], bank.trail[mismatch]].map((entry) =>
     entry
       ? entry.postings.map(({ account, cents }) => `${account} ${formatMoney(cents)}`).join(', ')
       : 'nothing',
   );
   return {
     property: 'release',
-    sentence: `The next release of the bank has ${nextFeeRules.size} fee rules instead of ${feeRules.size}. Replaying the log with it changes history: request ${trail[at]?.key} originally moved ${was}, but now moves ${is}.`,
+    message: `The next release of the bank has ${nextFeeRules.size} fee rules instead of ${feeRules.size}. Replaying the log with it changes history: request ${trail[mismatch]?.key} originally moved ${original}, but now moves ${replayed}.`,
   };
 }

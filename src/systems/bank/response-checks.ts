@@ -8,9 +8,9 @@ interface ClientCall {
   readonly client: NodeId;
   readonly text: string;
   /** The index of the event at which the client sent the request. */
-  readonly from: number;
+  readonly invokedAt: number;
   /** The index of the event at which it received the bank's output, or `Infinity`. */
-  until: number;
+  returnedAt: number;
   output: unknown;
   /**
    * Whether it received any response, even one that only says that a later request from the same client came
@@ -28,75 +28,75 @@ export function checkResponses(
   applied: readonly AppliedCommand[],
 ): BankViolation | undefined {
   const calls = callsIn(events);
-  const raft = (sentence: string): BankViolation => ({ property: 'raft', sentence });
-  const known = new Set<ClientCall>();
+  const raftViolation = (message: string): BankViolation => ({ property: 'raft', message });
+  const appliedCalls = new Set<ClientCall>();
   let latest: ClientCall | undefined;
   for (const { client, request, output } of applied) {
-    const each = calls.get(`${client} ${request}`);
-    if (!each) continue;
-    known.add(each);
-    if (each.until !== Infinity && each.output !== output)
-      return raft(
-        `${client} received “${String(each.output)}” for “${each.text}”. In log order, the expected response is “${output}”.`,
+    const call = calls.get(`${client} ${request}`);
+    if (!call) continue;
+    appliedCalls.add(call);
+    if (call.returnedAt !== Infinity && call.output !== output)
+      return raftViolation(
+        `${client} received “${String(call.output)}” for “${call.text}”. In log order, the expected response is “${output}”.`,
       );
-    if (latest && each.until < latest.from)
-      return raft(
-        `“${each.text}” completed before ${latest.client} sent “${latest.text}”, but comes after it in the log.`,
+    if (latest && call.returnedAt < latest.invokedAt)
+      return raftViolation(
+        `“${call.text}” completed before ${latest.client} sent “${latest.text}”, but comes after it in the log.`,
       );
-    if (!latest || each.from > latest.from) latest = each;
+    if (!latest || call.invokedAt > latest.invokedAt) latest = call;
   }
-  for (const each of calls.values())
-    if (each.until !== Infinity && !known.has(each))
-      return raft(
-        `${each.client} received “${String(each.output)}” for “${each.text}”, but according to the log it never took effect.`,
+  for (const call of calls.values())
+    if (call.returnedAt !== Infinity && !appliedCalls.has(call))
+      return raftViolation(
+        `${call.client} received “${String(call.output)}” for “${call.text}”, but according to the log it never took effect.`,
       );
   return undefined;
 }
 
 function callsIn(events: Trace['events']): ReadonlyMap<string, ClientCall> {
   const calls = new Map<string, ClientCall>();
-  events.forEach((event, from) => {
+  events.forEach((event, index) => {
     if (event.kind === 'invoke') {
       const { node: client, request, command } = event;
-      const open = {
+      const call = {
         client,
         text: String(command),
-        from,
-        until: Infinity,
+        invokedAt: index,
+        returnedAt: Infinity,
         output: undefined,
         hasResponse: false,
       };
-      calls.set(`${client} ${request}`, open);
+      calls.set(`${client} ${request}`, call);
     }
     if (event.kind !== 'return') return;
     const reply = event.reply as Reply;
-    const open = calls.get(`${event.node} ${event.request}`);
-    if (!open) return;
-    open.hasResponse = true;
-    if (reply.kind === 'done') Object.assign(open, { until: from, output: reply.output });
+    const call = calls.get(`${event.node} ${event.request}`);
+    if (!call) return;
+    call.hasResponse = true;
+    if (reply.kind === 'done') Object.assign(call, { returnedAt: index, output: reply.output });
   });
   return calls;
 }
 
 /** Checks liveness: every request must have received a response. */
 export function checkLiveness({ events }: Trace): BankViolation | undefined {
-  const last = new Map<string, ClientCall>();
-  for (const each of callsIn(events).values()) {
-    const parsed = parseCommand(each.text);
-    const key = parsed?.kind === 'request' ? parsed.request.key : each.text;
+  const callsByKey = new Map<string, ClientCall>();
+  for (const call of callsIn(events).values()) {
+    const parsed = parseCommand(call.text);
+    const key = parsed?.kind === 'request' ? parsed.request.key : call.text;
     // One response is enough, whichever device receives it.
-    if (each.hasResponse || !last.has(key)) last.set(key, each);
+    if (call.hasResponse || !callsByKey.has(key)) callsByKey.set(key, call);
   }
-  const pending = [...last.values()].find(({ hasResponse }) => !hasResponse);
+  const pending = [...callsByKey.values()].find(({ hasResponse }) => !hasResponse);
   if (!pending) return undefined;
   const parsed = parseCommand(pending.text);
-  const what =
+  const description =
     parsed?.kind === 'request'
       ? `request ${parsed.request.key}, ${describeRequest(parsed.request)}`
       : `“${pending.text}”`;
   return {
     property: 'liveness',
-    sentence: `${pending.client} never received the result of ${what}, although the faults stopped long before the run ended.`,
+    message: `${pending.client} never received the result of ${description}, although the faults stopped long before the run ended.`,
   };
 }
 
@@ -110,19 +110,19 @@ const responseTimeoutMs: Time = 500;
 /** Whether all nodes are up, no link is cut, and the cluster has had time to recover from the last fault. */
 export function hasClusterRecovered({ events }: Trace, { nodes, status, now }: World): boolean {
   if (nodes.some((node) => status(node) !== 'up')) return false;
-  const cut = new Set<string>();
+  const cutLinks = new Set<string>();
   let lastFault = 0;
   let lastRequest = 0;
   for (const event of events) {
-    if (event.kind === 'cut') cut.add(`${event.node} ${event.to}`);
-    if (event.kind === 'heal') cut.delete(`${event.node} ${event.to}`);
+    if (event.kind === 'cut') cutLinks.add(`${event.node} ${event.to}`);
+    if (event.kind === 'heal') cutLinks.delete(`${event.node} ${event.to}`);
     if (event.kind === 'invoke') lastRequest = event.at;
-    if (faults.has(event.kind)) lastFault = event.at;
+    if (faultKinds.has(event.kind)) lastFault = event.at;
   }
-  return cut.size === 0 && lastFault <= now - recoveryTimeMs && lastRequest <= now - responseTimeoutMs;
+  return cutLinks.size === 0 && lastFault <= now - recoveryTimeMs && lastRequest <= now - responseTimeoutMs;
 }
 
-const faults: ReadonlySet<TraceEvent['kind']> = new Set([
+const faultKinds: ReadonlySet<TraceEvent['kind']> = new Set([
   'start',
   'crash',
   'stop',

@@ -25,33 +25,33 @@ export function* shrinkCommands(
   const system = bankSystem(components, property);
   const scenarioOf = property === 'recovery' ? restartScenario : faultFreeScenario;
   const needsCluster = property === 'statement' || property === 'recovery';
-  const runOnCluster = (lines: readonly SubmittedCommand[]) =>
-    runScenario(system, scenarioOf(lines, seed)).failure;
+  const runOnCluster = (commands: readonly SubmittedCommand[]) =>
+    runScenario(system, scenarioOf(commands, seed)).failure;
   const isViolated = needsCluster
-    ? (lines: readonly SubmittedCommand[]) => runOnCluster(lines) !== null
-    : (lines: readonly SubmittedCommand[]) => propertyViolatedBy(components, lines) === property;
+    ? (commands: readonly SubmittedCommand[]) => runOnCluster(commands) !== null
+    : (commands: readonly SubmittedCommand[]) => propertyViolatedBy(components, commands) === property;
   let runs = 0;
-  function* stillFails(lines: readonly SubmittedCommand[]): Steps<boolean> {
+  function* stillFails(commands: readonly SubmittedCommand[]): Steps<boolean> {
     runs += 1;
     // Without a cluster, a run takes less than a millisecond, so yield less often.
     if (needsCluster || runs % 10 === 0) yield;
-    return isViolated(lines);
+    return isViolated(commands);
   }
   // A request from a day that hasn't started is valid, but in a report it looks like the cause.
-  function* failsInDayOrder(lines: readonly SubmittedCommand[]): Steps<boolean> {
-    return withoutFutureRequests(lines).length === lines.length && (yield* stillFails(lines));
+  function* failsInDayOrder(commands: readonly SubmittedCommand[]): Steps<boolean> {
+    return withoutFutureRequests(commands).length === commands.length && (yield* stillFails(commands));
   }
   const inDayOrder = withoutFutureRequests(received);
   const isReproduced = yield* stillFails(inDayOrder);
   if (!isReproduced && !(yield* stillFails(received))) return null;
-  const lines = yield* isReproduced ? ddmin(inDayOrder, failsInDayOrder) : ddmin(received, stillFails);
-  const failure = runOnCluster(lines);
-  return failure && { scenario: scenarioOf(lines, seed), failure, lines: script.length, runs };
+  const commands = yield* isReproduced ? ddmin(inDayOrder, failsInDayOrder) : ddmin(received, stillFails);
+  const failure = runOnCluster(commands);
+  return failure && { scenario: scenarioOf(commands, seed), failure, lines: script.length, runs };
 }
 
-function withoutFutureRequests(lines: readonly SubmittedCommand[]): readonly SubmittedCommand[] {
+function withoutFutureRequests(commands: readonly SubmittedCommand[]): readonly SubmittedCommand[] {
   let today = 1;
-  return lines.filter(({ text }) => {
+  return commands.filter(({ text }) => {
     const command = parseCommand(text);
     if (command?.kind === 'day') today = Math.max(today, command.day);
     return command?.kind !== 'request' || command.request.day <= today;
@@ -62,23 +62,23 @@ function withoutFutureRequests(lines: readonly SubmittedCommand[]): readonly Sub
 const firstRequestMs = 600;
 const requestIntervalMs = 60;
 
-const faultFreeScenario = (lines: readonly SubmittedCommand[], seed: number, to = 'n1'): Scenario => ({
+const faultFreeScenario = (commands: readonly SubmittedCommand[], seed: number, to = 'n1'): Scenario => ({
   title: '',
   system: '',
   seed,
   nodes: [],
-  script: lines.map(({ client, text: command }, index) => ({
+  script: commands.map(({ client, text: command }, index) => ({
     at: firstRequestMs + index * requestIntervalMs,
     intervention: { kind: 'request', client, to, command },
   })),
-  until: firstRequestMs + lines.length * requestIntervalMs + 1_600,
+  until: firstRequestMs + commands.length * requestIntervalMs + 1_600,
 });
 
 /** The same commands on members that take snapshots, followed by a crash and a restart. */
-function restartScenario(lines: readonly SubmittedCommand[], seed: number): Scenario {
+function restartScenario(commands: readonly SubmittedCommand[], seed: number): Scenario {
   const node = 's1';
-  const scenario = faultFreeScenario(lines, seed, node);
-  const at = firstRequestMs + lines.length * requestIntervalMs + 200;
+  const scenario = faultFreeScenario(commands, seed, node);
+  const at = firstRequestMs + commands.length * requestIntervalMs + 200;
   return {
     ...scenario,
     nodes: [node, 's2', 's3'],
@@ -93,15 +93,15 @@ function restartScenario(lines: readonly SubmittedCommand[], seed: number): Scen
 
 function propertyViolatedBy(
   components: BankComponents,
-  lines: readonly SubmittedCommand[],
+  commands: readonly SubmittedCommand[],
 ): BankProperty | undefined {
-  const audit = createDifferentialChecker(toBankMachine(components, feeRules));
+  const checker = createDifferentialChecker(toBankMachine(components, feeRules));
   try {
-    for (const line of lines) {
-      const violation = audit.apply(line);
+    for (const command of commands) {
+      const violation = checker.apply(command);
       if (violation) return violation.property;
     }
-    return checkNextRelease(components, audit)?.property;
+    return checkNextRelease(components, checker)?.property;
   } catch (error) {
     if (error instanceof WorldError) return 'execution';
     throw error;

@@ -20,10 +20,10 @@ export interface JournalEntry<Command> {
 /** One version of the business logic that executes commands. It must be deterministic. */
 export interface Rules<State, Command, Effect> {
   initialState(): State;
-  execute(state: State, command: Command): Executed<State, Effect>;
+  execute(state: State, command: Command): ExecutionResult<State, Effect>;
 }
 
-export type Executed<State, Effect> =
+export type ExecutionResult<State, Effect> =
   | { readonly kind: 'done'; readonly state: State; readonly effects: readonly Effect[] }
   /** The command stays in the journal, and every replay under the same rules rejects it again. */
   | { readonly kind: 'rejected'; readonly reason: string };
@@ -49,7 +49,7 @@ export interface JournalReplay<State, Command, Effect> {
   readonly state: State;
   readonly outcomes: readonly {
     readonly entry: JournalEntry<Command>;
-    readonly outcome: Executed<State, Effect>;
+    readonly outcome: ExecutionResult<State, Effect>;
   }[];
 }
 
@@ -57,21 +57,21 @@ export interface JournalReplay<State, Command, Effect> {
  * Executes the whole journal again. Effects are listed but not executed, because that happened the first
  * time.
  *
- * @param under `'recorded'` executes each command under the rules that were in force when it was recorded (a
+ * @param version `'recorded'` executes each command under the rules that were in force when it was recorded (a
  * version gate). A number executes all commands under that version, which rewrites history where the rules
  * differ
- * @throws Error if an entry needs a version that isn't in the book, or if an entry is missing
+ * @throws Error if an entry needs a version that isn't in `versions`, or if an entry is missing
  */
 export function replay<State, Command, Effect>(
-  book: RuleVersions<State, Command, Effect>,
+  versions: RuleVersions<State, Command, Effect>,
   { entries }: CommandJournal<Command>,
-  under: 'recorded' | number = 'recorded',
+  version: 'recorded' | number = 'recorded',
 ): JournalReplay<State, Command, Effect> {
-  const first = rulesFor(book, under === 'recorded' ? (entries[0]?.rules ?? 1) : under);
+  const first = rulesFor(versions, version === 'recorded' ? (entries[0]?.rules ?? 1) : version);
   let state = runDeterministic('initialState', () => first.initialState());
   const outcomes = entries.map((entry, index) => {
     assertNextPosition(entry, index + 1);
-    const rules = rulesFor(book, under === 'recorded' ? entry.rules : under, entry.position);
+    const rules = rulesFor(versions, version === 'recorded' ? entry.rules : version, entry.position);
     const outcome = runDeterministic('execute', () => rules.execute(state, entry.command));
     if (outcome.kind === 'done') state = outcome.state;
     return { entry, outcome };
@@ -87,14 +87,14 @@ function assertNextPosition({ position }: JournalEntry<unknown>, expected: numbe
 }
 
 function rulesFor<State, Command, Effect>(
-  book: RuleVersions<State, Command, Effect>,
-  number: number,
+  versions: RuleVersions<State, Command, Effect>,
+  version: number,
   position?: number,
 ): Rules<State, Command, Effect> {
-  const rules = book[number - 1];
+  const rules = versions[version - 1];
   if (rules) return rules;
   const where = position === undefined ? 'The replay' : `The command at position ${position}`;
   throw new Error(
-    `${where} needs version ${number} of the rules, but the latest version is ${book.length}. Keep every version that was ever used, because replays need them.`,
+    `${where} needs version ${version} of the rules, but the latest version is ${versions.length}. Keep every version that was ever used, because replays need them.`,
   );
 }

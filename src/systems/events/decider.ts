@@ -19,13 +19,13 @@ export class CommandRejected extends Error {
 
 /** The state after the events, starting from the initial state or from an earlier one. */
 export const fold = <State, Event extends DomainEvent>(
-  decider: Evolving<State, Event>,
+  decider: Evolver<State, Event>,
   events: readonly Event[],
   from: State = initialStateOf(decider),
 ): State =>
   runDeterministic('evolve', () => events.reduce((state, event) => decider.evolve(state, event), from));
 
-export type Evolving<State, Event extends DomainEvent> = Pick<
+export type Evolver<State, Event extends DomainEvent> = Pick<
   Decider<State, never, Event>,
   'initialState' | 'evolve'
 >;
@@ -70,7 +70,7 @@ export interface Snapshot<State> {
  * @throws Error when an event is missing, because the result would be a state that never existed
  */
 export function rehydrate<State, Event extends DomainEvent>(
-  decider: Evolving<State, Event>,
+  decider: Evolver<State, Event>,
   events: readonly RecordedEvent<Event>[],
   snapshot: Snapshot<State> = { version: 0, state: initialStateOf(decider) },
 ): Snapshot<State> {
@@ -86,10 +86,14 @@ export function rehydrate<State, Event extends DomainEvent>(
   };
 }
 
-function assertNextVersion({ stream, version }: RecordedEvent, of: string, expected: number): void {
-  if (stream !== of)
+function assertNextVersion(
+  { stream, version }: RecordedEvent,
+  expectedStream: string,
+  expected: number,
+): void {
+  if (stream !== expectedStream)
     throw new Error(
-      `Found an event from ${stream} while replaying ${of}. Rebuild a state from only one stream.`,
+      `Found an event from ${stream} while replaying ${expectedStream}. Rebuild a state from only one stream.`,
     );
   if (version !== expected)
     throw new Error(

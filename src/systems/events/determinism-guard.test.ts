@@ -16,8 +16,8 @@ describe('a sealed function', () => {
     ['crypto.randomUUID', () => crypto.randomUUID()],
     ['crypto.getRandomValues', () => crypto.getRandomValues(new Uint8Array(1))],
   ])('cannot call %s, and the error names both functions', (name, call) => {
-    const sentence = `decide called ${name}. A replay would get a different value and produce a different result: pass the value in with the command.`;
-    expect(() => runDeterministic('decide', call)).toThrow(new NotDeterministic(sentence));
+    const message = `decide called ${name}. A replay would get a different value and produce a different result: pass the value in with the command.`;
+    expect(() => runDeterministic('decide', call)).toThrow(new NotDeterministic(message));
   });
 
   it('can use a date that it receives', () => {

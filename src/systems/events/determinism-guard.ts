@@ -5,7 +5,7 @@ export class NotDeterministic extends Error {
   override readonly name = 'NotDeterministic';
 }
 
-const host = globalThis as unknown as Record<string, object | undefined>;
+const globals = globalThis as unknown as Record<string, object | undefined>;
 
 /**
  * Functions that read a clock or a random number. `Date` is handled below, because `new Date(0)` reads no clock. `Intl`
@@ -38,23 +38,23 @@ export function runDeterministic<Result>(
   return withReplaced(
     [
       ...sources.map(([name, property]) => ({
-        holder: host[name],
+        target: globals[name],
         property,
         value: forbid(`${name}.${property}`),
       })),
-      { holder: globalThis, property: 'Date', value: withoutNow(forbid) },
+      { target: globalThis, property: 'Date', value: guardedDate(forbid) },
     ],
     run,
   );
 }
 
-function withoutNow(forbid: (call: string) => () => never): unknown {
-  const withNow = host['Date'] as unknown as typeof globalThis.Date;
-  return new Proxy(withNow, {
+function guardedDate(forbid: (call: string) => () => never): unknown {
+  const RealDate = globals['Date'] as unknown as typeof globalThis.Date;
+  return new Proxy(RealDate, {
     get: (date, property) =>
       property === 'now' ? forbid('Date.now') : (Reflect.get(date, property) as unknown),
     apply: forbid('Date'),
-    construct: (date, values: unknown[]) =>
-      values.length === 0 ? forbid('new Date()')() : (Reflect.construct(date, values) as object),
+    construct: (date, args: unknown[]) =>
+      args.length === 0 ? forbid('new Date()')() : (Reflect.construct(date, args) as object),
   });
 }

@@ -35,7 +35,7 @@ function appended(store: EventStore, stream: string, ids: readonly string[], exp
   return result.store;
 }
 
-const sentenceOf = (result: ReturnType<typeof append>) =>
+const messageOf = (result: ReturnType<typeof append>) =>
   result.kind === 'appended' ? 'appended' : result.reason;
 const idsOf = (events: readonly NewEvent[]) => events.map(({ metadata }) => metadata.id);
 
@@ -94,8 +94,8 @@ describe('an append', () => {
       2,
       'order-9 was expected to be at version 2, but it does not exist. Reread the stream and retry the command.',
     ],
-  ])('that expects %s', (_name, stream, expected, sentence) => {
-    expect(sentenceOf(append(one, stream, [placed('b')], expected))).toBe(sentence);
+  ])('that expects %s', (_name, stream, expected, message) => {
+    expect(messageOf(append(one, stream, [placed('b')], expected))).toBe(message);
   });
 
   it('of no events still checks the expected version', () => {
@@ -147,9 +147,9 @@ describe('an append', () => {
       [placed('a'), placed('b')],
       'order-7 already has 1 of these 2 events. A retry must append exactly the same batch.',
     ],
-  ])('of %s is rejected', (_name, stream, events, sentence) => {
+  ])('of %s is rejected', (_name, stream, events, message) => {
     const result = append(one, stream, events, 'any');
-    expect([result.kind, sentenceOf(result)]).toEqual(['duplicate-id', sentence]);
+    expect([result.kind, messageOf(result)]).toEqual(['duplicate-id', message]);
   });
 
   it('adds all of its events or none, and never changes a recorded event', () => {

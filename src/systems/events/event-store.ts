@@ -16,7 +16,7 @@ export interface EventStore<Event extends DomainEvent = DomainEvent> {
 /** The version that the writer expects the stream to have, or `any` to skip the check. */
 export type ExpectedVersion = number | 'any';
 
-type Appended<Event extends DomainEvent> =
+type AppendResult<Event extends DomainEvent> =
   | {
       readonly kind: 'appended';
       readonly store: EventStore<Event>;
@@ -60,9 +60,10 @@ export function append<Event extends DomainEvent>(
   stream: string,
   events: readonly NewEvent<Event>[],
   expected: ExpectedVersion,
-): Appended<Event> {
-  const known = findExisting(store, stream, events);
-  if (known !== undefined) return typeof known === 'string' ? duplicate(known) : repeated(store, known);
+): AppendResult<Event> {
+  const existing = findExisting(store, stream, events);
+  if (existing !== undefined)
+    return typeof existing === 'string' ? duplicate(existing) : alreadyAppended(store, existing);
   const actual = versionOf(store, stream);
   if (expected !== 'any' && expected !== actual) return wrongVersion(stream, expected, actual);
   const recorded = events.map((each, index) => ({
@@ -92,34 +93,34 @@ function findExisting<Event extends DomainEvent>(
   const duplicateId = ids.find((id, index) => ids.indexOf(id) !== index);
   if (duplicateId !== undefined)
     return `Two of the events have the id ${duplicateId}. Give each event a unique ID.`;
-  const known = stored.filter(({ metadata }) => ids.includes(metadata.id));
-  if (known.length === 0) return undefined;
-  const elsewhere = known.find((recorded) => recorded.stream !== stream);
-  if (elsewhere)
-    return `The id ${elsewhere.metadata.id} belongs to an event in ${elsewhere.stream}. Event IDs must be unique.`;
-  const changed = known.find(({ metadata, event }) => {
-    const again = events.find((each) => each.metadata.id === metadata.id)!;
-    return !deepEqual(again.event, event);
+  const existing = stored.filter(({ metadata }) => ids.includes(metadata.id));
+  if (existing.length === 0) return undefined;
+  const inOtherStream = existing.find((recorded) => recorded.stream !== stream);
+  if (inOtherStream)
+    return `The id ${inOtherStream.metadata.id} belongs to an event in ${inOtherStream.stream}. Event IDs must be unique.`;
+  const changed = existing.find(({ metadata, event }) => {
+    const retried = events.find((each) => each.metadata.id === metadata.id)!;
+    return !deepEqual(retried.event, event);
   });
   if (changed)
     return `The id ${changed.metadata.id} belongs to ${changed.event.type} at version ${changed.version} of ${stream}, which has different data. Give each new event a new ID.`;
-  if (known.length < events.length)
-    return `${stream} already has ${known.length} of these ${events.length} events. A retry must append exactly the same batch.`;
-  return known;
+  if (existing.length < events.length)
+    return `${stream} already has ${existing.length} of these ${events.length} events. A retry must append exactly the same batch.`;
+  return existing;
 }
 
-const repeated = <Event extends DomainEvent>(
+const alreadyAppended = <Event extends DomainEvent>(
   store: EventStore<Event>,
   recorded: readonly RecordedEvent<Event>[],
-): Appended<Event> => ({ kind: 'appended', store, recorded, repeated: true });
+): AppendResult<Event> => ({ kind: 'appended', store, recorded, repeated: true });
 
-const duplicate = (reason: string): Appended<never> => ({ kind: 'duplicate-id', reason });
+const duplicate = (reason: string): AppendResult<never> => ({ kind: 'duplicate-id', reason });
 
-function wrongVersion(stream: string, expected: number, actual: number): Appended<never> {
-  const is = actual === 0 ? 'it does not exist' : `it is at version ${actual}`;
+function wrongVersion(stream: string, expected: number, actual: number): AppendResult<never> {
+  const detail = actual === 0 ? 'it does not exist' : `it is at version ${actual}`;
   return {
     kind: 'wrong-expected-version',
     actual,
-    reason: `${stream} was expected to be at version ${expected}, but ${is}. Reread the stream and retry the command.`,
+    reason: `${stream} was expected to be at version ${expected}, but ${detail}. Reread the stream and retry the command.`,
   };
 }

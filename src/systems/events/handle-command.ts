@@ -45,8 +45,8 @@ export function handle<State, Command, Event extends DomainEvent>(
 ): HandleResult<State, Event> {
   const history = readStream(store, stream);
   const before = rehydrate(decider, history, snapshot);
-  const known = history.filter(({ metadata }) => metadata.causationId === causationId);
-  if (known.length > 0) return { kind: 'recorded', store, recorded: known, after: before };
+  const existing = history.filter(({ metadata }) => metadata.causationId === causationId);
+  if (existing.length > 0) return { kind: 'recorded', store, recorded: existing, after: before };
   const decision = tryDecide(decider, before.state, command);
   if (decision.kind === 'rejected') return decision;
   const metadata = (index: number): Metadata => ({

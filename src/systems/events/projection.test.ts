@@ -52,7 +52,7 @@ describe('a view', () => {
   it('stops before an event on which the projection throws, and continues once the projection is repaired', () => {
     const stuck = catchUp(throwingOn(3), initialProjection(takings), log);
     expect(stuck).toEqual({
-      kind: 'stuck',
+      kind: 'failed',
       projected: { view: { cents: 500, seen: [1, 2] }, checkpoint: 2 },
       reason:
         'The projection threw an error on PaidIn at position 3, and stopped after position 2. Nothing is lost: fix the projection and resume, or rebuild the view. The error was: no such customer',
@@ -64,7 +64,7 @@ describe('a view', () => {
     const stamped = { ...takings, project: () => ({ cents: Date.now(), seen: [] }) };
     const born = { ...takings, initialView: () => ({ cents: Date.now(), seen: [] }) };
     expect(catchUp(stamped, initialProjection(takings), log)).toMatchObject({
-      kind: 'stuck',
+      kind: 'failed',
       reason: expect.stringContaining('project called Date.now.') as string,
     });
     expect(() => initialProjection(born)).toThrow('initialView called Date.now.');

@@ -18,12 +18,12 @@ export interface ProjectionState<View> {
   readonly checkpoint: number;
 }
 
-export type CaughtUp<View> =
+export type CatchUpResult<View> =
   | { readonly kind: 'caught-up'; readonly projected: ProjectionState<View> }
   /** Events are missing. Those before the gap have been processed. */
   | { readonly kind: 'gap'; readonly projected: ProjectionState<View> }
   /** The projection threw an error. It stops before the event, and will get it again. */
-  | { readonly kind: 'stuck'; readonly projected: ProjectionState<View>; readonly reason: string };
+  | { readonly kind: 'failed'; readonly projected: ProjectionState<View>; readonly reason: string };
 
 /** The initial view of a projection, at checkpoint 0. */
 export const initialProjection = <View>(projection: Projection<View, never>): ProjectionState<View> => ({
@@ -36,7 +36,7 @@ export function catchUp<View, Event extends DomainEvent>(
   projection: Projection<View, Event>,
   from: ProjectionState<View>,
   events: readonly RecordedEvent<Event>[],
-): CaughtUp<View> {
+): CatchUpResult<View> {
   let projected = from;
   for (const recorded of events) {
     const { position, event } = recorded;
@@ -51,7 +51,7 @@ export function catchUp<View, Event extends DomainEvent>(
       };
     } catch (error) {
       return {
-        kind: 'stuck',
+        kind: 'failed',
         projected,
         reason: `The projection threw an error on ${event.type} at position ${position}, and stopped after position ${projected.checkpoint}. Nothing is lost: fix the projection and resume, or rebuild the view. The error was: ${error instanceof Error ? error.message : String(error)}`,
       };

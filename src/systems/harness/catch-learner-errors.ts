@@ -1,7 +1,7 @@
 import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import type { ModelSpec, GlobalState } from '../../sim/model-check/global-state.ts';
 import type { Program } from '../../sim/index.ts';
-import { blameLastResult } from './reference-fallback.ts';
+import { withLastResultContext } from './reference-fallback.ts';
 import type { ModelInstance } from './model-spec.ts';
 
 /**
@@ -9,19 +9,21 @@ import type { ModelInstance } from './model-spec.ts';
  * violation.
  */
 interface CaughtError {
-  readonly threw: string;
+  readonly thrownMessage: string;
 }
 
 const errorMessageIn = (value: unknown): string | undefined =>
-  typeof value === 'object' && value !== null && 'threw' in value ? (value as CaughtError).threw : undefined;
+  typeof value === 'object' && value !== null && 'thrownMessage' in value
+    ? (value as CaughtError).thrownMessage
+    : undefined;
 
-const catching = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) => {
-  const attempt = blameLastResult(run);
+const catchErrors = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) => {
+  const attempt = withLastResultContext(run);
   return (...inputs: Inputs): Result | CaughtError => {
     try {
       return attempt(...inputs);
     } catch (error) {
-      return { threw: error instanceof Error ? error.message : formatValueCompactly(error) };
+      return { thrownMessage: error instanceof Error ? error.message : formatValueCompactly(error) };
     }
   };
 };
@@ -30,36 +32,43 @@ const catching = <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => 
  * Wraps a model so that an exception in the learner's code becomes a violation with a counterexample, and
  * doesn't abort the search.
  */
-export function catchLearnerErrors({ nodes, past, broken, damage: _, ...rest }: ModelInstance): ModelSpec {
-  const program = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => {
-    const safeStep = catching(step);
+export function catchLearnerErrors({
+  nodes,
+  history,
+  violation,
+  consequence: _,
+  ...rest
+}: ModelInstance): ModelSpec {
+  const safeProgram = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => {
+    const safeStep = catchErrors(step);
     return {
       init,
       step(state, input) {
         const next = safeStep(state, input);
-        return 'threw' in next ? { state: next, effects: [] } : next;
+        return 'thrownMessage' in next ? { state: next, effects: [] } : next;
       },
     };
   };
-  const firstErrorIn = (at: GlobalState['nodes']) =>
-    Object.values(at)
+  const firstErrorIn = (nodeStates: GlobalState['nodes']) =>
+    Object.values(nodeStates)
       .map(({ state }) => errorMessageIn(state))
-      .find((sentence) => sentence !== undefined);
-  const safeCheck = catching(broken);
+      .find((message) => message !== undefined);
+  const safeCheck = catchErrors(violation);
   return {
     ...rest,
-    nodes: Object.fromEntries(Object.entries(nodes).map(([name, each]) => [name, program(each)])),
-    ...(past && {
-      past: {
-        start: past.start,
-        add: (before, now) => (firstErrorIn(now) === undefined ? catching(past.add)(before, now) : before),
+    nodes: Object.fromEntries(Object.entries(nodes).map(([name, each]) => [name, safeProgram(each)])),
+    ...(history && {
+      history: {
+        start: history.start,
+        add: (before, now) =>
+          firstErrorIn(now) === undefined ? catchErrors(history.add)(before, now) : before,
       },
     }),
-    broken(at) {
-      const threw = firstErrorIn(at.nodes) ?? errorMessageIn(at.past);
-      if (threw !== undefined) return threw;
-      const sentence = safeCheck(at);
-      return errorMessageIn(sentence) ?? (sentence as string | null);
+    violation(state) {
+      const thrownMessage = firstErrorIn(state.nodes) ?? errorMessageIn(state.history);
+      if (thrownMessage !== undefined) return thrownMessage;
+      const message = safeCheck(state);
+      return errorMessageIn(message) ?? (message as string | null);
     },
   };
 }

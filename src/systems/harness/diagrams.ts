@@ -4,7 +4,7 @@ import { voterWith } from '../../../test/exercises/raft/request-vote/system.ts';
 import { runScenario, type Scenario, type System, type Trace } from '../../sim/index.ts';
 import { membersOf } from '../aeron/cluster.ts';
 import type { AeronMemberState } from '../aeron/consensus/state.ts';
-import { observedAuctionSystem, wrongBestPrice } from '../aeron/services/observed-auction.ts';
+import { observedAuctionSystem, findPriceMismatch } from '../aeron/services/observed-auction.ts';
 import { receiverSolution } from '../ordering/index.ts';
 import { replicaIds, sequencedCounterSystem } from '../ordering/sequenced/counter.ts';
 import { slowTiming } from '../raft/slow-timing.ts';
@@ -23,9 +23,9 @@ const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
     ...observedAuctionSystem(
       learnerService(learnerExports, { name: 'AuctionService', Reference: AuctionService }, onFallback),
     ),
-    always: ({ state }) =>
+    invariant: ({ state }) =>
       membersOf(3)
-        .map((id) => wrongBestPrice(state(id) as AeronMemberState))
+        .map((id) => findPriceMismatch(state(id) as AeronMemberState))
         .find(Boolean),
   }),
   'raft/request-vote': (learnerExports, onFallback) =>
@@ -34,7 +34,7 @@ const builders: Readonly<Record<string, ExerciseSystem['build']>> = {
     checkedRaftCluster(servers, () => followerWith(learnerExports, onFallback, slowTiming)),
   'total-ordering/in-order-delivery': (learnerExports, onFallback): System => ({
     ...sequencedCounterSystem(withLearnerBuffer(receiverSolution, learnerExports, onFallback)),
-    always: (world) => deliveryOrderViolation(replicaIds, world),
+    invariant: (world) => deliveryOrderViolation(replicaIds, world),
   }),
 };
 
@@ -60,21 +60,21 @@ export function runInDiagram(
 ): DiagramRun {
   const unfinished = new Set<string>();
   const thrown: unknown[] = [];
-  const watched = Object.fromEntries(
+  const wrapped = Object.fromEntries(
     Object.entries(learnerExports).map(([name, value]) => [name, recordingErrors(value, thrown)]),
   );
   // Checks at the end would blame the solution for requests that the reader's crashes left unanswered.
-  const { inTheEnd: _, ...system } = withResultDiagnostics(
-    builders[exercise]!(watched, (name) => unfinished.add(name)),
+  const { finalCheck: _, ...system } = withResultDiagnostics(
+    builders[exercise]!(wrapped, (name) => unfinished.add(name)),
   );
   const { trace, failure, error } = runScenario(system, scenario);
   // A reference method that stands in for an unfinished one can fail on the learner's fields.
-  if (failure?.of === 'rule' && thrown.length > 0 && unfinished.size === 0) throw thrown[0];
+  if (failure?.source === 'error' && thrown.length > 0 && unfinished.size === 0) throw thrown[0];
   return {
     trace,
     unfinished: [...unfinished],
-    violation: failure?.of === 'always' ? failure.sentence : undefined,
-    error: error && explainAbortedRun(trace, error).sentence,
+    violation: failure?.source === 'invariant' ? failure.message : undefined,
+    error: error && explainAbortedRun(trace, error).message,
   };
 }
 

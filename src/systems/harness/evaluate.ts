@@ -23,10 +23,10 @@ export function compareCall(
   createArgs: (exports: LearnerExports) => unknown[],
 ): CallComparison {
   const call = (exports: LearnerExports): CallResult => {
-    const called = exports[name];
-    if (typeof called !== 'function') return { threw: `${name} isn’t an exported function.` };
+    const exported = exports[name];
+    if (typeof exported !== 'function') return { threw: `${name} isn’t an exported function.` };
     try {
-      return { returned: called(...createArgs(exports)) };
+      return { returned: exported(...createArgs(exports)) };
     } catch (error) {
       return { threw: String((error as Error | undefined)?.message ?? error) };
     }

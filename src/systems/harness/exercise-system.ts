@@ -19,7 +19,7 @@ export interface ExerciseSystem {
    * The IDs of other exercises whose solutions also run in this system. `build` receives their exports in the
    * same record. Missing ones fall back to the reference.
    */
-  readonly also?: readonly string[];
+  readonly otherExercises?: readonly string[];
   /** A one-sentence description for the learner: “Three replicas apply what your sequencer orders.” */
   readonly about: string;
   /** How the diagram shows its runs. Without one, messages are labeled with their literal values. */

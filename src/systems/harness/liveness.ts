@@ -6,11 +6,11 @@ import { commandLabel } from '../raft/description/server-state.ts';
  * every client to retry.
  */
 export function findUnansweredRequest({ events }: Trace): string | undefined {
-  const answered = new Set(
+  const completed = new Set(
     events.flatMap((event) => (event.kind === 'return' ? [`${event.node} ${event.request}`] : [])),
   );
   for (const event of events)
-    if (event.kind === 'invoke' && !answered.has(`${event.node} ${event.request}`))
+    if (event.kind === 'invoke' && !completed.has(`${event.node} ${event.request}`))
       return `${event.node}’s request “${commandLabel(event.command)}” never completed.`;
   return undefined;
 }

@@ -12,18 +12,18 @@ import {
 } from '../../sim/index.ts';
 
 /**
- * Wraps a program so that it sends only the messages that pass `sends`, which keeps the state space small.
+ * Wraps a program so that it sends only the messages that pass `shouldSend`, which keeps the state space small.
  */
 export const withMessageFilter = <State, Message, Command, Reply>(
   { init, step }: Program<State, Message, Command, Reply>,
-  sends: (message: Message, to: NodeId) => boolean,
+  shouldSend: (message: Message, to: NodeId) => boolean,
 ): Program<State, Message, Command, Reply> => ({
   init,
   step(before, input) {
     const { state, effects } = step(before, input);
     return {
       state,
-      effects: effects.filter((effect) => effect.kind !== 'send' || sends(effect.message, effect.to)),
+      effects: effects.filter((effect) => effect.kind !== 'send' || shouldSend(effect.message, effect.to)),
     };
   },
 });
@@ -45,7 +45,7 @@ export const requestSenderProgram = <Command>(
     state,
     effects:
       input.kind === 'start'
-        ? commands.map((command, at) => send(to, { kind: 'request', id: at + 1, command }))
+        ? commands.map((command, index) => send(to, { kind: 'request', id: index + 1, command }))
         : [],
   }),
 });

@@ -20,44 +20,44 @@ import { catchLearnerErrors } from './catch-learner-errors.ts';
 export { modelCheckSpecs };
 
 /** The result of model checking a solution. `stateCount` is the number of distinct states explored. */
-export interface ModelCheckResult extends Pick<ModelCheckSpec, 'of' | 'within'> {
+export interface ModelCheckResult extends Pick<ModelCheckSpec, 'subject' | 'bounds'> {
   readonly stateCount: number;
   /**
    * Whether every reachable state was explored. If there's no counterexample either, the property holds
-   * within the bounds in `within`.
+   * within `bounds`.
    */
   readonly isComplete: boolean;
   /** The functions that fell back to the reference, because the solution doesn't implement them yet. */
   readonly fallbacks: readonly string[];
-  readonly broken?: Counterexample;
+  readonly counterexample?: Counterexample;
 }
 
 /** A shortest execution in which the solution violates the property. */
 export interface Counterexample {
   /** Describes the violation: “n1 and n3 are both leaders of term 1.” */
-  readonly sentence: string;
+  readonly message: string;
   readonly trace: Trace;
   /**
    * The model's number of interleavings, and how many of them violate the property. Absent if there are too
    * many to count.
    */
-  readonly interleavings?: { readonly all: number; readonly broken: number };
+  readonly interleavings?: { readonly all: number; readonly violating: number };
   /** The input for `replayCounterexample`. */
   readonly counterexamplePath: CounterexamplePath;
 }
 
 /** A counterexample in a form that can be replayed against another solution. */
 export interface CounterexamplePath {
-  /** The index of the model in `ModelCheckSpec.worlds`. */
-  readonly world: number;
+  /** The index of the model in `ModelCheckSpec.models`. */
+  readonly modelIndex: number;
   readonly script: Script;
   readonly until: Time;
 }
 
 /** Per model. A correct solution reaches fewer than half as many. */
 const maxStates = 60_000;
-/** The limit for the second search, which looks for the `damage` that a violation leads to. */
-const maxDamageStates = 10_000;
+/** The limit for the second search, which looks for the `consequence` that a violation leads to. */
+const maxConsequenceStates = 10_000;
 /** The limit on transitions while counting interleavings. */
 const maxCountedTransitions = 20_000;
 
@@ -79,88 +79,92 @@ export const modelCheck = (exercise: string, learnerExports: LearnerExports): Mo
 export const replayCounterexample = (
   exercise: string,
   learnerExports: LearnerExports,
-  { world, script, until }: CounterexamplePath,
+  { modelIndex, script, until }: CounterexamplePath,
 ): Trace =>
-  replayScript(specOf(exercise).worlds(learnerExports, () => {})[world]!.nodes, script, until).trace;
+  replayScript(specOf(exercise).models(learnerExports, () => {})[modelIndex]!.nodes, script, until).trace;
 
 /** `modelCheck` as a generator that yields regularly, for a thread that must stay responsive. */
 export function* modelCheckInSteps(
   exercise: string,
   learnerExports: LearnerExports,
 ): Steps<ModelCheckResult> {
-  const { of, within, worlds } = specOf(exercise);
+  const { subject, bounds, models } = specOf(exercise);
   const fallbacks: string[] = [];
   let stateCount = 0;
   let isComplete = true;
-  const all = worlds(
+  const instances = models(
     learnerExports,
     dedupeFallbackReports((name) => fallbacks.push(name)),
   );
-  for (const [index, world] of all.entries()) {
-    const space = stateSpaceOf(catchLearnerErrors(world));
+  for (const [index, model] of instances.entries()) {
+    const space = stateSpaceOf(catchLearnerErrors(model));
     const { counterexample: path, ...found } = yield* findCounterexampleIncrementally(space, maxStates);
     stateCount += found.stateCount;
     isComplete &&= found.isComplete;
     if (path)
       return {
-        of,
-        within,
+        subject,
+        bounds,
         stateCount,
         isComplete,
         fallbacks,
-        broken: yield* buildCounterexample(world, index, path),
+        counterexample: yield* buildCounterexample(model, index, path),
       };
   }
-  return { of, within, stateCount, isComplete, fallbacks };
+  return { subject, bounds, stateCount, isComplete, fallbacks };
 }
 
 /**
  * Builds a model's state space. It never duplicates one of two equal messages in flight, because a replay in
  * the simulator would duplicate both.
  */
-export function stateSpaceOf(world: ModelInstance): StateSpace {
-  const space = createStateSpace(world);
+export function stateSpaceOf(model: ModelInstance): StateSpace {
+  const space = createStateSpace(model);
   const isUnique = ({ packets }: GlobalState, packet: Packet) =>
     packets.filter((each) => each === packet || JSON.stringify(each) === JSON.stringify(packet)).length === 1;
   return {
     ...space,
-    moves: (at) => space.moves(at).filter((move) => move.kind !== 'copy' || isUnique(at, move.packet)),
+    actions: (state) =>
+      space.actions(state).filter((action) => action.kind !== 'copy' || isUnique(state, action.packet)),
   };
 }
 
 type ViolatingPath = NonNullable<CounterexampleSearchResult<ModelAction>['counterexample']>;
 
 function* buildCounterexample(
-  world: ModelInstance,
+  model: ModelInstance,
   index: number,
   first: ViolatingPath,
 ): Steps<Counterexample> {
-  const { damage } = world;
-  const damageSpace = stateSpaceOf(catchLearnerErrors({ ...world, broken: damage ?? (() => null) }));
-  const damagePath =
-    damage && (yield* findCounterexampleIncrementally(damageSpace, maxDamageStates)).counterexample;
-  const space = damagePath ? damageSpace : stateSpaceOf(catchLearnerErrors(world));
-  const { moves, broken: sentence } = damagePath ?? first;
-  const { trace, error } = replayStateSpacePath(world.nodes, space, moves);
+  const { consequence } = model;
+  const consequenceSpace = stateSpaceOf(
+    catchLearnerErrors({ ...model, violation: consequence ?? (() => null) }),
+  );
+  const consequencePath =
+    consequence &&
+    (yield* findCounterexampleIncrementally(consequenceSpace, maxConsequenceStates)).counterexample;
+  const space = consequencePath ? consequenceSpace : stateSpaceOf(catchLearnerErrors(model));
+  const { actions, violation: message } = consequencePath ?? first;
+  const { trace, error } = replayStateSpacePath(model.nodes, space, actions);
   const interleavings = countInterleavings(space);
-  const counterexamplePath = { world: index, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
-  return { sentence: error ?? sentence, trace, counterexamplePath, ...(interleavings && { interleavings }) };
+  const counterexamplePath = { modelIndex: index, script: trace.script, until: trace.events.at(-1)?.at ?? 0 };
+  return { message: error ?? message, trace, counterexamplePath, ...(interleavings && { interleavings }) };
 }
 
 /** Counts the interleavings. Returns undefined if there are too many states, or if a path never ends. */
 function countInterleavings(space: StateSpace): Counterexample['interleavings'] {
   const tooMany = new Error();
-  let left = maxCountedTransitions;
-  const counting = {
+  let remaining = maxCountedTransitions;
+  const boundedSpace = {
     ...space,
-    after(at: GlobalState, move: ModelAction) {
-      if (left-- === 0) throw tooMany;
-      return space.after(at, move);
+    after(state: GlobalState, action: ModelAction) {
+      if (remaining-- === 0) throw tooMany;
+      return space.after(state, action);
     },
   };
   try {
-    const { all, broken } = createPathCounter(counting).count(space.start);
-    return { all, broken };
+    const { all, violating } = createPathCounter(boundedSpace).count(space.start);
+    return { all, violating };
   } catch (error) {
     if (error === tooMany || error instanceof RangeError) return undefined;
     throw error;

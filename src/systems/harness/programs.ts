@@ -26,7 +26,7 @@ export function* scenarioProgram(
   const { exercise, scenario, minimize, stopAtTodo } = request;
   const run = stopAtTodo ? runWithoutFaults(exercise, solution) : runSolution(exercise, solution, scenario);
   const isStoppedAtTodo = stopAtTodo && run.fallbacks.length > 0;
-  if (run.checkResult.kind !== 'broken' || isStoppedAtTodo) {
+  if (run.checkResult.kind !== 'violated' || isStoppedAtTodo) {
     yield run;
   } else if (minimize) {
     yield run;
@@ -43,9 +43,9 @@ export function* modelCheckProgram(
   { exercise, previous }: { readonly exercise: string; readonly previous?: CounterexamplePath },
 ) {
   const result = yield* modelCheckInSteps(exercise, solution);
-  const { broken } = result;
-  yield broken
-    ? { ...result, referenceTrace: replayCounterexample(exercise, {}, broken.counterexamplePath) }
+  const { counterexample } = result;
+  yield counterexample
+    ? { ...result, referenceTrace: replayCounterexample(exercise, {}, counterexample.counterexamplePath) }
     : { ...result, passingReplay: previous && replayCounterexample(exercise, solution, previous) };
 }
 
@@ -71,6 +71,6 @@ export function* clusterLabProgram(
   const system: System = { ...raftSystem(), program: (node) => withErrorLocations(node, raftNode) };
   const run = watchScenario(system, parseScenario(request.scenario, system), request.maxEvents);
   let steps = 0;
-  while (!run.goOn(request.until, () => ++steps % simulationStepsPerYield === 0)) yield;
+  while (!run.advanceTo(request.until, () => ++steps % simulationStepsPerYield === 0)) yield;
   yield run.recording();
 }

@@ -8,8 +8,8 @@ const ignore = () => {};
 
 it('falls back for missing or unfinished functions, and reports each once', () => {
   const fallbacks: string[] = [];
-  const own = { double: (value: number) => (value < 0 ? unfinished('double it') : value * 20) };
-  const parts = withReferenceFallback(own, reference, (name) => fallbacks.push(name));
+  const solution = { double: (value: number) => (value < 0 ? unfinished('double it') : value * 20) };
+  const parts = withReferenceFallback(solution, reference, (name) => fallbacks.push(name));
   expect([parts.double(2), parts.double(-2), parts.double(-3), parts.half(2)]).toEqual([40, -4, -6, 1]);
   expect(fallbacks).toEqual(['double', 'half']);
 });
@@ -51,7 +51,7 @@ describe('withResultDiagnostics', () => {
     });
     const program = { init: () => null, step: () => ({ state: parts.list().join(), effects: [] }) };
     const system = withResultDiagnostics({ nodes: ['n1'], program: () => program });
-    return runScenario(system, parseScenario('seed 1')).failure?.sentence;
+    return runScenario(system, parseScenario('seed 1')).failure?.message;
   };
 
   it('reports the result that it could not use', () => {

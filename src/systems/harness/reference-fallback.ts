@@ -45,18 +45,18 @@ const toPlainData = createPlainDataConverter();
  * Reading the clock or a random number throws a `WorldError`. Inputs are frozen, unless `canMutate` is set: then
  * the caller must pass copies of its state.
  */
-export const withReferenceFallback = <Parts extends object>(
+export const withReferenceFallback = <Functions extends object>(
   learnerCode: LearnerExports,
-  reference: Parts,
+  reference: Functions,
   onFallback: (name: string) => void,
   { canMutate = false } = {},
-): Parts =>
+): Functions =>
   Object.fromEntries(
-    Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, theirs]) => {
-      const part = withFallback(name, learnerCode[name], theirs, onFallback);
+    Object.entries(reference as Record<string, (...inputs: unknown[]) => unknown>).map(([name, fallback]) => {
+      const wrapped = withFallback(name, learnerCode[name], fallback, onFallback);
       const call = (...inputs: unknown[]) => {
         const result = runDeterministically(name, () =>
-          toPlainData(part(...(canMutate ? inputs : deepFreeze(inputs)))),
+          toPlainData(wrapped(...(canMutate ? inputs : deepFreeze(inputs)))),
         );
         // A function that updates its arguments needn't return anything, so its result isn't to blame.
         if (canMutate && result === undefined) lastReturned = undefined;
@@ -64,7 +64,7 @@ export const withReferenceFallback = <Parts extends object>(
       };
       return [name, call];
     }),
-  ) as Parts;
+  ) as Functions;
 
 /** Runs a function with the clock and random numbers disabled. */
 export function runDeterministically<Result>(name: string, run: () => Result): Result {
@@ -86,16 +86,16 @@ export function runDeterministically<Result>(name: string, run: () => Result): R
  * Patches a learner's object so that its unimplemented methods fall back to those of `reference`. They run on
  * the learner's fields.
  */
-export function withReferenceMethods<Of extends object>(
-  learnerCode: Of,
-  reference: Of,
+export function withReferenceMethods<Instance extends object>(
+  learnerCode: Instance,
+  reference: Instance,
   onFallback: (name: string) => void,
-): Of {
-  const theirs = learnerCode as Record<string, unknown>;
+): Instance {
+  const methods = learnerCode as Record<string, unknown>;
   for (const name of methodsOf(reference)) {
     // A method that only the reference has is a helper, so don't report it as unimplemented.
     const report = name in learnerCode ? onFallback : () => {};
-    theirs[name] = withFallback(name, theirs[name], (reference as Record<string, never>)[name]!, report);
+    methods[name] = withFallback(name, methods[name], (reference as Record<string, never>)[name]!, report);
   }
   return learnerCode;
 }
@@ -127,20 +127,20 @@ function recordResult<Result>(name: string, result: Result): Result {
 }
 
 /**
- * Wraps a system with `blameLastResult`. Systems rely on the solution's declared types, but an `any` can hide
+ * Wraps a system with `withLastResultContext`. Systems rely on the solution's declared types, but an `any` can hide
  * a wrong value. The run then fails with that value, not with an error from the course's code.
  */
 export function withResultDiagnostics(system: System): System {
-  const { program, always, inTheEnd } = system;
+  const { program, invariant, finalCheck } = system;
   lastReturned = undefined;
   return {
     ...system,
     program(node, scenario) {
       const { init, step } = withErrorLocations(node, program(node, scenario));
-      return { init: blameLastResult(init), step: blameLastResult(step) };
+      return { init: withLastResultContext(init), step: withLastResultContext(step) };
     },
-    always: always && blameLastResult(always),
-    inTheEnd: inTheEnd && blameLastResult(inTheEnd),
+    invariant: invariant && withLastResultContext(invariant),
+    finalCheck: finalCheck && withLastResultContext(finalCheck),
   };
 }
 
@@ -148,7 +148,7 @@ export function withResultDiagnostics(system: System): System {
  * Wraps a function so that an error in the course's code is reported as a `WorldError` about the solution's
  * latest return value.
  */
-export const blameLastResult =
+export const withLastResultContext =
   <Inputs extends unknown[], Result>(run: (...inputs: Inputs) => Result) =>
   (...inputs: Inputs): Result => {
     try {
@@ -159,36 +159,36 @@ export const blameLastResult =
     }
   };
 
-const stopped = 'The simulation stopped';
-const onlyJson = 'It can store only JSON values';
+const stoppedPrefix = 'The simulation stopped';
+const jsonOnlyHint = 'It can store only JSON values';
 
 /**
- * Whether a run's sentence says only that our model couldn't continue with the solution's result. Such a run explains
+ * Whether a run's message says only that our model couldn't continue with the solution's result. Such a run explains
  * nothing, so its diagram isn't offered.
  */
-export const isModelFailure = (sentence: string): boolean =>
-  sentence.startsWith(stopped) && !sentence.includes(onlyJson);
+export const isModelFailure = (message: string): boolean =>
+  message.startsWith(stoppedPrefix) && !message.includes(jsonOnlyHint);
 
 const describeLastResult = (): string =>
   lastReturned
-    ? `${stopped} after ${lastReturned.name} returned ${formatValueCompactly(lastReturned.result, 80)}.`
-    : `${stopped}.`;
+    ? `${stoppedPrefix} after ${lastReturned.name} returned ${formatValueCompactly(lastReturned.result, 80)}.`
+    : `${stoppedPrefix}.`;
 
 /**
  * Explains why a run has just ended, and puts that in its trace. The simulator's own message for a value that it can't
  * store names fields of our model, which the learner has never seen.
  */
-export function explainAbortedRun(trace: Trace, error: WorldError): { trace: Trace; sentence: string } {
-  if (!(error instanceof NotPlainDataError)) return { trace, sentence: error.message };
+export function explainAbortedRun(trace: Trace, error: WorldError): { trace: Trace; message: string } {
+  if (!(error instanceof NotPlainDataError)) return { trace, message: error.message };
   const [problem] =
     (lastReturned && freezeAndValidatePlainData(toPlainData(lastReturned.result), 'result')?.split(', ')) ??
     [];
   // Our model can also produce such a value itself, from a result that's wrong in another way.
   const isInResult =
     problem !== undefined && error.message.includes(problem.slice(problem.lastIndexOf(' is ')));
-  const sentence = `${describeLastResult()}${isInResult ? ` ${onlyJson}, but the ${problem}.` : ''}`;
-  const events = trace.events.map((event) => (event.kind === 'broke' ? { ...event, sentence } : event));
-  return { trace: { ...trace, events }, sentence };
+  const message = `${describeLastResult()}${isInResult ? ` ${jsonOnlyHint}, but the ${problem}.` : ''}`;
+  const events = trace.events.map((event) => (event.kind === 'error' ? { ...event, message } : event));
+  return { trace: { ...trace, events }, message };
 }
 
 /** Deduplicates fallback reports, for functions that are wrapped once per member or process. */

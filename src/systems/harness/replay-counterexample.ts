@@ -11,7 +11,7 @@ import {
   type Time,
   type Trace,
 } from '../../sim/index.ts';
-import { blameLastResult, explainAbortedRun } from './reference-fallback.ts';
+import { withLastResultContext, explainAbortedRun } from './reference-fallback.ts';
 import { withClients } from './model-adapters.ts';
 
 /** Simulated time between two actions. */
@@ -24,8 +24,8 @@ const neverMs = 1_000_000;
 interface MessageInFlight {
   readonly packet: string;
   /** How the simulator identifies this message. A duplicate has the same identity. */
-  readonly name: { readonly from: NodeId; readonly to: NodeId; readonly nth: number };
-  readonly sent: Time;
+  readonly id: { readonly from: NodeId; readonly to: NodeId; readonly nth: number };
+  readonly sentAt: Time;
   arrivesAt: Time;
 }
 
@@ -39,9 +39,9 @@ export interface PathReplay {
 export const replayStateSpacePath = (
   nodes: ModelSpec['nodes'],
   space: StateSpace,
-  moves: readonly ModelAction[],
+  actions: readonly ModelAction[],
 ): PathReplay =>
-  replayScript(nodes, pathToScript(nodes, space, moves), (moves.length + 1) * actionIntervalMs - 1);
+  replayScript(nodes, pathToScript(nodes, space, actions), (actions.length + 1) * actionIntervalMs - 1);
 
 /**
  * Runs a script made from a path. If the programs send different messages than the original ones, some lines
@@ -66,14 +66,14 @@ export function replayScript(nodes: ModelSpec['nodes'], script: Script, until: T
   const trace = aborted?.trace ?? world.trace();
   // Delays only schedule the deliveries. They aren't faults, so hide them.
   const events = trace.events.filter(({ kind }) => kind !== 'delay');
-  return { trace: withClients({ ...trace, events }), ...(aborted && { error: aborted.sentence }) };
+  return { trace: withClients({ ...trace, events }), ...(aborted && { error: aborted.message }) };
 }
 
 /** A state space has no time, so the clock stays at 0 and timers fire only when the script says so. */
 const withFrozenTime = ({ init, step }: Program<unknown, unknown>): Program<unknown, unknown> => ({
   init,
   step(before, input) {
-    const { state, effects } = blameLastResult(step)(before, { ...input, clock: 0 });
+    const { state, effects } = withLastResultContext(step)(before, { ...input, clock: 0 });
     return {
       state,
       effects: Array.isArray(effects)
@@ -84,87 +84,88 @@ const withFrozenTime = ({ init, step }: Program<unknown, unknown>): Program<unkn
 });
 
 /** Translates actions into a script that fixes every delivery time, crash and timeout. */
-function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: readonly ModelAction[]): Script {
+function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, actions: readonly ModelAction[]): Script {
   const lines: { readonly at: Time; readonly intervention: Intervention }[] = [];
-  const sentOn = new Map<string, number>();
-  const all: MessageInFlight[] = [];
-  const copies: { readonly at: Time; readonly from: MessageInFlight; readonly to: MessageInFlight }[] = [];
+  const sentPerLink = new Map<string, number>();
+  const messages: MessageInFlight[] = [];
+  const duplicates: { readonly at: Time; readonly from: MessageInFlight; readonly to: MessageInFlight }[] =
+    [];
   let inFlight: MessageInFlight[] = [];
 
-  function send(packets: readonly Packet[], sent: Time): void {
+  function send(packets: readonly Packet[], sentAt: Time): void {
     for (const packet of packets) {
       const { from, to } = packet;
-      const nth = (sentOn.get(`${from} ${to}`) ?? 0) + 1;
-      sentOn.set(`${from} ${to}`, nth);
-      const flight = { packet: JSON.stringify(packet), name: { from, to, nth }, sent, arrivesAt: neverMs };
-      all.push(flight);
-      inFlight.push(flight);
+      const nth = (sentPerLink.get(`${from} ${to}`) ?? 0) + 1;
+      sentPerLink.set(`${from} ${to}`, nth);
+      const message = { packet: JSON.stringify(packet), id: { from, to, nth }, sentAt, arrivesAt: neverMs };
+      messages.push(message);
+      inFlight.push(message);
     }
   }
 
   function take(packet: Packet): MessageInFlight {
     const text = JSON.stringify(packet);
-    const flight = inFlight.find((each) => each.packet === text)!;
-    inFlight = inFlight.filter((each) => each !== flight);
-    return flight;
+    const message = inFlight.find((each) => each.packet === text)!;
+    inFlight = inFlight.filter((each) => each !== message);
+    return message;
   }
 
   let before = space.start;
   send(before.packets, 0);
-  for (const [nth, move] of moves.entries()) {
+  for (const [index, action] of actions.entries()) {
     // A solution that mutates its state can send other messages than it did during the search.
-    if ('packet' in move && !inFlight.some(({ packet }) => packet === JSON.stringify(move.packet))) break;
-    const at = (nth + 1) * actionIntervalMs;
-    const after = space.after(before, move);
-    const script = (what: Intervention, later = 0) => lines.push({ at: at + later, intervention: what });
-    const restart = { kind: 'restart', node: 'node' in move ? move.node : move.packet.to } as const;
-    const stayed = before.packets.length - (move.kind === 'deliver' || move.kind === 'lose' ? 1 : 0);
-    const sent = after.packets.slice(stayed);
-    switch (move.kind) {
+    if ('packet' in action && !inFlight.some(({ packet }) => packet === JSON.stringify(action.packet))) break;
+    const at = (index + 1) * actionIntervalMs;
+    const after = space.after(before, action);
+    const schedule = (intervention: Intervention, delay = 0) => lines.push({ at: at + delay, intervention });
+    const restart = { kind: 'restart', node: 'node' in action ? action.node : action.packet.to } as const;
+    const remaining = before.packets.length - (action.kind === 'deliver' || action.kind === 'lose' ? 1 : 0);
+    const sent = after.packets.slice(remaining);
+    switch (action.kind) {
       case 'deliver': {
-        take(move.packet).arrivesAt = at;
-        if (move.effects === undefined) {
+        take(action.packet).arrivesAt = at;
+        if (action.effects === undefined) {
           send(sent, at);
           break;
         }
-        script({ kind: 'crash', node: move.packet.to, point: { after: move.effects } });
-        script(restart, downtimeMs);
-        const first = countSentBeforeCrash(nodes, before, move.packet, move.effects);
-        send(sent.slice(0, first), at);
-        send(sent.slice(first), at + downtimeMs);
+        schedule({ kind: 'crash', node: action.packet.to, point: { after: action.effects } });
+        schedule(restart, downtimeMs);
+        const sentBeforeCrash = countSentBeforeCrash(nodes, before, action.packet, action.effects);
+        send(sent.slice(0, sentBeforeCrash), at);
+        send(sent.slice(sentBeforeCrash), at + downtimeMs);
         break;
       }
       case 'lose':
-        script({ kind: 'lose', ...take(move.packet).name });
+        schedule({ kind: 'lose', ...take(action.packet).id });
         break;
       case 'copy': {
-        const flight = take(move.packet);
-        const copy = { ...flight };
-        copies.push({ at, from: flight, to: copy });
-        inFlight.push(flight, copy);
+        const message = take(action.packet);
+        const copy = { ...message };
+        duplicates.push({ at, from: message, to: copy });
+        inFlight.push(message, copy);
         break;
       }
       case 'crash':
-        script({ kind: 'crash', node: move.node });
-        script(restart);
+        schedule({ kind: 'crash', node: action.node });
+        schedule(restart);
         send(sent, at);
         break;
       case 'timeout':
-        script({ kind: 'fire', node: move.node, timer: move.timer });
+        schedule({ kind: 'fire', node: action.node, timer: action.timer });
         send(sent, at);
     }
     before = after;
   }
 
-  for (const { name, sent, arrivesAt } of all) {
-    const by = arrivesAt - sent - latencyMs;
+  for (const { id, sentAt, arrivesAt } of messages) {
+    const by = arrivesAt - sentAt - latencyMs;
     // A message from a node to itself arrives immediately.
-    if (by > 0 && name.from !== name.to) lines.push({ at: 0, intervention: { kind: 'delay', ...name, by } });
+    if (by > 0 && id.from !== id.to) lines.push({ at: 0, intervention: { kind: 'delay', ...id, by } });
   }
-  for (const { at, from, to } of copies)
+  for (const { at, from, to } of duplicates)
     lines.push({
       at,
-      intervention: { kind: 'duplicate', ...from.name, after: to.arrivesAt - from.arrivesAt },
+      intervention: { kind: 'duplicate', ...from.id, after: to.arrivesAt - from.arrivesAt },
     });
   return lines;
 }
@@ -172,10 +173,10 @@ function pathToScript(nodes: ModelSpec['nodes'], space: StateSpace, moves: reado
 /** Counts the messages that a node sends in a step before it crashes. */
 function countSentBeforeCrash(
   nodes: ModelSpec['nodes'],
-  { nodes: now }: GlobalState,
+  { nodes: nodeStates }: GlobalState,
   { from, to, message }: Packet,
   effects: number,
 ): number {
-  const step = nodes[to]!.step(now[to]!.state, { kind: 'message', clock: 0, from, message });
+  const step = nodes[to]!.step(nodeStates[to]!.state, { kind: 'message', clock: 0, from, message });
   return step.effects.slice(0, effects).filter(({ kind }) => kind === 'send').length;
 }

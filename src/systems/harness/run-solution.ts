@@ -33,20 +33,20 @@ export const descriptionOf = (exercise: string): SystemDescription =>
   [...systems, ...modelCheckSpecs].find((each) => each.exercise === exercise)?.description ??
   literalDescription;
 
-/** Returns a system's scenario text with the enabled faults. `on` is parallel to `faults`. */
-export const scenarioOf = ({ scenario, faults }: RegisteredSystem, on: readonly boolean[]): string =>
-  [scenario, ...faults.filter((_, index) => on[index]).map(({ lines }) => lines)].join('\n');
+/** Returns a system's scenario text with the enabled faults. `enabled` is parallel to `faults`. */
+export const scenarioOf = ({ scenario, faults }: RegisteredSystem, enabled: readonly boolean[]): string =>
+  [scenario, ...faults.filter((_, index) => enabled[index]).map(({ lines }) => lines)].join('\n');
 
 /**
  * Builds an exercise's system with a learner's solution.
  *
- * @param fallbacks called with the name of each function that falls back to the reference
+ * @param onFallback called with the name of each function that falls back to the reference
  */
-export const systemWith = (
+export const buildSystem = (
   { build }: RegisteredSystem,
-  own: LearnerExports,
+  solution: LearnerExports,
   onFallback: (name: string) => void,
-): System => withResultDiagnostics(build(own, onFallback));
+): System => withResultDiagnostics(build(solution, onFallback));
 
 export interface SolutionScenarioRun {
   readonly trace: Trace;
@@ -57,15 +57,19 @@ export interface SolutionScenarioRun {
 
 function runForLearner(system: System, scenario: Scenario): Omit<SolutionScenarioRun, 'fallbacks'> {
   const run = runScenario(system, scenario);
-  if (!run.error || run.checkResult.kind !== 'broken') return run;
-  const { trace, sentence } = explainAbortedRun(run.trace, run.error);
-  return { trace, checkResult: { ...run.checkResult, sentence } };
+  if (!run.error || run.checkResult.kind !== 'violated') return run;
+  const { trace, message } = explainAbortedRun(run.trace, run.error);
+  return { trace, checkResult: { ...run.checkResult, message } };
 }
 
-/** Runs a scenario with a learner's solution, or with the reference if `own` is empty. */
-export function runSolution(exercise: string, own: LearnerExports, scenario: string): SolutionScenarioRun {
+/** Runs a scenario with a learner's solution, or with the reference if `solution` is empty. */
+export function runSolution(
+  exercise: string,
+  solution: LearnerExports,
+  scenario: string,
+): SolutionScenarioRun {
   const fallbacks: string[] = [];
-  const system = systemWith(exerciseSystemOf(exercise), own, (name) => fallbacks.push(name));
+  const system = buildSystem(exerciseSystemOf(exercise), solution, (name) => fallbacks.push(name));
   const { trace, checkResult } = runForLearner(system, parseScenario(scenario, system));
   return { trace, checkResult, fallbacks };
 }
@@ -74,34 +78,34 @@ export function runSolution(exercise: string, own: LearnerExports, scenario: str
  * Runs the scenario without faults, and stops at the first call to an unimplemented function. If only the
  * default faults lead to such a call, returns the run with those faults instead.
  */
-export function runWithoutFaults(exercise: string, own: LearnerExports): SolutionScenarioRun {
+export function runWithoutFaults(exercise: string, solution: LearnerExports): SolutionScenarioRun {
   const system = exerciseSystemOf(exercise);
-  const faultFree = runUntilUnimplemented(system, own, scenarioOf(system, []));
-  if (faultFree.fallbacks.length > 0 || faultFree.checkResult.kind !== 'kept') return faultFree;
-  const withDefaultFaults = runUntilUnimplemented(system, own, defaultScenarioOf(system));
+  const faultFree = runUntilUnimplemented(system, solution, scenarioOf(system, []));
+  if (faultFree.fallbacks.length > 0 || faultFree.checkResult.kind !== 'ok') return faultFree;
+  const withDefaultFaults = runUntilUnimplemented(system, solution, defaultScenarioOf(system));
   return withDefaultFaults.fallbacks.length > 0 ? withDefaultFaults : faultFree;
 }
 
 function runUntilUnimplemented(
-  own: RegisteredSystem,
-  answer: LearnerExports,
+  registered: RegisteredSystem,
+  solution: LearnerExports,
   scenario: string,
 ): SolutionScenarioRun {
   const missing: string[] = [];
   try {
-    const system = systemWith(own, answer, (name) => {
+    const system = buildSystem(registered, solution, (name) => {
       missing.push(name);
       throw new WorldError(`${name} isn’t implemented yet.`);
     });
     const { trace, checkResult } = runForLearner(system, parseScenario(scenario, system));
     const last = trace.events.at(-1);
-    const isUnwritten = missing.length > 0 && last?.kind === 'broke';
-    const events = isUnwritten ? trace.events.with(-1, { ...last, isUnwritten }) : trace.events;
+    const isUnfinished = missing.length > 0 && last?.kind === 'error';
+    const events = isUnfinished ? trace.events.with(-1, { ...last, isUnfinished }) : trace.events;
     return { trace: { ...trace, events }, checkResult, fallbacks: missing.slice(0, 1) };
   } catch (error) {
     // A node can't even start without the missing function, so show the run with the reference in its place.
     if (missing.length > 0)
-      return { ...runSolution(own.exercise, answer, scenario), fallbacks: missing.slice(0, 1) };
+      return { ...runSolution(registered.exercise, solution, scenario), fallbacks: missing.slice(0, 1) };
     throw error;
   }
 }
@@ -131,16 +135,16 @@ const maxShrinkRuns = 200;
  */
 export function* shrinkSolutionRun(
   exercise: string,
-  own: LearnerExports,
+  solution: LearnerExports,
   scenario: string,
 ): Steps<ShortestRun | null> {
   const fallbacks: string[] = [];
-  const system = systemWith(exerciseSystemOf(exercise), own, (name) => fallbacks.push(name));
-  const reference = systemWith(exerciseSystemOf(exercise), {}, () => {});
+  const system = buildSystem(exerciseSystemOf(exercise), solution, (name) => fallbacks.push(name));
+  const reference = buildSystem(exerciseSystemOf(exercise), {}, () => {});
   const referencePasses = (scenario: Scenario) => runScenario(reference, scenario).failure === null;
   const original = parseScenario(scenario, system);
   // Keep every node: removing one changes the quorum size, and with it the failure.
-  const options = { runs: maxShrinkRuns, fewest: system.nodes.length, keepsRequests: true };
+  const options = { runs: maxShrinkRuns, minNodes: system.nodes.length, keepsRequests: true };
   let shrunk = yield* shrinkInSteps(system, original, options);
   // A run that's cut too short violates liveness even with correct code. Shrink again, requiring that the
   // reference passes.
@@ -150,9 +154,9 @@ export function* shrinkSolutionRun(
   // Extend the run, so that a fixed solution has time to show what it does instead.
   const { until } = shrunk.scenario;
   const extended = { ...shrunk.scenario, until: until && until + Math.max(until, 100) };
-  const isSame =
-    runScenario(system, extended).failure?.sentence === shrunk.failure.sentence && referencePasses(extended);
-  const found = isSame ? extended : shrunk.scenario;
+  const isSameFailure =
+    runScenario(system, extended).failure?.message === shrunk.failure.message && referencePasses(extended);
+  const found = isSameFailure ? extended : shrunk.scenario;
   const { trace, checkResult } = runForLearner(system, found);
   const causes = found.script.map((line) => describeIntervention(line.intervention));
   return { trace, checkResult, fallbacks, causes, scenario: printScenario(found) };

@@ -1,8 +1,8 @@
 export { compareTimestamps, isStable, lamportClock, receive, timestampOf, tick } from './lamport.ts';
 export type { LamportClock, Timestamp } from './lamport.ts';
-export type { Answer, ClientRequest } from './request.ts';
+export type { ClientReply, ClientRequest } from './request.ts';
 export { journal } from './journal-machine.ts';
-export { appliedCommands, oneOrder, checkReplicas, type ReplicaCheck } from './request-outcomes.ts';
+export { appliedCommands, totalOrderCheck, checkReplicas, type ReplicaCheck } from './request-outcomes.ts';
 export { receiverSolution, sequencedReplica, type ReplicaState } from './sequenced/replica.ts';
 export { sequencer, sequencerSolution, type SequencerState } from './sequenced/sequencer.ts';
 export type { SequencerMessage } from './sequenced/messages.ts';

@@ -5,9 +5,9 @@ const at = (time: number, process: string): Timestamp => ({ time, process });
 
 describe('isStable', () => {
   it('is true once a later stamp has arrived from every process', () => {
-    const heard = { p: at(5, 'p'), q: at(4, 'q') };
-    expect(isStable(at(4, 'p'), ['p', 'q'], heard)).toBe(true);
-    expect(isStable(at(5, 'p'), ['p', 'q'], heard)).toBe(false);
+    const latest = { p: at(5, 'p'), q: at(4, 'q') };
+    expect(isStable(at(4, 'p'), ['p', 'q'], latest)).toBe(true);
+    expect(isStable(at(5, 'p'), ['p', 'q'], latest)).toBe(false);
   });
 
   it('is false while one process is silent', () => {

@@ -16,32 +16,32 @@ export const lamportClock = (process: string): LamportClock => ({ process, time:
 export const tick = (clock: LamportClock): LamportClock => ({ ...clock, time: clock.time + 1 });
 
 /** The clock after receiving a message. */
-export const receive = (clock: LamportClock, stamp: Timestamp): LamportClock => ({
+export const receive = (clock: LamportClock, timestamp: Timestamp): LamportClock => ({
   ...clock,
-  time: Math.max(clock.time, stamp.time) + 1,
+  time: Math.max(clock.time, timestamp.time) + 1,
 });
 
 /** A comparator that orders by time, and then by process name. */
-export function compareTimestamps(one: Timestamp, other: Timestamp): number {
-  if (one.time !== other.time) return one.time - other.time;
-  if (one.process === other.process) return 0;
-  return one.process < other.process ? -1 : 1;
+export function compareTimestamps(a: Timestamp, b: Timestamp): number {
+  if (a.time !== b.time) return a.time - b.time;
+  if (a.process === b.process) return 0;
+  return a.process < b.process ? -1 : 1;
 }
 
 export const timestampOf = ({ time, process }: LamportClock): Timestamp => ({ time, process });
 
 /**
- * Whether no message with an earlier stamp can still arrive. This is certain once every process has sent this
- * stamp or a later one, provided that links are FIFO. While one process is silent, no later stamp becomes
+ * Whether no message with an earlier timestamp can still arrive. This is certain once every process has sent this
+ * timestamp or a later one, provided that links are FIFO. While one process is silent, no later timestamp becomes
  * stable.
  *
- * @param latest process → the latest stamp received from it, including the receiver's own clock
+ * @param latest process → the latest timestamp received from it, including the receiver's own clock
  */
 export const isStable = (
-  stamp: Timestamp,
+  timestamp: Timestamp,
   processes: readonly string[],
   latest: Readonly<Record<string, Timestamp>>,
 ): boolean =>
   processes.every(
-    (process) => latest[process] !== undefined && compareTimestamps(latest[process], stamp) >= 0,
+    (process) => latest[process] !== undefined && compareTimestamps(latest[process], timestamp) >= 0,
   );

@@ -1,19 +1,19 @@
-import { keptUnless, type CheckResult, type NodeId, type Time, type Trace } from '../../sim/index.ts';
+import { toCheckResult, type CheckResult, type NodeId, type Time, type Trace } from '../../sim/index.ts';
 
 /** The results of all requests of a run, as its clients and replicas saw them. Commands are identified by their text. */
 export interface ReplicaCheck {
   /** The commands of all requests, in the order in which they were sent. */
-  readonly asked: readonly string[];
+  readonly sent: readonly string[];
   /** The commands that were acknowledged by the end of the run. */
-  readonly answered: readonly string[];
+  readonly acked: readonly string[];
   /** The commands that were acknowledged, but are missing on at least one replica at the end. */
   readonly lost: readonly string[];
   /** The commands that took effect more than once on at least one replica. */
-  readonly twice: readonly string[];
+  readonly duplicated: readonly string[];
   /** Positions at which two replicas hold different commands. */
-  readonly apart: readonly number[];
+  readonly divergentAt: readonly number[];
   /** The longest time from a request to its response, in milliseconds. `null` if there was no response. */
-  readonly longestWait: Time | null;
+  readonly maxLatency: Time | null;
 }
 
 /**
@@ -27,39 +27,37 @@ export function checkReplicas(trace: Trace, replicas: readonly NodeId[]): Replic
     .filter((replica) => isUp(trace, replica))
     .map((replica) => appliedCommands(trace, replica));
   const has = (log: ReadonlyMap<number, string>, command: string) => [...log.values()].includes(command);
-  const asked = requests.map(({ command }) => command);
-  const answered = requests.filter(({ answeredAt }) => answeredAt !== null);
+  const sent = requests.map(({ command }) => command);
+  const acked = requests.filter(({ ackedAt }) => ackedAt !== null);
   return {
-    asked,
-    answered: answered.map(({ command }) => command),
-    lost: answered.flatMap(({ command }) => (logs.every((log) => has(log, command)) ? [] : [command])),
-    twice: [...new Set(asked)].filter((command) => logs.some((log) => timesIn(log, command) > 1)),
-    apart: divergentPositions(logs),
-    longestWait:
-      answered.length === 0
-        ? null
-        : Math.max(...answered.map(({ askedAt, answeredAt }) => answeredAt! - askedAt)),
+    sent,
+    acked: acked.map(({ command }) => command),
+    lost: acked.flatMap(({ command }) => (logs.every((log) => has(log, command)) ? [] : [command])),
+    duplicated: [...new Set(sent)].filter((command) => logs.some((log) => countIn(log, command) > 1)),
+    divergentAt: divergentPositions(logs),
+    maxLatency:
+      acked.length === 0 ? null : Math.max(...acked.map(({ sentAt, ackedAt }) => ackedAt! - sentAt)),
   };
 }
 
 /**
- * Checks total order at the end of a run, as a system's `inTheEnd`: no two replicas have different commands
+ * Checks total order at the end of a run, as a system's `finalCheck`: no two replicas have different commands
  * at the same position, no command took effect twice, and no acknowledged command is missing.
  */
-export const oneOrder =
+export const totalOrderCheck =
   (replicas: readonly NodeId[]) =>
   (trace: Trace): CheckResult =>
-    keptUnless(findViolation(trace, replicas));
+    toCheckResult(findViolation(trace, replicas));
 
 function findViolation(trace: Trace, replicas: readonly NodeId[]): string | undefined {
-  const { apart, twice, lost } = checkReplicas(trace, replicas);
-  if (apart[0] !== undefined) {
-    const held = replicas.map(
-      (replica) => `${replica} “${appliedCommands(trace, replica).get(apart[0]!) ?? '–'}”`,
+  const { divergentAt, duplicated, lost } = checkReplicas(trace, replicas);
+  if (divergentAt[0] !== undefined) {
+    const commands = replicas.map(
+      (replica) => `${replica} “${appliedCommands(trace, replica).get(divergentAt[0]!) ?? '–'}”`,
     );
-    return `At position ${apart[0]}, the replicas have different commands: ${held.join(', ')}.`;
+    return `At position ${divergentAt[0]}, the replicas have different commands: ${commands.join(', ')}.`;
   }
-  if (twice[0] !== undefined) return `“${twice[0]}” took effect twice.`;
+  if (duplicated[0] !== undefined) return `“${duplicated[0]}” took effect twice.`;
   if (lost[0] !== undefined) return `“${lost[0]}” was acknowledged, but is missing at the end of the run.`;
   return undefined;
 }
@@ -81,32 +79,32 @@ const isUp = ({ events }: Trace, node: NodeId): boolean => {
 
 interface SentRequest {
   readonly command: string;
-  readonly askedAt: Time;
-  answeredAt: Time | null;
+  readonly sentAt: Time;
+  ackedAt: Time | null;
 }
 
 function requestsOf({ events }: Trace): SentRequest[] {
-  const open = new Map<string, SentRequest>();
+  const requests = new Map<string, SentRequest>();
   for (const event of events) {
     if (event.kind === 'invoke')
-      open.set(`${event.node}/${event.request}`, {
+      requests.set(`${event.node}/${event.request}`, {
         command: commandText(event.command),
-        askedAt: event.at,
-        answeredAt: null,
+        sentAt: event.at,
+        ackedAt: null,
       });
-    if (event.kind === 'return') open.get(`${event.node}/${event.request}`)!.answeredAt = event.at;
+    if (event.kind === 'return') requests.get(`${event.node}/${event.request}`)!.ackedAt = event.at;
   }
-  return [...open.values()];
+  return [...requests.values()];
 }
 
 function divergentPositions(logs: readonly ReadonlyMap<number, string>[]): number[] {
   const positions = new Set(logs.flatMap((log) => [...log.keys()]));
-  const held = (position: number) =>
+  const commands = (position: number) =>
     new Set(logs.flatMap((log) => (log.has(position) ? [log.get(position)!] : [])));
-  return [...positions].filter((position) => held(position).size > 1).sort((a, b) => a - b);
+  return [...positions].filter((position) => commands(position).size > 1).sort((a, b) => a - b);
 }
 
-const timesIn = (log: ReadonlyMap<number, string>, command: string): number =>
+const countIn = (log: ReadonlyMap<number, string>, command: string): number =>
   [...log.values()].filter((other) => other === command).length;
 
 /** The text of a command, without its key if it has one. */

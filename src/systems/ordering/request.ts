@@ -9,24 +9,24 @@ export interface ClientRequest<Command = unknown> {
 }
 
 /** The reply to a client after its request has taken effect. */
-export interface Answer<Output = unknown> {
+export interface ClientReply<Output = unknown> {
   readonly position: number;
   readonly output: Output;
 }
 
 /** A redirect from a node that can't order requests, with the name of the node that can. */
 export interface RedirectReply {
-  readonly elsewhere: NodeId;
+  readonly redirectTo: NodeId;
 }
 
 /** The node to which a response redirects the client, if any. Use it as a system's `clients.redirect`. */
-export const redirectTarget = (response: Answer | RedirectReply): NodeId | undefined =>
-  'elsewhere' in response ? response.elsewhere : undefined;
+export const redirectTarget = (response: ClientReply | RedirectReply): NodeId | undefined =>
+  'redirectTo' in response ? response.redirectTo : undefined;
 
-export const sameRequest = (one: ClientRequest, other: ClientRequest): boolean =>
-  one.client === other.client && one.request === other.request;
+export const sameRequest = (a: ClientRequest, b: ClientRequest): boolean =>
+  a.client === b.client && a.request === b.request;
 
-export const responseLabel = (response: Answer | RedirectReply): MessageLabel =>
-  'elsewhere' in response
-    ? { text: `redirect to ${response.elsewhere}`, drawn: 'routine' }
+export const responseLabel = (response: ClientReply | RedirectReply): MessageLabel =>
+  'redirectTo' in response
+    ? { text: `redirect to ${response.redirectTo}`, visibility: 'routine' }
     : { text: 'done' };

@@ -34,7 +34,7 @@ export function onAdminCommand<State, Command>(
   if (command.kind === 'take-snapshot') {
     takeSnapshot(server);
     effects.push(reply(adminRequest, doneReply(server.lastApplied)));
-  } else if (role.kind !== 'leader' || role.handover) {
+  } else if (role.kind !== 'leader' || role.transfer) {
     effects.push(reply(adminRequest, notLeaderReply(role)));
   } else if (command.kind === 'transfer-leadership') {
     transferLeadership(context, role, { ...adminRequest, command });
@@ -69,15 +69,15 @@ function changeMembers<State, Command>(
     return onRead(context, role, { client, request, command: adminRequest.command, members });
   if (members.length === 0)
     return respond(refusedReply(`${adminRequest.command.server} is the only member. Add another first.`));
-  const reason = raft.rules.refuseChange(log, commitIndex, term);
+  const reason = raft.rules.validateChange(log, commitIndex, term);
   if (reason !== null) return respond(refusedReply(reason));
-  const others = members.filter((member) => member !== self);
-  const tracking = keepQuorumCheckPassed(
+  const followers = members.filter((member) => member !== self);
+  const nextRole = keepQuorumCheckPassed(
     server,
     role,
-    withProgressForFollowers(role, others, lastIndex(log) + 1),
+    withProgressForFollowers(role, followers, lastIndex(log) + 1),
   );
-  appendEntry(context, tracking, { term, kind: 'configuration', members, client, request });
+  appendEntry(context, nextRole, { term, kind: 'configuration', members, client, request });
 }
 
 /**

@@ -12,8 +12,8 @@ export function appendEntries<Command>(
   { prevLogIndex, prevLogTerm, entries }: AppendEntries<Command>,
 ): AppendEntriesResult<Command> {
   // All entries that a snapshot covers are committed, so they are the same on every server.
-  const isCovered = prevLogIndex < log.after.index;
-  if (!isCovered && termAt(log, prevLogIndex) !== prevLogTerm)
+  const isInSnapshot = prevLogIndex < log.base.index;
+  if (!isInSnapshot && termAt(log, prevLogIndex) !== prevLogTerm)
     return { success: false, conflict: conflictAt(log, prevLogIndex) };
   return { success: true, log: store(log, prevLogIndex, entries), matchIndex: prevLogIndex + entries.length };
 }
@@ -29,9 +29,9 @@ function store<Command>(
   prevLogIndex: LogIndex,
   entries: AppendEntries<Command>['entries'],
 ): Log<Command> {
-  let known = Math.max(0, log.after.index - prevLogIndex);
-  while (known < entries.length && termAt(log, prevLogIndex + known + 1) === entries[known]!.term) known += 1;
-  return known < entries.length ? replaceEntriesAfter(log, prevLogIndex + known, entries.slice(known)) : log;
+  let skip = Math.max(0, log.base.index - prevLogIndex);
+  while (skip < entries.length && termAt(log, prevLogIndex + skip + 1) === entries[skip]!.term) skip += 1;
+  return skip < entries.length ? replaceEntriesAfter(log, prevLogIndex + skip, entries.slice(skip)) : log;
 }
 
 /**
@@ -48,5 +48,8 @@ export function conflictAt(log: Log<unknown>, index: LogIndex): Conflict {
  * Step 5 of the AppendEntries receiver. The message confirms the follower's log only up to the last entry that it
  * contains or refers to. Later entries may still differ from the leader's, even if the leader has committed more.
  */
-export const followerCommit = (commitIndex: LogIndex, leaderCommit: LogIndex, lastNew: LogIndex): LogIndex =>
-  Math.max(commitIndex, Math.min(leaderCommit, lastNew));
+export const followerCommit = (
+  commitIndex: LogIndex,
+  leaderCommit: LogIndex,
+  lastNewIndex: LogIndex,
+): LogIndex => Math.max(commitIndex, Math.min(leaderCommit, lastNewIndex));

@@ -20,7 +20,7 @@ export function applyUpTo<State, Command>(
   for (let index = server.lastApplied + 1; index <= commitIndex; index++) {
     const entry = entryAt(server.log, index)!;
     if (entry.kind === 'command') {
-      const result = raft.rules.takeOnce(raft.machine, replicated, entry, raft.maxSessions);
+      const result = raft.rules.applyOnce(raft.machine, replicated, entry, raft.maxSessions);
       if (result.isNew) effects.push(apply(index, entry.command));
       if (entry.term === leaderTerm) effects.push(reply(entry, result.reply));
       replicated = result;
@@ -32,7 +32,7 @@ export function applyUpTo<State, Command>(
   server.sessions = replicated.sessions;
   server.commitIndex = commitIndex;
   server.lastApplied = commitIndex;
-  if (commitIndex - server.log.after.index >= raft.snapshotAfter) takeSnapshot(server);
+  if (commitIndex - server.log.base.index >= raft.snapshotAfter) takeSnapshot(server);
 }
 
 /**
@@ -40,7 +40,7 @@ export function applyUpTo<State, Command>(
  * committed and can't change.
  */
 export function takeSnapshot<State, Command>(server: MutableDraft<Server<State, Command>>): void {
-  if (server.lastApplied === server.log.after.index) return;
+  if (server.lastApplied === server.log.base.index) return;
   server.snapshot = snapshotOf(server);
   server.log = discardUpTo(server.log, server.snapshot.last);
 }

@@ -115,7 +115,7 @@ describe('an election timeout', () => {
 
   it('makes a removed server a candidate until the change is committed, because it may be the only one that can win', () => {
     const change = { term: 1, kind: 'configuration', members: ['n2'], client: 'adm', request: 1 } as const;
-    const log = { after: { index: 0, term: 0 }, entries: [change] };
+    const log = { base: { index: 0, term: 0 }, entries: [change] };
     const removed = testServerWith({ log, members: ['n2'], initialMembers: ['n1', 'n2'] });
     const preCandidate = fire(removed, 'election');
     expect(preCandidate.sent).toEqual([['n2', preVote(2, 1, 1)]]);

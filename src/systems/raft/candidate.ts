@@ -4,7 +4,7 @@ import { lastIndex, lastTerm } from './log.ts';
 import { hasLeftCluster } from './membership.ts';
 import { otherMembers } from './server.ts';
 import type { StepContext } from './step-context.ts';
-import type { Candidacy, Server, Term, VoteReply } from './types.ts';
+import type { VoteRequest, Server, Term, VoteReply } from './types.ts';
 
 /**
  * Handles the election timer (§5.2). A server outside the cluster waits until it's added. It also stops
@@ -32,7 +32,7 @@ export function onTimeoutNow<State, Command>(context: StepContext<State, Command
 function startPreVote<State, Command>(context: StepContext<State, Command>): void {
   const { raft, server, effects } = context;
   server.role = { kind: 'pre-candidate', votes: [] };
-  const request = { kind: 'PreVote', ...candidacyOf(server, server.currentTerm + 1) } as const;
+  const request = { kind: 'PreVote', ...voteRequestOf(server, server.currentTerm + 1) } as const;
   effects.push(raft.electionTimer, ...sendAll(otherMembers(server), request));
   recordVote(context, server.self);
 }
@@ -46,12 +46,12 @@ export function startElection<State, Command>(context: StepContext<State, Comman
   server.currentTerm += 1;
   server.votedFor = server.self;
   server.role = { kind: 'candidate', votes: [] };
-  const request = { kind: 'RequestVote', ...candidacyOf(server, server.currentTerm) } as const;
+  const request = { kind: 'RequestVote', ...voteRequestOf(server, server.currentTerm) } as const;
   effects.push(raft.electionTimer, ...sendAll(otherMembers(server), request));
   recordVote(context, server.self);
 }
 
-const candidacyOf = ({ log }: Server<unknown, unknown>, term: Term): Candidacy => ({
+const voteRequestOf = ({ log }: Server<unknown, unknown>, term: Term): VoteRequest => ({
   term,
   lastLogIndex: lastIndex(log),
   lastLogTerm: lastTerm(log),
@@ -67,11 +67,11 @@ export function onVoteReply<State, Command>(
   { kind, term, voteGranted }: VoteReply,
 ): void {
   const { raft, server } = context;
-  const isAwaited =
+  const isExpected =
     kind === 'PreVoteReply'
       ? server.role.kind === 'pre-candidate'
       : server.role.kind === 'candidate' && !raft.rules.isStale(term, server.currentTerm);
-  if (isAwaited && voteGranted) recordVote(context, voter);
+  if (isExpected && voteGranted) recordVote(context, voter);
 }
 
 function recordVote<State, Command>(context: StepContext<State, Command>, voter: NodeId): void {

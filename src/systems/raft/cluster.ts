@@ -29,7 +29,7 @@ export type Cluster = System<
  * after every event, and linearizability at the end of the run.
  */
 export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: RaftClusterOptions = {}): Cluster &
-  Pick<RaftSafetyChecks, 'committedIn'> {
+  Pick<RaftSafetyChecks, 'commitIndexOf'> {
   return {
     nodes: servers,
     program: () => raftServer(keyValueStore, { ...options, isRead }),
@@ -45,15 +45,15 @@ export function raftSystem({ servers = ['n1', 'n2', 'n3'], ...options }: RaftClu
  */
 export const retryingClients: NonNullable<Cluster['clients']> = {
   retryAfter: 150,
-  tries: 100,
+  maxAttempts: 100,
   redirect: (reply) => (reply.kind === 'not-leader' ? reply.leader : undefined),
-  isAnswer: (reply) => reply.kind !== 'not-leader',
+  isFinalReply: (reply) => reply.kind !== 'not-leader',
 };
 
 /** The checks of a Raft cluster, and access to what they have recorded. */
-export interface RaftSafetyChecks extends Required<Pick<System, 'always' | 'inTheEnd'>> {
+export interface RaftSafetyChecks extends Required<Pick<System, 'invariant' | 'finalCheck'>> {
   /** The highest index that any server has known to be committed so far. */
-  committedIn(world: World): LogIndex;
+  commitIndexOf(world: World): LogIndex;
 }
 
 /** The invariants of every Raft cluster with a key-value machine, including one whose servers a learner wrote. */
@@ -71,8 +71,8 @@ export function raftProperties(): RaftSafetyChecks {
     return monitor;
   };
   return {
-    always: (world) => monitorOf(world).check()?.sentence,
-    inTheEnd: (trace, world) => checkLinearizability(trace, monitorOf(world).checker.log()),
-    committedIn: (world) => monitorOf(world).checker.committed.last,
+    invariant: (world) => monitorOf(world).check()?.message,
+    finalCheck: (trace, world) => checkLinearizability(trace, monitorOf(world).checker.log()),
+    commitIndexOf: (world) => monitorOf(world).checker.committed.last,
   };
 }

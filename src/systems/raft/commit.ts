@@ -17,6 +17,6 @@ export function advanceCommit(
   currentTerm: Term,
   matchIndexes: readonly LogIndex[],
 ): LogIndex {
-  const stored = quorumValue(matchIndexes);
-  return stored > commitIndex && termAt(log, stored) === currentTerm ? stored : commitIndex;
+  const quorumIndex = quorumValue(matchIndexes);
+  return quorumIndex > commitIndex && termAt(log, quorumIndex) === currentTerm ? quorumIndex : commitIndex;
 }

@@ -60,7 +60,7 @@ describe('writes', () => {
 
   it('put a snapshot and the remaining log in one write, so that no crash can separate them', () => {
     const before = testServerWith({ log: logWithTerms(1, 1, 2) });
-    const log = { after: snapshot.last, entries: [command(2, 3)] };
+    const log = { base: snapshot.last, entries: [command(2, 3)] };
     const records = [
       { kind: 'snapshot', snapshot },
       { kind: 'entry', index: 3, entry: command(2, 3) },
@@ -99,10 +99,10 @@ describe('restore', () => {
 
   it('finds the latest configuration, whether it is in the log or in the snapshot', () => {
     const change = { term: 2, kind: 'configuration', members: ['n1', 'n2'], client: 'adm', request: 1 };
-    const of = { ...snapshot, members: ['n1', 'n2', 'n3', 'n4'] };
-    expect(restore(fresh, { log: [{ kind: 'snapshot', snapshot: of }] }).members).toHaveLength(4);
+    const withMembers = { ...snapshot, members: ['n1', 'n2', 'n3', 'n4'] };
+    expect(restore(fresh, { log: [{ kind: 'snapshot', snapshot: withMembers }] }).members).toHaveLength(4);
     const records = [
-      { kind: 'snapshot', snapshot: of },
+      { kind: 'snapshot', snapshot: withMembers },
       { kind: 'entry', index: 3, entry: change },
     ];
     expect(restore(fresh, { log: records }).members).toEqual(['n1', 'n2']);
@@ -112,18 +112,18 @@ describe('restore', () => {
     const { step } = raftServer<readonly string[], string>(commandListMachine);
     const old = testServerWith({ log: logWithTerms(1, 1, 1, 1, 1), currentTerm: 2 });
     let disk = applyWrites({}, diskWrites(fresh, old));
-    const of = { ...snapshot, last: { index: 3, term: 2 } };
+    const withMembers = { ...snapshot, last: { index: 3, term: 2 } };
     const next = { prevLogIndex: 3, prevLogTerm: 2, entries: [command(2, 4)], leaderCommit: 4 };
     let state: TestServerState = old;
     for (const message of [
-      { kind: 'InstallSnapshot', term: 2, snapshot: of, round: 1 },
+      { kind: 'InstallSnapshot', term: 2, snapshot: withMembers, round: 1 },
       { kind: 'AppendEntries', term: 2, round: 1, ...next },
     ] as const) {
       const result = step(state, { kind: 'message', clock: 0, from: 'n2', message });
       state = result.state;
       disk = applyWrites(disk, result.effects);
     }
-    expect(restore(fresh, disk).log).toEqual({ after: of.last, entries: [command(2, 4)] });
+    expect(restore(fresh, disk).log).toEqual({ base: withMembers.last, entries: [command(2, 4)] });
   });
 });
 
@@ -152,11 +152,17 @@ describe('the disk', () => {
         const script: Script<string> = [
           {
             at: 0,
-            intervention: { kind: 'random-faults', of: 'crashes', every: 400, lasting: [50, 400], until },
+            intervention: { kind: 'random-faults', of: 'crashes', every: 400, duration: [50, 400], until },
           },
           {
             at: 0,
-            intervention: { kind: 'random-faults', of: 'partitions', every: 400, lasting: [100, 500], until },
+            intervention: {
+              kind: 'random-faults',
+              of: 'partitions',
+              every: 400,
+              duration: [100, 500],
+              until,
+            },
           },
           ...Array.from({ length: 40 }, (_, n) => ({
             at: 200 + 50 * n,
@@ -167,7 +173,7 @@ describe('the disk', () => {
           seed,
           nodes: Object.fromEntries(names.map((name) => [name, checked(name)])),
           faults: { network: { loss: 0.1, duplication: 0.1, reordering: 0.2 } },
-          clients: { retryAfter: 150, tries: 10 },
+          clients: { retryAfter: 150, maxAttempts: 10 },
           script,
         }).run({ until });
       }),

@@ -17,7 +17,7 @@ export type RaftDiskRecord<State, Command> =
 
 type Write = Persist | Append;
 
-type Persistent<State, Command> = Pick<
+type PersistentState<State, Command> = Pick<
   Server<State, Command>,
   'currentTerm' | 'votedFor' | 'log' | 'snapshot'
 >;
@@ -27,8 +27,8 @@ type Persistent<State, Command> = Pick<
  * two states, so no handler can forget a write.
  */
 export function diskWrites<State, Command>(
-  before: Persistent<State, Command>,
-  after: Persistent<State, Command>,
+  before: PersistentState<State, Command>,
+  after: PersistentState<State, Command>,
 ): Write[] {
   const effects: Write[] = [];
   const { currentTerm, votedFor } = after;
@@ -47,8 +47,8 @@ export function diskWrites<State, Command>(
 function allRecords<State, Command>({
   snapshot,
   log,
-}: Persistent<State, Command>): readonly RaftDiskRecord<State, Command>[] {
-  const entries = log.entries.map((entry, n) => recordOf(log.after.index + n + 1, entry));
+}: PersistentState<State, Command>): readonly RaftDiskRecord<State, Command>[] {
+  const entries = log.entries.map((entry, n) => recordOf(log.base.index + n + 1, entry));
   return snapshot === null ? entries : [{ kind: 'snapshot', snapshot }, ...entries];
 }
 
@@ -59,16 +59,16 @@ function allRecords<State, Command>({
 function appendRecords(before: Log<unknown>, after: Log<unknown>, effects: Write[]): void {
   const last = lastIndex(after);
   for (let index = firstChange(before, after); index <= last; index++)
-    effects.push(recordAppended(after, index, index === last));
+    effects.push(appendEffect(after, index, index === last));
 }
 
 function firstChange(before: Log<unknown>, after: Log<unknown>): LogIndex {
-  let index = extendsLog(after, before) ? lastIndex(before) + 1 : after.after.index + 1;
+  let index = extendsLog(after, before) ? lastIndex(before) + 1 : after.base.index + 1;
   while (index <= lastIndex(after) && entryAt(after, index) === entryAt(before, index)) index += 1;
   return index;
 }
 
-const recordAppended = (log: Log<unknown>, index: LogIndex, sync: boolean): Append => ({
+const appendEffect = (log: Log<unknown>, index: LogIndex, sync: boolean): Append => ({
   kind: 'append',
   key: 'log',
   record: recordOf(index, entryAt(log, index)!),
@@ -79,7 +79,7 @@ const recordOf = <Command>(index: LogIndex, entry: Entry<Command>) =>
   ({ kind: 'entry', index, entry }) as const;
 
 /** The state in which a server starts: everything on its disk, with the state machine as of the snapshot. */
-export function restore<State, Command>(fresh: Server<State, Command>, disk: Disk): Server<State, Command> {
+export function restore<State, Command>(initial: Server<State, Command>, disk: Disk): Server<State, Command> {
   const vote = disk['vote'] as Pick<Server<State, Command>, 'currentTerm' | 'votedFor'> | undefined;
   const records = (disk['log'] ?? []) as readonly RaftDiskRecord<State, Command>[];
   const [first] = records;
@@ -87,16 +87,16 @@ export function restore<State, Command>(fresh: Server<State, Command>, disk: Dis
   const log = replay(records, snapshot?.last ?? positionBeforeFirstEntry);
   const applied = snapshot?.last.index ?? 0;
   return {
-    ...fresh,
-    currentTerm: vote?.currentTerm ?? fresh.currentTerm,
+    ...initial,
+    currentTerm: vote?.currentTerm ?? initial.currentTerm,
     votedFor: vote?.votedFor ?? null,
     snapshot,
     log,
     commitIndex: applied,
     lastApplied: applied,
-    machine: snapshot?.machine ?? fresh.machine,
-    sessions: snapshot?.sessions ?? fresh.sessions,
-    members: membersAt({ ...fresh, snapshot, log }, lastIndex(log)),
+    machine: snapshot?.machine ?? initial.machine,
+    sessions: snapshot?.sessions ?? initial.sessions,
+    members: membersAt({ ...initial, snapshot, log }, lastIndex(log)),
   };
 }
 
@@ -106,13 +106,13 @@ export function restore<State, Command>(fresh: Server<State, Command>, disk: Dis
  */
 function replay<State, Command>(
   records: readonly RaftDiskRecord<State, Command>[],
-  after: Log<Command>['after'],
+  base: Log<Command>['base'],
 ): Log<Command> {
   const entries: Entry<Command>[] = [];
   for (const record of records) {
     if (isTorn(record) || record.kind !== 'entry') continue;
-    entries.length = record.index - after.index - 1;
+    entries.length = record.index - base.index - 1;
     entries.push(record.entry);
   }
-  return { after, entries };
+  return { base, entries };
 }

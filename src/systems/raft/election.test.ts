@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { countVote, grantPreVote, grantVote, hasWon, isUpToDate } from './election.ts';
 import { logWithTerms, testServerWith } from './testing.ts';
 
-const candidacy = (term: number, lastLogIndex: number, lastLogTerm: number) => ({
+const voteRequest = (term: number, lastLogIndex: number, lastLogTerm: number) => ({
   term,
   lastLogIndex,
   lastLogTerm,
@@ -11,23 +11,23 @@ const candidacy = (term: number, lastLogIndex: number, lastLogTerm: number) => (
 describe('isUpToDate', () => {
   it('compares the terms of the last entries first, and then the lengths', () => {
     const log = logWithTerms(1, 2, 2);
-    expect(isUpToDate(candidacy(9, 1, 3), log)).toBe(true);
-    expect(isUpToDate(candidacy(9, 3, 2), log)).toBe(true);
-    expect(isUpToDate(candidacy(9, 2, 2), log)).toBe(false);
-    expect(isUpToDate(candidacy(9, 9, 1), log)).toBe(false);
+    expect(isUpToDate(voteRequest(9, 1, 3), log)).toBe(true);
+    expect(isUpToDate(voteRequest(9, 3, 2), log)).toBe(true);
+    expect(isUpToDate(voteRequest(9, 2, 2), log)).toBe(false);
+    expect(isUpToDate(voteRequest(9, 9, 1), log)).toBe(false);
   });
 
   it('ignores the commit index: the voter may have committed more than the candidate knows', () => {
     const voter = testServerWith({ log: logWithTerms(1, 1), commitIndex: 2, currentTerm: 2 });
-    expect(grantVote(voter, 'n2', candidacy(2, 2, 1))).toBe(true);
+    expect(grantVote(voter, 'n2', voteRequest(2, 2, 1))).toBe(true);
   });
 });
 
 describe('grantVote', () => {
   it('grants one vote in a term, and repeats it for the same candidate', () => {
     const voter = testServerWith({ currentTerm: 2, votedFor: 'n2' });
-    expect(grantVote(voter, 'n2', candidacy(2, 0, 0))).toBe(true);
-    expect(grantVote(voter, 'n3', candidacy(2, 0, 0))).toBe(false);
+    expect(grantVote(voter, 'n2', voteRequest(2, 0, 0))).toBe(true);
+    expect(grantVote(voter, 'n3', voteRequest(2, 0, 0))).toBe(false);
   });
 });
 
@@ -35,16 +35,16 @@ describe('grantPreVote', () => {
   const voter = testServerWith({ log: logWithTerms(1), currentTerm: 3, votedFor: 'n3' });
 
   it('is for a term that the voter has not started, so its vote in the current term does not matter', () => {
-    expect(grantPreVote(voter, candidacy(4, 1, 1), false)).toBe(true);
-    expect(grantPreVote(voter, candidacy(3, 1, 1), false)).toBe(false);
+    expect(grantPreVote(voter, voteRequest(4, 1, 1), false)).toBe(true);
+    expect(grantPreVote(voter, voteRequest(3, 1, 1), false)).toBe(false);
   });
 
   it('requires a log that could win', () => {
-    expect(grantPreVote(voter, candidacy(4, 0, 0), false)).toBe(false);
+    expect(grantPreVote(voter, voteRequest(4, 0, 0), false)).toBe(false);
   });
 
   it('rejects while there is a leader', () => {
-    expect(grantPreVote(voter, candidacy(9, 9, 8), true)).toBe(false);
+    expect(grantPreVote(voter, voteRequest(9, 9, 8), true)).toBe(false);
   });
 });
 

@@ -1,7 +1,7 @@
 import { majorityOf } from '../ordering/quorum/majority.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { lastIndex, lastTerm } from './log.ts';
-import type { Candidacy, Server } from './types.ts';
+import type { VoteRequest, Server } from './types.ts';
 
 /**
  * The state on which a vote depends. The commit index is not part of it, because the voter may not know which entries
@@ -10,7 +10,7 @@ import type { Candidacy, Server } from './types.ts';
 export type Voter = Pick<Server<unknown, unknown>, 'currentTerm' | 'votedFor' | 'log'>;
 
 /** Compares the terms of the last entries, and if they are equal, the lengths of the logs (§5.4.1). */
-export function isUpToDate({ lastLogIndex, lastLogTerm }: Candidacy, log: Voter['log']): boolean {
+export function isUpToDate({ lastLogIndex, lastLogTerm }: VoteRequest, log: Voter['log']): boolean {
   const ownTerm = lastTerm(log);
   return lastLogTerm > ownTerm || (lastLogTerm === ownTerm && lastLogIndex >= lastIndex(log));
 }
@@ -19,10 +19,10 @@ export function isUpToDate({ lastLogIndex, lastLogTerm }: Candidacy, log: Voter[
  * Steps 1 and 2 of the RequestVote receiver (Figure 2). If the request had a newer term, the server has already adopted
  * it and cleared its old vote.
  */
-export function grantVote(voter: Voter, candidate: NodeId, request: Candidacy): boolean {
+export function grantVote(voter: Voter, candidate: NodeId, request: VoteRequest): boolean {
   if (request.term < voter.currentTerm) return false;
-  const isFree = voter.votedFor === null || voter.votedFor === candidate;
-  return isFree && isUpToDate(request, voter.log);
+  const canVote = voter.votedFor === null || voter.votedFor === candidate;
+  return canVote && isUpToDate(request, voter.log);
 }
 
 /**
@@ -30,7 +30,7 @@ export function grantVote(voter: Voter, candidate: NodeId, request: Candidacy): 
  * Without pre-votes, a server that was partitioned for a while would return with a higher term and depose a
  * healthy leader. A server that is still in contact with a leader rejects the request.
  */
-export function grantPreVote(voter: Voter, request: Candidacy, hasLiveLeader: boolean): boolean {
+export function grantPreVote(voter: Voter, request: VoteRequest, hasLiveLeader: boolean): boolean {
   return !hasLiveLeader && request.term > voter.currentTerm && isUpToDate(request, voter.log);
 }
 

@@ -23,11 +23,11 @@ export function becomeFollower<State, Command>(
 ): void {
   if (server.role.kind === 'leader') {
     effects.push(cancelTimer('heartbeat'), raft.electionTimer);
-    const { reads, handover } = server.role;
+    const { reads, transfer } = server.role;
     for (const read of reads) effects.push(reply(read, { kind: 'not-leader', leader }));
     // The administrator retries at the transfer target, which confirms the transfer if it's the leader by
     // then.
-    if (handover) effects.push(reply(handover, { kind: 'not-leader', leader: handover.to }));
+    if (transfer) effects.push(reply(transfer, { kind: 'not-leader', leader: transfer.to }));
   }
   const { currentTerm, votedFor } = raft.rules.enterTerm(server, term);
   server.currentTerm = currentTerm;
@@ -43,7 +43,7 @@ function followLeader<State, Command>(context: StepContext<State, Command>, lead
   const { role } = server;
   if (role.kind !== 'follower' || role.leader !== leader) becomeFollower(context, server.currentTerm, leader);
   effects.push(raft.electionTimer);
-  server.heardAt = clock;
+  server.lastContact = clock;
 }
 
 /** The AppendEntries receiver (Figure 2). */

@@ -20,7 +20,7 @@ export type {
   AdminCommand,
   AppendEntries,
   AppendEntriesReply,
-  Candidacy,
+  VoteRequest,
   Entry,
   InstallSnapshot,
   Leader,

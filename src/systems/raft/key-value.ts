@@ -48,8 +48,10 @@ export const keyOf = (command: KeyValueCommand): string => command.split(' ')[1]
 
 const key = '[a-z]\\w*';
 const number = '-?\\d{1,9}';
-const commands = new RegExp(`^(?:get ${key}|(?:set|add) ${key} ${number}|cas ${key} ${number} ${number})$`);
-export const isKeyValueCommand = (text: string): text is KeyValueCommand => commands.test(text);
+const commandPattern = new RegExp(
+  `^(?:get ${key}|(?:set|add) ${key} ${number}|cas ${key} ${number} ${number})$`,
+);
+export const isKeyValueCommand = (text: string): text is KeyValueCommand => commandPattern.test(text);
 const node = '([A-Za-z]\\w*)';
 
 const adminCommands: readonly [pattern: RegExp, read: (server: NodeId) => AdminCommand][] = [
@@ -66,9 +68,9 @@ const adminCommands: readonly [pattern: RegExp, read: (server: NodeId) => AdminC
  */
 export function readCommand(text: string): KeyValueCommand | AdminCommand {
   if (isKeyValueCommand(text)) return text;
-  for (const [pattern, read] of adminCommands) {
+  for (const [pattern, build] of adminCommands) {
     const match = pattern.exec(text);
-    if (match) return read(match[1]!);
+    if (match) return build(match[1]!);
   }
   throw new Error(
     'Write: set x 1, get x, add x 1, or: cas x 1 2. An administrator writes: add n4, remove n2, transfer to n2, or: snapshot',

@@ -69,7 +69,7 @@ describe('replication', () => {
       machine: ['c1', 'c2'],
       sessions: [],
     };
-    const log = { after: snapshot.last, entries: [command(1, 3)] };
+    const log = { base: snapshot.last, entries: [command(1, 3)] };
     const leader = testLeaderWith(
       { log, snapshot, currentTerm: 1, commitIndex: 2, lastApplied: 2 },
       { nextIndex: { n2: 1, n3: 4 } },
@@ -98,12 +98,12 @@ describe('a leader', () => {
 
   it('steps down if no majority has replied for a whole election timeout (dissertation §6.2)', () => {
     const leader = fire(testLeaderWith({ currentTerm: 1 }), 'heartbeat').server;
-    const answered = fire(receive(leader, 'n2', successfulAppendReply(1, 0, 2)).server, 'election');
-    expect(answered.server.role).toMatchObject({ kind: 'leader', checkedRound: 2 });
-    expect(answered.effects).toMatchObject([{ kind: 'setTimer', timer: 'election' }]);
-    const unanswered = fire(fire(answered.server, 'heartbeat').server, 'election');
-    expect(unanswered.server).toMatchObject({ currentTerm: 1, votedFor: 'n1', role: { kind: 'follower' } });
-    expect(unanswered.effects).toContainEqual({ kind: 'cancelTimer', timer: 'heartbeat' });
+    const acked = fire(receive(leader, 'n2', successfulAppendReply(1, 0, 2)).server, 'election');
+    expect(acked.server.role).toMatchObject({ kind: 'leader', checkedRound: 2 });
+    expect(acked.effects).toMatchObject([{ kind: 'setTimer', timer: 'election' }]);
+    const unacked = fire(fire(acked.server, 'heartbeat').server, 'election');
+    expect(unacked.server).toMatchObject({ currentTerm: 1, votedFor: 'n1', role: { kind: 'follower' } });
+    expect(unacked.effects).toContainEqual({ kind: 'cancelTimer', timer: 'heartbeat' });
   });
 
   it('waits as long as any other follower after it steps down', () => {

@@ -28,27 +28,27 @@ const newLeader: Leader = {
   nextIndex: {},
   matchIndex: {},
   round: 1,
-  acknowledged: {},
+  ackedRound: {},
   checkedRound: 0,
   reads: [],
-  handover: null,
+  transfer: null,
 };
 
 /**
- * Limits the leader's per-follower state to `others`. Existing members keep theirs, and new ones start at
+ * Limits the leader's per-follower state to `followers`. Existing members keep theirs, and new ones start at
  * `nextIndex`.
  */
 export function withProgressForFollowers(
   before: Leader,
-  others: readonly NodeId[],
+  followers: readonly NodeId[],
   nextIndex: LogIndex,
 ): Leader {
-  const known = (values: Readonly<Record<NodeId, number>>, fallback: number) =>
-    Object.fromEntries(others.map((member) => [member, values[member] ?? fallback]));
+  const perFollower = (values: Readonly<Record<NodeId, number>>, fallback: number) =>
+    Object.fromEntries(followers.map((member) => [member, values[member] ?? fallback]));
   const role = mutableLeaderCopy(before);
-  role.nextIndex = known(before.nextIndex, nextIndex);
-  role.matchIndex = known(before.matchIndex, 0);
-  role.acknowledged = known(before.acknowledged, 0);
+  role.nextIndex = perFollower(before.nextIndex, nextIndex);
+  role.matchIndex = perFollower(before.matchIndex, 0);
+  role.ackedRound = perFollower(before.ackedRound, 0);
   return role;
 }
 
@@ -64,11 +64,11 @@ export function appendEntry<State, Command>(
   const { server } = context;
   setLog(server, append(server.log, entry));
   sendLastEntry(context, role);
-  if (isAlone(context)) commitAndServeReads(context);
+  if (isOnlyMember(context)) commitAndServeReads(context);
 }
 
 /** A single member is a majority by itself, and gets no reply that could trigger the commit. */
-const isAlone = <State, Command>({ server }: StepContext<State, Command>): boolean =>
+const isOnlyMember = <State, Command>({ server }: StepContext<State, Command>): boolean =>
   otherMembers(server).length === 0;
 
 /** Sends a heartbeat, which also resends lost entries. */
@@ -96,10 +96,10 @@ export function onReplicationReply<State, Command>(
   const role = mutableLeaderCopy(before);
   role.nextIndex = withNodeValue(before.nextIndex, from, progress.nextIndex);
   role.matchIndex = withNodeValue(before.matchIndex, from, progress.matchIndex);
-  role.acknowledged = withNodeValue(
-    before.acknowledged,
+  role.ackedRound = withNodeValue(
+    before.ackedRound,
     from,
-    Math.max(before.acknowledged[from]!, response.round),
+    Math.max(before.ackedRound[from]!, response.round),
   );
   server.role = role;
   // After a lost message, the follower rejects every later one. Only the first rejection lowers `nextIndex`,
@@ -138,9 +138,9 @@ export function checkQuorum<State, Command>(context: StepContext<State, Command>
   effects.push(raft.electionTimer);
   const role = mutableLeaderCopy(before);
   role.checkedRound = role.round;
-  role.handover = null;
+  role.transfer = null;
   server.role = role;
-  if (!before.handover) return;
-  const reason = `${before.handover.to} did not take over within an election timeout, so ${server.self} still leads.`;
-  effects.push(reply(before.handover, refusedReply(reason)));
+  if (!before.transfer) return;
+  const reason = `${before.transfer.to} did not take over within an election timeout, so ${server.self} still leads.`;
+  effects.push(reply(before.transfer, refusedReply(reason)));
 }

@@ -22,7 +22,7 @@ export function transferLeadership<State, Command>(
     return void effects.push(reply(adminRequest, refusedReply(reason)));
   }
   const role = mutableLeaderCopy(before);
-  role.handover = { client, request, to };
+  role.transfer = { client, request, to };
   server.role = role;
   effects.push(raft.electionTimer);
   continueTransfer(context);
@@ -34,7 +34,7 @@ export function transferLeadership<State, Command>(
  */
 export function continueTransfer<State, Command>({ server, effects }: StepContext<State, Command>): void {
   const { role, log, currentTerm: term } = server;
-  if (role.kind !== 'leader' || !role.handover) return;
-  const { to } = role.handover;
+  if (role.kind !== 'leader' || !role.transfer) return;
+  const { to } = role.transfer;
   if (role.matchIndex[to] === lastIndex(log)) effects.push(send(to, { kind: 'TimeoutNow', term }));
 }

@@ -20,7 +20,7 @@ import {
   type KeyValueOutput,
   type KeyValues,
 } from './key-value.ts';
-import { takeOnce } from './sessions.ts';
+import { applyOnce } from './sessions.ts';
 import type { AdminCommand, Reply, Sessions } from './types.ts';
 
 /**
@@ -40,7 +40,7 @@ const budget = 50_000;
 export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult<LinearizabilityViolation> =>
   checkLinearizable(keyValueModel, operationsOf(trace, logPositionsOf(log)), {
     budget,
-    isLogged: (key) => log.isCertain && !mayTakeEffectAgain(log, key),
+    isLogged: (key) => log.isReliable && !mayTakeEffectAgain(log, key),
   });
 
 /**
@@ -49,13 +49,13 @@ export const checkLinearizability = (trace: Trace, log: ClusterLog): CheckResult
  */
 function logPositionsOf({ entries }: ClusterLog): ReadonlyMap<string, number> {
   const latest = new Map<NodeId, number>();
-  const places = new Map<string, number>();
-  for (const [place, entry] of entries.entries()) {
+  const positions = new Map<string, number>();
+  for (const [position, entry] of entries.entries()) {
     if (entry?.kind !== 'command' || (latest.get(entry.client) ?? 0) >= entry.request) continue;
     latest.set(entry.client, entry.request);
-    places.set(`${entry.client} ${entry.request}`, place);
+    positions.set(`${entry.client} ${entry.request}`, position);
   }
-  return places;
+  return positions;
 }
 
 /** Every cluster in the course keeps at least this many sessions. */
@@ -68,11 +68,11 @@ function mayTakeEffectAgain({ entries }: ClusterLog, key: string): boolean {
   return entries.some((entry) => {
     if (entry?.kind !== 'command') return false;
     const { client, request, command } = entry;
-    const isLate = (latest.get(client) ?? 0) >= request;
-    if (!isLate) latest.set(client, request);
-    const result = takeOnce(noOpMachine, { machine: null, sessions }, entry, minSessions);
+    const isDuplicate = (latest.get(client) ?? 0) >= request;
+    if (!isDuplicate) latest.set(client, request);
+    const result = applyOnce(noOpMachine, { machine: null, sessions }, entry, minSessions);
     sessions = result.sessions;
-    return isLate && result.isNew && keyOf(command as KeyValueCommand) === key;
+    return isDuplicate && result.isNew && keyOf(command as KeyValueCommand) === key;
   });
 }
 
@@ -84,25 +84,25 @@ const noOpMachine: StateMachine<null, unknown, null> = {
 /** The clients' state machine commands and their outputs, without admin commands. */
 function operationsOf(
   trace: Trace,
-  places: ReadonlyMap<string, number>,
+  positions: ReadonlyMap<string, number>,
 ): History<KeyValueCommand, KeyValueOutput> {
   const requests = new Map<NodeId, number>();
   const operations: Operation<KeyValueCommand, KeyValueOutput>[] = [];
   for (const operation of historyOf<KeyValueCommand | AdminCommand, Reply<KeyValueOutput>>(trace)) {
-    const { client, command, asked, answered } = operation;
+    const { client, command, invocation, response } = operation;
     const request = (requests.get(client) ?? 0) + 1;
     requests.set(client, request);
     if (isAdminCommand(command)) continue;
-    const place = places.get(`${client} ${request}`);
-    operations.push({ client, command, asked, answered: outputIn(answered), place });
+    const logIndex = positions.get(`${client} ${request}`);
+    operations.push({ client, command, invocation, response: toOutput(response), logIndex });
   }
   return operations;
 }
 
 /** A redirect or a rejection counts as no response, because an earlier attempt can have taken effect. */
-function outputIn(
-  answered: Operation<unknown, Reply<KeyValueOutput>>['answered'],
-): Operation<KeyValueCommand, KeyValueOutput>['answered'] {
-  if (answered?.reply.kind !== 'done') return null;
-  return { at: answered.at, order: answered.order, reply: answered.reply.output };
+function toOutput(
+  response: Operation<unknown, Reply<KeyValueOutput>>['response'],
+): Operation<KeyValueCommand, KeyValueOutput>['response'] {
+  if (response?.reply.kind !== 'done') return null;
+  return { at: response.at, order: response.order, reply: response.reply.output };
 }

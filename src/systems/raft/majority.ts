@@ -6,16 +6,16 @@ import type { Server } from './types.ts';
 export function quorumValue(values: readonly number[]): number {
   let highest = 0;
   for (const value of values)
-    if (value > highest && countReached(values, value) >= majorityOf(values.length)) highest = value;
+    if (value > highest && countAtLeast(values, value) >= majorityOf(values.length)) highest = value;
   return highest;
 }
 
-const countReached = (values: readonly number[], at: number): number =>
-  values.reduce((count, value) => (value >= at ? count + 1 : count), 0);
+const countAtLeast = (values: readonly number[], threshold: number): number =>
+  values.reduce((count, value) => (value >= threshold ? count + 1 : count), 0);
 
 /** The value of each member. A leader that is no longer a member does not count itself (dissertation §4.2.2). */
 export const valuesOfMembers = (
   { members, self }: Server<unknown, unknown>,
-  byOthers: Readonly<Record<NodeId, number>>,
-  bySelf: number,
-): readonly number[] => members.map((member) => (member === self ? bySelf : byOthers[member]!));
+  peerValues: Readonly<Record<NodeId, number>>,
+  ownValue: number,
+): readonly number[] => members.map((member) => (member === self ? ownValue : peerValues[member]!));

@@ -9,12 +9,12 @@ function run(options: RaftClusterOptions, script: string) {
   const system = raftSystem(options);
   const scenario = parseScenario(`latency 5ms\nfire election of n1\n${script}`, system);
   const { world, trace, checkResult } = runScenario(system, scenario);
-  expect(checkResult).toEqual({ kind: 'kept' });
+  expect(checkResult).toEqual({ kind: 'ok' });
   return {
     view: (node: string) => observe(world.state(node))!,
     state: (node: string) => world.state(node),
     responseTo: (client: string) =>
-      historyOf(trace).findLast((call) => call.client === client)?.answered?.reply,
+      historyOf(trace).findLast((call) => call.client === client)?.response?.reply,
   };
 }
 

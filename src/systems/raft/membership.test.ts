@@ -5,7 +5,7 @@ import {
   hasLeftCluster,
   membersAfter,
   membersAt,
-  refuseChange,
+  validateChange,
 } from './membership.ts';
 import { command, logWithTerms, testServerWith } from './testing.ts';
 import type { Entry, Log } from './types.ts';
@@ -17,7 +17,7 @@ const change = (term: number, ...members: string[]): Entry<string> => ({
   client: 'adm',
   request: 1,
 });
-const log = (...entries: Entry<string>[]): Log<string> => ({ after: { index: 0, term: 0 }, entries });
+const log = (...entries: Entry<string>[]): Log<string> => ({ base: { index: 0, term: 0 }, entries });
 
 describe('membersAt', () => {
   const server = testServerWith({ log: log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3)) });
@@ -53,11 +53,15 @@ describe('membersAfter', () => {
 });
 
 describe('hasLeftCluster', () => {
-  const out = log(command(1, 1), change(1, 'n2', 'n3'));
+  const removal = log(command(1, 1), change(1, 'n2', 'n3'));
 
   it('is true once the configuration without the server is committed, and not before', () => {
-    expect(hasLeftCluster(testServerWith({ log: out, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(false);
-    expect(hasLeftCluster(testServerWith({ log: out, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(true);
+    expect(hasLeftCluster(testServerWith({ log: removal, members: ['n2', 'n3'], commitIndex: 1 }))).toBe(
+      false,
+    );
+    expect(hasLeftCluster(testServerWith({ log: removal, members: ['n2', 'n3'], commitIndex: 2 }))).toBe(
+      true,
+    );
     expect(hasLeftCluster(testServerWith())).toBe(false);
   });
 
@@ -68,17 +72,17 @@ describe('hasLeftCluster', () => {
   });
 });
 
-describe('refuseChange', () => {
+describe('validateChange', () => {
   it('requires a committed entry from the leader’s own term (the correction of 2015)', () => {
-    expect(refuseChange(logWithTerms(1, 2), 1, 2)).toMatch(/committed nothing in its term yet/);
-    expect(refuseChange(logWithTerms(1, 2), 2, 2)).toBeNull();
+    expect(validateChange(logWithTerms(1, 2), 1, 2)).toMatch(/committed nothing in its term yet/);
+    expect(validateChange(logWithTerms(1, 2), 2, 2)).toBeNull();
   });
 
   it('requires that the previous change is committed', () => {
     const changing = log(command(1, 1), change(1, 'n1', 'n2'), command(1, 3));
-    expect(refuseChange(changing, 1, 1)).toMatch(/not committed yet/);
+    expect(validateChange(changing, 1, 1)).toMatch(/not committed yet/);
     expect(uncommittedConfigurationEntry(changing, 1)).toMatchObject({ members: ['n1', 'n2'] });
-    expect(refuseChange(changing, 2, 1)).toBeNull();
+    expect(validateChange(changing, 2, 1)).toBeNull();
     expect(uncommittedConfigurationEntry(changing, 2)).toBeUndefined();
   });
 });

@@ -11,7 +11,7 @@ export function membersAt(
   { log, snapshot, initialMembers }: MembershipState,
   index: LogIndex,
 ): readonly NodeId[] {
-  return latestIn(log, log.after.index, index)?.members ?? snapshot?.members ?? initialMembers;
+  return latestConfig(log, log.base.index, index)?.members ?? snapshot?.members ?? initialMembers;
 }
 
 /**
@@ -20,7 +20,7 @@ export function membersAt(
  */
 export function membersAfter(before: MembershipState, log: Log<unknown>): readonly NodeId[] {
   return extendsLog(log, before.log)
-    ? (latestIn(log, lastIndex(before.log), lastIndex(log))?.members ?? before.members)
+    ? (latestConfig(log, lastIndex(before.log), lastIndex(log))?.members ?? before.members)
     : membersAt({ ...before, log }, lastIndex(log));
 }
 
@@ -43,7 +43,7 @@ export function hasLeftCluster(
 }
 
 /** The latest configuration after the index `after`, up to and including `upTo`. */
-function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): ConfigurationEntry | undefined {
+function latestConfig(log: Log<unknown>, after: LogIndex, upTo: LogIndex): ConfigurationEntry | undefined {
   for (let index = upTo; index > after; index--) {
     const entry = entryAt(log, index)!;
     if (entry.kind === 'configuration') return entry;
@@ -58,7 +58,7 @@ function latestIn(log: Log<unknown>, after: LogIndex, upTo: LogIndex): Configura
 export const uncommittedConfigurationEntry = (
   log: Log<unknown>,
   commitIndex: LogIndex,
-): ConfigurationEntry | undefined => latestIn(log, commitIndex, lastIndex(log));
+): ConfigurationEntry | undefined => latestConfig(log, commitIndex, lastIndex(log));
 
 /**
  * The reason why a leader must not change the members now, or null if it may. Only one server is added or removed at a
@@ -69,7 +69,7 @@ export const uncommittedConfigurationEntry = (
  * the same members without knowing of the other's change. A majority of one new configuration might then share no
  * server with a majority of the other (Ongaro's correction of 2015).
  */
-export function refuseChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null {
+export function validateChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null {
   if (termAt(log, commitIndex) !== currentTerm)
     return 'This leader has committed nothing in its term yet. Retry in a moment.';
   if (uncommittedConfigurationEntry(log, commitIndex) !== undefined)

@@ -21,14 +21,14 @@ const snapshot: RaftSnapshot<readonly string[]> = {
   machine: ['c1', 'c2', 'c3'],
   sessions: [{ client: 'ana', request: 3, output: 3 }],
 };
-const install = (term = 2, of = snapshot): TestRaftMessage => ({
+const install = (term = 2, sentSnapshot = snapshot): TestRaftMessage => ({
   kind: 'InstallSnapshot',
   term,
-  snapshot: of,
+  snapshot: sentSnapshot,
   round: 7,
 });
 const afterSnapshot = (...entries: Log<string>['entries']): Log<string> => ({
-  after: snapshot.last,
+  base: snapshot.last,
   entries,
 });
 
@@ -97,7 +97,7 @@ describe('a snapshot', () => {
     const applied = { log: logWithTerms(1, 1), commitIndex: 2, lastApplied: 2, machine: ['c1', 'c2'] };
     const alone = testLeaderWith({ ...applied, members: ['n1'], initialMembers: ['n1'] });
     const { server } = submitWithSnapshots(alone, 'x');
-    expect(server.log).toEqual({ after: { index: 3, term: 1 }, entries: [] });
+    expect(server.log).toEqual({ base: { index: 3, term: 1 }, entries: [] });
     expect(server.snapshot).toMatchObject({ last: { index: 3, term: 1 }, machine: ['c1', 'c2', 'x'] });
   });
 
@@ -121,7 +121,7 @@ describe('a snapshot', () => {
     });
     const { server, replies } = submit(follower, { kind: 'take-snapshot' });
     expect(replies).toEqual([{ kind: 'done', output: 2 }]);
-    expect(server.log).toEqual({ after: { index: 2, term: 1 }, entries: [command(2, 3)] });
+    expect(server.log).toEqual({ base: { index: 2, term: 1 }, entries: [command(2, 3)] });
     expect(server.snapshot?.machine).toEqual(['c1', 'c2']);
   });
 
@@ -133,7 +133,7 @@ describe('a snapshot', () => {
       client: 'adm',
       request: 1,
     } as const;
-    const log = { after: { index: 0, term: 0 }, entries: [command(1, 1), change] };
+    const log = { base: { index: 0, term: 0 }, entries: [command(1, 1), change] };
     const follower = testServerWith({
       log,
       members: ['n1', 'n2'],

@@ -18,11 +18,11 @@ const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const until = 4_000;
 
 const script: Script<string> = [
-  { at: 0, intervention: { kind: 'random-faults', of: 'crashes', every: 500, lasting: [50, 400], until } },
-  { at: 0, intervention: { kind: 'random-faults', of: 'pauses', every: 700, lasting: [100, 400], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'crashes', every: 500, duration: [50, 400], until } },
+  { at: 0, intervention: { kind: 'random-faults', of: 'pauses', every: 700, duration: [100, 400], until } },
   {
     at: 0,
-    intervention: { kind: 'random-faults', of: 'partitions', every: 600, lasting: [100, 500], until },
+    intervention: { kind: 'random-faults', of: 'partitions', every: 600, duration: [100, 500], until },
   },
   ...Array.from({ length: 60 }, (_, n) => ({
     at: 200 + 60 * n,
@@ -38,7 +38,7 @@ function recordRun(seed: number): readonly StateChange[] {
   const world = createWorld({
     seed,
     nodes: Object.fromEntries(names.map((name) => [name, program])),
-    clients: { retryAfter: 200, tries: 30 },
+    clients: { retryAfter: 200, maxAttempts: 30 },
     faults: { network: { loss: 0.05, duplication: 0.05, reordering: 0.1 } },
     script,
     trace: false,
@@ -94,7 +94,7 @@ describe('at all times', () => {
       const leads = before?.role.kind === 'leader' && server.role.kind === 'leader';
       if (!leads || before.log === server.log || before.currentTerm !== server.currentTerm) continue;
       expect(lastIndex(server.log)).toBeGreaterThanOrEqual(lastIndex(before.log));
-      for (let index = server.log.after.index + 1; index <= lastIndex(before.log); index++)
+      for (let index = server.log.base.index + 1; index <= lastIndex(before.log); index++)
         expect(entryAt(server.log, index)).toBe(entryAt(before.log, index));
       appended += 1;
     }
@@ -103,9 +103,9 @@ describe('at all times', () => {
 
   it('entries with the same index and term are equal, and so are those before them (Log Matching, §5.3)', () => {
     const entries = expectOne(({ server: { log } }, note) => {
-      let before = log.after.term;
+      let before = log.base.term;
       log.entries.forEach((entry, n) => {
-        const index = log.after.index + n + 1;
+        const index = log.base.index + n + 1;
         note(`${index} of term ${entry.term}`, `${JSON.stringify(entry)} after term ${before}`);
         before = entry.term;
       });
@@ -120,12 +120,11 @@ describe('at all times', () => {
       for (const { before, server } of changes) {
         if (server.role.kind === 'leader' && before?.role.kind !== 'leader') {
           for (const [index, entry] of committed)
-            if (index > server.log.after.index)
-              expect(JSON.stringify(entryAt(server.log, index))).toBe(entry);
+            if (index > server.log.base.index) expect(JSON.stringify(entryAt(server.log, index))).toBe(entry);
           leaders += 1;
         }
         const { log, commitIndex } = server;
-        for (let index = Math.max(log.after.index, committed.size) + 1; index <= commitIndex; index++)
+        for (let index = Math.max(log.base.index, committed.size) + 1; index <= commitIndex; index++)
           committed.set(index, JSON.stringify(entryAt(log, index)));
       }
     }

@@ -122,11 +122,11 @@ describe('AppendEntries', () => {
   });
 
   it('commits entries up to the last one that it contains (Figure 2, AppendEntries, receiver 5)', () => {
-    const whole = appendEntries({ entries: [command(1, 1), command(1, 2)], leaderCommit: 1 });
-    expect(receive(testServerWith({ currentTerm: 1 }), 'n2', whole).server.commitIndex).toBe(1);
+    const bothEntries = appendEntries({ entries: [command(1, 1), command(1, 2)], leaderCommit: 1 });
+    expect(receive(testServerWith({ currentTerm: 1 }), 'n2', bothEntries).server.commitIndex).toBe(1);
     // This leader never sent entry 2 of this follower. It may come from another leader, and may still be deleted.
-    const half = appendEntries({ term: 2, entries: [command(1, 1)], leaderCommit: 2 });
-    expect(receive(testServerWith({ log: logWithTerms(1, 1) }), 'n2', half).server.commitIndex).toBe(1);
+    const firstEntry = appendEntries({ term: 2, entries: [command(1, 1)], leaderCommit: 2 });
+    expect(receive(testServerWith({ log: logWithTerms(1, 1) }), 'n2', firstEntry).server.commitIndex).toBe(1);
   });
 });
 
@@ -210,13 +210,13 @@ describe('Rules for followers', () => {
   });
 
   it('restart the timer only when the leader’s message arrives or a vote is granted (Figure 2, Rules for Servers, followers, §5.2)', () => {
-    const waits = (message: Parameters<typeof receive>[2], server = testServerWith({ currentTerm: 2, votedFor: 'n3' })) =>
+    const resetsTimer = (message: Parameters<typeof receive>[2], server = testServerWith({ currentTerm: 2, votedFor: 'n3' })) =>
       receive(server, 'n2', message).effects.some((effect) => effect.kind === 'setTimer' && effect.timer === 'election'); // oxfmt-ignore
-    expect(waits(appendEntries({ term: 2 }))).toBe(true);
-    expect(waits(requestVote(3, 0, 0))).toBe(true);
-    expect(waits(appendEntries({ term: 1 }))).toBe(false);
-    expect(waits(requestVote(2, 0, 0))).toBe(false);
-    expect(waits(requestVote(3, 0, 0), testServerWith({ log: logWithTerms(1) }))).toBe(false);
+    expect(resetsTimer(appendEntries({ term: 2 }))).toBe(true);
+    expect(resetsTimer(requestVote(3, 0, 0))).toBe(true);
+    expect(resetsTimer(appendEntries({ term: 1 }))).toBe(false);
+    expect(resetsTimer(requestVote(2, 0, 0))).toBe(false);
+    expect(resetsTimer(requestVote(3, 0, 0), testServerWith({ log: logWithTerms(1) }))).toBe(false);
   });
 });
 
@@ -241,8 +241,8 @@ describe('Rules for candidates', () => {
   });
 
   it('lead once a majority has voted for them, and not before (Figure 2, Rules for Servers, candidates, §5.2)', () => {
-    const five = { ...candidate, members: ['n1', 'n2', 'n3', 'n4', 'n5'] };
-    const once = receive(five, 'n2', vote(true, 1)).server;
+    const inClusterOfFive = { ...candidate, members: ['n1', 'n2', 'n3', 'n4', 'n5'] };
+    const once = receive(inClusterOfFive, 'n2', vote(true, 1)).server;
     expect(once.role.kind).toBe('candidate');
     expect(receive(once, 'n2', vote(true, 1)).server.role.kind).toBe('candidate');
     expect(receive(once, 'n3', vote(false, 1)).server.role.kind).toBe('candidate');
@@ -272,9 +272,9 @@ describe('Rules for leaders', () => {
     const elected = receive(candidate, 'n2', vote(true, 1));
     expect(elected.sent.map(([to, { kind }]) => `${to} ${kind}`)).toEqual(['n2 AppendEntries', 'n3 AppendEntries']); // oxfmt-ignore
     expect(elected.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
-    const beat = fire(elected.server, 'heartbeat');
-    expect(beat.sent).toHaveLength(2);
-    expect(beat.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
+    const afterHeartbeat = fire(elected.server, 'heartbeat');
+    expect(afterHeartbeat.sent).toHaveLength(2);
+    expect(afterHeartbeat.effects).toContainEqual({ kind: 'setTimer', timer: 'heartbeat', after: 50 });
   });
 
   it('append a client’s command, and respond when it is applied (Figure 2, Rules for Servers, leaders, §5.3)', () => {

@@ -30,7 +30,7 @@ export const isReadReady = (read: PendingRead, confirmedRound: number, lastAppli
 
 /** The latest round that a majority of the current members has acknowledged. */
 export const confirmedRound = (server: Server<unknown, unknown>, role: Leader): number =>
-  quorumValue(valuesOfMembers(server, role.acknowledged, role.round));
+  quorumValue(valuesOfMembers(server, role.ackedRound, role.round));
 
 /**
  * Queues a read, and starts a heartbeat round to confirm that this server is still the leader. Writes

@@ -14,7 +14,7 @@ function messageFrom<State, Command>(
   nextIndex: LogIndex,
 ): Message<State, Command> {
   const { currentTerm: term, log, snapshot, commitIndex } = server;
-  if (nextIndex <= log.after.index) return { kind: 'InstallSnapshot', term, snapshot: snapshot!, round };
+  if (nextIndex <= log.base.index) return { kind: 'InstallSnapshot', term, snapshot: snapshot!, round };
   return {
     kind: 'AppendEntries',
     term,

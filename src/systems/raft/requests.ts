@@ -17,7 +17,7 @@ export function onRequest<State, Command>(
   const { role, currentTerm: term } = server;
   const { client, request, command } = input;
   if (isAdminCommand(command)) onAdminCommand(context, { ...input, command });
-  else if (role.kind !== 'leader' || role.handover) effects.push(reply(input, notLeaderReply(role)));
+  else if (role.kind !== 'leader' || role.transfer) effects.push(reply(input, notLeaderReply(role)));
   else if (raft.reads === 'read-index' && raft.isRead(command))
     onRead(context, role, { client, request, command });
   else appendEntry(context, role, { term, kind: 'command', client, request, command });

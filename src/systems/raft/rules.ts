@@ -4,15 +4,15 @@ import { appendEntries, followerCommit, type AppendEntriesResult } from './appen
 import { advanceCommit } from './commit.ts';
 import { diskWrites } from './disk.ts';
 import { countVote, grantPreVote, grantVote, hasWon, type Voter } from './election.ts';
-import { refuseChange } from './membership.ts';
+import { validateChange } from './membership.ts';
 import { progressAfter, type ReplicationResult, type FollowerProgress } from './progress.ts';
 import { isReadReady, readIndex } from './reads.ts';
-import { takeOnce, type ReplicatedState, type AppliedRequest } from './sessions.ts';
+import { applyOnce, type ReplicatedState, type AppliedRequest } from './sessions.ts';
 import { installSnapshot } from './snapshot.ts';
 import type { Effects } from './step-context.ts';
 import type {
   AppendEntries,
-  Candidacy,
+  VoteRequest,
   Entry,
   Log,
   LogIndex,
@@ -32,17 +32,17 @@ export interface Rules {
   /** Whether a message of this term is too old to be accepted (§5.1). */
   isStale(term: Term, currentTerm: Term): boolean;
   /** The term and vote of a server after it has seen a term that is equal to its own or later (§5.1). */
-  enterTerm(own: TermAndVote, term: Term): TermAndVote;
+  enterTerm(current: TermAndVote, term: Term): TermAndVote;
 
   // Elections
-  grantVote(voter: Voter, candidate: NodeId, request: Candidacy): boolean;
-  grantPreVote(voter: Voter, request: Candidacy, hasLiveLeader: boolean): boolean;
+  grantVote(voter: Voter, candidate: NodeId, request: VoteRequest): boolean;
+  grantPreVote(voter: Voter, request: VoteRequest, hasLiveLeader: boolean): boolean;
   countVote(votes: readonly NodeId[], voter: NodeId): readonly NodeId[];
   hasWon(votes: readonly NodeId[], members: readonly NodeId[]): boolean;
 
   // The log
   appendEntries<Command>(log: Log<Command>, request: AppendEntries<Command>): AppendEntriesResult<Command>;
-  followerCommit(commitIndex: LogIndex, leaderCommit: LogIndex, lastNew: LogIndex): LogIndex;
+  followerCommit(commitIndex: LogIndex, leaderCommit: LogIndex, lastNewIndex: LogIndex): LogIndex;
   progressAfter(log: Log<unknown>, progress: FollowerProgress, outcome: ReplicationResult): FollowerProgress;
   advanceCommit(
     log: Log<unknown>,
@@ -60,7 +60,7 @@ export interface Rules {
   installSnapshot<Command>(log: Log<Command>, commitIndex: LogIndex, last: Position): Log<Command> | null;
 
   // Clients
-  takeOnce<State, Command>(
+  applyOnce<State, Command>(
     machine: StateMachine<State, Command, unknown>,
     before: ReplicatedState<State>,
     entry: Entry<Command> & { readonly kind: 'command' },
@@ -70,7 +70,7 @@ export interface Rules {
   isReadReady(read: PendingRead, confirmedRound: number, lastApplied: LogIndex): boolean;
 
   // Membership
-  refuseChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null;
+  validateChange(log: Log<unknown>, commitIndex: LogIndex, currentTerm: Term): string | null;
 }
 
 export type TermAndVote = Pick<Server<unknown, unknown>, 'currentTerm' | 'votedFor'>;
@@ -112,8 +112,8 @@ export const standardRules: Rules = {
   advanceCommit,
   persistFirst,
   installSnapshot,
-  takeOnce,
+  applyOnce,
   readIndex,
   isReadReady,
-  refuseChange,
+  validateChange,
 };

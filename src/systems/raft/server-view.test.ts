@@ -12,7 +12,7 @@ const server: Server<unknown, string> = {
   self: 'n1',
   currentTerm: 2,
   votedFor: 'n3',
-  log: { after: { index: 4, term: 1 }, entries },
+  log: { base: { index: 4, term: 1 }, entries },
   snapshot: null,
   role: { kind: 'candidate', votes: ['n1'] },
   commitIndex: 5,
@@ -21,7 +21,7 @@ const server: Server<unknown, string> = {
   sessions: [],
   members: ['n1', 'n2', 'n3'],
   initialMembers: ['n1', 'n2', 'n3'],
-  heardAt: null,
+  lastContact: null,
 };
 
 describe('observe', () => {

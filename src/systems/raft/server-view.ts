@@ -28,15 +28,15 @@ export function observe(state: unknown): RaftServerView | null {
     Server<unknown, unknown>
   >;
   const kind = kindOf(role);
-  const known = logOf(log);
-  if (kind === null || known === null || !isCount(currentTerm) || !isCount(commitIndex)) return null;
+  const logView = logOf(log);
+  if (kind === null || logView === null || !isNumber(currentTerm) || !isNumber(commitIndex)) return null;
   return {
     currentTerm,
     votedFor: typeof votedFor === 'string' ? votedFor : null,
     role: kind,
-    log: known,
+    log: logView,
     commitIndex,
-    lastApplied: isCount(lastApplied) ? lastApplied : commitIndex,
+    lastApplied: isNumber(lastApplied) ? lastApplied : commitIndex,
     machine,
   };
 }
@@ -50,19 +50,19 @@ function kindOf(role: unknown): RaftRole['kind'] | null {
 }
 
 function logOf(log: unknown): Log<unknown> | null {
-  if (Array.isArray(log)) return { after: positionBeforeFirstEntry, entries: log as Entry<unknown>[] };
+  if (Array.isArray(log)) return { base: positionBeforeFirstEntry, entries: log as Entry<unknown>[] };
   const isLog =
     typeof log === 'object' &&
     log !== null &&
     'entries' in log &&
     Array.isArray(log.entries) &&
-    'after' in log &&
-    typeof log.after === 'object' &&
-    log.after !== null;
+    'base' in log &&
+    typeof log.base === 'object' &&
+    log.base !== null;
   return isLog ? (log as Log<unknown>) : null;
 }
 
-const isCount = (value: unknown): value is number => typeof value === 'number';
+const isNumber = (value: unknown): value is number => typeof value === 'number';
 
 /** The content of an entry, short enough for a cell in a diagram: `set x 1`, `no-op`, `members n1 n2 n3`. */
 export function formatEntry(entry: Entry<unknown>): string {

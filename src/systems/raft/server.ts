@@ -24,7 +24,7 @@ export const newServer = <State>(
   sessions: [],
   members,
   initialMembers: members,
-  heardAt: null,
+  lastContact: null,
 });
 
 /** Copies field by field, because `{ ...server }` takes V8 about fifty times longer. */
@@ -43,7 +43,7 @@ export const mutableServerCopy = <State, Command>(
   sessions: server.sessions,
   members: server.members,
   initialMembers: server.initialMembers,
-  heardAt: server.heardAt,
+  lastContact: server.lastContact,
 });
 
 export const mutableLeaderCopy = (leader: Leader): MutableDraft<Leader> => ({
@@ -51,24 +51,24 @@ export const mutableLeaderCopy = (leader: Leader): MutableDraft<Leader> => ({
   nextIndex: leader.nextIndex,
   matchIndex: leader.matchIndex,
   round: leader.round,
-  acknowledged: leader.acknowledged,
+  ackedRound: leader.ackedRound,
   checkedRound: leader.checkedRound,
   reads: leader.reads,
-  handover: leader.handover,
+  transfer: leader.transfer,
 });
 
 /**
  * Whether a step has changed nothing. The fields that change most often come first. The other fields need no
  * comparison: a new snapshot always comes with a new log, and a new machine with a new commit index.
  */
-export const isServerUnchanged = (one: Server<unknown, unknown>, other: Server<unknown, unknown>): boolean =>
-  one.role === other.role &&
-  one.log === other.log &&
-  one.heardAt === other.heardAt &&
-  one.currentTerm === other.currentTerm &&
-  one.votedFor === other.votedFor &&
-  one.commitIndex === other.commitIndex &&
-  one.members === other.members;
+export const isServerUnchanged = (a: Server<unknown, unknown>, b: Server<unknown, unknown>): boolean =>
+  a.role === b.role &&
+  a.log === b.log &&
+  a.lastContact === b.lastContact &&
+  a.currentTerm === b.currentTerm &&
+  a.votedFor === b.votedFor &&
+  a.commitIndex === b.commitIndex &&
+  a.members === b.members;
 
 /** Replaces the log, and updates the members, which depend on it. */
 export function setLog<Command>(server: MutableDraft<Server<unknown, Command>>, log: Log<Command>): void {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { StateMachine } from '../voting/index.ts';
-import { takeOnce, type ReplicatedState } from './sessions.ts';
+import { applyOnce, type ReplicatedState } from './sessions.ts';
 
 const sum: StateMachine<number, number, number> = {
   initial: 0,
@@ -13,9 +13,9 @@ const execute = (
   request: number,
   add: number,
   maxSessions = 9,
-) => takeOnce(sum, before, { term: 1, kind: 'command', client, request, command: add }, maxSessions);
+) => applyOnce(sum, before, { term: 1, kind: 'command', client, request, command: add }, maxSessions);
 
-describe('takeOnce', () => {
+describe('applyOnce', () => {
   it('passes a request to the machine once, and returns the same response to each retry', () => {
     const once = execute(fresh, 'ana', 1, 5);
     expect(once).toMatchObject({ machine: 5, reply: { kind: 'done', output: 5 }, isNew: true });

@@ -23,31 +23,31 @@ export interface AppliedRequest<State> extends ReplicatedState<State> {
  * servers see the requests in the same order, so they evict the same client at the same entry, which expiry
  * by local clocks wouldn't guarantee.
  */
-export function takeOnce<State, Command>(
+export function applyOnce<State, Command>(
   machine: StateMachine<State, Command, unknown>,
   before: ReplicatedState<State>,
   { client, request, command }: Entry<Command> & { readonly kind: 'command' },
   maxSessions: number,
 ): AppliedRequest<State> {
   const { sessions } = before;
-  const place = sessions.findIndex((session) => session.client === client);
-  const known = place < 0 ? undefined : cachedReply(sessions[place]!, request);
-  if (known !== undefined) return { machine: before.machine, sessions, reply: known, isNew: false };
+  const slot = sessions.findIndex((session) => session.client === client);
+  const cached = slot < 0 ? undefined : cachedReply(sessions[slot]!, request);
+  if (cached !== undefined) return { machine: before.machine, sessions, reply: cached, isNew: false };
   const { state, output } = machine.apply(before.machine, command);
   const latest = { client, request, output };
-  const after =
-    place < 0 && sessions.length < maxSessions
+  const updated =
+    slot < 0 && sessions.length < maxSessions
       ? sessions.toSpliced(sessions.length, 0, latest)
-      : replaceWithLatest(sessions, Math.max(place, 0), latest);
-  return { machine: state, sessions: after, reply: { kind: 'done', output }, isNew: true };
+      : replaceWithLatest(sessions, Math.max(slot, 0), latest);
+  return { machine: state, sessions: updated, reply: { kind: 'done', output }, isNew: true };
 }
 
-/** Removes the session at `place` and appends the latest one. Two calls of `toSpliced` would copy the list twice. */
-function replaceWithLatest(sessions: Sessions, place: number, latest: RaftClientSession): Sessions {
-  const after = sessions.slice();
-  for (let index = place + 1; index < after.length; index++) after[index - 1] = after[index]!;
-  after[after.length - 1] = latest;
-  return after;
+/** Removes the session at `slot` and appends the latest one. Two calls of `toSpliced` would copy the list twice. */
+function replaceWithLatest(sessions: Sessions, slot: number, latest: RaftClientSession): Sessions {
+  const updated = sessions.slice();
+  for (let index = slot + 1; index < updated.length; index++) updated[index - 1] = updated[index]!;
+  updated[updated.length - 1] = latest;
+  return updated;
 }
 
 /** The response to a request that was already executed or superseded, or undefined for a new one. */

@@ -27,5 +27,5 @@ export function installSnapshot<Command>(
   last: Position,
 ): Log<Command> | null {
   if (last.index <= commitIndex) return null;
-  return termAt(log, last.index) === last.term ? discardUpTo(log, last) : { after: last, entries: [] };
+  return termAt(log, last.index) === last.term ? discardUpTo(log, last) : { base: last, entries: [] };
 }

@@ -33,7 +33,7 @@ export const command = (term: Term, index: number): Entry<string> => ({
 
 /** A log with one entry for each of these terms. */
 export const logWithTerms = (...terms: readonly Term[]): Log<string> => ({
-  after: { index: 0, term: 0 },
+  base: { index: 0, term: 0 },
   entries: terms.map((term, n) => command(term, n + 1)),
 });
 
@@ -52,16 +52,16 @@ export function testLeaderWith(
 ): TestServerState {
   const server = testServerWith({ votedFor: 'n1', ...changes });
   const others = server.members.filter((member) => member !== 'n1');
-  const each = (value: number) => Object.fromEntries(others.map((member) => [member, value]));
-  const next = server.log.after.index + server.log.entries.length + 1;
-  const fresh = {
-    nextIndex: each(next),
-    matchIndex: each(0),
-    acknowledged: each(0),
+  const perFollower = (value: number) => Object.fromEntries(others.map((member) => [member, value]));
+  const next = server.log.base.index + server.log.entries.length + 1;
+  const defaults = {
+    nextIndex: perFollower(next),
+    matchIndex: perFollower(0),
+    ackedRound: perFollower(0),
     reads: [],
-    handover: null,
+    transfer: null,
   };
-  return { ...server, role: { kind: 'leader', round: 1, checkedRound: 0, ...fresh, ...role } };
+  return { ...server, role: { kind: 'leader', round: 1, checkedRound: 0, ...defaults, ...role } };
 }
 
 export interface ObservedStep {

@@ -46,11 +46,11 @@ export interface Position {
 }
 
 /**
- * The entries after a position: the entry at index `after.index + n` is `entries[n - 1]`. Without a snapshot, `after`
+ * The entries after a position: the entry at index `base.index + n` is `entries[n - 1]`. Without a snapshot, `base`
  * is { 0, 0 }.
  */
 export interface Log<Command> {
-  readonly after: Position;
+  readonly base: Position;
   readonly entries: readonly Entry<Command>[];
 }
 
@@ -94,7 +94,7 @@ export interface Leader {
    */
   readonly round: number;
   /** For each other member, the latest round that it acknowledged in this term. */
-  readonly acknowledged: Readonly<Record<NodeId, number>>;
+  readonly ackedRound: Readonly<Record<NodeId, number>>;
   /**
    * A majority must acknowledge a later round than this for the next quorum check to pass (dissertation
    * §6.2). It's the round at the last check, or -1 if the next check has already passed.
@@ -103,7 +103,7 @@ export interface Leader {
   /** Reads that wait until a majority has acknowledged `round` and the state machine has reached `index`. */
   readonly reads: readonly PendingRead[];
   /** The leadership transfer in progress, during which the leader accepts no requests. */
-  readonly handover: LeadershipTransfer | null;
+  readonly transfer: LeadershipTransfer | null;
 }
 
 /** An admin request to transfer leadership to the member `to`. */
@@ -145,13 +145,13 @@ export interface Server<State, Command> {
    * When the server last received a message from a leader, by its own clock. It grants no pre-vote within the
    * minimum election timeout after that (dissertation §4.2.3).
    */
-  readonly heardAt: number | null;
+  readonly lastContact: number | null;
 }
 
 /** The messages between servers. The envelope names the sender, and `term` is the sender's term. */
 export type Message<State, Command> =
-  | ({ readonly kind: 'RequestVote' } & Candidacy)
-  | ({ readonly kind: 'PreVote' } & Candidacy)
+  | ({ readonly kind: 'RequestVote' } & VoteRequest)
+  | ({ readonly kind: 'PreVote' } & VoteRequest)
   | VoteReply
   | AppendEntries<Command>
   | AppendEntriesReply
@@ -166,7 +166,7 @@ export type Message<State, Command> =
   | { readonly kind: 'TimeoutNow'; readonly term: Term };
 
 /** What a candidate tells the voters about itself. */
-export interface Candidacy {
+export interface VoteRequest {
   /** In a `PreVote`: the proposed term. */
   readonly term: Term;
   readonly lastLogIndex: LogIndex;

@@ -13,7 +13,7 @@ const variants: readonly RaftVariant[] = [2, 3, null].flatMap((members) =>
     [true, false].flatMap((preVote) =>
       (['read-index', 'log', 'leader-alone'] as const).flatMap((reads) =>
         [true, false].flatMap((disk) =>
-          [true, false].flatMap((oneByOne) =>
+          [true, false].flatMap((singleEntry) =>
             [true, false].map((changeRule) => ({
               members,
               commitRule,
@@ -21,7 +21,7 @@ const variants: readonly RaftVariant[] = [2, 3, null].flatMap((members) =>
               reads,
               disk,
               changeRule,
-              oneByOne,
+              singleEntry,
             })),
           ),
         ),

@@ -21,7 +21,7 @@ export interface RaftVariant {
   /** A leader commits an entry from its own term before it changes the members (Ongaro’s correction of 2015). */
   readonly changeRule: boolean;
   /** Each message contains only one entry, so that a reader can intervene between two entries. */
-  readonly oneByOne: boolean;
+  readonly singleEntry: boolean;
 }
 
 /** How a leader serves reads: with ReadIndex, through the log, or from its own state without any check. */
@@ -34,7 +34,7 @@ export const standardVariant: RaftVariant = {
   reads: 'read-index',
   disk: true,
   changeRule: true,
-  oneByOne: false,
+  singleEntry: false,
 };
 
 export const minServers = 3;
@@ -45,19 +45,19 @@ export const serverIdsForCount = (count: number): readonly NodeId[] =>
 
 /** For example, `raft-without-commit-rule-without-pre-vote`. */
 export const systemName = (variant: RaftVariant): string =>
-  ['raft', ...segments.flatMap(({ word }) => word(variant) ?? [])].join('-');
+  ['raft', ...segments.flatMap(({ format }) => format(variant) ?? [])].join('-');
 
 interface NameSegment {
-  readonly word: (variant: RaftVariant) => string | undefined;
+  readonly format: (variant: RaftVariant) => string | undefined;
   readonly pattern: RegExp;
-  readonly read: (found: string) => Partial<RaftVariant>;
+  readonly parse: (capture: string) => Partial<RaftVariant>;
 }
 
 const segments: readonly NameSegment[] = [
   {
-    word: ({ members }) => (members === null ? undefined : `of-${members}`),
+    format: ({ members }) => (members === null ? undefined : `of-${members}`),
     pattern: /^-of-(\d)/,
-    read: (found) => ({ members: Number(found) }),
+    parse: (capture) => ({ members: Number(capture) }),
   },
   flagSegment('without-commit-rule', ({ commitRule }) => !commitRule, { commitRule: false }),
   flagSegment('without-pre-vote', ({ preVote }) => !preVote, { preVote: false }),
@@ -65,18 +65,18 @@ const segments: readonly NameSegment[] = [
   flagSegment('reads-by-leader-alone', ({ reads }) => reads === 'leader-alone', { reads: 'leader-alone' }),
   flagSegment('without-disk', ({ disk }) => !disk, { disk: false }),
   flagSegment('without-change-rule', ({ changeRule }) => !changeRule, { changeRule: false }),
-  flagSegment('one-by-one', ({ oneByOne }) => oneByOne, { oneByOne: true }),
+  flagSegment('one-by-one', ({ singleEntry }) => singleEntry, { singleEntry: true }),
 ];
 
 function flagSegment(
-  word: string,
+  flag: string,
   applies: (variant: RaftVariant) => boolean,
   change: Partial<RaftVariant>,
 ): NameSegment {
   return {
-    word: (variant) => (applies(variant) ? word : undefined),
-    pattern: new RegExp(`^-${word}(?=-|$)`),
-    read: () => change,
+    format: (variant) => (applies(variant) ? flag : undefined),
+    pattern: new RegExp(`^-${flag}(?=-|$)`),
+    parse: () => change,
   };
 }
 
@@ -85,10 +85,10 @@ export function parseVariantName(name: string): RaftVariant | undefined {
   if (!name.startsWith('raft')) return undefined;
   let variant = standardVariant;
   let rest = name.slice('raft'.length);
-  for (const { pattern, read } of segments) {
+  for (const { pattern, parse } of segments) {
     const match = pattern.exec(rest);
     if (!match) continue;
-    variant = { ...variant, ...read(match[1] ?? '') };
+    variant = { ...variant, ...parse(match[1] ?? '') };
     rest = rest.slice(match[0].length);
   }
   return rest === '' ? variant : undefined;
@@ -104,13 +104,13 @@ export function clusterOptionsFor({ system, nodes }: Pick<Scenario, 'system' | '
   if (variant === undefined)
     throw new Error(`There is no Raft system called “${system}”. Write: system raft, or leave the line out.`);
   const servers = nodes.length > 0 ? nodes : serverIdsForCount(minServers);
-  const { members, preVote, reads, oneByOne } = variant;
+  const { members, preVote, reads, singleEntry } = variant;
   return {
     servers,
     ...(members !== null && { members: servers.slice(0, members) }),
     preVote,
     reads: reads === 'log' ? 'log' : 'read-index',
-    ...(oneByOne && { entriesPerMessage: 1 }),
+    ...(singleEntry && { entriesPerMessage: 1 }),
     rules: rulesOf(variant),
   };
 }
@@ -122,12 +122,12 @@ const rulesOf = ({ commitRule, reads, disk, changeRule }: RaftVariant): Partial<
       Math.max(commitIndex, quorumValue(matchIndexes)),
   }),
   ...(reads === 'leader-alone' && {
-    isReadReady: (read, _round, lastApplied) => standardRules.isReadReady(read, Infinity, lastApplied),
+    isReadReady: (parse, _round, lastApplied) => standardRules.isReadReady(parse, Infinity, lastApplied),
     readIndex: (_log, commitIndex) => commitIndex,
   }),
   ...(!changeRule && {
-    refuseChange: (log, commitIndex) =>
-      standardRules.refuseChange(log, commitIndex, termAt(log, commitIndex)!),
+    validateChange: (log, commitIndex) =>
+      standardRules.validateChange(log, commitIndex, termAt(log, commitIndex)!),
   }),
   ...(!disk && { persistFirst: (_before, _after, effects) => effects }),
 });

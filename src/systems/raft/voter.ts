@@ -1,6 +1,6 @@
 import { send, type NodeId } from '../../sim/index.ts';
 import type { StepContext } from './step-context.ts';
-import type { Candidacy } from './types.ts';
+import type { VoteRequest } from './types.ts';
 
 /**
  * The RequestVote receiver (Figure 2). A server that grants its vote restarts its election timer, so that the candidate
@@ -9,7 +9,7 @@ import type { Candidacy } from './types.ts';
 export function onRequestVote<State, Command>(
   { raft, server, effects }: StepContext<State, Command>,
   candidate: NodeId,
-  request: Candidacy,
+  request: VoteRequest,
 ): void {
   const voteGranted = raft.rules.grantVote(server, candidate, request);
   effects.push(send(candidate, { kind: 'RequestVoteReply', term: server.currentTerm, voteGranted }));
@@ -23,7 +23,7 @@ export function onRequestVote<State, Command>(
 export function onPreVote<State, Command>(
   context: StepContext<State, Command>,
   from: NodeId,
-  request: Candidacy,
+  request: VoteRequest,
 ): void {
   const { raft, server, effects } = context;
   const hasLiveLeader = server.role.kind === 'leader' || hadRecentLeaderContact(context);
@@ -40,6 +40,6 @@ function hadRecentLeaderContact<State, Command>({
   server,
   clock,
 }: StepContext<State, Command>): boolean {
-  const elapsed = server.heardAt === null ? Infinity : clock - server.heardAt;
+  const elapsed = server.lastContact === null ? Infinity : clock - server.lastContact;
   return elapsed >= 0 && elapsed < raft.electionTimeout[0];
 }

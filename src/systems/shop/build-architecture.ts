@@ -11,21 +11,21 @@ type ShopPrograms = Readonly<Record<NodeId, Program<unknown, unknown, ShopReques
 
 interface Nodes {
   readonly services: Services;
-  readonly others?: ShopPrograms;
+  readonly otherNodes?: ShopPrograms;
 }
 
 /**
  * A system of services and their clients. A client retries at the same node, because no other node can handle
  * its request.
  */
-export function createShopSystem({ services, others }: Nodes): ShopSystem {
-  const nodes = Object.keys({ ...services, ...others });
+export function createShopSystem({ services, otherNodes }: Nodes): ShopSystem {
+  const nodes = Object.keys({ ...services, ...otherNodes });
   return {
     nodes,
-    program: (node) => others?.[node] ?? serviceProgram(node, services[node]!),
+    program: (node) => otherNodes?.[node] ?? serviceProgram(node, services[node]!),
     clients: clientOptions,
     readCommand: parseShopRequest,
   };
 }
 
-const clientOptions: ClientOptions<ShopReply> = { retryAfter: 200, insists: true, tries: 60 };
+const clientOptions: ClientOptions<ShopReply> = { retryAfter: 200, retriesSameNode: true, maxAttempts: 60 };

@@ -21,7 +21,7 @@ import type { ShopReply } from './protocol.ts';
  */
 export type EventPayloadStyle = 'thin' | 'fat';
 
-export type BusShopEvent = DomainEvent<Topic, { readonly about: RowKey; readonly copy?: RowCopy }>;
+export type BusShopEvent = DomainEvent<Topic, { readonly rowKey: RowKey; readonly copy?: RowCopy }>;
 
 interface RowCopy {
   readonly row: ShopRow;
@@ -29,7 +29,7 @@ interface RowCopy {
   readonly version: number;
 }
 
-const changes = {
+const topicByCommand = {
   'create-user': 'UserCreated',
   'move-user': 'UserMoved',
   'delete-user': 'UserDeleted',
@@ -37,13 +37,13 @@ const changes = {
   'pay-order': 'OrderPaid',
 } as const satisfies Record<ServiceCommand['kind'], string>;
 
-type Topic = (typeof changes)[keyof typeof changes] | 'OrderShipped';
+type Topic = (typeof topicByCommand)[keyof typeof topicByCommand] | 'OrderShipped';
 
 export interface BusServiceState {
   /** Stored, in one write for each step, before anything is sent. */
-  readonly kept: StoredState;
+  readonly tables: StoredState;
   /** Stored, with one write for each: the parcels that were sent. */
-  readonly sent: readonly Parcel[];
+  readonly parcels: readonly Parcel[];
 }
 
 interface StoredState {
@@ -55,7 +55,7 @@ interface StoredState {
   /** By the id of the command. */
   readonly replies: Readonly<Record<string, ShopReply>>;
   /** The ids of the events that it has acted on, or turned into a task. */
-  readonly heard: readonly string[];
+  readonly processedIds: readonly string[];
   readonly tasks: readonly Task[];
   /** The events that the bus hasn't acknowledged yet. */
   readonly outbox: readonly NewEvent<BusShopEvent>[];
@@ -67,22 +67,22 @@ interface Task {
   readonly id: string;
   readonly order: number;
   /** The rows that owners have sent. */
-  readonly answers: Readonly<Record<string, ShopRow>>;
+  readonly fetchedRows: Readonly<Record<string, ShopRow>>;
 }
 
 interface BusServiceRole {
   /** For an owner. */
   readonly table?: TableWriteRules<object, ServiceCommand>;
   /** For a service that works on paid orders. */
-  readonly work?: PaidOrderHandler;
+  readonly onOrderPaid?: PaidOrderHandler;
   /** The event to publish when the work is done. */
-  readonly publishes?: Topic;
+  readonly completionTopic?: Topic;
 }
 
 /** The external effect for a paid order, or the first row that is missing for it. */
 export type PaidOrderHandler = (
   order: `order ${number}`,
-  lookUp: <About extends RowKey>(about: About) => RowOf<About> | undefined,
+  lookUp: <Key extends RowKey>(rowKey: Key) => RowOf<Key> | undefined,
 ) => Append | RowKey;
 
 const emptyState: StoredState = {
@@ -90,7 +90,7 @@ const emptyState: StoredState = {
   versions: {},
   copies: {},
   replies: {},
-  heard: [],
+  processedIds: [],
   tasks: [],
   outbox: [],
 };
@@ -101,134 +101,142 @@ const emptyState: StoredState = {
  */
 export function busService(
   self: NodeId,
-  detail: EventPayloadStyle,
-  { table, work, publishes: completionTopic }: BusServiceRole,
+  payloadStyle: EventPayloadStyle,
+  { table, onOrderPaid, completionTopic }: BusServiceRole,
 ): Service<BusServiceState, BusMessage<BusShopEvent>> {
   const toPublicRow = (row: object): ShopRow => table?.toPublicRow(row) ?? (row as ShopRow);
 
   /** `ana/3.orders` is the id of the event that orders publishes because of ana's third request. */
   function publish(
-    kept: StoredState,
-    cause: string,
+    tables: StoredState,
+    causationId: string,
     type: Topic,
-    about: RowKey,
+    rowKey: RowKey,
     copy?: RowCopy,
   ): StoredState {
-    const data = detail === 'fat' && copy ? { about, copy } : { about };
-    const metadata = { id: `${cause}.${self}`, causationId: cause, correlationId: requestOf(cause) };
-    return { ...kept, outbox: [...kept.outbox, { event: { type, data }, metadata }] };
+    const data = payloadStyle === 'fat' && copy ? { rowKey, copy } : { rowKey };
+    const metadata = { id: `${causationId}.${self}`, causationId, correlationId: requestIdOf(causationId) };
+    return { ...tables, outbox: [...tables.outbox, { event: { type, data }, metadata }] };
   }
 
-  function write(kept: StoredState, key: string, row: object, cause: string, type?: Topic): StoredState {
-    const version = (kept.versions[key] ?? 0) + 1;
-    const rows = { ...kept.rows, [key]: row };
-    const after = { ...kept, rows, versions: { ...kept.versions, [key]: version } };
+  function write(
+    tables: StoredState,
+    key: string,
+    row: object,
+    causationId: string,
+    type?: Topic,
+  ): StoredState {
+    const version = (tables.versions[key] ?? 0) + 1;
+    const rows = { ...tables.rows, [key]: row };
+    const after = { ...tables, rows, versions: { ...tables.versions, [key]: version } };
     return type
-      ? publish(after, cause, type, rowKeyOf(toPublicRow(row)), { row: toPublicRow(row), version })
+      ? publish(after, causationId, type, rowKeyOf(toPublicRow(row)), { row: toPublicRow(row), version })
       : after;
   }
 
-  const workOn = ({ copies }: StoredState, { order, answers }: Task) =>
-    work!(`order ${order}`, (about) => (copies[about]?.row ?? answers[about]) as never);
+  const runTask = ({ copies }: StoredState, { order, fetchedRows }: Task) =>
+    onOrderPaid!(`order ${order}`, (rowKey) => (copies[rowKey]?.row ?? fetchedRows[rowKey]) as never);
 
   /**
    * Finishes the tasks for which no row is missing. The external effect comes first. After a crash directly after it,
    * the task is still open, but the parcel is recorded, and only the event has to be published.
    */
   function finishTasks(before: BusServiceState, changed: StoredState): ServiceStep<BusServiceState> {
-    let { sent } = before;
-    let kept = changed;
+    let { parcels } = before;
+    let tables = changed;
     const effects: Append[] = [];
     for (const task of changed.tasks) {
-      if (!sent.some(({ order }) => order === task.order)) {
-        const effect = workOn(kept, task);
+      if (!parcels.some(({ order }) => order === task.order)) {
+        const effect = runTask(tables, task);
         if (typeof effect === 'string') continue;
         effects.push(effect);
-        sent = [...sent, effect.record as Parcel];
+        parcels = [...parcels, effect.record as Parcel];
       }
-      const tasks = kept.tasks.filter((each) => each !== task);
-      kept = publish({ ...kept, tasks }, task.id, completionTopic!, `order ${task.order}`);
+      const tasks = tables.tasks.filter((each) => each !== task);
+      tables = publish({ ...tables, tasks }, task.id, completionTopic!, `order ${task.order}`);
     }
     return {
-      state: { kept, sent },
-      effects: [...effects, ...(kept === before.kept ? [] : [persist('tables', kept)])],
+      state: { tables, parcels },
+      effects: [...effects, ...(tables === before.tables ? [] : [persist('tables', tables)])],
     };
   }
 
   /** Events can arrive late, twice, and in any order. */
   function onEvent(
-    kept: StoredState,
+    tables: StoredState,
     { event: { type, data }, metadata: { id } }: NewEvent<BusShopEvent>,
   ): StoredState {
-    const { about, copy } = data;
-    const isNewer = copy && copy.version > (kept.copies[about]?.version ?? 0);
-    const after = isNewer ? { ...kept, copies: { ...kept.copies, [about]: copy } } : kept;
-    if (kept.heard.includes(id) || (type !== 'OrderPaid' && type !== 'OrderShipped')) return after;
-    const heard = { ...after, heard: [...kept.heard, id] };
-    const order = Number(about.slice('order '.length));
-    if (work) return { ...heard, tasks: [...kept.tasks, { id, order, answers: {} }] };
-    const row = table?.applyProgress?.(kept.rows[order]!, { status: 'shipped' });
-    return row ? write(heard, String(order), row, id) : heard;
+    const { rowKey, copy } = data;
+    const isNewer = copy && copy.version > (tables.copies[rowKey]?.version ?? 0);
+    const after = isNewer ? { ...tables, copies: { ...tables.copies, [rowKey]: copy } } : tables;
+    if (tables.processedIds.includes(id) || (type !== 'OrderPaid' && type !== 'OrderShipped')) return after;
+    const marked = { ...after, marked: [...tables.processedIds, id] };
+    const order = Number(rowKey.slice('order '.length));
+    if (onOrderPaid) return { ...marked, tasks: [...tables.tasks, { id, order, fetchedRows: {} }] };
+    const row = table?.applyProgress?.(tables.rows[order]!, { status: 'shipped' });
+    return row ? write(marked, String(order), row, id) : marked;
   }
 
   return {
     open(disk) {
-      const kept = (disk['tables'] ?? emptyState) as StoredState;
-      const sent = (disk['parcels'] ?? []) as readonly Parcel[];
-      return finishTasks({ kept, sent }, kept);
+      const tables = (disk['tables'] ?? emptyState) as StoredState;
+      const parcels = (disk['parcels'] ?? []) as readonly Parcel[];
+      return finishTasks({ tables, parcels }, tables);
     },
 
-    rows: ({ kept }) => Object.values(kept.rows).map(toPublicRow),
+    rows: ({ tables }) => Object.values(tables.rows).map(toPublicRow),
 
-    ...(detail === 'fat' && {
-      customer: ({ kept }, user) =>
-        customerFromUserRow(kept.copies[`user ${user}`]?.row as UserRow | undefined),
+    ...(payloadStyle === 'fat' && {
+      customer: ({ tables }, user) =>
+        customerFromUserRow(tables.copies[`user ${user}`]?.row as UserRow | undefined),
     }),
-    replyTo: ({ kept }, id) => kept.replies[id],
+    cachedReply: ({ tables }, id) => tables.replies[id],
     handle(state, command, id) {
-      const written = table!.write(state.kept.rows, command);
+      const written = table!.write(state.tables.rows, command);
       const isRejected = typeof written === 'string';
       const reply: ShopReply = isRejected ? { kind: 'rejected', reason: written } : { kind: 'done' };
-      const kept = { ...state.kept, replies: { ...state.kept.replies, [id]: reply } };
-      const after = isRejected ? kept : write(kept, written.key, written.row, id, changes[command.kind]);
+      const tables = { ...state.tables, replies: { ...state.tables.replies, [id]: reply } };
+      const after = isRejected
+        ? tables
+        : write(tables, written.key, written.row, id, topicByCommand[command.kind]);
       return { ...finishTasks(state, after), reply };
     },
 
     receive(state, message, from) {
-      const { kept } = state;
+      const { tables } = state;
       if (isRowResponse(message)) {
-        const { id, about, row } = message;
-        const queried = kept.tasks.find((task) => id === `${task.id} ${about}`);
-        if (!queried || !row) return { state, effects: [] };
-        const answered = { ...queried, answers: { ...queried.answers, [about]: row } };
-        const tasks = kept.tasks.map((task) => (task === queried ? answered : task));
-        return finishTasks(state, { ...kept, tasks });
+        const { id, rowKey, row } = message;
+        const waitingTask = tables.tasks.find((task) => id === `${task.id} ${rowKey}`);
+        if (!waitingTask || !row) return { state, effects: [] };
+        const updated = { ...waitingTask, fetchedRows: { ...waitingTask.fetchedRows, [rowKey]: row } };
+        const tasks = tables.tasks.map((task) => (task === waitingTask ? updated : task));
+        return finishTasks(state, { ...tables, tasks });
       }
       if (message.kind === 'event') {
         const { delivery, metadata } = message;
-        const { state: after, effects } = finishTasks(state, onEvent(kept, message));
+        const { state: after, effects } = finishTasks(state, onEvent(tables, message));
         const ack = send(from, { kind: 'acknowledge', delivery, id: metadata.id } as const);
         return { state: after, effects: [...effects, ack] };
       }
       if (message.kind !== 'published') return { state, effects: [] };
-      const outbox = kept.outbox.filter(({ metadata }) => metadata.id !== message.id);
-      return finishTasks(state, outbox.length < kept.outbox.length ? { ...kept, outbox } : kept);
+      const outbox = tables.outbox.filter(({ metadata }) => metadata.id !== message.id);
+      return finishTasks(state, outbox.length < tables.outbox.length ? { ...tables, outbox } : tables);
     },
 
-    outbox: ({ kept }) => [
-      ...kept.outbox.map((event) => ({
+    outbox: ({ tables }) => [
+      ...tables.outbox.map((event) => ({
         id: event.metadata.id,
         to: 'bus',
         message: { kind: 'publish', ...event } as const,
       })),
-      ...(detail === 'thin' ? kept.tasks : []).flatMap((task) => {
-        const missing = workOn(kept, task);
+      ...(payloadStyle === 'thin' ? tables.tasks : []).flatMap((task) => {
+        const missing = runTask(tables, task);
         return typeof missing === 'string'
-          ? [rowQueryMessage(`${task.id} ${missing}`, missing, requestOf(task.id))]
+          ? [rowQueryMessage(`${task.id} ${missing}`, missing, requestIdOf(task.id))]
           : [];
       }),
     ],
   };
 }
 
-const requestOf = (cause: string): string => cause.split('.')[0]!;
+const requestIdOf = (causationId: string): string => causationId.split('.')[0]!;

@@ -1,6 +1,6 @@
 import { persist, send, type Disk, type NodeId } from '../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../events/event.ts';
-import { catchUp, type CaughtUp, type ProjectionState, type Projection } from '../events/projection.ts';
+import { catchUp, type CatchUpResult, type ProjectionState, type Projection } from '../events/projection.ts';
 import type { UnacknowledgedMessage } from './service-runtime.ts';
 
 /** A catch-up subscription: an owner sends its records directly to its followers, without a broker. */
@@ -14,21 +14,21 @@ export type FeedMessage<Event extends DomainEvent = DomainEvent> =
  * follower can stop retrying.
  */
 export interface SubscribeMessage {
-  readonly kind: 'follow';
+  readonly kind: 'subscribe';
   readonly after: number;
 }
 
 /** A follower's acknowledgment of a batch: the position that it has reached. */
 export interface FeedAck {
-  readonly kind: 'taken';
-  readonly upTo: number;
+  readonly kind: 'ack';
+  readonly position: number;
   /** The request that caused the last of these events. */
   readonly correlationId: string | null;
 }
 
 /** A batch of recorded events. An empty batch requests the follower's position. */
 export interface EventBatch<Event extends DomainEvent = DomainEvent> {
-  readonly kind: 'facts';
+  readonly kind: 'events';
   readonly events: readonly RecordedEvent<Event>[];
 }
 
@@ -42,7 +42,7 @@ export type FollowerPositions = Readonly<Record<NodeId, number | null>>;
 /** A source of records that others follow. */
 export interface Feed<Message> {
   /** The position of the newest event. */
-  readonly last: number;
+  readonly lastPosition: number;
   messageAfter(after: number): Message;
 }
 
@@ -52,11 +52,13 @@ export const readFollowersFromDisk = (disk: Disk): FollowerPositions =>
 /** For the owner's outbox: the events that each follower is missing, or a request for its position. */
 export const pendingFeedMessages = <Message>(
   followers: FollowerPositions,
-  { last, messageAfter: lackedBy }: Feed<Message>,
+  { lastPosition, messageAfter }: Feed<Message>,
 ): readonly UnacknowledgedMessage<Message | EventBatch<never>>[] =>
   Object.entries(followers).flatMap(([to, after]): UnacknowledgedMessage<Message | EventBatch<never>>[] => {
-    if (after === null) return [{ id: `how far is ${to}`, to, message: { kind: 'facts', events: [] } }];
-    return after < last ? [{ id: `${last} for ${to}`, to, message: lackedBy(after) }] : [];
+    if (after === null) return [{ id: `position of ${to}`, to, message: { kind: 'events', events: [] } }];
+    return after < lastPosition
+      ? [{ id: `${lastPosition} for ${to}`, to, message: messageAfter(after) }]
+      : [];
   });
 
 /** Records the position that a follower reports. An old report that arrives after a newer one changes nothing. */
@@ -64,20 +66,23 @@ export function recordFollowerPosition<Message>(
   followers: FollowerPositions,
   follower: NodeId,
   message: SubscribeMessage | FeedAck,
-  { last, messageAfter: lackedBy }: Feed<Message>,
+  { lastPosition, messageAfter }: Feed<Message>,
 ) {
-  const known = followers[follower] ?? null;
-  if (message.kind === 'taken')
-    return { followers: { ...followers, [follower]: Math.max(message.upTo, known ?? 0) }, effects: [] };
+  const previous = followers[follower] ?? null;
+  if (message.kind === 'ack')
+    return {
+      followers: { ...followers, [follower]: Math.max(message.position, previous ?? 0) },
+      effects: [],
+    };
   const { after } = message;
-  const admitted = { ...followers, [follower]: after };
+  const updated = { ...followers, [follower]: after };
   // The service runtime sends whatever is new in the outbox.
-  const isInOutbox = after < last && (known === null || known === last);
+  const isInOutbox = after < lastPosition && (previous === null || previous === lastPosition);
   return {
-    followers: admitted,
+    followers: updated,
     effects: [
-      ...(Object.hasOwn(followers, follower) ? [] : [persist('followers', Object.keys(admitted))]),
-      ...(isInOutbox ? [] : [send(follower, lackedBy(after))]),
+      ...(Object.hasOwn(followers, follower) ? [] : [persist('followers', Object.keys(updated))]),
+      ...(isInOutbox ? [] : [send(follower, messageAfter(after))]),
     ],
   };
 }
@@ -86,29 +91,29 @@ export function recordFollowerPosition<Message>(
 export interface SubscriptionState<View> {
   readonly sources: Readonly<Record<NodeId, ProjectionState<View>>>;
   /** The sources that have sent a message since the start. */
-  readonly heard: readonly NodeId[];
+  readonly connected: readonly NodeId[];
 }
 
 /** For a follower's outbox: reports its position to each source that hasn't responded yet. */
 export const pendingSubscribeMessages = <View>({
   sources,
-  heard,
+  connected,
 }: SubscriptionState<View>): readonly UnacknowledgedMessage<SubscribeMessage>[] =>
   Object.entries(sources)
-    .filter(([source]) => !heard.includes(source))
+    .filter(([source]) => !connected.includes(source))
     .map(([to, { checkpoint }]) => ({
-      id: `follow ${to}`,
+      id: `subscribe to ${to}`,
       to,
-      message: { kind: 'follow', after: checkpoint },
+      message: { kind: 'subscribe', after: checkpoint },
     }));
 
 export interface ProcessedBatch<View, Event extends DomainEvent> {
-  readonly following: SubscriptionState<View>;
+  readonly subscription: SubscriptionState<View>;
   /** The events that the follower had not processed before, in order. */
-  readonly fresh: readonly RecordedEvent<Event>[];
-  readonly outcome: CaughtUp<View>;
+  readonly newEvents: readonly RecordedEvent<Event>[];
+  readonly outcome: CatchUpResult<View>;
   /** Acknowledges the events. It must be sent after the changes that they caused are written. */
-  readonly confirm: readonly ReturnType<typeof send<FeedAck>>[];
+  readonly acks: readonly ReturnType<typeof send<FeedAck>>[];
 }
 
 /**
@@ -116,7 +121,7 @@ export interface ProcessedBatch<View, Event extends DomainEvent> {
  * source sends them again.
  */
 export function onEventBatch<View, Event extends DomainEvent>(
-  { sources, heard }: SubscriptionState<View>,
+  { sources, connected }: SubscriptionState<View>,
   projection: Projection<View, Event>,
   source: NodeId,
   { events }: EventBatch<Event>,
@@ -124,20 +129,20 @@ export function onEventBatch<View, Event extends DomainEvent>(
   const { checkpoint } = sources[source]!;
   const outcome = catchUp(projection, sources[source]!, events);
   const { projected } = outcome;
-  const isFirst = !heard.includes(source);
+  const isFirst = !connected.includes(source);
   const correlationId = events.at(-1)?.metadata.correlationId ?? null;
   return {
-    following: {
+    subscription: {
       sources: { ...sources, [source]: projected },
-      heard: isFirst ? [...heard, source] : heard,
+      connected: isFirst ? [...connected, source] : connected,
     },
-    fresh: events.filter(({ position }) => position > checkpoint && position <= projected.checkpoint),
+    newEvents: events.filter(({ position }) => position > checkpoint && position <= projected.checkpoint),
     outcome,
-    // If a source's first message is empty, it's the response to `follow`, and there's nothing to
+    // If a source's first message is empty, it's the response to `subscribe`, and there's nothing to
     // acknowledge.
-    confirm:
+    acks:
       isFirst && events.length === 0
         ? []
-        : [send(source, { kind: 'taken', upTo: projected.checkpoint, correlationId })],
+        : [send(source, { kind: 'ack', position: projected.checkpoint, correlationId })],
   };
 }

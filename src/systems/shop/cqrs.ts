@@ -8,6 +8,6 @@ import { userTable } from './domain/tables.ts';
 export const cqrsSystem = createShopSystem({
   services: {
     users: writeSide(userTable),
-    'user-list': readModelService({ model: userListReadModel, sourceNode: 'users', serves: 'list-users' }),
+    'user-list': readModelService({ model: userListReadModel, sourceNode: 'users', queryKind: 'list-users' }),
   },
 });

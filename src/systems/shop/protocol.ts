@@ -28,7 +28,7 @@ export interface ShopQuery {
   /**
    * `list users from position 3`: the position that a lagging reader must have reached before it responds.
    */
-  readonly atLeast?: number;
+  readonly minPosition?: number;
 }
 
 export type ShopRequest = ShopCommand | ShopQuery;
@@ -45,7 +45,7 @@ export type ShopReply =
   | { readonly kind: 'done'; readonly position?: number }
   | { readonly kind: 'rejected'; readonly reason: string }
   /** The lines of a query's result, as this reader currently sees them. */
-  | { readonly kind: 'answer'; readonly lines: readonly string[] };
+  | { readonly kind: 'result'; readonly lines: readonly string[] };
 
 /**
  * The rules of the orders service. They should take 10 % off *from* 100.00, but release 1 takes it off only *above*

@@ -50,7 +50,7 @@ describe('The request texts of a scenario', () => {
     ['pay 0', '“pay 0” is not a valid pay request. Write: pay 7'],
     ['list orders', '“list orders” is not a valid list request. Write: list users'],
     ['', '“” is not a request. Requests begin with create, move, delete, order, pay, list.'],
-  ])('are rejected with a message that says what to write: %s', (words, sentence) => {
-    expect(() => parseShopRequest(words)).toThrow(new Error(sentence));
+  ])('are rejected with a message that says what to write: %s', (words, message) => {
+    expect(() => parseShopRequest(words)).toThrow(new Error(message));
   });
 });

@@ -3,34 +3,34 @@ import { parseCents } from './domain/money.ts';
 import { countries, type Country, type DeletedBy, type ShopQuery, type ShopRequest } from './protocol.ts';
 
 /** How a scenario writes a kind of request. */
-interface Form {
+interface SyntaxRule {
   readonly pattern: RegExp;
   readonly example: string;
-  readonly read: (...groups: (string | undefined)[]) => ShopRequest;
+  readonly parse: (...groups: (string | undefined)[]) => ShopRequest;
 }
 
 const name = '([a-z]\\w*)';
-const place = '([A-Z][\\w -]*?)';
+const city = '([A-Z][\\w -]*?)';
 const number = '([1-9]\\d{0,8})';
 
-const forms: readonly Form[] = [
-  form(`create ${name} in ${place}, ([A-Z]{2})`, 'create ana in Berlin, DE', (user, address, country) => ({
+const rules: readonly SyntaxRule[] = [
+  rule(`create ${name} in ${city}, ([A-Z]{2})`, 'create ana in Berlin, DE', (user, address, country) => ({
     kind: 'create-user',
     user: user!,
     address: address!,
     country: readCountry(country!),
   })),
-  form(`move ${name} to ${place}`, 'move ana to Bonn', (user, address) => ({
+  rule(`move ${name} to ${city}`, 'move ana to Bonn', (user, address) => ({
     kind: 'move-user',
     user: user!,
     address: address!,
   })),
-  form(`delete ${name} by (herself|an administrator)`, 'delete ana by herself', (user, by) => ({
+  rule(`delete ${name} by (herself|an administrator)`, 'delete ana by herself', (user, by) => ({
     kind: 'delete-user',
     user: user!,
     by: by as DeletedBy,
   })),
-  form(
+  rule(
     `order ${number}: ([\\w -]+?) for (\\d{1,7}\\.\\d\\d) by ${name}`,
     'order 7: lamp for 100.00 by ana',
     (order, item, price, user) => ({
@@ -41,22 +41,22 @@ const forms: readonly Form[] = [
       user: user!,
     }),
   ),
-  form(`pay ${number}`, 'pay 7', (order) => ({ kind: 'pay-order', order: Number(order) })),
+  rule(`pay ${number}`, 'pay 7', (order) => ({ kind: 'pay-order', order: Number(order) })),
   query('list-users'),
 ];
 
-function form(pattern: string, example: string, read: Form['read']): Form {
-  return { pattern: new RegExp(`^${pattern.replaceAll(' ', '\\s+')}$`), example, read };
+function rule(pattern: string, example: string, parse: SyntaxRule['parse']): SyntaxRule {
+  return { pattern: new RegExp(`^${pattern.replaceAll(' ', '\\s+')}$`), example, parse };
 }
 
 /**
  * `list users`, or `list users from position 3` for a result that includes at least the changes up to that
  * position.
  */
-function query(kind: ShopQuery['kind']): Form {
+function query(kind: ShopQuery['kind']): SyntaxRule {
   const source = kind.replace('-', ' ');
-  return form(`${source}(?: from position ${number})?`, source, (position) =>
-    position === undefined ? { kind } : { kind, atLeast: Number(position) },
+  return rule(`${source}(?: from position ${number})?`, source, (position) =>
+    position === undefined ? { kind } : { kind, minPosition: Number(position) },
   );
 }
 
@@ -78,25 +78,26 @@ function readPrice(source: string): number {
  */
 export function parseShopRequest(source: string): ShopRequest {
   const text = source.trim();
-  for (const { pattern, read } of forms) {
+  for (const { pattern, parse } of rules) {
     const match = pattern.exec(text);
-    if (match) return read(...match.slice(1));
+    if (match) return parse(...match.slice(1));
   }
   throw new Error(syntaxErrorFor(text));
 }
 
-const firstWord = ({ example }: Form): string => example.split(' ')[0]!;
-const exampleOf = (first: string): string =>
-  forms
-    .filter((each) => firstWord(each) === first)
+const firstWord = ({ example }: SyntaxRule): string => example.split(' ')[0]!;
+const exampleOf = (keyword: string): string =>
+  rules
+    .filter((each) => firstWord(each) === keyword)
     .map(({ example }) => example)
     .join(', or: ');
 
 function syntaxErrorFor(text: string): string {
   const [word = ''] = text.split(/\s+/);
-  const source = [...new Set(forms.map(firstWord))];
-  const near = source.includes(word) ? word : closestMatch(word, source);
-  if (near === undefined) return `“${text}” is not a request. Requests begin with ${source.join(', ')}.`;
-  const wrong = near === word ? `“${text}” is not a valid ${word} request.` : `“${word}” is not a request.`;
-  return `${wrong} Write: ${exampleOf(near)}`;
+  const keywords = [...new Set(rules.map(firstWord))];
+  const closest = keywords.includes(word) ? word : closestMatch(word, keywords);
+  if (closest === undefined) return `“${text}” is not a request. Requests begin with ${keywords.join(', ')}.`;
+  const problem =
+    closest === word ? `“${text}” is not a valid ${word} request.` : `“${word}” is not a request.`;
+  return `${problem} Write: ${exampleOf(closest)}`;
 }

@@ -34,7 +34,7 @@ export interface Service<State, Message = never> {
   query?(state: State, query: ShopQuery, from: RequestOrigin): ServiceStep<State, Message>;
 
   /** The reply to a command that was handled before. */
-  replyTo?(state: State, id: string): ShopReply | undefined;
+  cachedReply?(state: State, id: string): ShopReply | undefined;
   /**
    * The customer, from the service's own state. Without this function, the runtime queries `users` before it
    * handles an order.
@@ -49,11 +49,11 @@ export interface Service<State, Message = never> {
    */
   outbox?(state: State): readonly UnacknowledgedMessage<Message | RowQuery>[];
   /**
-   * Manual work, which takes time. Each job is a timer, and the runtime calls `fire` when the job is
+   * Manual work, which takes time. Each job is a timer, and the runtime calls `onTimer` when the job is
    * finished.
    */
   jobs?(state: State): readonly string[];
-  fire?(state: State, timer: string): ServiceStep<State, Message>;
+  onTimer?(state: State, timer: string): ServiceStep<State, Message>;
 }
 
 export interface ServiceStep<State, Message = never> {
@@ -79,15 +79,15 @@ export interface UnacknowledgedMessage<Message> {
 
 /** Requests the current state of a row from its owner. */
 export interface RowQuery {
-  readonly kind: 'ask';
+  readonly kind: 'row-query';
   /** The ID of the query, which the response repeats. */
   readonly id: string;
-  readonly about: RowKey;
+  readonly rowKey: RowKey;
   readonly correlationId: string;
 }
 
 export interface RowResponse extends Omit<RowQuery, 'kind'> {
-  readonly kind: 'answer';
+  readonly kind: 'row-response';
   /** Null when the owner has no such row. */
   readonly row: ShopRow | null;
 }
@@ -107,7 +107,7 @@ interface WaitingOrder extends RequestOrigin {
 
 const retryIntervalMs = 120;
 const jobDurationMs = 40;
-const retryTimer = 'ask again';
+const retryTimer = 'retry';
 
 export function serviceProgram<State, Message extends { readonly kind: string }>(
   self: NodeId,
@@ -124,25 +124,25 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
 
   /** Completes a step: sends new outbox messages, and starts new jobs. */
   function completeStep(before: NodeState | null, node: NodeState, writes: Effects, replies: Effects = []) {
-    const [sent, open] = [before ? outboxOf(before) : [], outboxOf(node)];
-    const [begun, jobs] = [before ? jobsOf(before) : [], jobsOf(node)];
-    const [wasOpen, isOpen] = [sent.length > 0, open.length > 0];
+    const [sent, pending] = [before ? outboxOf(before) : [], outboxOf(node)];
+    const [startedJobs, jobs] = [before ? jobsOf(before) : [], jobsOf(node)];
+    const [hadPending, hasPending] = [sent.length > 0, pending.length > 0];
     return {
       state: node,
       effects: [
         ...writes,
-        ...open.filter(({ id }) => sent.every((each) => each.id !== id)).map(sendMessage),
+        ...pending.filter(({ id }) => sent.every((each) => each.id !== id)).map(sendMessage),
         ...replies,
-        ...(isOpen && !wasOpen ? [setTimer(retryTimer, retryIntervalMs)] : []),
-        ...(wasOpen && !isOpen ? [cancelTimer(retryTimer)] : []),
-        ...jobs.filter((job) => !begun.includes(job)).map((job) => setTimer(job, jobDurationMs)),
+        ...(hasPending && !hadPending ? [setTimer(retryTimer, retryIntervalMs)] : []),
+        ...(hadPending && !hasPending ? [cancelTimer(retryTimer)] : []),
+        ...jobs.filter((job) => !startedJobs.includes(job)).map((job) => setTimer(job, jobDurationMs)),
       ],
     };
   }
 
   function resendOutbox(node: NodeState): Effects {
-    const open = outboxOf(node);
-    return open.length === 0 ? [] : [...open.map(sendMessage), setTimer(retryTimer, retryIntervalMs)];
+    const pending = outboxOf(node);
+    return pending.length === 0 ? [] : [...pending.map(sendMessage), setTimer(retryTimer, retryIntervalMs)];
   }
 
   const applyStep = (node: NodeState, { state, effects }: ServiceStep<State, Message>) =>
@@ -158,15 +158,15 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
     return completeStep(before, { state, waiting }, effects, [reply(to, response)]);
   }
 
-  function request(node: NodeState, to: RequestOrigin, command: ShopRequest) {
+  function onRequest(node: NodeState, to: RequestOrigin, command: ShopRequest) {
     const { state, waiting } = node;
     const respond = (response: ShopReply) => ({ state: node, effects: [reply(to, response)] });
     if (isQuery(command) && service.query) return applyStep(node, service.query(state, command, to));
     if (ownerByRequestKind[command.kind] !== self)
       return respond({ kind: 'rejected', reason: wrongServiceMessage(command) });
-    if (isQuery(command)) return respond({ kind: 'answer', lines: queryResultLines(service.rows!(state)) });
-    const known = service.replyTo?.(state, requestId(to));
-    if (known) return respond(known);
+    if (isQuery(command)) return respond({ kind: 'result', lines: queryResultLines(service.rows!(state)) });
+    const cached = service.cachedReply?.(state, requestId(to));
+    if (cached) return respond(cached);
     if (command.kind !== 'place-order') return handle(node, waiting, to, command);
     const customer = service.customer?.(state, command.user);
     if (customer) return handle(node, waiting, to, { ...command, customer });
@@ -174,10 +174,10 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
     return completeStep(node, { state, waiting: [...others, { ...to, command }] }, []);
   }
 
-  function message(node: NodeState, from: NodeId, received: Message | RowQuery | RowResponse) {
+  function onMessage(node: NodeState, from: NodeId, received: Message | RowQuery | RowResponse) {
     if (isRowQuery(received)) {
-      const row = service.rows?.(node.state).find((each) => rowKeyOf(each) === received.about) ?? null;
-      return { state: node, effects: [send(from, { ...received, kind: 'answer', row } as const)] };
+      const row = service.rows?.(node.state).find((each) => rowKeyOf(each) === received.rowKey) ?? null;
+      return { state: node, effects: [send(from, { ...received, kind: 'row-response', row } as const)] };
     }
     const order = isRowResponse(received) && node.waiting.find((each) => requestId(each) === received.id);
     if (!order)
@@ -199,13 +199,13 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
           return completeStep(null, { state, waiting: [] }, effects);
         }
         case 'request':
-          return request(node, { client: input.client, request: input.request }, input.command);
+          return onRequest(node, { client: input.client, request: input.request }, input.command);
         case 'message':
-          return message(node, input.from, input.message);
+          return onMessage(node, input.from, input.message);
         case 'timer':
           if (input.timer === retryTimer) return { state: node, effects: resendOutbox(node) };
-          return service.fire
-            ? applyStep(node, service.fire(node.state, input.timer))
+          return service.onTimer
+            ? applyStep(node, service.onTimer(node.state, input.timer))
             : { state: node, effects: [] };
       }
     },
@@ -215,18 +215,18 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
 /** A row query as an outbox message, so that it's retried: the owner may be down. */
 export const rowQueryMessage = (
   id: string,
-  about: RowKey,
+  rowKey: RowKey,
   correlationId: string,
 ): UnacknowledgedMessage<RowQuery> => ({
   id,
-  to: ownerOf[about.split(' ')[0] as keyof typeof ownerOf],
-  message: { kind: 'ask', id, about, correlationId },
+  to: ownerOf[rowKey.split(' ')[0] as keyof typeof ownerOf],
+  message: { kind: 'row-query', id, rowKey, correlationId },
 });
 
 const ownerOf = { user: 'users', order: 'orders' };
 
 const sendMessage = <Message>({ to, message }: UnacknowledgedMessage<Message>) => send(to, message);
 
-const isRowQuery = (message: { readonly kind: string }): message is RowQuery => message.kind === 'ask';
+const isRowQuery = (message: { readonly kind: string }): message is RowQuery => message.kind === 'row-query';
 export const isRowResponse = (message: { readonly kind: string }): message is RowResponse =>
-  message.kind === 'answer';
+  message.kind === 'row-response';

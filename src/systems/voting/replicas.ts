@@ -52,8 +52,8 @@ export function reportsAfter<State, Input, Output>(
   return Array.from({ length: replicas }, (_, index) => {
     const replica = index + 1;
     const replicaFaults = faults.filter((fault) => fault.replica === 'all' || fault.replica === replica);
-    const behind = replicaFaults.reduce((sum, fault) => sum + (fault.kind === 'lagging' ? fault.by : 0), 0);
-    const position = Math.max(0, delivered - behind);
+    const lag = replicaFaults.reduce((sum, fault) => sum + (fault.kind === 'lagging' ? fault.by : 0), 0);
+    const position = Math.max(0, delivered - lag);
     return { replica, position, state: stateAt(group, position, replicaFaults) };
   });
 }
@@ -64,10 +64,10 @@ function stateAt<State, Input, Output>(
   faults: readonly ReplicaFault<State>[],
 ): State {
   return log.slice(0, position).reduce((before, input, index) => {
-    const here = faults.filter((fault) => fault.kind !== 'lagging' && fault.position === index + 1);
-    const skipped = here.some((fault) => fault.kind === 'skipped-input');
+    const entryFaults = faults.filter((fault) => fault.kind !== 'lagging' && fault.position === index + 1);
+    const skipped = entryFaults.some((fault) => fault.kind === 'skipped-input');
     const after = skipped ? before : machine.apply(before, input).state;
-    return here.reduce(
+    return entryFaults.reduce(
       (state, fault) => (fault.kind === 'wrong-value' ? fault.corrupt(state) : state),
       after,
     );
@@ -81,7 +81,7 @@ function validateFault<State>(fault: ReplicaFault<State>, replicas: number): voi
   }
   const count = kind === 'lagging' ? fault.by : fault.position;
   if (!Number.isInteger(count) || count < 1) {
-    const what = kind === 'lagging' ? 'A replica must lag by' : 'A fault must start at entry';
-    throw new RangeError(`${what} 1 or more, but got ${count}.`);
+    const requirement = kind === 'lagging' ? 'A replica must lag by' : 'A fault must start at entry';
+    throw new RangeError(`${requirement} 1 or more, but got ${count}.`);
   }
 }

@@ -18,9 +18,9 @@ type WithState<Type, State> = Type extends { readonly state: unknown }
  * index of the first equal one.
  */
 export function vote<State>(reports: readonly ReplicaReport<State>[]): VoteDecision<State> {
-  const firstLike = (state: State) => reports.findIndex((other) => deepEqual(other.state, state));
+  const indexOfState = (state: State) => reports.findIndex((other) => deepEqual(other.state, state));
   const decision = voteOnBalances(
-    reports.map((report) => ({ ...report, state: new Map([['first', firstLike(report.state)]]) })),
+    reports.map((report) => ({ ...report, state: new Map([['first', indexOfState(report.state)]]) })),
   );
   if (decision.outcome === 'no-majority') return decision;
   return { ...decision, state: reports[decision.state.get('first')!]!.state };

@@ -43,7 +43,7 @@ function checkResponses(
     if (event.kind === 'invoke') requests.set(`${event.node} ${event.request}`, String(event.command));
     if (event.kind !== 'return') continue;
     const text = requests.get(`${event.node} ${event.request}`)!;
-    const responses = replayed.answers.get(text) ?? [];
+    const responses = replayed.responses.get(text) ?? [];
     if (!responses.includes(String(event.reply)))
       return `“${text}” received the response “${String(event.reply)}”. According to the log, the response should be ${responses.length === 0 ? 'none: the log does not contain the request' : responses.join(', or ')}.`;
   }

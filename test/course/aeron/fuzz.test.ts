@@ -9,6 +9,6 @@ it.each(seedRanges(120))(
   (first, last) =>
     cachedTest('seeds', [], () => {
       for (let seed = first; seed <= last; seed++)
-        expect(runFuzzCase(seed), `The fuzz case of seed ${seed}`).toEqual({ kind: 'kept' });
+        expect(runFuzzCase(seed), `The fuzz case of seed ${seed}`).toEqual({ kind: 'ok' });
     }),
 );

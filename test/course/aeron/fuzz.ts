@@ -9,9 +9,9 @@ import type { ClusterMessage } from '../../../src/systems/aeron/messages.ts';
 import { clusterInvariants } from '../../../src/systems/aeron/invariants.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import { timedAuction } from '../../../src/systems/aeron/services/timed-auction.ts';
-import { quick, type Timings } from '../../../src/systems/aeron/timings.ts';
+import { defaultTimings, type Timings } from '../../../src/systems/aeron/timings.ts';
 import {
-  keptUnless,
+  toCheckResult,
   parseScenario,
   runScenario,
   seededRandom,
@@ -42,7 +42,7 @@ export function runFuzzCase(
     timings,
     clients,
     retries: seed % 5 !== 0,
-    refusals: seed % 2,
+    rejections: seed % 2,
   });
   const checkInvariants = clusterInvariants();
   let violation: string | undefined;
@@ -56,8 +56,8 @@ export function runFuzzCase(
         () => (violation ??= `${node} answers a client although it is not the leader.`),
       );
     },
-    always: (world) => violation ?? checkInvariants(world),
-    inTheEnd: (trace, world) => keptUnless(checkFinalState(application)(trace, world)),
+    invariant: (world) => violation ?? checkInvariants(world),
+    finalCheck: (trace, world) => toCheckResult(checkFinalState(application)(trace, world)),
   };
   return runScenario(watched, scenario(watched), { trace: 'clients', checks: false }).checkResult;
 }
@@ -120,7 +120,7 @@ function generateFuzzCase(seed: number): FuzzCase {
   return {
     application: isTimed ? timedAuction : auction,
     members,
-    timings: hasShortTimeouts ? shortTimings : quick,
+    timings: hasShortTimeouts ? shortTimings : defaultTimings,
     scenario: (system) => parseScenario(lines.join('\n'), system),
   };
 }

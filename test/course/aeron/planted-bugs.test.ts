@@ -6,7 +6,7 @@ import { fuzzerWith } from './planted-bugs/mutation.ts';
 describe('a member of a cluster', () => {
   it.each(plantedBugs)('that $name is found in a fuzz case', async (bug) => {
     const runFuzzCase = await fuzzerWith(bug);
-    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed).kind === 'broken');
+    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed).kind === 'violated');
   });
 });
 
@@ -19,6 +19,6 @@ describe('the catalog of bugs', () => {
   it('does not change the model permanently', async () => {
     await fuzzerWith(plantedBugs[0]!);
     const runFuzzCase = await fuzzerWith({ name: 'makes no mistake' });
-    for (const seed of [1, 2, 3, 21]) expect(runFuzzCase(seed)).toEqual({ kind: 'kept' });
+    for (const seed of [1, 2, 3, 21]) expect(runFuzzCase(seed)).toEqual({ kind: 'ok' });
   });
 });

@@ -17,6 +17,6 @@ it.each(seedRanges(150))(
   (first, last) =>
     cachedTest('seeds', sources, () => {
       for (let seed = first; seed <= last; seed++)
-        if (checkSeed(seed).kind !== 'kept') throw new Error(describeFailure(seed));
+        if (checkSeed(seed).kind !== 'ok') throw new Error(describeFailure(seed));
     }),
 );

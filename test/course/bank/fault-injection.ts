@@ -9,7 +9,7 @@ import { readReferenceSolution } from '../../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import {
   runToCompletion,
-  keptUnless,
+  toCheckResult,
   printScenario,
   runScenario,
   formatRun,
@@ -23,7 +23,7 @@ const { components, ...functions } = await evaluateSolution(
 /** The capstone's bank, made of the reference solutions. */
 const solved = { ...functions, ...(components as object) } as unknown as BankComponents;
 
-export const checkSeed = (seed: number) => keptUnless(findViolation(solved, seed)?.sentence);
+export const checkSeed = (seed: number) => toCheckResult(findViolation(solved, seed)?.message);
 
 /** Describes the smallest run that violates the same property, with the command that repeats the whole run. */
 export function describeFailure(seed: number): string {
@@ -35,5 +35,5 @@ export function describeFailure(seed: number): string {
 export function describeRun(seed: number): string {
   const scenario = generateBankScenario(seed);
   const run = runScenario(bankSystem(solved), scenario);
-  return `${printScenario(scenario)}\n${formatRun(run)}${run.checkResult.kind === 'kept' ? '' : `\n${describeFailure(seed)}\n`}`;
+  return `${printScenario(scenario)}\n${formatRun(run)}${run.checkResult.kind === 'ok' ? '' : `\n${describeFailure(seed)}\n`}`;
 }

@@ -33,8 +33,8 @@ function figure8Space(hasRule: boolean): StateSpace<ClusterState, Action> {
   const space = createStateSpace<Nodes, RaftMessage>({
     nodes: { n1: server, n2: server, n3: server },
     faults: { timeouts: { 'n1 election': 3, 'n3 election': 3 } },
-    isSilent: ({ from, to }) => from !== 'n2' && to !== 'n2',
-    past: {
+    isIgnored: ({ from, to }) => from !== 'n2' && to !== 'n2',
+    history: {
       start: {},
       add: (past, nodes) =>
         Object.values<ClusterState['nodes']['n1']>(nodes).reduce<Committed>((committed, { state }) => {
@@ -44,10 +44,10 @@ function figure8Space(hasRule: boolean): StateSpace<ClusterState, Action> {
           return fresh.length > 0 ? { ...committed, ...Object.fromEntries(fresh) } : committed;
         }, past as Committed),
     },
-    broken: ({ past, nodes }) => {
+    violation: ({ history, nodes }) => {
       const lost = Object.values<ClusterState['nodes']['n1']>(nodes).some(
         ({ state: { log, role, commitIndex, currentTerm } }) =>
-          Object.entries(past as Committed).some(
+          Object.entries(history as Committed).some(
             ([at, [term, by]]) =>
               log.entries[Number(at)]?.term !== term &&
               (commitIndex > Number(at) || (role.kind === 'leader' && currentTerm > by)),
@@ -71,7 +71,7 @@ function applyAtomically(
   let after = space.after(before, move);
   if (move.kind === 'timeout') {
     while (after.nodes[move.node as 'n1'].state.role.kind !== 'candidate')
-      after = { ...space.after({ ...after, left: before.left }, move) };
+      after = { ...space.after({ ...after, faultBudget: before.faultBudget }, move) };
     return after;
   }
   const reply = after.packets.find(
@@ -91,7 +91,7 @@ const sources = [
 it('finds Figure 8 by exploring every interleaving, and proves that the commit rule prevents it', () =>
   cachedTest('figure-8', sources, () => {
     const { counterexample } = findCounterexample(figure8Space(false));
-    expect(counterexample?.broken).toBe('a committed entry is lost');
-    expect(counterexample?.moves).toHaveLength(13);
+    expect(counterexample?.violation).toBe('a committed entry is lost');
+    expect(counterexample?.actions).toHaveLength(13);
     expect(findCounterexample(figure8Space(true))).toMatchObject({ counterexample: null, isComplete: true });
   }));

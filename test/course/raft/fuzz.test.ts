@@ -10,6 +10,6 @@ it.each(seedRanges(4_000))(
   (first, last) =>
     cachedTest('seeds', [], () => {
       for (let seed = first; seed <= last; seed++)
-        if (runFuzzCase(seed).kind !== 'kept') throw new Error(describeFuzzFailure(seed));
+        if (runFuzzCase(seed).kind !== 'ok') throw new Error(describeFuzzFailure(seed));
     }),
 );

@@ -7,14 +7,14 @@ import {
   type RaftFuzzCase,
 } from '../../../src/systems/raft/fuzz/fuzz-case.ts';
 import {
-  keptUnless,
+  toCheckResult,
   printScenario,
   runScenario,
   shrink,
   formatCheckResult,
   formatRun,
   describeFailure,
-  together,
+  combineResults,
   type RunViolation,
   type CheckResult,
   type Trace,
@@ -24,22 +24,22 @@ import {
  * The cluster for a fuzz case. If the fuzz case ends with every fault healed, the final check also requires liveness.
  */
 export function fuzzCluster(
-  { cluster, mustRecover: recovers, healing }: RaftFuzzCase,
+  { cluster, mustRecover: recovers, healScript }: RaftFuzzCase,
   bug?: InjectedBug,
 ): Cluster {
   const system = clusterWithBug(cluster, bug);
   const wasHealed = ({ script }: Trace) => {
     const lines = new Set(script.map((line) => JSON.stringify(line)));
-    return healing.every((line) => lines.has(JSON.stringify(line)));
+    return healScript.every((line) => lines.has(JSON.stringify(line)));
   };
   return {
     ...system,
-    clients: { ...system.clients, retryAfter: 200, tries: 1_000 },
-    inTheEnd: (trace, world) => {
+    clients: { ...system.clients, retryAfter: 200, maxAttempts: 1_000 },
+    finalCheck: (trace, world) => {
       const isOver = recovers && world.now >= typicalRecoveryMs && wasHealed(trace);
-      return together([
-        system.inTheEnd!(trace, world),
-        keptUnless(isOver ? findLivenessViolation(trace, world) : undefined),
+      return combineResults([
+        system.finalCheck!(trace, world),
+        toCheckResult(isOver ? findLivenessViolation(trace, world) : undefined),
       ]);
     },
   };
@@ -56,7 +56,7 @@ export function runFuzzCase(seed: number, bug?: InjectedBug): CheckResult<RunVio
     options,
   ).checkResult;
   // Split votes can delay recovery, so rerun at full length before reporting a failure of the final check.
-  return shortRun.kind === 'broken' && shortRun.of === 'inTheEnd'
+  return shortRun.kind === 'violated' && shortRun.source === 'finalCheck'
     ? runScenario(system, fuzzCase.scenario, options).checkResult
     : shortRun;
 }
@@ -65,7 +65,7 @@ export function runFuzzCase(seed: number, bug?: InjectedBug): CheckResult<RunVio
 export function describeFuzzFailure(seed: number, bug?: InjectedBug): string {
   const rerunHint = `The whole fuzz case: npm run maintain -- fuzz --seed ${seed}`;
   const checkResult = runFuzzCase(seed, bug);
-  if (checkResult.kind !== 'broken') return `${formatCheckResult(checkResult)}\n${rerunHint}`;
+  if (checkResult.kind !== 'violated') return `${formatCheckResult(checkResult)}\n${rerunHint}`;
   const fuzzCase = generateRaftFuzzCase(seed);
   const shrunk = shrink(fuzzCluster(fuzzCase, bug), fuzzCase.scenario);
   if (!shrunk)
@@ -77,6 +77,6 @@ export function describeFuzzFailure(seed: number, bug?: InjectedBug): string {
 export function describeFuzzCase(seed: number): string {
   const fuzzCase = generateRaftFuzzCase(seed);
   const run = runScenario(fuzzCluster(fuzzCase), fuzzCase.scenario);
-  const failure = run.checkResult.kind === 'broken' ? `\n${describeFuzzFailure(seed)}\n` : '';
+  const failure = run.checkResult.kind === 'violated' ? `\n${describeFuzzFailure(seed)}\n` : '';
   return `${printScenario(fuzzCase.scenario)}\nThe cluster: ${JSON.stringify(fuzzCase.cluster)}\n\n${formatRun(run)}${failure}`;
 }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { clusterWithBug, type InjectedBug } from '../../../src/systems/raft/hunts/inject-bug.ts';
 import { createChecker, checkLinearizability, watchInvariants } from '../../../src/systems/raft/index.ts';
 import { generateRaftFuzzCase } from '../../../src/systems/raft/fuzz/fuzz-case.ts';
-import { kept, runScenario, type CheckResult } from '../../../src/sim/index.ts';
+import { ok, runScenario, type CheckResult } from '../../../src/sim/index.ts';
 import { clientBugs } from './planted-bugs/clients.ts';
 
 /**
@@ -22,11 +22,11 @@ function checkBothWays(seed: number, bug?: InjectedBug): readonly CheckResult['k
   let kinds: readonly CheckResult['kind'][] | undefined;
   const system = {
     ...clusterWithBug(cluster, bug),
-    always: (world) => (checkInvariants ??= watchInvariants(world, checker))()?.sentence,
-    inTheEnd(trace) {
-      const logs = [checker.log(), { entries: [], isCertain: false }];
+    invariant: (world) => (checkInvariants ??= watchInvariants(world, checker))()?.message,
+    finalCheck(trace) {
+      const logs = [checker.log(), { entries: [], isReliable: false }];
       kinds = logs.map((log) => checkLinearizability(trace, log).kind);
-      return kept;
+      return ok;
     },
   } satisfies ReturnType<typeof clusterWithBug>;
   runScenario(system, { ...scenario, until }, { checks: false, trace: 'clients' });
@@ -34,15 +34,15 @@ function checkBothWays(seed: number, bug?: InjectedBug): readonly CheckResult['k
 }
 
 it('the log-guided linearizability check agrees with the full search, on correct and buggy clusters', () => {
-  const buggyResults = { kept: 0, broken: 0, unknown: 0 };
+  const buggyResults = { ok: 0, violated: 0, unknown: 0 };
   for (let seed = 1; seed <= 12; seed++) {
-    expect(checkBothWays(seed), `seed ${seed}`).toEqual(['kept', 'kept']);
+    expect(checkBothWays(seed), `seed ${seed}`).toEqual(['ok', 'ok']);
     for (const bug of clientBugs) {
-      const [withLog = 'kept', withoutLog = 'kept'] = checkBothWays(seed, bug) ?? [];
+      const [withLog = 'ok', withoutLog = 'ok'] = checkBothWays(seed, bug) ?? [];
       expect(withLog, `seed ${seed}, a server that ${bug.name}`).toBe(withoutLog);
       buggyResults[withLog] += 1;
     }
   }
-  expect(buggyResults).toEqual({ kept: expect.any(Number), broken: expect.any(Number), unknown: 0 });
-  expect(buggyResults.broken).toBeGreaterThan(5);
+  expect(buggyResults).toEqual({ ok: expect.any(Number), violated: expect.any(Number), unknown: 0 });
+  expect(buggyResults.violated).toBeGreaterThan(5);
 });

@@ -19,13 +19,13 @@ describe('a Raft server', () => {
   it.each(plantedBugs.filter((bug) => 'scenario' in bug))(
     'that $name breaks an invariant in the scenario $scenario',
     (bug) => {
-      expect(judgementOn(bug.scenario)).toBe('kept');
-      expect(judgementOn(bug.scenario, bug)).toBe('broken');
+      expect(judgementOn(bug.scenario)).toBe('ok');
+      expect(judgementOn(bug.scenario, bug)).toBe('violated');
     },
   );
 
   it.each(plantedBugs.filter((bug) => 'seed' in bug))('that $name is found in a fuzz case', (bug) =>
-    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed, bug).kind === 'broken'),
+    expectFuzzingFindsBug(bug, (seed) => runFuzzCase(seed, bug).kind === 'violated'),
   );
 });
 

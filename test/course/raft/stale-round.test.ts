@@ -12,19 +12,19 @@ const options = clusterOptionsFor(parseScenario(text));
 describe('a heartbeat that is delayed until its sender leads a later term', () => {
   it.each(Array.from({ length: 20 }, (_, nth) => nth + 1))('confirms no read with seed %i', (seed) => {
     const system = clusterWithBug(options);
-    expect(runScenario(system, { ...parseScenario(text, system), seed }).checkResult.kind).toBe('kept');
+    expect(runScenario(system, { ...parseScenario(text, system), seed }).checkResult.kind).toBe('ok');
   });
 
-  const buggy = clusterWithBug(options, { around: echoesEveryRound });
+  const buggy = clusterWithBug(options, { wrap: echoesEveryRound });
 
   it('violates an invariant if the follower echoes its round', () => {
-    expect(runScenario(buggy, parseScenario(text, buggy)).failure?.sentence).toContain(
+    expect(runScenario(buggy, parseScenario(text, buggy)).failure?.message).toContain(
       'n1 counts round 20 as acknowledged by n2',
     );
   });
 
   it('then causes a stale read, if the invariant does not stop the run', () => {
-    const unchecked = { ...buggy, always: undefined };
-    expect(runScenario(unchecked, parseScenario(text, buggy)).failure?.sentence).toMatch(/c3’s “get x”.* 1,/);
+    const unchecked = { ...buggy, invariant: undefined };
+    expect(runScenario(unchecked, parseScenario(text, buggy)).failure?.message).toMatch(/c3’s “get x”.* 1,/);
   });
 });

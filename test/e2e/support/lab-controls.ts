@@ -23,8 +23,8 @@ export const serverButton = (lab: Locator, name: string) =>
 /** Repeats a solution to a bug hunt in the lab, which must show that hunt's cluster. */
 export async function performSolution(lab: Locator, hunt: Hunt, solution: string): Promise<void> {
   const runs = runHunt(hunt, solution);
-  if ('sentence' in runs) throw new Error(runs.sentence);
-  const { scenario, run } = runs.hunted;
+  if ('message' in runs) throw new Error(runs.message);
+  const { scenario, run } = runs.buggy;
   const messages = [...messagesOf(run.trace).values()];
   const actions = scenario.script.map(({ at, intervention: what }) => {
     // A script can name a message before it's sent, but a reader selects it in flight.

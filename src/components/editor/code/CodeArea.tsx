@@ -48,7 +48,7 @@ export function CodeArea({ editing, findOpeningLines, onSave, ...editor }: CodeA
     takeOver();
     setReady(true);
   }, []);
-  const [saved, setSaved] = useState<{ readonly sentence: string; readonly time: number }>();
+  const [saved, setSaved] = useState<{ readonly message: string; readonly time: number }>();
   const [printing, setPrinting] = useState(false);
   useEffect(
     () =>
@@ -76,7 +76,7 @@ export function CodeArea({ editing, findOpeningLines, onSave, ...editor }: CodeA
   function onKeyDown(event: KeyboardEvent) {
     if (!isSave(event)) return;
     event.preventDefault(); // otherwise the browser would save the page
-    setSaved({ sentence: onSave(), time: event.timeStamp });
+    setSaved({ message: onSave(), time: event.timeStamp });
   }
   return (
     // Handles keys from any focused descendant: the placeholder, the editor or one of its popups.
@@ -118,7 +118,7 @@ export function CodeArea({ editing, findOpeningLines, onSave, ...editor }: CodeA
       )}
       {/* The text stays until the next key, so that a braille display has time to show it. */}
       <div className={saved && styles.status} aria-live="polite">
-        {saved && <span key={saved.time}>{saved.sentence}</span>}
+        {saved && <span key={saved.time}>{saved.message}</span>}
       </div>
     </div>
   );

@@ -23,10 +23,10 @@ function textIn(node: Node): string {
 /**
  * Reads the element's current text.
  *
- * @param like the result ends in a newline if this text does
+ * @param original the result ends in a newline if this text does
  */
-export const readEditableText = (code: HTMLElement, like: string): string =>
-  textIn(code).replace(/\n$/, '') + (like.endsWith('\n') ? '\n' : '');
+export const readEditableText = (code: HTMLElement, original: string): string =>
+  textIn(code).replace(/\n$/, '') + (original.endsWith('\n') ? '\n' : '');
 
 /** The caret, if it is in this code. */
 export function readCaretOffsets(code: HTMLElement): Caret | undefined {
@@ -51,8 +51,8 @@ export function redrawKeepingCaret(code: HTMLElement, draw: () => void): void {
   draw();
   if (!caret) return;
   const change = minimalChange(before, textIn(code));
-  const place = (offset: number) => domPositionOf(code, mapOffsetThroughChange(offset, change));
-  getSelection()?.setBaseAndExtent(...place(caret.anchor), ...place(caret.head));
+  const positionAt = (offset: number) => domPositionOf(code, mapOffsetThroughChange(offset, change));
+  getSelection()?.setBaseAndExtent(...positionAt(caret.anchor), ...positionAt(caret.head));
 }
 
 function domPositionOf(code: HTMLElement, offset: number): [Node, number] {

@@ -39,7 +39,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
   const { run, now } = props.playback;
   const element = useRef<HTMLElement>(null);
   const layout = (useElementWidth(element) ?? 0) < minWideWidth ? 'narrow' : 'wide';
-  const places = useMemo(() => clusterLayout(run.trace.nodes, layout), [run.trace.nodes, layout]);
+  const geometry = useMemo(() => clusterLayout(run.trace.nodes, layout), [run.trace.nodes, layout]);
   const frame = useMemo(
     () => clusterDiagramFrame(run, now, layout, findElectionTimerName),
     [run, now, layout],
@@ -51,7 +51,7 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
       <FrameView
         frame={frame}
         onlyLayout={layout}
-        overlay={<Network {...props} {...{ places, cluster }} />}
+        overlay={<Network {...props} {...{ geometry, cluster }} />}
       />
       <p className={styles.facts}>
         {cuts.length > 0 && `Cut links: ${formatCuts(cuts)}. `}
@@ -75,18 +75,18 @@ export function ClusterDiagram(props: ClusterDiagramProps) {
 }
 
 interface NetworkProps extends ClusterDiagramProps {
-  readonly places: ClusterLayout;
+  readonly geometry: ClusterLayout;
   readonly cluster: ClusterFrame;
 }
 
-function Network({ playback, selected, onSelect, places, cluster }: NetworkProps) {
-  const { width, height, rects } = places;
-  const { links, cut, crosses } = drawLinks(places, cluster.cuts);
+function Network({ playback, selected, onSelect, geometry, cluster }: NetworkProps) {
+  const { width, height, rects } = geometry;
+  const { links, cut, crosses } = drawLinks(geometry, cluster.cuts);
   const viewBox = `0 0 ${width} ${height}`;
   const chosen = cluster.flights.filter(
     ({ flight }) => selected?.kind === 'message' && flight.number === selected.number,
   );
-  const percent = (part: number, whole: number) => `${(100 * part) / whole}%`;
+  const percent = (part: number, total: number) => `${(100 * part) / total}%`;
   return (
     <>
       <svg className={styles.layer} viewBox={viewBox} aria-hidden>
@@ -94,14 +94,14 @@ function Network({ playback, selected, onSelect, places, cluster }: NetworkProps
         <path className={styles.cut} d={cut} />
         <path className={styles.crosses} d={crosses} data-cuts />
       </svg>
-      <MovingMessages {...{ playback, places, viewBox }} />
+      <MovingMessages {...{ playback, geometry, viewBox }} />
       {!playback.isPlaying && (
         // The lab has a menu of the same messages for the keyboard.
         <svg className={styles.layer} viewBox={viewBox} aria-hidden>
           <g className={styles.chosen}>
-            <Traffic paths={drawTraffic(places, chosen)} />
+            <Traffic paths={drawTraffic(geometry, chosen)} />
           </g>
-          {placeMessageLabels(places, cluster.flights).map(({ flight: { number }, tip: [x, y], label }) => (
+          {placeMessageLabels(geometry, cluster.flights).map(({ flight: { number }, tip: [x, y], label }) => (
             <g
               key={number}
               className={styles.message}
@@ -153,19 +153,19 @@ const Traffic = ({ paths }: { readonly paths?: TrafficPaths }) =>
  */
 function MovingMessages({
   playback: { run, clock },
-  places,
+  geometry,
   viewBox,
-}: Pick<NetworkProps, 'playback' | 'places'> & { readonly viewBox: string }) {
+}: Pick<NetworkProps, 'playback' | 'geometry'> & { readonly viewBox: string }) {
   const layer = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const elements = layer.current!.querySelectorAll('path');
     function draw() {
-      const paths = drawTraffic(places, clusterFrameAt(run, clock.now()).flights);
+      const paths = drawTraffic(geometry, clusterFrameAt(run, clock.now()).flights);
       trafficParts.forEach((part, index) => elements[index]!.setAttribute('d', paths[part]));
     }
     draw();
     return clock.subscribe(draw);
-  }, [run, clock, places]);
+  }, [run, clock, geometry]);
   return (
     <div ref={layer} className={styles.layer} data-moving>
       <svg className={styles.layer} viewBox={viewBox} aria-hidden>

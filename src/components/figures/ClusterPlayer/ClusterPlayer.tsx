@@ -54,7 +54,7 @@ export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProp
         {caption}
       </p>
       <ClusterDiagram {...diagram} />
-      {!isQuiet && <Announcer sentence={isPlaying ? '' : caption} />}
+      {!isQuiet && <Announcer message={isPlaying ? '' : caption} />}
     </div>
   );
 }

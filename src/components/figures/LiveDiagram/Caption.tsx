@@ -16,18 +16,18 @@ const outcomeLeads = { ok: '✓ Outcome:', stalled: 'Outcome:', failed: '✗ Out
 export function Caption({
   step: { caption, outcome, isGoalMet },
   goal,
-  previousPrediction: prediction,
+  previousPrediction,
   choice,
 }: CaptionProps) {
-  const isRight = choice === prediction?.answer;
+  const isRight = choice === previousPrediction?.answer;
   return (
     <>
       <p>
-        {prediction && choice !== undefined && (
+        {previousPrediction && choice !== undefined && (
           <Lead kind={isRight ? 'ok' : 'failed'}>
             {isRight
               ? '✓ Correct.'
-              : `✗ Not quite. The answer is “${prediction.options[prediction.answer]}”.`}
+              : `✗ Not quite. The answer is “${previousPrediction.options[previousPrediction.answer]}”.`}
           </Lead>
         )}
         {outcome && <Lead kind={outcome.kind}>{outcomeLeads[outcome.kind]}</Lead>}

@@ -212,19 +212,19 @@ function Box({ drawn: { box, rect, name, status, controls, timer, sections }, be
       )}
       {controls && canCrash && <PowerIcon position={centerOf(controls)} />}
       {timer && <TimerRing position={centerOf(timer)} left={box.timeLeft!} />}
-      {sections.map(({ storage, rect: area, label, notes, items }, index) => (
+      {sections.map(({ storage, rect: sectionRect, label, notes, items }, index) => (
         <g key={index} className={styles.section} data-storage={storage}>
           {label && (
             <>
-              <rect className={styles.area} {...rectOf(area)} rx={5} />
-              <StorageIcon storage={storage} position={[area[0] + 11, centerOf(label.rect)[1]]} />
+              <rect className={styles.area} {...rectOf(sectionRect)} rx={5} />
+              <StorageIcon storage={storage} position={[sectionRect[0] + 11, centerOf(label.rect)[1]]} />
               <SvgText {...label} />
             </>
           )}
           {notes.map((note, textIndex) => (
             <SvgText key={textIndex} {...note} />
           ))}
-          {items.map(({ key, row, rect: place, texts }) => (
+          {items.map(({ key, row, rect: itemRect, texts }) => (
             <g
               key={key}
               className={styles.item}
@@ -238,7 +238,7 @@ function Box({ drawn: { box, rect, name, status, controls, timer, sections }, be
                   row.isWrong ? 'wrong' : 'index' in row && !row.isPending ? 'committed' : undefined
                 }
                 data-pending={(row.isPending && !('index' in row)) || undefined}
-                {...rectOf(place)}
+                {...rectOf(itemRect)}
                 rx={3}
               />
               {texts.map((text, textIndex) => (

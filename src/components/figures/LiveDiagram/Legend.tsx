@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { DiagramLegend as Meanings } from '../../../figures/diagram/diagram.ts';
+import type { DiagramLegend } from '../../../figures/diagram/diagram.ts';
 import type { DiagramFrame } from '../../../figures/diagram/frame.ts';
 import { StorageIcon, TimerRing } from './icons.tsx';
 import styles from './FrameView.module.css';
@@ -18,7 +18,7 @@ export const LegendEntry = ({ text, children }: { readonly text: string; readonl
 );
 
 interface LegendProps {
-  readonly meanings: Meanings | undefined;
+  readonly meanings: DiagramLegend | undefined;
   readonly frame: DiagramFrame;
   /** Further entries. */
   readonly children?: ReactNode;

@@ -32,7 +32,7 @@ export function BalanceTable({ lanes, correctBalances, delivered }: BalanceTable
             <th scope="row">
               <div className="ls-server">
                 Replica {replica}
-                <small>{opinionLabels[voteStatus]}</small>
+                <small>{voteStatusLabels[voteStatus]}</small>
               </div>
             </th>
             {cells.map((cell, index) => (
@@ -60,7 +60,7 @@ export function BalanceTable({ lanes, correctBalances, delivered }: BalanceTable
   );
 }
 
-const opinionLabels: Readonly<Record<ReplicaVoteStatus, string>> = {
+const voteStatusLabels: Readonly<Record<ReplicaVoteStatus, string>> = {
   agrees: '✓ agrees',
   suspect: '✗ suspect',
   lagging: '… lagging',

@@ -35,7 +35,7 @@ export function ReplicaVoting() {
     setWanted(play);
   }
   const start = { ...voting, delivered: 0 };
-  const { lanes, correctBalances, sentence, truthSentence } = buildVotingView(voting);
+  const { lanes, correctBalances, description, correctnessNote } = buildVotingView(voting);
 
   return (
     <Panel className={styles.stage} aria-label="Replicas and a voter">
@@ -43,8 +43,8 @@ export function ReplicaVoting() {
       <div className={styles.verdict}>
         {/* During playback, a screen reader would announce every step. */}
         <div className={styles.sentences} aria-live={isPlaying ? 'off' : 'polite'}>
-          <p className={styles.said}>{sentence}</p>
-          <p className={styles.aside}>{truthSentence}</p>
+          <p className={styles.said}>{description}</p>
+          <p className={styles.aside}>{correctnessNote}</p>
         </div>
         <ButtonRow className={styles.controls}>
           <Button onClick={() => go(deliverNextLogEntry(voting))} aria-disabled={isOver}>

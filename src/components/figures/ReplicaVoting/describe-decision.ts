@@ -33,11 +33,11 @@ export function describeDecision(
 }
 
 /** Says whether the decision is correct, which the voter itself can't know. */
-export function describeVoteCorrectness(decision: VoteDecision<Cents>, truth: readonly Cents[]): string {
+export function describeVoteCorrectness(decision: VoteDecision<Cents>, balances: readonly Cents[]): string {
   if (decision.outcome === 'no-majority') {
-    return `The correct balance is ${formatEuros(truth.at(-1)!)}, but the voter only sees the reports.`;
+    return `The correct balance is ${formatEuros(balances.at(-1)!)}, but the voter only sees the reports.`;
   }
-  const correct = truth[decision.position]!;
+  const correct = balances[decision.position]!;
   return decision.state === correct
     ? `The correct balance is ${formatEuros(correct)}, so the voter is right.`
     : `The correct balance is ${formatEuros(correct)}. The voter is wrong, and can’t detect it.`;
@@ -47,14 +47,14 @@ export const formatEuros = (cents: Cents): string => String(cents / 100);
 
 function whyNoMajority(reports: readonly ReplicaReport<Cents>[]): string {
   const furthest = Math.max(...reports.map(({ position }) => position));
-  const there = reports.filter(({ position }) => position === furthest);
-  const states = new Set(there.map(({ state }) => state));
+  const latestReports = reports.filter(({ position }) => position === furthest);
+  const states = new Set(latestReports.map(({ state }) => state));
   const needed = Math.floor(reports.length / 2) + 1;
   if (reports.length === 2 && states.size === 2) {
     return `After entry ${furthest}, the two replicas differ, and the voter can’t tell which is wrong.`;
   }
   if (states.size === 1) {
-    const some = there.length === 1 ? 'one replica has' : `${there.length} replicas have`;
+    const some = latestReports.length === 1 ? 'one replica has' : `${latestReports.length} replicas have`;
     return `Only ${some} reached entry ${furthest}, and a majority is ${needed}.`;
   }
   return `After entry ${furthest}, there are ${states.size} different balances, and none is reported by ${needed} of ${reports.length}.`;

@@ -21,7 +21,7 @@ const opinions = (voting: VotingState) => buildVotingView(voting).lanes.map(({ v
 describe('the initial state', () => {
   it('shows a suspect before the learner changes anything', () => {
     expect(opinions(initialState)).toEqual(['agrees', 'agrees', 'suspect']);
-    expect(buildVotingView(initialState).sentence).toBe(
+    expect(buildVotingView(initialState).description).toBe(
       'Agreed. After entry 5, 2 of 3 replicas report 95. Replica 3 is suspected to be faulty.',
     );
   });
@@ -37,25 +37,25 @@ describe('the voter', () => {
   it('cannot tell which of two is wrong', () => {
     const two = voting({ replicas: 2, faulty: 1, kinds: ['wrong-value'] });
     expect(opinions(two)).toEqual(['undecided', 'undecided']);
-    expect(buildVotingView(two).sentence).toContain('the voter can’t tell which is wrong');
+    expect(buildVotingView(two).description).toContain('the voter can’t tell which is wrong');
   });
 
   it('distinguishes a late replica from a wrong one', () => {
     const late = voting({ faulty: 1, kinds: ['lagging'] });
     expect(opinions(late)).toEqual(['agrees', 'agrees', 'lagging']);
     expect(buildVotingView(late).lanes[2]!.cells.every((cell) => !cell?.wrong)).toBe(true);
-    expect(buildVotingView(late).sentence).toContain('Replica 3 is lagging.');
+    expect(buildVotingView(late).description).toContain('Replica 3 is lagging.');
   });
 
   it('waits while too few replicas have reached the entry', () => {
-    const waiting = buildVotingView(voting({ faulty: 2, kinds: ['lagging'] })).sentence;
+    const waiting = buildVotingView(voting({ faulty: 2, kinds: ['lagging'] })).description;
     expect(waiting).toContain('Only one replica has reached entry 8, and a majority is 2.');
   });
 
   it('accepts a bug that all replicas share, and the figure says so', () => {
     const bug = buildVotingView(voting({ commonBug: true }));
     expect(bug.lanes.map(({ voteStatus }) => voteStatus)).toEqual(['agrees', 'agrees', 'agrees']);
-    expect(bug.truthSentence).toBe('The correct balance is 175. The voter is wrong, and can’t detect it.');
+    expect(bug.correctnessNote).toBe('The correct balance is 175. The voter is wrong, and can’t detect it.');
   });
 
   it.each([1, 2, 3, 4, 5, 6, 7])(
@@ -63,14 +63,14 @@ describe('the voter', () => {
     (replicas) => {
       for (let faulty = 0; 2 * faulty < replicas; faulty++) {
         for (const kinds of [['wrong-value'], ['skipped-input'], ['wrong-value', 'skipped-input']] as const) {
-          const { lanes, truthSentence } = buildVotingView(voting({ replicas, faulty, kinds }));
+          const { lanes, correctnessNote } = buildVotingView(voting({ replicas, faulty, kinds }));
           const suspects = lanes
             .filter(({ voteStatus }) => voteStatus === 'suspect')
             .map(({ replica }) => replica);
           expect(suspects).toEqual(
             Array.from({ length: faulty }, (_, index) => replicas - faulty + 1 + index),
           );
-          expect(truthSentence).toContain('the voter is right');
+          expect(correctnessNote).toContain('the voter is right');
         }
       }
     },

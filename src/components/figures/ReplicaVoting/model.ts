@@ -51,8 +51,8 @@ export interface VotingView {
   readonly lanes: readonly ReplicaRow[];
   /** The correct balance after each entry that was sent. */
   readonly correctBalances: readonly Cents[];
-  readonly sentence: string;
-  readonly truthSentence: string;
+  readonly description: string;
+  readonly correctnessNote: string;
 }
 
 type Command = Cents;
@@ -96,7 +96,7 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
     const replica = index + 1;
     return {
       replica,
-      voteStatus: opinionOf(decision, replica, reports[index]!.position),
+      voteStatus: voteStatusOf(decision, replica, reports[index]!.position),
       cells: transactionAmounts.map((_, entry) => {
         const balance = balances[entry];
         if (balance === undefined) return undefined;
@@ -111,8 +111,8 @@ export function buildVotingView({ settings, delivered }: VotingState): VotingVie
   return {
     lanes,
     correctBalances,
-    sentence: describeDecision(reports, decision, delivered),
-    truthSentence: describeVoteCorrectness(decision, [0, ...correctBalances]),
+    description: describeDecision(reports, decision, delivered),
+    correctnessNote: describeVoteCorrectness(decision, [0, ...correctBalances]),
   };
 }
 
@@ -129,7 +129,7 @@ function histories(group: Group, delivered: number): Cents[][] {
   return balances;
 }
 
-function opinionOf(decision: VoteDecision<Cents>, replica: number, position: number): ReplicaVoteStatus {
+function voteStatusOf(decision: VoteDecision<Cents>, replica: number, position: number): ReplicaVoteStatus {
   if (decision.lagging.includes(replica)) return 'lagging';
   if (decision.outcome === 'no-majority') return 'undecided';
   if (decision.suspects.includes(replica)) return 'suspect';

@@ -83,7 +83,7 @@ const EventDetails = memo(function EventDetails({
   const others = Array.from({ length: end - start }, (_, offset) => start + offset).filter(
     (each) => each !== selected,
   );
-  const message = 'id' in event ? index.ofMessage.get(event.id)?.[0]?.message : dataOf(event);
+  const message = 'id' in event ? index.flightsById.get(event.id)?.[0]?.message : dataOf(event);
   return (
     <>
       <p className={styles.title}>
@@ -205,15 +205,19 @@ function FullState({ name, state }: { name: string; state: unknown }) {
 
 function MessageDetails({ flight, label }: { readonly flight: MessageFlight; readonly label: string }) {
   const { id, from, to, message, request, sentAt, copy, end } = flight;
-  const why = { loss: 'dropped at random or by the scenario', cut: 'the link is cut', down: `${to} is down` };
-  const lost = end?.lost == null ? '' : `, lost: ${why[end.lost]}`;
+  const reasons = {
+    loss: 'dropped at random or by the scenario',
+    cut: 'the link is cut',
+    down: `${to} is down`,
+  };
+  const lost = end?.lost == null ? '' : `, lost: ${reasons[end.lost]}`;
   return (
     <>
       <p className={styles.title}>
         {from} to {to}: {label}
       </p>
-      <Facts
-        facts={[
+      <FieldList
+        fields={[
           ['sent at', `${sentAt} ms`],
           ['ends at', end === null ? 'after the end of this run' : `${end.at} ms${lost}`],
           ['message', `#${id}${copy ? ', duplicated by the network' : ''}`],
@@ -240,11 +244,11 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
       </p>
       {server ? (
         <>
-          <Facts
-            facts={[
+          <FieldList
+            fields={[
               ['currentTerm', String(server.currentTerm)],
               ['votedFor', server.votedFor ?? 'nobody'],
-              ...roleFacts(server),
+              ...roleFields(server),
               ['commitIndex', String(server.commitIndex)],
               ['lastApplied', String(server.lastApplied)],
               ...(server.members ? [['members', server.members.join(' ')] as const] : []),
@@ -259,29 +263,29 @@ function NodeDetails({ node }: { readonly node: NodeFrame }) {
           <Log server={server} />
         </>
       ) : (
-        <Facts facts={fieldsOf(state)} />
+        <FieldList fields={fieldsOf(state)} />
       )}
     </>
   );
 }
 
-function roleFacts({ role, leader, votes, nextIndex, matchIndex }: RaftServerState) {
-  const facts: (readonly [string, string])[] = [];
-  if (role === 'follower') facts.push(['leader', leader ?? 'unknown']);
-  if (votes.length > 0) facts.push(['votes', votes.join(' ')]);
+function roleFields({ role, leader, votes, nextIndex, matchIndex }: RaftServerState) {
+  const fields: (readonly [string, string])[] = [];
+  if (role === 'follower') fields.push(['leader', leader ?? 'unknown']);
+  if (votes.length > 0) fields.push(['votes', votes.join(' ')]);
   const each = (record: Readonly<Record<string, number>>) =>
     Object.entries(record)
       .map(([name, index]) => `${name} ${index}`)
       .join(', ');
-  if (nextIndex) facts.push(['nextIndex', each(nextIndex)]);
-  if (matchIndex) facts.push(['matchIndex', each(matchIndex)]);
-  return facts;
+  if (nextIndex) fields.push(['nextIndex', each(nextIndex)]);
+  if (matchIndex) fields.push(['matchIndex', each(matchIndex)]);
+  return fields;
 }
 
-function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
+function FieldList({ fields }: { readonly fields: readonly (readonly [string, ReactNode])[] }) {
   return (
     <dl className={styles.facts}>
-      {facts.map(([name, value]) => (
+      {fields.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>{value}</dd>
@@ -293,7 +297,7 @@ function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNod
 
 /** The newest log entries, newest first. */
 function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: RaftServerState }) {
-  const { after, entries } = log;
+  const { base, entries } = log;
   const from = Math.max(0, entries.length - shown);
   const how = (index: number) =>
     index <= lastApplied ? 'applied' : index <= commitIndex ? 'committed' : 'not committed';
@@ -302,7 +306,7 @@ function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: R
       <ol className={styles.entries} aria-label="Log, newest entry first">
         {entries
           .slice(from)
-          .map((entry, at) => ({ entry, index: after.index + from + at + 1 }))
+          .map((entry, at) => ({ entry, index: base.index + from + at + 1 }))
           .reverse()
           .map(({ entry, index }) => (
             <li key={index}>
@@ -311,9 +315,9 @@ function Log({ server: { log, commitIndex, lastApplied } }: { readonly server: R
           ))}
       </ol>
       {from > 0 && <p className={styles.aside}>And {from} earlier entries.</p>}
-      {after.index > 0 && (
+      {base.index > 0 && (
         <p className={styles.aside}>
-          All entries up to {after.index}, of term {after.term}, are in a snapshot.
+          All entries up to {base.index}, of term {base.term}, are in a snapshot.
         </p>
       )}
     </>

@@ -23,8 +23,8 @@ interface Round {
 
 /** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
 export function CoreReview() {
-  const { cards: scored, correct, missed, unanswered, practice } = useCoreReviewResult();
-  const total = scored.length;
+  const { cards, correct, missed, unanswered, practice } = useCoreReviewResult();
+  const total = cards.length;
   const next = nextStep(coreSteps, coreReviewPath)!;
   const [round, setRound] = useState<Round>();
   const id = round?.cards[0];
@@ -49,8 +49,8 @@ export function CoreReview() {
           key={id}
           id={id}
           position={
-            scored.includes(id)
-              ? `Card ${scored.indexOf(id) + 1} of ${total}`
+            cards.includes(id)
+              ? `Card ${cards.indexOf(id) + 1} of ${total}`
               : `Practice ${practice.cards.indexOf(id) + 1} of ${practice.cards.length}`
           }
           nextLabel={round.cards.length > 1 ? 'Next card' : 'See your score'}

@@ -56,7 +56,7 @@ interface FaultSliderProps {
   readonly fault: DraggableFault;
   /** The distance from the track down to its marker on a lane, in pixels, if it has one. */
   readonly markerY?: number | undefined;
-  readonly places: Pick<LanesLayout, 'width' | 'xOf' | 'timeAt'>;
+  readonly layout: Pick<LanesLayout, 'width' | 'xOf' | 'timeAt'>;
   readonly at: Time;
   readonly timeOf: (at: Time) => string;
   /** Whether its label includes the time, because there's no axis to read it from. */
@@ -71,7 +71,7 @@ interface FaultSliderProps {
 export function FaultSlider({
   fault,
   markerY,
-  places,
+  layout,
   at,
   timeOf,
   showsTime,
@@ -80,7 +80,7 @@ export function FaultSlider({
 }: FaultSliderProps) {
   const { from, to, step } = fault;
   const label = showsTime ? `${fault.label} at ${timeOf(at)}` : fault.label;
-  const { xOf, width } = places;
+  const { xOf, width } = layout;
   /** The distance from the handle's center to where the drag started, in pixels. */
   const grabOffset = useRef(0);
   const moveTo = (target: Time) => {
@@ -122,7 +122,7 @@ export function FaultSlider({
           event.currentTarget.setPointerCapture(event.pointerId);
         }}
         onPointerMove={(event) =>
-          isDragging(event) && moveTo(places.timeAt(pointerX(event) - grabOffset.current))
+          isDragging(event) && moveTo(layout.timeAt(pointerX(event) - grabOffset.current))
         }
         onKeyDown={(event) => {
           const target = timeAfterKey(event, at, fault);

@@ -55,7 +55,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const failingSeeds = useMemo(() => seedFailureFlagsAt(demo, at, isFixed), [demo, at, isFixed]);
   const failureCount = failingSeeds.reduce((sum, each) => sum + each, 0);
   const outcome = describeRun(demo, run, isFixed, failureCount);
-  const sentence = `${isReplay ? 'This is the first run again, with the fix. ' : ''}${outcome.sentence}`;
+  const sentence = `${isReplay ? 'This is the first run again, with the fix. ' : ''}${outcome.description}`;
 
   const change = (to: Partial<DemoInput>) => {
     stop();
@@ -95,7 +95,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             {...{ demo, picture, width }}
             now={openQuestion?.at ?? now}
             highlight={openQuestion && highlight}
-            hidesTruth={prediction !== undefined && !isOver}
+            hidesDescription={prediction !== undefined && !isOver}
             handle={{ at, isPulsing: !isMoved, onMove: isOver ? (at) => change({ at }) : undefined }}
           />
           {!openQuestion && (
@@ -193,7 +193,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             )}
           </div>
         )}
-        <Announcer sentence={isOver ? `${outcome.headline} ${sentence}` : ''} />
+        <Announcer message={isOver ? `${outcome.headline} ${sentence}` : ''} />
         {storageWarning}
       </div>
       {isPrinting && <PrintedDemo demo={demo} width={assumedWidth} />}

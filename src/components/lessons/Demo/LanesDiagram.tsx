@@ -16,7 +16,7 @@ import styles from './LanesDiagram.module.css';
 interface LanesDiagramProps {
   readonly picture: Lanes;
   readonly legend: DemoLegendLabels | undefined;
-  readonly places: LanesLayout;
+  readonly layout: LanesLayout;
   /** What happens later is hidden. */
   readonly now: Time;
   readonly timeOf: (at: Time) => string;
@@ -25,28 +25,28 @@ interface LanesDiagramProps {
   /** The handle's lane and time. */
   readonly held?: (Pick<DraggableFault, 'on' | 'sign'> & { readonly at: Time }) | undefined;
   /** Until this time, the last lane is the same in the other scenario. */
-  readonly alikeUntil?: Time | undefined;
+  readonly identicalUntil?: Time | undefined;
 }
 
 /** Lanes with their messages, labels and time axis. */
 export function LanesDiagram({
   picture: fullRun,
   legend,
-  places,
+  layout,
   now,
   timeOf,
   highlight,
   held,
-  alikeUntil,
+  identicalUntil,
 }: LanesDiagramProps) {
-  const { width, height, axis, xOf, hasNamesAbove, time } = places;
+  const { width, height, axis, xOf, hasNamesAbove, time } = layout;
   const picture = truncateLanes(fullRun, now);
   const boxNamed = (name: string | undefined) =>
-    places.lanes[picture.lanes.findIndex((lane) => lane.name === name)];
-  const [highlightedBox, handleBox, last] = [boxNamed(highlight), boxNamed(held?.on), places.lanes.at(-1)!];
+    layout.lanes[picture.lanes.findIndex((lane) => lane.name === name)];
+  const [highlightedBox, handleBox, last] = [boxNamed(highlight), boxNamed(held?.on), layout.lanes.at(-1)!];
   const marker = held && handleBox && { x: xOf(held.at), y: handleBox.y };
-  const { labels, footnotes } = placeLabels(picture, places, now, marker, legend?.off);
-  const ticks = axisTicks(places, timeOf);
+  const { labels, footnotes } = placeLabels(picture, layout, now, marker, legend?.off);
+  const ticks = axisTicks(layout, timeOf);
   return (
     <>
       <svg
@@ -64,7 +64,7 @@ export function LanesDiagram({
           />
         )}
         {ticks.map(({ x }) => (
-          <path key={x} className={styles.grid} d={`M${x.toFixed(1)} ${places.lanes[0]!.y}V${axis}`} />
+          <path key={x} className={styles.grid} d={`M${x.toFixed(1)} ${layout.lanes[0]!.y}V${axis}`} />
         ))}
         {picture.lanes
           .flatMap(({ moments = [] }) => moments)
@@ -72,21 +72,21 @@ export function LanesDiagram({
             <path key={words} className={styles.moment} d={`M${xOf(at).toFixed(1)} 2V${axis}`} />
           ))}
         {marker && <path className={styles.stem} d={`M${marker.x} 0V${marker.y + handleBox.height}`} />}
-        {alikeUntil !== undefined && (
+        {identicalUntil !== undefined && (
           <rect
             className={styles.alike}
             {...{ x: last.x - 4, y: last.y - 3, height: last.height + 6, rx: 4 }}
-            width={xOf(Math.min(now, alikeUntil)) - last.x + 4}
+            width={xOf(Math.min(now, identicalUntil)) - last.x + 4}
           />
         )}
         {picture.lanes.map((lane, index) => (
-          <LaneShapes key={lane.name} {...{ lane, nth: index, places }} />
+          <LaneShapes key={lane.name} {...{ lane, nth: index, layout }} />
         ))}
-        {cutLinkLines(picture.lanes, places).map(({ from, to, y }, index) => (
+        {cutLinkLines(picture.lanes, layout).map(({ from, to, y }, index) => (
           <path key={index} className={styles.cut} d={`M${formatPoint({ x: from, y })}H${to.toFixed(1)}`} />
         ))}
         {now < time[1] && <path className={styles.now} d={`M${xOf(now)} 4V${axis}`} />}
-        {messageArrowsAt(picture, places, now).map((arrow, index) => (
+        {messageArrowsAt(picture, layout, now).map((arrow, index) => (
           <MessageArrow key={index} {...arrow} />
         ))}
         {labels.map((label, index) => (
@@ -107,11 +107,11 @@ export function LanesDiagram({
           >
             time →
           </text>
-          {ticks.map(({ x, center, text: words }) => (
+          {ticks.map(({ x, center, text }) => (
             <g key={x}>
               <path d={`M${x.toFixed(1)} ${axis}v4`} />
               <text x={center.toFixed(1)} y={axis + 17} textAnchor="middle">
-                {words}
+                {text}
               </text>
             </g>
           ))}
@@ -138,13 +138,13 @@ const signs: Partial<Record<NonNullable<DraggableFault['sign']>, string>> = {
 interface LaneProps {
   readonly lane: Lane;
   readonly nth: number;
-  readonly places: LanesLayout;
+  readonly layout: LanesLayout;
 }
 
-function LaneShapes({ lane: { bands, downtime = [], statuses, scale }, nth, places }: LaneProps) {
-  const box = places.lanes[nth]!;
+function LaneShapes({ lane: { bands, downtime = [], statuses, scale }, nth, layout }: LaneProps) {
+  const box = layout.lanes[nth]!;
   const rect = (band: Pick<LaneStateBand, 'from' | 'to' | 'layer'>) => {
-    const { x, width, ...rest } = bandBox(places, nth, band);
+    const { x, width, ...rest } = bandBox(layout, nth, band);
     return { ...rest, x: x.toFixed(1), width: width.toFixed(1) };
   };
   const yOf = (amount = 0) => amountY(box, scale!.max, amount);
@@ -181,14 +181,14 @@ function LaneShapes({ lane: { bands, downtime = [], statuses, scale }, nth, plac
 }
 
 /** A band with a role is drawn as a server, and any other as a log cell (src/css/vocabulary.css). */
-function bandAttributes({ tone, isUnsure, isNewlyDurable }: Omit<LaneStateBand, 'from' | 'to' | 'words'>) {
+function bandAttributes({ tone, isPending, isNewlyDurable }: Omit<LaneStateBand, 'from' | 'to' | 'words'>) {
   if (tone === 'leader' || tone === 'follower' || tone === 'candidate')
     return { className: `ls-server ${styles.band}`, 'data-role': tone };
   return {
     className: `ls-cell ${styles.band}`,
     'data-state': tone === 'wrong' ? tone : tone === 'good' || isNewlyDurable ? 'committed' : undefined,
     'data-tone': tone,
-    'data-pending': isUnsure || undefined,
+    'data-pending': isPending || undefined,
   };
 }
 
@@ -196,7 +196,7 @@ const cross = 'm-4 -4l8 8m0 -8l-8 8';
 
 function MessageArrow({ message, start, end, isLost }: LaneArrow) {
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
-  const barb = (turn: number) =>
+  const headCorner = (turn: number) =>
     formatPoint({ x: end.x - 8 * Math.cos(angle + turn), y: end.y - 8 * Math.sin(angle + turn) });
   return (
     <g>
@@ -208,13 +208,13 @@ function MessageArrow({ message, start, end, isLost }: LaneArrow) {
       {isLost ? (
         <path className={styles.line} d={`M${formatPoint(end)}${cross}`} />
       ) : (
-        <path className={styles.head} d={`M${barb(0.4)}L${formatPoint(end)}L${barb(-0.4)}Z`} />
+        <path className={styles.head} d={`M${headCorner(0.4)}L${formatPoint(end)}L${headCorner(-0.4)}Z`} />
       )}
     </g>
   );
 }
 
-function Text({ text: words, size, kind, role, band, pointsTo, x, y, width, height }: LaneLabel) {
+function Text({ text, size, kind, role, band, pointsTo, x, y, width, height }: LaneLabel) {
   const nearest = pointsTo && {
     x: Math.min(x + width, Math.max(x, pointsTo.x)),
     y: Math.min(y + height, Math.max(y, pointsTo.y)),
@@ -238,7 +238,7 @@ function Text({ text: words, size, kind, role, band, pointsTo, x, y, width, heig
         data-kind={kind}
         data-role={role}
       >
-        {words}
+        {text}
       </text>
     </>
   );
@@ -270,9 +270,9 @@ export function LanesLegend({ picture, now, legend = {} }: LanesLegendProps) {
       words: 'lost message',
       mark: <path className={styles.line} d={`M1 7h15${cross}`} />,
     },
-    bands.some(({ isUnsure, words }) => isUnsure && words !== 'waits') && {
+    bands.some(({ isPending, words }) => isPending && words !== 'waits') && {
       words: legend.pending ?? 'pending',
-      mark: <rect {...bandAttributes({ isUnsure: true })} {...swatch} />,
+      mark: <rect {...bandAttributes({ isPending: true })} {...swatch} />,
     },
     bands.some(({ isNewlyDurable }) => isNewlyDurable) && {
       words: legend.safe ?? 'committed',

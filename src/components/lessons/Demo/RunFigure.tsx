@@ -28,7 +28,7 @@ interface RunFigureProps<Picture = Lanes | Sequence> {
   /** The name of a lane to highlight. */
   readonly highlight?: string | undefined;
   /** Whether to hide what really happens in each of the two scenarios, because it would answer the prediction. */
-  readonly hidesTruth?: boolean;
+  readonly hidesDescription?: boolean;
   readonly handle: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'>;
 }
 
@@ -56,7 +56,7 @@ function RunSequence({ demo, picture, heading, width, now, handle }: RunFigurePr
             <FaultSlider
               {...{ fault, timeOf, ...handle }}
               showsTime
-              places={{
+              layout={{
                 width,
                 xOf: (at) => trackInset + (at - fault.from) * pixelsPerMs,
                 timeAt: (x) => fault.from + (x - trackInset) / pixelsPerMs,
@@ -77,7 +77,7 @@ function RunLanes({
   width,
   now,
   highlight,
-  hidesTruth,
+  hidesDescription,
   handle,
 }: RunFigureProps<Lanes>) {
   const { fault, time, timeOf = timeFormatter(time), legend } = demo;
@@ -87,14 +87,14 @@ function RunLanes({
     <>
       {heading}
       {splitComparedScenarios(picture).map((part, index) => {
-        const places = layOutLanes(part, visibleTime, width, picture.lanes);
+        const layout = layOutLanes(part, visibleTime, width, picture.lanes);
         const scenario = branches?.both[index];
         return (
           <Fragment key={index}>
             {scenario && (
               <p className={styles.scenario}>
                 <span>
-                  <b>{scenario.name}</b> {!hidesTruth && scenario.truth}
+                  <b>{scenario.name}</b> {!hidesDescription && scenario.description}
                 </span>{' '}
                 {now >= time[1] && <b data-fails={scenario.isBroken}>{scenario.outcome}</b>}
               </p>
@@ -102,16 +102,16 @@ function RunLanes({
             {fault && (
               <div className={styles.track}>
                 <FaultSlider
-                  {...{ fault, places, timeOf, ...handle }}
-                  markerY={places.lanes[part.lanes.findIndex(({ name }) => name === fault.on)]?.y}
+                  {...{ fault, layout, timeOf, ...handle }}
+                  markerY={layout.lanes[part.lanes.findIndex(({ name }) => name === fault.on)]?.y}
                 />
               </div>
             )}
             <LanesDiagram
-              {...{ places, now, timeOf, highlight, legend }}
+              {...{ layout, now, timeOf, highlight, legend }}
               picture={part}
               held={fault && { ...fault, at: handle.at }}
-              alikeUntil={branches?.indistinguishableUntil}
+              identicalUntil={branches?.indistinguishableUntil}
             />
             <VisuallyHidden>
               {truncateLanes(part, now)

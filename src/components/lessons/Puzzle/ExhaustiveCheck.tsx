@@ -38,7 +38,7 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
   const description =
     picked === undefined
       ? undefined
-      : describeMoves(puzzle, game.space.start, paths.nth(picked).moves).join(', ');
+      : describeMoves(puzzle, game.space.start, paths.nth(picked).actions).join(', ');
   return (
     <>
       <Heading className={styles.goal}>

@@ -38,7 +38,7 @@ export function PassFailGrid(props: PassFailGridProps) {
     onProgress,
     onPick,
     picked,
-    transitionMs: wave = 1_200,
+    transitionMs = 1_200,
   } = props;
   const canvas = useRef<HTMLCanvasElement>(null);
   const container = useRef<HTMLDivElement>(null);
@@ -54,7 +54,7 @@ export function PassFailGrid(props: PassFailGridProps) {
     if (width === 0) return;
     const old = before.current;
     const isAppearing = !hasAppeared.current;
-    const ms = prefersReducedMotion ? 0 : isAppearing ? 1_500 : old === failures ? 0 : wave;
+    const ms = prefersReducedMotion ? 0 : isAppearing ? 1_500 : old === failures ? 0 : transitionMs;
     const circled = picked === undefined ? outlined : [...outlined, picked];
     const draw = (progress: number) => {
       const shown = isAppearing ? Math.ceil(failures.length * progress) : failures.length;

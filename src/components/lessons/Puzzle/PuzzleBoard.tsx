@@ -45,17 +45,17 @@ export function PuzzleBoard({ puzzle, state, isLossy, suggestedMove, onMove, chi
       JSON.stringify(what);
 
   return (
-    <div ref={board} className={styles.board} data-seats={puzzle.visibleNodes.length}>
-      {puzzle.visibleNodes.map((node, seat) => (
-        <NodePanel key={node} node={node} seat={seat} display={puzzle.displayNode(node, state)}>
-          {node in state.left.crashes && !children && (
+    <div ref={board} className={styles.board} data-node-count={puzzle.visibleNodes.length}>
+      {puzzle.visibleNodes.map((node, position) => (
+        <NodePanel key={node} node={node} position={position} display={puzzle.displayNode(node, state)}>
+          {node in state.faultBudget.crashes && !children && (
             <Button
               className={styles.crash}
-              disabled={state.left.crashes[node] === 0}
+              disabled={state.faultBudget.crashes[node] === 0}
               data-advised={isAdvised('crash', node) || undefined}
               onClick={(event) => press(event, { kind: 'crash', node })}
             >
-              {state.left.crashes[node] === 0 ? 'No crashes left' : 'Crash'}
+              {state.faultBudget.crashes[node] === 0 ? 'No crashes left' : 'Crash'}
             </Button>
           )}
         </NodePanel>
@@ -66,7 +66,7 @@ export function PuzzleBoard({ puzzle, state, isLossy, suggestedMove, onMove, chi
             {packets.map((packet, index) => {
               const { text, note } = puzzle.labelPacket(packet);
               const to = puzzle.displayNode(packet.to, state).name;
-              const faults = [isLossy && 'lose', state.left.copies > 0 && 'copy'] as const;
+              const faults = [isLossy && 'lose', state.faultBudget.copies > 0 && 'copy'] as const;
               return (
                 <li
                   // A new message must not inherit the focus of one that is gone, or the next key press would
@@ -113,17 +113,17 @@ export function PuzzleBoard({ puzzle, state, isLossy, suggestedMove, onMove, chi
 
 interface NodePanelProps {
   readonly node: string;
-  readonly seat: number;
+  readonly position: number;
   readonly display: NodeDisplay;
   readonly children: ReactNode;
 }
 
-function NodePanel({ node, seat, display, children }: NodePanelProps) {
+function NodePanel({ node, position, display, children }: NodePanelProps) {
   const { name, role, value, unit, is, notes = [] } = display;
   return (
     <section
       className={`ls-server ${styles.node}`}
-      data-seat={seat}
+      data-position={position}
       data-node={node}
       data-role={role}
       aria-label={name}

@@ -61,7 +61,7 @@ export function PuzzleView({ puzzle, heading = 'h2', replay, renderEnd, children
     );
 
   const { won, state, isEnded, statusText } = game;
-  const lead = won?.why ?? (game.round === 0 ? puzzle.story : round.power);
+  const lead = won?.why ?? (game.round === 0 ? puzzle.intro : round.power);
   return (
     <div ref={container} className={styles.puzzle}>
       <Heading className={styles.goal}>
@@ -108,9 +108,9 @@ function HelpButtons({ game, round, onProof }: HelpButtonsProps) {
   const hasTried = isEnded || moves.length > 3 || game.games.some(({ round }) => round === game.round);
   const giveUp = () => {
     if (round.proof) return onProof();
-    const { all, broken } = game.paths.count(game.space.start);
+    const { all, violating } = game.paths.count(game.space.start);
     game.showMessage(
-      `It can be done: ${formatWithThousandsSeparators(broken)} of the ${formatWithThousandsSeparators(all)} possible runs reach the goal.`,
+      `It can be done: ${formatWithThousandsSeparators(violating)} of the ${formatWithThousandsSeparators(all)} possible runs reach the goal.`,
     );
   };
   return (

@@ -9,8 +9,8 @@ function translation(from: DOMRect, to: DOMRect): string {
   return `translate(${x}px, ${y}px)`;
 }
 
-const nodeBox = (board: HTMLElement, seat: string | undefined) =>
-  board.querySelector<HTMLElement>(`[data-seat="${seat}"]`)?.getBoundingClientRect();
+const nodeBox = (board: HTMLElement, position: string | undefined) =>
+  board.querySelector<HTMLElement>(`[data-position="${position}"]`)?.getBoundingClientRect();
 
 /** Animates new messages out of their senders. */
 export function animateSentMessages(board: HTMLElement, isNew: (index: number) => boolean): void {

@@ -11,11 +11,11 @@ interface PlayedMove {
   readonly description: string;
 }
 
-/** A finished game. `broken` names the violated guarantee, or is null. */
+/** A finished game. `violation` names the violated guarantee, or is null. */
 export interface FinishedPuzzleAttempt {
   readonly round: number;
   readonly moves: readonly ModelAction[];
-  readonly broken: string | null;
+  readonly violation: string | null;
 }
 
 /** The state of a puzzle in which the reader controls the network. Every move can be undone. */
@@ -28,32 +28,33 @@ export function usePuzzle(puzzle: Puzzle) {
   const space = useMemo(() => createStateSpace(rules), [rules]);
   const paths = useMemo(() => createPathCounter(space), [space]);
   const state = history.at(-1)?.after ?? space.start;
-  const broken = space.broken(state);
-  const isEnded = broken !== null || isTerminalState(state);
+  const violation = space.violation(state);
+  const isEnded = violation !== null || isTerminalState(state);
 
   function makeMove(move: ModelAction) {
     const after = space.after(state, move);
     const next = [...history, { move, after, description: puzzle.describeMove(state, move, after) }];
     setHint(undefined);
     setHistory(next);
-    const end = space.broken(after);
+    const end = space.violation(after);
     if (end !== null || isTerminalState(after))
-      setGames([...games, { round, moves: next.map(({ move }) => move), broken: end }]);
+      setGames([...games, { round, moves: next.map(({ move }) => move), violation: end }]);
   }
 
   function showHint() {
-    const { broken, nearest } = paths.count(state);
-    if (paths.count(space.start).broken === 0)
+    const { violating, stepsToViolation } = paths.count(state);
+    if (paths.count(space.start).violating === 0)
       return setHint({ text: 'There’s no hint for this round. Could the goal be impossible?' });
-    if (broken === 0) return setHint({ text: 'You can’t reach the goal from here. Click Undo to go back.' });
-    const distanceAfter = (move: ModelAction) => paths.count(space.after(state, move)).nearest;
+    if (violating === 0)
+      return setHint({ text: 'You can’t reach the goal from here. Click Undo to go back.' });
+    const distanceAfter = (move: ModelAction) => paths.count(space.after(state, move)).stepsToViolation;
     const move = space
-      .moves(state)
+      .actions(state)
       .reduce((best, move) => (distanceAfter(move) < distanceAfter(best) ? move : best));
     const text =
-      nearest === 1
+      stepsToViolation === 1
         ? 'You’re one step away. Try the highlighted button.'
-        : `You’re ${nearest} steps away. Start with the highlighted button.`;
+        : `You’re ${stepsToViolation} steps away. Start with the highlighted button.`;
     setHint({ text, move });
   }
 
@@ -69,7 +70,7 @@ export function usePuzzle(puzzle: Puzzle) {
     paths,
     state,
     isEnded,
-    won: broken === null ? undefined : won?.(broken),
+    won: violation === null ? undefined : won?.(violation),
     moves: history.map(({ move }) => move),
     statusText: hint?.text ?? history.at(-1)?.description,
     suggestedMove: hint?.move,

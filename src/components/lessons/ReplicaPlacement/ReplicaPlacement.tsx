@@ -8,22 +8,22 @@ import {
   describeSiteFailureOutcome,
   allPlacements,
   type SiteName,
-  type ServerPlacement as Servers,
+  type ServerPlacement,
 } from './placement.ts';
 import { OutcomeCaption } from '../OutcomeCaption.tsx';
 import styles from './ReplicaPlacement.module.css';
 
 /** Two data centers and a small third site. The reader places servers in them, and clicks a site to make it fail. */
 export function ReplicaPlacement() {
-  const [servers, setServers] = useState<Servers>({ A: 3, B: 2, C: 0 });
+  const [servers, setServers] = useState<ServerPlacement>({ A: 3, B: 2, C: 0 });
   const [failedSite, setFailedSite] = useState<SiteName>();
   /** The grid stays empty until the first failure, so that it doesn't give the result away. */
   const [isRevealed, setRevealed] = useState(false);
   const { headline, explanation, next } = describeSiteFailureOutcome(servers, failedSite);
   return (
     <div role="group" className={styles.places} aria-label="Place servers in sites, and make one fail">
-      <OutcomeCaption outcome={{ headline, sentence: explanation, next }} />
-      <Announcer sentence={isRevealed ? `${headline} ${explanation}` : ''} />
+      <OutcomeCaption outcome={{ headline, description: explanation, next }} />
+      <Announcer message={isRevealed ? `${headline} ${explanation}` : ''} />
       <div className={`ls-figure-frame ${styles.map}`}>
         <div className={styles.sites}>
           {siteNames.map((name) => (
@@ -99,9 +99,9 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
 }
 
 interface PlacementGridProps {
-  readonly servers: Servers;
+  readonly servers: ServerPlacement;
   readonly isRevealed: boolean;
-  readonly onPick: (servers: Servers) => void;
+  readonly onPick: (servers: ServerPlacement) => void;
 }
 
 /** A grid with one square per placement, labeled with the sites whose loss stops the cluster. */
@@ -164,7 +164,7 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
   );
 }
 
-function describeRisk(servers: Servers): string {
+function describeRisk(servers: ServerPlacement): string {
   const critical = sitesWhoseLossBreaksQuorum(servers);
   return critical.length === 0
     ? 'survives the loss of any one site'

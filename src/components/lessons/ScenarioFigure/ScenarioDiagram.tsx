@@ -44,7 +44,7 @@ export function ScenarioDiagram({
     () =>
       buildSequence(trace, descriptionFor(scenario, show), {
         hidden: hide?.split(/\s+/),
-        marksWrongValues: checkResult.kind === 'broken',
+        marksWrongValues: checkResult.kind === 'violated',
       }),
     [trace, scenario, checkResult, hide, show],
   );
@@ -78,7 +78,7 @@ export function ScenarioDiagram({
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
       selectedMessage={message?.number}
-      violation={checkResult.kind === 'broken' ? checkResult.sentence : undefined}
+      violation={checkResult.kind === 'violated' ? checkResult.message : undefined}
     >
       {row && (
         <ButtonRow role="group" aria-label="Faults">

@@ -50,7 +50,7 @@ export function ScenarioPanel({ text, source, checkResult, sentences, onRun }: S
       {sentences.length > 0 ? (
         <ScenarioErrors sentences={sentences} />
       ) : (
-        <p className={styles.outcome} data-broken={checkResult.kind === 'broken'}>
+        <p className={styles.outcome} data-broken={checkResult.kind === 'violated'}>
           {formatCheckResult(checkResult)}
         </p>
       )}

@@ -15,7 +15,7 @@ type StaticRunOptions = ScenarioExcerpt & { readonly text: string };
  * version and one for phones. Runs only on the server.
  */
 export function renderStaticFigure(
-  options: StaticRunOptions | OfScene | OfDemo | OfDiagrams | OfPuzzle,
+  options: StaticRunOptions | SceneSource | DemoSource | DiagramsSource | PuzzleSource,
 ): string {
   if ('text' in options) return renderRun(options);
   if ('scene' in options) return renderScene(options);
@@ -27,19 +27,19 @@ export function renderStaticFigure(
   return renderPuzzle(options.puzzle);
 }
 
-type OfScene = { readonly scene: string };
-type OfDemo = { readonly demo: string };
-type OfDiagrams = { readonly diagrams: readonly string[] };
-type OfPuzzle = { readonly puzzle: string };
+type SceneSource = { readonly scene: string };
+type DemoSource = { readonly demo: string };
+type DiagramsSource = { readonly diagrams: readonly string[] };
+type PuzzleSource = { readonly puzzle: string };
 
 const widths = { wide: 758, narrow: 356 } as const;
 
-function renderScene({ scene: name }: OfScene): string {
+function renderScene({ scene: name }: SceneSource): string {
   const scene = scenes[name]!;
   return renderToStaticMarkup(inBothWidths((width) => <SceneView {...{ scene, width }} />));
 }
 
-function renderDemo({ demo: name }: OfDemo): string {
+function renderDemo({ demo: name }: DemoSource): string {
   const demo = demos[name]!;
   return renderToStaticMarkup(inBothWidths((width) => <DemoView {...{ demo, width }} lesson="" />));
 }

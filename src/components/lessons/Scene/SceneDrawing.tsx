@@ -56,6 +56,6 @@ const crossAt = (x: number, y: number) => `M${x - 5} ${y - 5}l10 10m0 -10l-10 10
 
 /** The head of an arrow that arrives at an angle, in radians. */
 function headAt(x: number, y: number, angle: number): string {
-  const barb = (turn: number) => `${x - 8 * Math.cos(angle + turn)} ${y - 8 * Math.sin(angle + turn)}`;
-  return `M${barb(0.42)}L${x} ${y}L${barb(-0.42)}Z`;
+  const headCorner = (turn: number) => `${x - 8 * Math.cos(angle + turn)} ${y - 8 * Math.sin(angle + turn)}`;
+  return `M${headCorner(0.42)}L${x} ${y}L${headCorner(-0.42)}Z`;
 }

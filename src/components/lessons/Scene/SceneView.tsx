@@ -20,8 +20,8 @@ interface SceneProps {
 
 /** A scene's description, goal, controls, sequence diagram and outcome. */
 export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
-  const place = useRef<HTMLDivElement>(null);
-  const width = useElementWidth(place) ?? assumedWidth;
+  const container = useRef<HTMLDivElement>(null);
+  const width = useElementWidth(container) ?? assumedWidth;
   const [values, setAt] = useState(() => initialHandleValues(scene));
   const diagram = scene.play(values);
   const move = (name: string, value: number) => setAt({ ...values, [name]: value });
@@ -30,7 +30,7 @@ export function SceneView({ scene, width: assumedWidth = 758 }: SceneProps) {
       <p className={styles.story}>{scene.description}</p>
       <p className={styles.goal}>{scene.goal}</p>
       <Choices handles={scene.handles} values={values} onMove={move} />
-      <div ref={place} className={`ls-figure-frame ${styles.picture}`}>
+      <div ref={container} className={`ls-figure-frame ${styles.picture}`}>
         <p className={styles.time}>time ↓</p>
         <Names {...{ diagram, width }} />
         <div className={styles.drawing}>
@@ -95,8 +95,12 @@ const Choices = ({ handles, values, onMove }: ChoicesProps) =>
       'options' in handle && (
         <ButtonRow key={name} className={styles.choice} role="group" aria-label={handle.label}>
           <span aria-hidden="true">{handle.label}</span>
-          {handle.options.map((option, place) => (
-            <Button key={option} aria-pressed={values[name] === place} onClick={() => onMove(name, place)}>
+          {handle.options.map((option, optionIndex) => (
+            <Button
+              key={option}
+              aria-pressed={values[name] === optionIndex}
+              onClick={() => onMove(name, optionIndex)}
+            >
               {option}
             </Button>
           ))}

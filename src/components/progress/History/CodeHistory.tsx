@@ -48,7 +48,7 @@ export const LazyHistoryPanel = ({
   );
 
 /** The history button and the panel's state; closing the panel returns the focus to the button. */
-export function useHistoryToggle({ open: load }: Pick<SavedCode, 'open'>) {
+export function useHistoryToggle({ loadDraft }: Pick<SavedCode, 'loadDraft'>) {
   const [open, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const close = useCallback(() => {
@@ -56,13 +56,13 @@ export function useHistoryToggle({ open: load }: Pick<SavedCode, 'open'>) {
     button.current?.focus();
   }, []);
   const toggle = useCallback(() => {
-    void load().then(
+    void loadDraft().then(
       (draft) => {
         draft.flush();
         setOpen((open) => !open);
       },
       () => undefined,
     );
-  }, [load]);
+  }, [loadDraft]);
   return { open, close, toggle, button };
 }

@@ -6,7 +6,7 @@ import { sameFiles } from '../../../features/progress/same-files.ts';
 
 export interface SavedCode {
   /** The current text. */
-  readonly files: () => SourceFiles;
+  readonly currentFiles: () => SourceFiles;
   /** Increases each time the text is replaced by anything but typing. */
   readonly edition: number;
   /** Present once the learner can type, so that nothing is typed that could not be stored. */
@@ -19,7 +19,7 @@ export interface SavedCode {
    */
   readonly save: () => string;
   /** Loads the code that stores drafts, for callers that need it before the editor has loaded. */
-  readonly open: () => Promise<Draft>;
+  readonly loadDraft: () => Promise<Draft>;
 }
 
 const initialState: DraftState = { edition: 0, edited: false, saved: 'saved' };
@@ -50,7 +50,7 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
     return draft ? undefined : progressReader().subscribe(read);
   }, [subject, original, draft]);
 
-  const open = useCallback(
+  const loadDraft = useCallback(
     () =>
       (opened.current ??= import(
         /* webpackChunkName: "lockstep-progress" */ '../../../features/progress/editor-draft.ts'
@@ -68,8 +68,8 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
     [subject, original],
   );
   useEffect(() => {
-    if (near) void open().catch(() => undefined);
-  }, [near, open]);
+    if (near) void loadDraft().catch(() => undefined);
+  }, [near, loadDraft]);
 
   useEffect(() => {
     if (!draft) return;
@@ -100,7 +100,7 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
     () => initialState,
   );
   return {
-    files: useCallback(() => live.current?.files() ?? shown.current, []),
+    currentFiles: useCallback(() => live.current?.files() ?? shown.current, []),
     edition: reloadCount + state.edition,
     draft,
     save: useCallback(() => {
@@ -111,6 +111,6 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
         : 'Not saved: this browser couldn’t store your code.';
     }, []),
     state: draft ? state : { ...state, edited: !sameFiles(shown.current, original) },
-    open,
+    loadDraft,
   };
 }

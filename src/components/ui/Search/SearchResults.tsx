@@ -141,8 +141,8 @@ function statusMessage(query: string, { found, ...response }: SearchResponse): s
   if (!found) return 'The search index didn’t load. Check your connection and try again.';
   const count = found.hits.length;
   if (count === 0) return `No results for “${query}”. Try a shorter or different search term.`;
-  const places = count === 1 ? '1 result' : `${count} results`;
-  return found.correctedQuery ? `${places} for “${found.correctedQuery}”` : places;
+  const countLabel = count === 1 ? '1 result' : `${count} results`;
+  return found.correctedQuery ? `${countLabel} for “${found.correctedQuery}”` : countLabel;
 }
 
 const Highlighted = ({ hit, text }: { hit: SearchHit; text: string }) =>

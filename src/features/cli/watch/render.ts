@@ -76,13 +76,13 @@ const scrollStatus = (above: number, below: number): string =>
   [above > 0 && `↑ ${above} more above`, below > 0 && `↓ ${below} more below`].filter(Boolean).join('  ');
 
 function outcomeLabel({ outcome }: Verdict, paint: TerminalStyle, width: number): string {
-  const { mark, label, paint: tone } = outcomeStyles[outcome];
+  const { mark, label, tone } = outcomeStyles[outcome];
   return paint[tone](`${mark} ${label}`.padEnd(width));
 }
 
 function exerciseHeader({ current, verdicts, path }: WatchState, paint: TerminalStyle): string[] {
   const verdict = verdicts.get(current.id)!;
-  const { mark, paint: tone } = outcomeStyles[verdict.outcome];
+  const { mark, tone } = outcomeStyles[verdict.outcome];
   return [
     `${colors.bold(current.title)}  ${paint[tone](`${mark} ${formatStatus(verdict, verdict.total)}`)}`,
     `exercises/${learnerSolutionPath(current.id)}${current.isOptional ? ' (optional)' : ''}`,

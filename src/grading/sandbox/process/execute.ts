@@ -38,15 +38,15 @@ export function executeInSandbox(
  * the labs' jobs finish before then, so no measurement is taken up front.
  */
 function createTimeMeter(sandbox: Sandbox): () => number | undefined {
-  let last: { readonly wall: number; readonly work: number } | undefined;
+  let last: { readonly wallTimeMs: number; readonly cpuTimeMs: number } | undefined;
   return () => {
     const usage = sandbox.usage();
     if (usage === undefined) return undefined;
-    const { cpuTimeMs: work, isIdle } = usage;
+    const { cpuTimeMs, isIdle } = usage;
     const before = last;
-    last = { wall: performance.now(), work };
+    last = { wallTimeMs: performance.now(), cpuTimeMs };
     if (!before) return 0;
-    const passed = last.wall - before.wall;
-    return Math.min(passed, Math.max(work - before.work, isIdle ? passed / 8 : 0));
+    const passed = last.wallTimeMs - before.wallTimeMs;
+    return Math.min(passed, Math.max(cpuTimeMs - before.cpuTimeMs, isIdle ? passed / 8 : 0));
   };
 }

@@ -80,7 +80,7 @@ export function installConsole(sink: ConsoleSink): { flush(): void } {
       try {
         const trace = readTrace(value);
         const last = (value as Trace).events.at(-1);
-        if (last?.kind === 'broke') violations.push(last.sentence);
+        if (last?.kind === 'error') violations.push(last.message);
         pendingTrace = trace;
         return tracePlaceholder(trace);
       } catch (error) {

@@ -49,7 +49,7 @@ export async function serveJob(
   };
   const nativeSetInterval = setInterval;
   send({ type: 'heartbeat' });
-  const { clearInterval: stop } = globalThis;
+  const { clearInterval: nativeClearInterval } = globalThis;
   const heartbeat = nativeSetInterval(() => send({ type: 'heartbeat' }), HEARTBEAT_MS);
   restrictGlobals(globalThis);
   // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
@@ -79,7 +79,7 @@ export async function serveJob(
     output?.flush();
     send({ type: 'failed', failure: workerFailure(toError(error, guard), job) });
   } finally {
-    stop(heartbeat);
+    nativeClearInterval(heartbeat);
     guard.stop();
   }
 }
@@ -109,7 +109,11 @@ async function runProgram(
  * finished, but no timer is left: the top level awaits a promise that nothing will settle.
  */
 function trackTimers() {
-  const { setTimeout: nativeSetTimeout, setInterval: nativeSetInterval, clearTimeout: cancel } = globalThis;
+  const {
+    setTimeout: nativeSetTimeout,
+    setInterval: nativeSetInterval,
+    clearTimeout: nativeClearTimeout,
+  } = globalThis;
   const pending = new Set<unknown>();
   let whenIdle: (() => void) | undefined;
   const idle = () => {
@@ -132,7 +136,7 @@ function trackTimers() {
       return id;
     };
   const clear = (id: unknown) => {
-    cancel(id as number);
+    nativeClearTimeout(id as number);
     if (pending.delete(id)) idle();
   };
   Object.assign(globalThis, {

@@ -73,7 +73,7 @@ describe('a snapshot', () => {
   );
 
   it('contains the sessions: a member that starts from it serves the same clients', () => {
-    const { answers, members } = runCluster(auction, [
+    const { responses, members } = runCluster(auction, [
       bids[0]!,
       'at 600ms fire snapshot of m0',
       'at 700ms stop m1',
@@ -82,7 +82,7 @@ describe('a snapshot', () => {
       'at 2500ms client ben sends "bid 120 by 8" to client',
       'until 3s',
     ]);
-    expect(answers).toEqual(['accepted, best is 110 by 7', 'accepted, best is 120 by 8']);
+    expect(responses).toEqual(['accepted, best is 110 by 7', 'accepted, best is 120 by 8']);
     expect(members[1]!.sessions.map(({ id }) => id)).toEqual([1]);
   });
 
@@ -189,12 +189,12 @@ describe('entries that are committed together', () => {
       member.receive('m1', appendPositionMessage(0, member.state.log.at(-1)!.position));
     member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
     isAppended();
-    for (const says of ['one', 'two'])
+    for (const text of ['one', 'two'])
       member.receive('ana', {
         kind: 'SessionMessage',
         clusterSessionId: 1,
         leadershipTermId: 0,
-        payload: { bytes: '01', says },
+        payload: { bytes: '01', text },
       });
     isAppended();
     const applied = member.effects.flatMap((effect) => (effect.kind === 'apply' ? [effect.position] : []));
@@ -206,8 +206,8 @@ describe('back pressure', () => {
   it('does not change the result of a service that repeats rejected offers', () => {
     const lines = [...bids, 'at 600ms fire snapshot of m0', 'until 1s'];
     const withoutBackPressure = runCluster(auction, lines);
-    const withBackPressure = runCluster(auction, lines, { refusals: 1 });
-    expect(withBackPressure.answers).toEqual(withoutBackPressure.answers);
+    const withBackPressure = runCluster(auction, lines, { rejections: 1 });
+    expect(withBackPressure.responses).toEqual(withoutBackPressure.responses);
     expect(withBackPressure.members.map(({ service }) => service)).toMatchObject(best(120, 8));
   });
 
@@ -232,7 +232,7 @@ describe('back pressure', () => {
       },
       protocol: echoProtocol,
     };
-    const member = leaderWithCommittedTerm(withBackPressure, { refusals: 1 });
+    const member = leaderWithCommittedTerm(withBackPressure, { rejections: 1 });
     member.receive('ana', { kind: 'SessionConnectRequest', correlationId: 1 });
     const commit = () =>
       member.receive('m1', {
@@ -241,7 +241,7 @@ describe('back pressure', () => {
         logPosition: member.state.log.at(-1)!.position,
       });
     commit();
-    const payload = { bytes: '01', says: 'hello' };
+    const payload = { bytes: '01', text: 'hello' };
     member.receive('ana', { kind: 'SessionMessage', clusterSessionId: 1, leadershipTermId: 0, payload });
     commit();
     expect(results).toEqual([-2, true, false, true]);

@@ -3,14 +3,14 @@ import { entriesBetween, type AeronLogEntry } from '../log.ts';
 import type { CallbackContext, ServiceCall } from '../service-cluster.ts';
 import { consensusModuleServiceId, lastTerm, type SnapshotEntry } from '../recording-log.ts';
 import {
-  publishWaitingMessages,
+  publishPendingMessages,
   scheduleNextTimer,
   confirmSessionClosed,
   sendEgress,
   confirmSessionOpened,
 } from './sessions.ts';
 import { isLeading, type AeronMemberState, type Session, type ClusterTimer } from './state.ts';
-import { recordInRecordingLog, addNote, updateState, type MemberStepContext } from './step-context.ts';
+import { appendToRecordingLog, addNote, updateState, type MemberStepContext } from './step-context.ts';
 
 /** The contents of a snapshot: the consensus module's state, such as sessions and timers, and what the service wrote. */
 export interface MemberSnapshot {
@@ -46,7 +46,7 @@ function beforeService(context: MemberStepContext, entry: AeronLogEntry): void {
   const { state, clock } = context;
   if (entry.kind === 'SessionOpenEvent') {
     const { clusterSessionId: id, responseChannel, correlationId } = entry;
-    const session: Session = { id, responseChannel, correlationId, isClosing: false, activeAt: clock };
+    const session: Session = { id, responseChannel, correlationId, isClosing: false, lastActiveAt: clock };
     updateState(context, {
       sessions: [...state.sessions, session],
       nextSessionId: Math.max(state.nextSessionId, id + 1),
@@ -71,27 +71,27 @@ function consumeTimer(
   context: MemberStepContext,
   { correlationId, timestamp }: Extract<AeronLogEntry, { kind: 'TimerEvent' }>,
 ): void {
-  const { timers, expiredTimers, underWay } = context.state;
+  const { timers, expiredTimers, inFlight } = context.state;
   const others = timers.filter((timer) => timer.correlationId !== correlationId);
   if (isLeading(context.state)) {
     updateState(context, {
       timers: timers.filter((timer) => others.includes(timer) || timer.deadline > timestamp),
-      underWay: { ...underWay, timers: underWay.timers.filter((id) => id !== correlationId) },
+      inFlight: { ...inFlight, timers: inFlight.timers.filter((id) => id !== correlationId) },
     });
     return;
   }
-  const isKnown = others.length < timers.length;
+  const wasScheduled = others.length < timers.length;
   updateState(context, {
     timers: others,
-    expiredTimers: isKnown ? expiredTimers : [...expiredTimers, correlationId],
+    expiredTimers: wasScheduled ? expiredTimers : [...expiredTimers, correlationId],
   });
 }
 
 /** Adds a timer, unless its event arrived before the request. */
 function schedule(context: MemberStepContext, timer: ClusterTimer): void {
   const { timers, expiredTimers } = context.state;
-  const expired = expiredTimers.indexOf(timer.correlationId);
-  if (expired >= 0) updateState(context, { expiredTimers: expiredTimers.toSpliced(expired, 1) });
+  const expiredIndex = expiredTimers.indexOf(timer.correlationId);
+  if (expiredIndex >= 0) updateState(context, { expiredTimers: expiredTimers.toSpliced(expiredIndex, 1) });
   else
     updateState(context, {
       timers: [...timers.filter(({ correlationId }) => correlationId !== timer.correlationId), timer],
@@ -144,11 +144,11 @@ function afterService(context: MemberStepContext, entry: AeronLogEntry): void {
     if (session) confirmSessionClosed(context, session, entry.closeReason);
   }
   if (entry.kind === 'ClusterActionRequest') {
-    updateState(context, { underWay: { ...state.underWay, action: null } });
+    updateState(context, { inFlight: { ...state.inFlight, action: null } });
     takeSnapshot(context, entry);
   }
   scheduleNextTimer(context);
-  publishWaitingMessages(context);
+  publishPendingMessages(context);
 }
 
 /** The request for the snapshot is in the log, so every member takes its snapshot at the same position. */
@@ -176,7 +176,7 @@ function takeSnapshot(context: MemberStepContext, entry: AeronLogEntry): void {
     isValid: true,
   });
   // The service's snapshot is recorded first. If a crash prevents the second record, the snapshot does not count.
-  recordInRecordingLog(context, snapshotEntry(0), snapshotEntry(consensusModuleServiceId));
+  appendToRecordingLog(context, snapshotEntry(0), snapshotEntry(consensusModuleServiceId));
   addNote(context, `takes a snapshot at position ${entry.position}`);
 }
 

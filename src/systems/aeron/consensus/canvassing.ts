@@ -18,14 +18,14 @@ export function canvass(context: MemberStepContext, reason: string): void {
     role: 'follower',
     leaderMemberId: null,
     peers: state.members.map(() => unknownPeer),
-    canvass: { ...state.canvass, isOver: false },
+    canvass: { ...state.canvass, hasTimedOut: false },
     notifiedCommitPosition: 0,
   });
   enterElectionState(context, 'CANVASS', reason);
   notifyRoleChange(context);
   const deadline = state.canvass.isExtended
     ? clock + startupCanvassTimeout
-    : Math.max(clock, state.leaderHeardAt + leaderHeartbeatTimeout);
+    : Math.max(clock, state.leaderLastSeenAt + leaderHeartbeatTimeout);
   startTimer(context, 'election', deadline - clock);
   publishCanvassPosition(context);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { createTestMember, memberDiskWith, logOf, term, tick } from '../testing.ts';
-import { quick } from '../timings.ts';
+import { createTestMember, memberDiskWith, logOf, term, timerEvent } from '../testing.ts';
+import { defaultTimings } from '../timings.ts';
 import {
   requestVoteMessage,
   canvassPositionMessage,
@@ -13,10 +13,10 @@ import {
 describe('a member that canvasses', () => {
   it('broadcasts where its log ends, and repeats it regularly', () => {
     const member = createTestMember();
-    member.start(memberDiskWith(logOf(tick(), tick()), [term(0, 0)]));
+    member.start(memberDiskWith(logOf(timerEvent(), timerEvent()), [term(0, 0)]));
     const position = ['m1', 'm2'].map((to) => [to, canvassPositionMessage(0, 128)]);
     expect(member.sent).toEqual(position);
-    member.fire('status', quick.electionStatusInterval);
+    member.fire('status', defaultTimings.electionStatusInterval);
     expect(member.sent).toEqual(position);
     expect(member.state.electionState).toBe('CANVASS');
   });
@@ -43,14 +43,14 @@ describe('a member that canvasses', () => {
     member.start();
     member.receive('m1', canvassPositionMessage());
     expect(member.effects).toEqual([]);
-    member.fire('election', quick.startupCanvassTimeout);
+    member.fire('election', defaultTimings.startupCanvassTimeout);
     expect(member.notes).toEqual(['NOMINATE: a majority would vote for it']);
   });
 
   it('continues to canvass when it is alone', () => {
     const member = createTestMember();
     member.start();
-    member.fire('election', quick.startupCanvassTimeout);
+    member.fire('election', defaultTimings.startupCanvassTimeout);
     expect(member.state.electionState).toBe('CANVASS');
   });
 
@@ -59,10 +59,10 @@ describe('a member that canvasses', () => {
     ['a shorter log of a later term', canvassPositionMessage(1, 64)],
   ])('does not nominate itself if the others have %s', (_, better) => {
     const member = createTestMember();
-    member.start(memberDiskWith(logOf(tick(), tick()), [term(0, 0)]));
+    member.start(memberDiskWith(logOf(timerEvent(), timerEvent()), [term(0, 0)]));
     member.receive('m1', better);
     member.receive('m2', better);
-    member.fire('election', quick.startupCanvassTimeout);
+    member.fire('election', defaultTimings.startupCanvassTimeout);
     expect(member.state.electionState).toBe('CANVASS');
   });
 });
@@ -90,7 +90,7 @@ describe('a candidate', () => {
   it('waits until the ballot is over if only a majority has voted for it', () => {
     const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
-    member.fire('election', quick.electionTimeout);
+    member.fire('election', defaultTimings.electionTimeout);
     expect(member.state.electionState).toBe('LEADER_LOG_REPLICATION');
   });
 
@@ -98,13 +98,13 @@ describe('a candidate', () => {
     const member = candidateInBallot();
     member.receive('m1', voteMessage(true));
     member.receive('m2', voteMessage(false));
-    member.fire('election', quick.electionTimeout);
+    member.fire('election', defaultTimings.electionTimeout);
     expect(member.state).toMatchObject({ electionState: 'CANVASS', role: 'follower' });
   });
 
   it('does not lead without a majority', () => {
     const member = candidateInBallot();
-    member.fire('election', quick.electionTimeout);
+    member.fire('election', defaultTimings.electionTimeout);
     expect(member.notes).toEqual(['CANVASS: it didn’t win a majority, or a member voted against it']);
   });
 
@@ -149,7 +149,7 @@ describe('a vote', () => {
 
   it('is denied to a candidate with a worse log, and no other candidate gets it in that term', () => {
     const member = createTestMember();
-    member.start(memberDiskWith(logOf(tick(), tick()), [term(0, 0)]));
+    member.start(memberDiskWith(logOf(timerEvent(), timerEvent()), [term(0, 0)]));
     member.receive('m1', requestVoteMessage(3, 0, 64));
     expect(member.sent).toEqual([
       ['m1', { ...voteMessage(false, 3), logLeadershipTermId: 0, logPosition: 128 }],
@@ -175,7 +175,7 @@ describe('a vote', () => {
     const member = createTestMember();
     member.start();
     member.receive('m1', requestVoteMessage(0));
-    member.fire('election', quick.electionTimeout);
+    member.fire('election', defaultTimings.electionTimeout);
     expect(member.notes).toEqual(['CANVASS: FOLLOWER_BALLOT took too long']);
   });
 });

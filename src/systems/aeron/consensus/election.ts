@@ -5,8 +5,8 @@
 import { compareLog, nextBallotState, nextCanvassState } from '#solution/aeron-cluster/election';
 import type { ClusterMessageOf } from '../messages.ts';
 import { canvass } from './canvassing.ts';
-import { follow } from './joining.ts';
-import { lead, sendNewLeadershipTerm } from './leading.ts';
+import { followLeader } from './joining.ts';
+import { becomeLeader, sendNewLeadershipTerm } from './leading.ts';
 import { logEndOf, type AeronElectionState } from './state.ts';
 import {
   startTimer,
@@ -25,11 +25,11 @@ export function onElectionTimer(context: MemberStepContext): void {
   const { state } = context;
   switch (state.electionState) {
     case 'CANVASS':
-      updateState(context, { canvass: { ...state.canvass, isOver: true } });
+      updateState(context, { canvass: { ...state.canvass, hasTimedOut: true } });
       nominateIfElectable(context);
       return;
     case 'NOMINATE':
-      standForElection(context);
+      becomeCandidate(context);
       return;
     case 'CANDIDATE_BALLOT':
       countVotes(context, true);
@@ -61,16 +61,16 @@ function nominateIfElectable(context: MemberStepContext): void {
   if (state.electionState !== 'CANVASS') return;
   const ownLog = logEndOf(state);
   const otherLogs = otherMemberIds(context).map((id) =>
-    state.peers[id]!.heardAt === null ? null : state.peers[id]!,
+    state.peers[id]!.lastSeenAt === null ? null : state.peers[id]!,
   );
-  if (nextCanvassState(ownLog, otherLogs, state.canvass.isOver) === 'CANVASS') return;
+  if (nextCanvassState(ownLog, otherLogs, state.canvass.hasTimedOut) === 'CANVASS') return;
   updateState(context, { canvass: { ...state.canvass, isExtended: false } });
   const isUnanimous = nextCanvassState(ownLog, otherLogs, false) === 'NOMINATE';
   enterElectionState(context, 'NOMINATE', `${isUnanimous ? 'all' : 'a majority'} would vote for it`);
   startTimer(context, 'election', [0, options.timings.electionTimeout >> 1]);
 }
 
-function standForElection(context: MemberStepContext): void {
+function becomeCandidate(context: MemberStepContext): void {
   const { state, options } = context;
   const candidateTermId = Math.max(state.candidateTermId, state.leadershipTermId) + 1;
   recordCandidateTerm(context, candidateTermId);
@@ -104,7 +104,7 @@ export function onRequestVote(
     if (state.role === 'candidate') canvass(context, `term ${candidateTermId} was proposed`);
     return;
   }
-  if (!isBeforeLeader(state.electionState)) return;
+  if (!isElecting(state.electionState)) return;
   recordCandidateTerm(context, candidateTermId);
   vote(context, from, candidateTermId, true);
   updateState(context, { role: 'follower' });
@@ -112,7 +112,7 @@ export function onRequestVote(
   startTimer(context, 'election', options.timings.electionTimeout);
 }
 
-const isBeforeLeader = (state: AeronElectionState): boolean =>
+const isElecting = (state: AeronElectionState): boolean =>
   ['CANVASS', 'NOMINATE', 'CANDIDATE_BALLOT', 'FOLLOWER_BALLOT'].includes(state);
 
 const vote = (
@@ -140,10 +140,10 @@ export function onVote(context: MemberStepContext, from: number, message: Cluste
   countVotes(context, false);
 }
 
-function countVotes(context: MemberStepContext, isOver: boolean): void {
+function countVotes(context: MemberStepContext, hasTimedOut: boolean): void {
   const votes = otherMemberIds(context).map((id) => context.state.peers[id]!.vote);
-  const next = nextBallotState(votes, isOver);
-  if (next === 'LEADER_LOG_REPLICATION') lead(context);
+  const next = nextBallotState(votes, hasTimedOut);
+  if (next === 'LEADER_LOG_REPLICATION') becomeLeader(context);
   if (next === 'CANVASS') canvass(context, 'it didn’t win a majority, or a member voted against it');
 }
 
@@ -158,7 +158,7 @@ export function onNewLeadershipTerm(
 ): void {
   const { state, clock } = context;
   const { leadershipTermId } = message;
-  if (leadershipTermId >= state.leadershipTermId) updateState(context, { leaderHeardAt: clock });
+  if (leadershipTermId >= state.leadershipTermId) updateState(context, { leaderLastSeenAt: clock });
   if (state.electionState === 'CLOSED' || state.role === 'leader') {
     if (leadershipTermId > state.leadershipTermId)
       canvass(context, `member ${from} is the leader of term ${leadershipTermId}`);
@@ -171,5 +171,5 @@ export function onNewLeadershipTerm(
     vote(context, from, state.candidateTermId, false);
     return;
   }
-  follow(context, from, message);
+  followLeader(context, from, message);
 }

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { AeronLog } from '../log.ts';
 import type { ClusterMessageOf } from '../messages.ts';
-import { createTestMember, memberDiskWith, logOf, term, tick } from '../testing.ts';
-import { quick } from '../timings.ts';
+import { createTestMember, memberDiskWith, logOf, term, timerEvent } from '../testing.ts';
+import { defaultTimings } from '../timings.ts';
 
 type NewTerm = ClusterMessageOf<'NewLeadershipTerm'>;
 
 /** Member 1 leads term 5, which begins at 192 in its log; term 3 began at 128, term 0 at 0. */
-const leaderLog = logOf(tick(0), tick(0), tick(3), tick(5));
-const leads = (changes: Partial<NewTerm> = {}): NewTerm => ({
+const leaderLog = logOf(timerEvent(0), timerEvent(0), timerEvent(3), timerEvent(5));
+const newTermMessage = (changes: Partial<NewTerm> = {}): NewTerm => ({
   kind: 'NewLeadershipTerm',
   logLeadershipTermId: 3,
   nextLeadershipTermId: 5,
@@ -37,7 +37,7 @@ const writes = ({ effects }: ReturnType<typeof createTestMember>) =>
 describe('a member that receives a leader’s term', () => {
   it('records the term before it reports how far its log goes', () => {
     const member = started();
-    member.receive('m1', leads());
+    member.receive('m1', newTermMessage());
     expect(
       member.effects.flatMap(({ kind }) => (kind === 'append' || kind === 'send' ? [kind] : [])),
     ).toEqual(['append', 'send']);
@@ -47,7 +47,7 @@ describe('a member that receives a leader’s term', () => {
 
   it('replays committed entries, and is ready when its log matches the leader’s', () => {
     const member = started();
-    member.receive('m1', leads());
+    member.receive('m1', newTermMessage());
     expect(states(member)).toEqual(['FOLLOWER_REPLAY', 'FOLLOWER_LOG_INIT', 'FOLLOWER_READY', 'CLOSED']);
     expect(member.state).toMatchObject({ role: 'follower', leaderMemberId: 1, commitPosition: 128 });
   });
@@ -56,7 +56,7 @@ describe('a member that receives a leader’s term', () => {
     const member = started(leaderLog.slice(0, 1), [term(0, 0)]);
     member.receive(
       'm1',
-      leads({ logLeadershipTermId: 0, nextLeadershipTermId: 3, nextTermBaseLogPosition: 128 }),
+      newTermMessage({ logLeadershipTermId: 0, nextLeadershipTermId: 3, nextTermBaseLogPosition: 128 }),
     );
     expect(member.notes).toEqual(['FOLLOWER_LOG_REPLICATION: from position 64 to 128']);
     expect(member.sent).toEqual([
@@ -72,7 +72,7 @@ describe('a member that receives a leader’s term', () => {
     const member = started(leaderLog.slice(0, 2), [term(0, 0)]);
     member.receive(
       'm1',
-      leads({ logLeadershipTermId: 0, nextLeadershipTermId: 3, nextTermBaseLogPosition: 128 }),
+      newTermMessage({ logLeadershipTermId: 0, nextLeadershipTermId: 3, nextTermBaseLogPosition: 128 }),
     );
     expect(writes(member)).toEqual(['recording-log']);
     expect(member.notes).toEqual(['CANVASS: term 3 is recorded']);
@@ -81,19 +81,19 @@ describe('a member that receives a leader’s term', () => {
 
   it('repeats its request if the log does not arrive, and canvasses after the timeout', () => {
     const member = started(leaderLog.slice(0, 2));
-    member.receive('m1', leads());
-    member.fire('replication', quick.leaderHeartbeatInterval);
+    member.receive('m1', newTermMessage());
+    member.fire('replication', defaultTimings.leaderHeartbeatInterval);
     expect(member.sent).toEqual([
       ['m1', { kind: 'ReplicateLog', leadershipTermId: 5, from: 128, stopPosition: 192 }],
     ]);
-    member.fire('election', quick.leaderHeartbeatTimeout);
+    member.fire('election', defaultTimings.leaderHeartbeatTimeout);
     expect(member.notes).toEqual(['CANVASS: FOLLOWER_LOG_REPLICATION took too long']);
   });
 
   it('truncates entries that were never committed, also on disk', () => {
-    const own = logOf(tick(0), tick(0), tick(3), tick(3), tick(3));
-    const member = started(own);
-    member.receive('m1', leads());
+    const ownLog = logOf(timerEvent(0), timerEvent(0), timerEvent(3), timerEvent(3), timerEvent(3));
+    const member = started(ownLog);
+    member.receive('m1', newTermMessage());
     expect(member.state.log).toEqual(leaderLog.slice(0, 3));
     expect(member.effects).toContainEqual({
       kind: 'append',
@@ -104,7 +104,7 @@ describe('a member that receives a leader’s term', () => {
   });
 
   it('still has its log truncated after a restart', () => {
-    const records = [...logOf(tick(0), tick(0), tick(3)), { truncatedTo: 64 }];
+    const records = [...logOf(timerEvent(0), timerEvent(0), timerEvent(3)), { truncatedTo: 64 }];
     const member = createTestMember();
     member.start({ log: records, 'recording-log': [term(0, 0)] });
     expect(member.state.log).toEqual(leaderLog.slice(0, 1));
@@ -112,17 +112,21 @@ describe('a member that receives a leader’s term', () => {
 
   it('throws an error instead of truncating committed entries', () => {
     const member = started();
-    member.receive('m1', leads());
+    member.receive('m1', newTermMessage());
     member.fire('leader');
-    const cut = leads({ logLeadershipTermId: 5, nextLeadershipTermId: 6, nextTermBaseLogPosition: 64 });
-    expect(() => member.receive('m2', { ...cut, leadershipTermId: 6 })).toThrow(
+    const truncation = newTermMessage({
+      logLeadershipTermId: 5,
+      nextLeadershipTermId: 6,
+      nextTermBaseLogPosition: 64,
+    });
+    expect(() => member.receive('m2', { ...truncation, leadershipTermId: 6 })).toThrow(
       'Member 0 can’t truncate its log at position 64, because position 128 is committed.',
     );
   });
 
   it('catches up with the leader’s later entries before it is ready', () => {
     const member = started();
-    member.receive('m1', leads({ logPosition: 256, commitPosition: 256 }));
+    member.receive('m1', newTermMessage({ logPosition: 256, commitPosition: 256 }));
     expect(states(member)).toEqual(['FOLLOWER_REPLAY', 'FOLLOWER_CATCHUP_INIT', 'FOLLOWER_CATCHUP']);
     expect(member.sent.at(-1)).toEqual([
       'm1',
@@ -135,41 +139,41 @@ describe('a member that receives a leader’s term', () => {
 
   it('does not follow a leader of an earlier term than it has voted in', () => {
     const member = started(undefined, undefined, 6);
-    member.receive('m1', leads());
+    member.receive('m1', newTermMessage());
     expect(member.state.electionState).toBe('CANVASS');
     expect(member.sent).toMatchObject([['m1', { kind: 'Vote', candidateTermId: 6, vote: false }]]);
   });
 
   it('starts an election first if it follows another leader', () => {
     const member = started();
-    member.receive('m1', leads());
-    member.receive('m2', leads({ leadershipTermId: 7, nextLeadershipTermId: 7 }));
+    member.receive('m1', newTermMessage());
+    member.receive('m2', newTermMessage({ leadershipTermId: 7, nextLeadershipTermId: 7 }));
     expect(member.notes).toEqual(['CANVASS: member 2 is the leader of term 7']);
   });
 });
 
 describe('a follower', () => {
-  function following() {
+  function follower() {
     const member = started();
-    member.receive('m1', leads());
+    member.receive('m1', newTermMessage());
     return member;
   }
 
   it('does not accept entries that leave a gap in its log', () => {
-    const member = following();
+    const member = follower();
     member.receive('m1', { kind: 'Log', leadershipTermId: 5, from: 256, entries: leaderLog.slice(3) });
     expect(member.state.log).toHaveLength(3);
   });
 
   it('appends an entry once, even if it arrives several times', () => {
-    const member = following();
+    const member = follower();
     for (let time = 0; time < 2; time++)
       member.receive('m1', { kind: 'Log', leadershipTermId: 5, from: 128, entries: leaderLog.slice(2) });
     expect(member.state.log).toEqual(leaderLog);
   });
 
   it('applies only the entries that it has, even if more are committed', () => {
-    const member = following();
+    const member = follower();
     member.receive('m1', { kind: 'CommitPosition', leadershipTermId: 5, logPosition: 256 });
     expect(member.state.commitPosition).toBe(192);
     member.receive('m1', { kind: 'Log', leadershipTermId: 5, from: 192, entries: leaderLog.slice(3) });
@@ -177,7 +181,7 @@ describe('a follower', () => {
   });
 
   it('writes an entry to disk before it acknowledges it', () => {
-    const member = following();
+    const member = follower();
     member.receive('m1', { kind: 'Log', leadershipTermId: 5, from: 192, entries: leaderLog.slice(3) });
     expect(member.effects.map(({ kind }) => kind)).toEqual(['append', 'send']);
     expect(member.effects[0]).toMatchObject({ key: 'log' });
@@ -185,14 +189,14 @@ describe('a follower', () => {
   });
 
   it('accepts no entries from the leader of another term', () => {
-    const member = following();
+    const member = follower();
     member.receive('m2', { kind: 'Log', leadershipTermId: 4, from: 192, entries: leaderLog.slice(3) });
     expect(member.effects).toEqual([]);
   });
 
   it('canvasses when it receives nothing from its leader', () => {
-    const member = following();
-    member.fire('leader', quick.leaderHeartbeatTimeout);
+    const member = follower();
+    member.fire('leader', defaultTimings.leaderHeartbeatTimeout);
     expect(member.notes).toEqual(['CANVASS: no message from the leader']);
   });
 });

@@ -7,8 +7,8 @@ import {
   startTimer,
   cancelTimers,
   enterElectionState,
-  record,
-  recordInRecordingLog,
+  appendEntries,
+  appendToRecordingLog,
   recordTruncation,
   addNote,
   updateState,
@@ -17,7 +17,7 @@ import {
 } from './step-context.ts';
 
 /** Makes the member's log the same as the leader's, term by term, and then joins the leader's term. */
-export function follow(
+export function followLeader(
   context: MemberStepContext,
   from: number,
   message: ClusterMessageOf<'NewLeadershipTerm'>,
@@ -43,7 +43,7 @@ export function follow(
   });
   cancelTimers(context, 'status');
   const hasThisTerm = message.logLeadershipTermId === message.leadershipTermId;
-  if (!hasThisTerm && !reachNextTerm(context, message)) return;
+  if (!hasThisTerm && !syncToNextTerm(context, message)) return;
   if (!hasThisTerm && message.nextLeadershipTermId < message.leadershipTermId) {
     canvass(context, `term ${message.nextLeadershipTermId} is recorded`);
     return;
@@ -52,7 +52,7 @@ export function follow(
 }
 
 /** @returns true once this log ends where the leader's next term begins, and the term is recorded */
-function reachNextTerm(context: MemberStepContext, message: ClusterMessageOf<'NewLeadershipTerm'>): boolean {
+function syncToNextTerm(context: MemberStepContext, message: ClusterMessageOf<'NewLeadershipTerm'>): boolean {
   const { nextTermBaseLogPosition: base, nextLeadershipTermId: leadershipTermId } = message;
   const end = appendPosition(context.state);
   if (end > base) truncateUncommitted(context, base);
@@ -63,7 +63,7 @@ function reachNextTerm(context: MemberStepContext, message: ClusterMessageOf<'Ne
     requestLog(context);
     return false;
   }
-  recordInRecordingLog(context, {
+  appendToRecordingLog(context, {
     type: 'TERM',
     leadershipTermId,
     termBaseLogPosition: base,
@@ -139,7 +139,7 @@ function finishJoining(context: MemberStepContext): void {
   enterElectionState(context, 'FOLLOWER_LOG_INIT');
   enterElectionState(context, 'FOLLOWER_READY');
   cancelTimers(context, 'election', 'replication');
-  updateState(context, { leaderHeardAt: context.clock, isStartup: false });
+  updateState(context, { leaderLastSeenAt: context.clock, isStartup: false });
   enterElectionState(context, 'CLOSED', `follows member ${leaderMemberId} in term ${leadershipTermId}`);
   startTimer(context, 'leader', context.options.timings.leaderHeartbeatTimeout);
   startTimer(context, 'heartbeat', context.options.timings.leaderHeartbeatInterval);
@@ -164,7 +164,10 @@ export function onLog(context: MemberStepContext, from: number, message: Cluster
   const { electionState } = state;
   const isReplicating = electionState === 'FOLLOWER_LOG_REPLICATION';
   if (!isReplicating && electionState !== 'FOLLOWER_CATCHUP' && electionState !== 'CLOSED') return;
-  record(context, entriesBetween(message.entries, end, isReplicating ? state.catchupJoinPosition : Infinity));
+  appendEntries(
+    context,
+    entriesBetween(message.entries, end, isReplicating ? state.catchupJoinPosition : Infinity),
+  );
   if (isReplicating) {
     if (appendPosition(context.state) < state.catchupJoinPosition) requestLog(context);
     else canvass(context, `has the log up to position ${state.catchupJoinPosition}`);
@@ -193,7 +196,7 @@ export function onCommitPosition(
   }
   if (leadershipTermId !== state.leadershipTermId || from !== state.leaderMemberId) return;
   updateState(context, {
-    leaderHeardAt: clock,
+    leaderLastSeenAt: clock,
     notifiedCommitPosition: Math.max(state.notifiedCommitPosition, logPosition),
   });
   if (state.electionState !== 'CLOSED') return;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { ClusterMessage } from '../messages.ts';
-import { createTestMember, memberDiskWith, logOf, term, tick } from '../testing.ts';
-import { quick } from '../timings.ts';
+import { createTestMember, memberDiskWith, logOf, term, timerEvent } from '../testing.ts';
+import { defaultTimings } from '../timings.ts';
 import {
   appendPositionMessage,
   canvassPositionMessage,
@@ -32,7 +32,7 @@ describe('a leader', () => {
 
   it('is not ready until a majority has its log up to the beginning of the term', () => {
     const member = createTestMember();
-    member.start(memberDiskWith(logOf(tick(), tick()), [term(0, 0)]));
+    member.start(memberDiskWith(logOf(timerEvent(), timerEvent()), [term(0, 0)]));
     member.receive('m1', canvassPositionMessage(0, 64));
     member.receive('m2', canvassPositionMessage(0, 64));
     member.fire('election');
@@ -64,9 +64,9 @@ describe('a leader', () => {
 
   it('steps down if it receives nothing from a majority for the length of the timeout', () => {
     const member = electedLeader();
-    member.fire('heartbeat', quick.leaderHeartbeatTimeout - 1);
+    member.fire('heartbeat', defaultTimings.leaderHeartbeatTimeout - 1);
     expect(member.state.role).toBe('leader');
-    member.fire('heartbeat', quick.leaderHeartbeatTimeout);
+    member.fire('heartbeat', defaultTimings.leaderHeartbeatTimeout);
     expect(member.notes).toEqual(['CANVASS: no majority of followers is active']);
   });
 

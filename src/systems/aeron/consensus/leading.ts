@@ -3,8 +3,8 @@ import { firstTermAfter, lastTerm } from '../recording-log.ts';
 import { applyUpTo, notifyRoleChange } from './applying.ts';
 import { canvass } from './canvassing.ts';
 import { publish, sendLog } from './log-publisher.ts';
-import { hasActiveQuorum, membersAt, quorumPosition } from './positions.ts';
-import { openForClients } from './sessions.ts';
+import { hasActiveQuorum, countMembersAt, quorumPosition } from './positions.ts';
+import { startServingClients } from './sessions.ts';
 import { appendPosition, isLeading, noPendingAppends, quorum } from './state.ts';
 import {
   startTimer,
@@ -13,7 +13,7 @@ import {
   enterElectionState,
   updatePeer,
   otherMemberIds,
-  recordInRecordingLog,
+  appendToRecordingLog,
   updateState,
   sendToMember,
   broadcast,
@@ -21,7 +21,7 @@ import {
 } from './step-context.ts';
 
 /** Starts the term of an elected leader. Its existing log must reach a majority before it accepts anything new. */
-export function lead(context: MemberStepContext): void {
+export function becomeLeader(context: MemberStepContext): void {
   const { candidateTermId, memberId, peers } = context.state;
   cancelTimers(context, 'election', 'status');
   updateState(context, {
@@ -29,14 +29,14 @@ export function lead(context: MemberStepContext): void {
     leadershipTermId: candidateTermId,
     leaderMemberId: memberId,
     peers: peers.map((peer) => ({ ...peer, hasJoined: false })),
-    underWay: noPendingAppends,
+    inFlight: noPendingAppends,
   });
   const termBaseLogPosition = appendPosition(context.state);
   // The leader records the term before it counts positions. In a ballot, a member that has recorded this term beats every
   // member that knows only earlier terms. Otherwise, entries of an earlier term could be applied as soon as a majority has
   // them, and then be truncated by a member that was elected in between and whose log ends before them: Figure 8 of the
   // Raft paper.
-  recordInRecordingLog(context, {
+  appendToRecordingLog(context, {
     type: 'TERM',
     leadershipTermId: candidateTermId,
     termBaseLogPosition,
@@ -59,7 +59,7 @@ function readyIfReplicated(context: MemberStepContext): void {
   const { state } = context;
   if (state.electionState !== 'LEADER_LOG_REPLICATION') return;
   const position = appendPosition(state);
-  if (membersAt(state, position) < quorum(state)) return;
+  if (countMembersAt(state, position) < quorum(state)) return;
   enterElectionState(context, 'LEADER_REPLAY');
   applyUpTo(context, position);
   enterElectionState(context, 'LEADER_INIT');
@@ -72,7 +72,7 @@ function readyIfReplicated(context: MemberStepContext): void {
     termBaseLogPosition: position,
     leaderMemberId: state.memberId,
   });
-  openForClients(context);
+  startServingClients(context);
 }
 
 /**
@@ -95,17 +95,21 @@ export function onHeartbeatTimer(context: MemberStepContext): void {
 }
 
 /** Announces the term to a member, with the position that the member's log must not go past. */
-export function sendNewLeadershipTerm(context: MemberStepContext, to: number, theirTermId: number): void {
+export function sendNewLeadershipTerm(
+  context: MemberStepContext,
+  to: number,
+  logLeadershipTermId: number,
+): void {
   const { leadershipTermId, recordingLog, commitPosition } = context.state;
-  const own = lastTerm(recordingLog)!;
-  const next = firstTermAfter(recordingLog, theirTermId) ?? own;
+  const currentTerm = lastTerm(recordingLog)!;
+  const nextTerm = firstTermAfter(recordingLog, logLeadershipTermId) ?? currentTerm;
   sendToMember(context, to, {
     kind: 'NewLeadershipTerm',
-    logLeadershipTermId: theirTermId,
-    nextLeadershipTermId: next.leadershipTermId,
-    nextTermBaseLogPosition: next.termBaseLogPosition,
+    logLeadershipTermId,
+    nextLeadershipTermId: nextTerm.leadershipTermId,
+    nextTermBaseLogPosition: nextTerm.termBaseLogPosition,
     leadershipTermId,
-    termBaseLogPosition: own.termBaseLogPosition,
+    termBaseLogPosition: currentTerm.termBaseLogPosition,
     logPosition: appendPosition(context.state),
     commitPosition,
   });
@@ -119,10 +123,8 @@ export function onAppendPosition(
 ): void {
   const { state } = context;
   if (state.role !== 'leader' || message.leadershipTermId !== state.leadershipTermId) return;
-  const known = state.peers[from]!;
-  const logPosition = known.hasJoined
-    ? Math.max(known.logPosition, message.logPosition)
-    : message.logPosition;
+  const peer = state.peers[from]!;
+  const logPosition = peer.hasJoined ? Math.max(peer.logPosition, message.logPosition) : message.logPosition;
   updatePeer(context, from, { hasJoined: true, logPosition, logLeadershipTermId: state.leadershipTermId });
   readyIfReplicated(context);
 }

@@ -1,12 +1,18 @@
 import { entriesBetween, type LogEvent } from '../log.ts';
 import { appendPosition } from './state.ts';
-import { entryFor, otherMemberIds, record, sendToMember, type MemberStepContext } from './step-context.ts';
+import {
+  entryFor,
+  otherMemberIds,
+  appendEntries,
+  sendToMember,
+  type MemberStepContext,
+} from './step-context.ts';
 
 /** Appends an event to the log, and sends it to the members that have joined the term. */
 export function publish(context: MemberStepContext, event: LogEvent): void {
   const entry = entryFor(context, event);
   const from = appendPosition(context.state);
-  record(context, [entry]);
+  appendEntries(context, [entry]);
   for (const id of otherMemberIds(context))
     if (context.state.peers[id]!.hasJoined) sendLog(context, id, from);
 }

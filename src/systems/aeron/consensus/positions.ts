@@ -6,9 +6,9 @@ import type { MemberStepContext } from './step-context.ts';
  * count toward a majority.
  */
 function isActive({ state, clock, options }: MemberStepContext, id: number): boolean {
-  const { heardAt } = state.peers[id]!;
+  const { lastSeenAt } = state.peers[id]!;
   if (id === state.memberId) return true;
-  return heardAt !== null && heardAt + options.timings.leaderHeartbeatTimeout > clock;
+  return lastSeenAt !== null && lastSeenAt + options.timings.leaderHeartbeatTimeout > clock;
 }
 
 export const hasActiveQuorum = (context: MemberStepContext): boolean =>
@@ -32,6 +32,6 @@ const positionInTerm = (context: MemberStepContext, id: number): number => {
 };
 
 /** The number of members, including the leader, that have recorded this term and the log up to a position. */
-export const membersAt = ({ memberId, members, peers }: AeronMemberState, position: number): number =>
+export const countMembersAt = ({ memberId, members, peers }: AeronMemberState, position: number): number =>
   members.filter((_, id) => id === memberId || (peers[id]!.hasJoined && peers[id]!.logPosition >= position))
     .length;

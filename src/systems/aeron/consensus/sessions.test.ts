@@ -4,7 +4,7 @@ import type { ClientSession, Cluster, ClusteredService } from '../service.ts';
 import { auction } from '../services/auction.ts';
 import { echo, echoProtocol, EchoService } from '../services/echo.ts';
 import { createTestMember, runCluster, type TestMember } from '../testing.ts';
-import { quick } from '../timings.ts';
+import { defaultTimings } from '../timings.ts';
 import { leaderWithCommittedTerm } from './testing.ts';
 
 const connectRequest = (correlationId: number): ClusterMessage => ({
@@ -15,7 +15,7 @@ const sessionMessage = (clusterSessionId: number, bytes = '00'): ClusterMessage 
   kind: 'SessionMessage',
   clusterSessionId,
   leadershipTermId: 0,
-  payload: { bytes, says: 'hello' },
+  payload: { bytes, text: 'hello' },
 });
 const events = ({ sent }: TestMember) =>
   sent.flatMap(([to, message]) =>
@@ -90,11 +90,11 @@ describe('a session', () => {
 
   it('stays open while its client sends keep-alive messages', () => {
     const member = withSession();
-    const half = quick.sessionTimeout / 2;
+    const half = defaultTimings.sessionTimeout / 2;
     member.receive('ana', { kind: 'SessionKeepAlive', clusterSessionId: 1, leadershipTermId: 0 }, half);
-    member.fire('sessions', quick.sessionTimeout);
-    expect(member.state.underWay.closes).toEqual([]);
-    member.fire('sessions', half + quick.sessionTimeout);
+    member.fire('sessions', defaultTimings.sessionTimeout);
+    expect(member.state.inFlight.closes).toEqual([]);
+    member.fire('sessions', half + defaultTimings.sessionTimeout);
     commit(member);
     expect(member.state.sessions).toEqual([]);
     expect(events(member)).toMatchObject([{ to: 'ana', code: 'CLOSED', detail: 'TIMEOUT' }]);
@@ -106,7 +106,7 @@ describe('a session', () => {
       kind: 'SessionMessage',
       clusterSessionId: 1,
       leadershipTermId: -1,
-      payload: { bytes: '00', says: '' },
+      payload: { bytes: '00', text: '' },
     });
     expect(member.effects).toEqual([]);
     expect(member.state.log.map(({ kind }) => kind)).toEqual(['NewLeadershipTermEvent', 'SessionOpenEvent']);
@@ -187,7 +187,7 @@ describe('a response', () => {
 
 describe('a new leader', () => {
   it('is announced to all clients, and their sessions continue', () => {
-    const { members, sent, answers } = runCluster(auction, [
+    const { members, sent, responses } = runCluster(auction, [
       'at 600ms stop m0',
       'at 1500ms client ana sends "bid 110 by 7" to client',
       'until 1700ms',
@@ -196,7 +196,7 @@ describe('a new leader', () => {
       { from: 'm2', to: 'client', message: { leaderMemberId: 2 } },
     ]);
     expect(members[1]!.sessions).toMatchObject([{ id: 1 }]);
-    expect(answers).toEqual(['accepted, best is 110 by 7']);
+    expect(responses).toEqual(['accepted, best is 110 by 7']);
   });
 
   it('restarts the timeout of every session', () => {
@@ -222,12 +222,12 @@ describe('a new leader', () => {
 
 describe('a client that crashes in the middle of a request', () => {
   it('does not stop its request, and its session ends with the timeout', () => {
-    const { members, answers } = runCluster(auction, [
+    const { members, responses } = runCluster(auction, [
       'at 600ms client ana sends "bid 110 by 7" to client',
       'at 625ms stop client',
       'until 2500ms',
     ]);
-    expect(answers).toEqual([]);
+    expect(responses).toEqual([]);
     expect(members.map(({ service }) => service)).toMatchObject(
       Array(3).fill({ auction: { bestPrice: 110, currentWinningCustomerId: 7 } }),
     );

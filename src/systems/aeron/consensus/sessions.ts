@@ -44,22 +44,22 @@ export function onIngress(context: MemberStepContext, client: NodeId, message: I
 }
 
 function connect(context: MemberStepContext, client: NodeId, correlationId: number): void {
-  const { sessions, underWay, nextSessionId } = context.state;
-  const open = sessions.find(
+  const { sessions, inFlight, nextSessionId } = context.state;
+  const existing = sessions.find(
     (session) => session.responseChannel === client && session.correlationId === correlationId,
   );
-  if (open) {
-    sendSessionEvent(context, client, 'OK', { clusterSessionId: open.id, correlationId });
+  if (existing) {
+    sendSessionEvent(context, client, 'OK', { clusterSessionId: existing.id, correlationId });
     return;
   }
   const request = `${client} ${correlationId}`;
-  if (underWay.connects.includes(request)) return;
-  if (sessions.length + underWay.connects.length >= maxConcurrentSessions) {
+  if (inFlight.connects.includes(request)) return;
+  if (sessions.length + inFlight.connects.length >= maxConcurrentSessions) {
     sendSessionEvent(context, client, 'ERROR', { correlationId, detail: 'concurrent session limit' });
     return;
   }
   updateState(context, {
-    underWay: { ...underWay, connects: [...underWay.connects, request] },
+    inFlight: { ...inFlight, connects: [...inFlight.connects, request] },
     nextSessionId: nextSessionId + 1,
   });
   publish(context, {
@@ -73,14 +73,14 @@ function connect(context: MemberStepContext, client: NodeId, correlationId: numb
 const keepAlive = (context: MemberStepContext, { id }: Session): void =>
   updateState(context, {
     sessions: context.state.sessions.map((session) =>
-      session.id === id ? { ...session, activeAt: context.clock } : session,
+      session.id === id ? { ...session, lastActiveAt: context.clock } : session,
     ),
   });
 
 function closeSession(context: MemberStepContext, { id }: Session, closeReason: CloseReason): void {
-  const { underWay } = context.state;
-  if (underWay.closes.includes(id)) return;
-  updateState(context, { underWay: { ...underWay, closes: [...underWay.closes, id] } });
+  const { inFlight } = context.state;
+  if (inFlight.closes.includes(id)) return;
+  updateState(context, { inFlight: { ...inFlight, closes: [...inFlight.closes, id] } });
   publish(context, { kind: 'SessionCloseEvent', clusterSessionId: id, closeReason });
 }
 
@@ -90,7 +90,7 @@ export function expireSessions(context: MemberStepContext): void {
   const { sessionTimeout } = context.options.timings;
   if (isLeading(context.state))
     for (const session of context.state.sessions)
-      if (session.activeAt + sessionTimeout <= context.clock) closeSession(context, session, 'TIMEOUT');
+      if (session.lastActiveAt + sessionTimeout <= context.clock) closeSession(context, session, 'TIMEOUT');
   startTimer(context, 'sessions', sessionTimeout >> 1);
 }
 
@@ -98,18 +98,18 @@ export function expireSessions(context: MemberStepContext): void {
  * Announces a new leader to the clients, and restarts the timeouts of their sessions. A leader whose own process has
  * just started closes the sessions instead.
  */
-export function openForClients(context: MemberStepContext): void {
+export function startServingClients(context: MemberStepContext): void {
   if (context.state.isStartup)
     for (const session of context.state.sessions) closeSession(context, session, 'TIMEOUT');
   else announceNewLeader(context);
   updateState(context, { isStartup: false });
   scheduleNextTimer(context);
-  publishWaitingMessages(context);
+  publishPendingMessages(context);
 }
 
 function announceNewLeader(context: MemberStepContext): void {
   updateState(context, {
-    sessions: context.state.sessions.map((session) => ({ ...session, activeAt: context.clock })),
+    sessions: context.state.sessions.map((session) => ({ ...session, lastActiveAt: context.clock })),
   });
   const { leadershipTermId, memberId, sessions } = context.state;
   for (const { id, responseChannel } of sessions)
@@ -126,14 +126,14 @@ function announceNewLeader(context: MemberStepContext): void {
  * their deadlines and appends an event to the log when one expires.
  */
 export function scheduleNextTimer(context: MemberStepContext): void {
-  const { timers, underWay } = context.state;
+  const { timers, inFlight } = context.state;
   if (!isLeading(context.state)) return;
-  const waiting = timers.filter(({ correlationId }) => !underWay.timers.includes(correlationId));
-  if (waiting.length === 0) {
+  const scheduled = timers.filter(({ correlationId }) => !inFlight.timers.includes(correlationId));
+  if (scheduled.length === 0) {
     cancelTimers(context, 'timers');
     return;
   }
-  const next = Math.min(...waiting.map(({ deadline }) => deadline));
+  const next = Math.min(...scheduled.map(({ deadline }) => deadline));
   startTimer(context, 'timers', Math.max(0, Math.ceil(next - context.clock)));
 }
 
@@ -141,9 +141,9 @@ export function expireServiceTimers(context: MemberStepContext): void {
   if (!isLeading(context.state)) return;
   const now = clusterTime(context);
   for (const { correlationId, deadline } of context.state.timers) {
-    const { underWay } = context.state;
-    if (deadline > now || underWay.timers.includes(correlationId)) continue;
-    updateState(context, { underWay: { ...underWay, timers: [...underWay.timers, correlationId] } });
+    const { inFlight } = context.state;
+    if (deadline > now || inFlight.timers.includes(correlationId)) continue;
+    updateState(context, { inFlight: { ...inFlight, timers: [...inFlight.timers, correlationId] } });
     publish(context, { kind: 'TimerEvent', correlationId });
   }
   scheduleNextTimer(context);
@@ -153,12 +153,12 @@ export function expireServiceTimers(context: MemberStepContext): void {
  * Appends the messages that the service has offered, and close events for the sessions that it closed. If the
  * leader fails first, the next leader appends them.
  */
-export function publishWaitingMessages(context: MemberStepContext): void {
+export function publishPendingMessages(context: MemberStepContext): void {
   if (!isLeading(context.state)) return;
   for (const { id, payload } of context.state.serviceMessages) {
-    const { underWay } = context.state;
-    if (id <= underWay.serviceMessageId) continue;
-    updateState(context, { underWay: { ...underWay, serviceMessageId: id } });
+    const { inFlight } = context.state;
+    if (id <= inFlight.serviceMessageId) continue;
+    updateState(context, { inFlight: { ...inFlight, serviceMessageId: id } });
     publish(context, { kind: 'ServiceMessage', serviceMessageId: id, payload });
   }
   for (const session of context.state.sessions)
@@ -194,10 +194,10 @@ export function confirmSessionOpened(
   context: MemberStepContext,
   { clusterSessionId, responseChannel, correlationId }: OpenedSession,
 ): void {
-  const { underWay } = context.state;
+  const { inFlight } = context.state;
   const request = `${responseChannel} ${correlationId}`;
   updateState(context, {
-    underWay: { ...underWay, connects: underWay.connects.filter((other) => other !== request) },
+    inFlight: { ...inFlight, connects: inFlight.connects.filter((other) => other !== request) },
   });
   if (isLeading(context.state))
     sendSessionEvent(context, responseChannel, 'OK', { clusterSessionId, correlationId });
@@ -208,9 +208,9 @@ export function confirmSessionClosed(
   { id, responseChannel }: Session,
   reason: CloseReason,
 ): void {
-  const { underWay } = context.state;
+  const { inFlight } = context.state;
   updateState(context, {
-    underWay: { ...underWay, closes: underWay.closes.filter((other) => other !== id) },
+    inFlight: { ...inFlight, closes: inFlight.closes.filter((other) => other !== id) },
   });
   if (isLeading(context.state))
     sendSessionEvent(context, responseChannel, 'CLOSED', { clusterSessionId: id, detail: reason });

@@ -9,7 +9,7 @@ import {
 } from '../recording-log.ts';
 import { callbackContextOf, snapshotKey, type MemberSnapshot } from './applying.ts';
 import { canvass } from './canvassing.ts';
-import { lead } from './leading.ts';
+import { becomeLeader } from './leading.ts';
 import { noPendingAppends, unknownPeer, type AeronMemberState } from './state.ts';
 import { recordCandidateTerm, updateState, type MemberStepContext } from './step-context.ts';
 
@@ -26,8 +26,8 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
   notifiedCommitPosition: 0,
   commitPosition: 0,
   peers: members.map(() => unknownPeer),
-  leaderHeardAt: 0,
-  canvass: { isExtended: true, isOver: false },
+  leaderLastSeenAt: 0,
+  canvass: { isExtended: true, hasTimedOut: false },
   isStartup: true,
   catchupJoinPosition: 0,
   sessions: [],
@@ -36,7 +36,7 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
   expiredTimers: [],
   serviceMessages: [],
   nextServiceMessageId: 1,
-  underWay: noPendingAppends,
+  inFlight: noPendingAppends,
   service: null,
 });
 
@@ -44,8 +44,8 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
 export function start(context: MemberStepContext, disk: Disk): void {
   const recordingLog = readRecordingLog(disk['recording-log']);
   const log = readLog(disk['log']);
-  const recorded = latestSnapshot(recordingLog);
-  const leadershipTermId = (lastTerm(recordingLog) ?? recorded)?.leadershipTermId ?? -1;
+  const snapshotEntry = latestSnapshot(recordingLog);
+  const leadershipTermId = (lastTerm(recordingLog) ?? snapshotEntry)?.leadershipTermId ?? -1;
   const nodeState = disk['node-state'] as { readonly candidateTermId: number } | undefined;
   updateState(context, {
     recordingLog,
@@ -53,10 +53,10 @@ export function start(context: MemberStepContext, disk: Disk): void {
     leadershipTermId,
     candidateTermId: Math.max(nodeState?.candidateTermId ?? -1, leadershipTermId),
   });
-  const snapshot = recorded ? (disk[snapshotKey(recorded.logPosition)] as MemberSnapshot) : null;
-  if (recorded && snapshot) {
-    const { service: _service, ...module } = snapshot;
-    updateState(context, { ...module, commitPosition: recorded.logPosition });
+  const snapshot = snapshotEntry ? (disk[snapshotKey(snapshotEntry.logPosition)] as MemberSnapshot) : null;
+  if (snapshotEntry && snapshot) {
+    const { service: _service, ...moduleState } = snapshot;
+    updateState(context, { ...moduleState, commitPosition: snapshotEntry.logPosition });
   }
   context.container.start(callbackContextOf(context), snapshot && snapshot.service);
   updateState(context, { service: context.container.fields() });
@@ -65,7 +65,7 @@ export function start(context: MemberStepContext, disk: Disk): void {
     return;
   }
   recordCandidateTerm(context, context.state.candidateTermId + 1);
-  lead(context);
+  becomeLeader(context);
 }
 
 /** Rebuilds the log from its disk records, stopping at a torn write. A torn record was never acknowledged. */

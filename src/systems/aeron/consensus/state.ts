@@ -48,7 +48,7 @@ export interface AeronMemberState {
   /** What this member knows about the others, by member id. Its own element is unused. */
   readonly peers: readonly Peer[];
   /** When the last message from a leader arrived, by this member's clock. */
-  readonly leaderHeardAt: Time;
+  readonly leaderLastSeenAt: Time;
   readonly canvass: Canvass;
   /** True from the start of a member to the end of its first election. */
   readonly isStartup: boolean;
@@ -64,7 +64,7 @@ export interface AeronMemberState {
   readonly serviceMessages: readonly ServiceMessage[];
   readonly nextServiceMessageId: number;
   /** What the leader has appended to the log but not applied yet, so that it does not append it twice. */
-  readonly underWay: PendingAppends;
+  readonly inFlight: PendingAppends;
   /** The service's fields as plain data, for the trace and the invariants. */
   readonly service: unknown;
 }
@@ -72,7 +72,7 @@ export interface AeronMemberState {
 export interface Canvass {
   /** True from the start of a member to its first election, in which it waits longer for the others. */
   readonly isExtended: boolean;
-  readonly isOver: boolean;
+  readonly hasTimedOut: boolean;
 }
 
 export interface Peer extends LogEnd {
@@ -80,7 +80,7 @@ export interface Peer extends LogEnd {
   readonly hasJoined: boolean;
   readonly vote: Vote;
   /** When the peer's last message arrived, or null if it has sent none in this election. */
-  readonly heardAt: Time | null;
+  readonly lastSeenAt: Time | null;
 }
 
 export interface Session {
@@ -89,7 +89,7 @@ export interface Session {
   readonly correlationId: number;
   readonly isClosing: boolean;
   /** When the client was last active, by the leader's clock. Each new leader resets it. */
-  readonly activeAt: Time;
+  readonly lastActiveAt: Time;
 }
 
 export interface ClusterTimer {
@@ -125,7 +125,7 @@ export const unknownPeer: Peer = {
   logPosition: 0,
   hasJoined: false,
   vote: null,
-  heardAt: null,
+  lastSeenAt: null,
 };
 
 export const appendPosition = ({ log }: AeronMemberState): number => appendPositionOf(log);

@@ -49,8 +49,8 @@ export const broadcast = (context: MemberStepContext, message: ClusterMessage): 
 };
 
 /** Sets a timer. `after` is in milliseconds: a fixed delay, or a range to sample from. */
-export const startTimer = (context: MemberStepContext, timer: string, after: Duration): void => {
-  context.effects.push(setTimer(timer, after));
+export const startTimer = (context: MemberStepContext, timer: string, delay: Duration): void => {
+  context.effects.push(setTimer(timer, delay));
 };
 
 export const cancelTimers = (context: MemberStepContext, ...timers: readonly string[]): void => {
@@ -72,16 +72,16 @@ export function enterElectionState(
 }
 
 /** Records what a peer has reported about its log or its vote, and when. */
-export function updatePeer(context: MemberStepContext, from: number, reported: Partial<Peer>): void {
+export function updatePeer(context: MemberStepContext, from: number, changes: Partial<Peer>): void {
   updateState(context, {
     peers: context.state.peers.map((peer, id) =>
-      id === from ? { ...peer, ...reported, heardAt: context.clock } : peer,
+      id === from ? { ...peer, ...changes, lastSeenAt: context.clock } : peer,
     ),
   });
 }
 
 /** Appends entries to the recorded log, which Aeron's archive writes. They're synced, as with a `fileSyncLevel` above 0. */
-export function record(context: MemberStepContext, entries: AeronLog): void {
+export function appendEntries(context: MemberStepContext, entries: AeronLog): void {
   context.effects.push(...entries.map((entry) => append('log', entry)));
   updateState(context, { log: [...context.state.log, ...entries] });
 }
@@ -97,7 +97,7 @@ export function recordTruncation(context: MemberStepContext, position: number): 
   updateState(context, { log: truncate(log, position), recordingLog: invalidate(recordingLog, position) });
 }
 
-export function recordInRecordingLog(
+export function appendToRecordingLog(
   context: MemberStepContext,
   ...entries: readonly RecordingLogEntry[]
 ): void {

@@ -31,7 +31,7 @@ export const appendPositionMessage = (leadershipTermId: number, logPosition: num
 });
 
 /** A started member that has received canvass positions from both others, whose logs are empty. */
-function nominated(disk = {}, member = createTestMember()): TestMember {
+function nominatedMember(disk = {}, member = createTestMember()): TestMember {
   member.start(disk);
   member.receive('m1', canvassPositionMessage());
   member.receive('m2', canvassPositionMessage());
@@ -39,7 +39,7 @@ function nominated(disk = {}, member = createTestMember()): TestMember {
 }
 
 export function candidateInBallot(disk = {}, member = createTestMember()): TestMember {
-  nominated(disk, member);
+  nominatedMember(disk, member);
   member.fire('election');
   return member;
 }
@@ -62,8 +62,8 @@ export function electedLeader(member = createTestMember()): TestMember {
 }
 
 /** The leader of term 0. Its log contains only the beginning of the term, which is committed. */
-export function leaderWithCommittedTerm(...of: Parameters<typeof createTestMember>): TestMember {
-  const member = electedLeader(createTestMember(...of));
+export function leaderWithCommittedTerm(...args: Parameters<typeof createTestMember>): TestMember {
+  const member = electedLeader(createTestMember(...args));
   member.receive('m1', appendPositionMessage(0, 96));
   return member;
 }

@@ -2,7 +2,7 @@
 import type { DirectBuffer } from '../buffer.ts';
 import type { ClientMessageCodec } from '../client.ts';
 import type { ClientSession, Cluster } from '../service.ts';
-import { nameOf, people } from './bid-protocol.ts';
+import { nameOf, customerNames } from './bid-protocol.ts';
 import { putLongs, sendLongs } from './longs.ts';
 
 export interface Bid {
@@ -13,7 +13,7 @@ export interface Bid {
 }
 
 /** In place of a correlation ID, in a message that isn't a response. */
-const announcement = -1;
+const announcementId = -1;
 
 export const decodeBid = (buffer: DirectBuffer, offset: number): Bid => ({
   correlationId: buffer.getLong(offset),
@@ -29,19 +29,22 @@ export const sendResponse = (cluster: Cluster, session: ClientSession, bid: Bid,
 /** Tells every session who has won an auction. Never blocks. */
 export function announceSale(cluster: Cluster, auctionId: number, winnerId: number, price: number): void {
   for (const session of cluster.clientSessions())
-    sendLongs(cluster, session, [announcement, auctionId, winnerId, price]);
+    sendLongs(cluster, session, [announcementId, auctionId, winnerId, price]);
 }
 
 /** A request is `Ana 90 in 1`, a response is `accepted` or `rejected`, and an announcement is `auction 1 is sold to …`. */
 export const auctionHouseProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [name = '', price, , auctionId] = text.split(' ');
-    return putLongs(buffer, [correlationId, Number(auctionId), people.indexOf(name), Number(price)]);
+    return putLongs(buffer, [correlationId, Number(auctionId), customerNames.indexOf(name), Number(price)]);
   },
   decode(buffer) {
-    const long = (at: number) => buffer.getLong(8 * at);
-    return long(0) === announcement
-      ? { correlationId: null, words: `auction ${long(1)} is sold to ${nameOf(long(2))} for €${long(3)}` }
-      : { correlationId: long(0), words: long(1) === 1 ? 'accepted' : 'rejected' };
+    const longAt = (index: number) => buffer.getLong(8 * index);
+    return longAt(0) === announcementId
+      ? {
+          correlationId: null,
+          text: `auction ${longAt(1)} is sold to ${nameOf(longAt(2))} for €${longAt(3)}`,
+        }
+      : { correlationId: longAt(0), text: longAt(1) === 1 ? 'accepted' : 'rejected' };
   },
 };

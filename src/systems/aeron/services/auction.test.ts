@@ -7,7 +7,7 @@ const bids = (...words: readonly string[]) =>
   runCluster(auction, [
     ...words.map((bid, nth) => `at ${500 + 50 * nth}ms client ana sends "${bid}" to client`),
     'until 1s',
-  ]).answers;
+  ]).responses;
 
 describe('an auction', () => {
   it('is led by the highest bid, or by the first of several equal ones', () => {

@@ -9,14 +9,14 @@ class Auction {
   bestPrice = 0;
   currentWinningCustomerId = -1;
   /** The timestamp of the best bid. */
-  since = 0;
+  bestBidAt = 0;
 
   /** @returns whether the bid has won */
   attemptBid(price: number, customerId: number, timestamp: number): boolean {
     if (price <= this.bestPrice) return false;
     this.bestPrice = price;
     this.currentWinningCustomerId = customerId;
-    this.since = timestamp;
+    this.bestBidAt = timestamp;
     return true;
   }
 }
@@ -27,8 +27,8 @@ export class AuctionClusteredService implements ClusteredService {
 
   onStart(cluster: Cluster, snapshotImage: Image | null): void {
     this.cluster = cluster;
-    for (const [currentWinningCustomerId, bestPrice, since] of loadLongs(snapshotImage))
-      Object.assign(this.auction, { currentWinningCustomerId, bestPrice, since });
+    for (const [currentWinningCustomerId, bestPrice, bestBidAt] of loadLongs(snapshotImage))
+      Object.assign(this.auction, { currentWinningCustomerId, bestPrice, bestBidAt });
   }
 
   /**
@@ -54,8 +54,8 @@ export class AuctionClusteredService implements ClusteredService {
   }
 
   private bestBid(): number[] {
-    const { currentWinningCustomerId, bestPrice, since } = this.auction;
-    return [currentWinningCustomerId, bestPrice, since];
+    const { currentWinningCustomerId, bestPrice, bestBidAt } = this.auction;
+    return [currentWinningCustomerId, bestPrice, bestBidAt];
   }
 
   onSessionOpen(): void {}
@@ -78,10 +78,10 @@ export const auctionProtocol: ClientMessageCodec = {
   },
   /** A response can have more fields. Its last byte is 1 if the bid was accepted. */
   decode(buffer, length) {
-    const verdict = buffer.getByte(length - 1) === 1 ? 'accepted' : 'refused';
+    const status = buffer.getByte(length - 1) === 1 ? 'accepted' : 'refused';
     return {
       correlationId: buffer.getLong(0),
-      words: `${verdict}, best is ${buffer.getLong(16)} by ${buffer.getLong(8)}`,
+      text: `${status}, best is ${buffer.getLong(16)} by ${buffer.getLong(8)}`,
     };
   },
 };

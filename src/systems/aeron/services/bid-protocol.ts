@@ -2,9 +2,9 @@ import type { ClientMessageCodec } from '../client.ts';
 import { putLongs } from './longs.ts';
 
 /** The people in the exercises' stories, by ID. */
-export const people = ['nobody', 'Ana', 'Ben', 'Cleo'];
+export const customerNames = ['nobody', 'Ana', 'Ben', 'Cleo'];
 
-export const nameOf = (id: number): string => people[id] ?? `customer ${id}`;
+export const nameOf = (id: number): string => customerNames[id] ?? `customer ${id}`;
 
 /**
  * The protocol of the exercises with one auction. A request is `Ana 90`, and a response is `Ana at €90`. Both are
@@ -13,10 +13,10 @@ export const nameOf = (id: number): string => people[id] ?? `customer ${id}`;
 export const bidProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [name = '', price] = text.split(' ');
-    return putLongs(buffer, [correlationId, people.indexOf(name), Number(price)]);
+    return putLongs(buffer, [correlationId, customerNames.indexOf(name), Number(price)]);
   },
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),
-    words: `${nameOf(buffer.getLong(8))} at €${buffer.getLong(16)}`,
+    text: `${nameOf(buffer.getLong(8))} at €${buffer.getLong(16)}`,
   }),
 };

@@ -1,7 +1,7 @@
 import type { DirectBuffer } from '../buffer.ts';
 import type { ClientMessageCodec } from '../client.ts';
 import type { ClientSession, Cluster } from '../service.ts';
-import { people } from './bid-protocol.ts';
+import { customerNames } from './bid-protocol.ts';
 import { putLongs, sendLongs } from './longs.ts';
 
 export interface Reservation {
@@ -31,12 +31,12 @@ export abstract class AbstractBoxOffice {
     buffer: DirectBuffer,
     offset: number,
   ): void {
-    const long = (at: number) => buffer.getLong(offset + 8 * at);
+    const longAt = (index: number) => buffer.getLong(offset + 8 * index);
     const result =
-      long(1) === PAY
-        ? pay(this, long(2))
-        : reserve(this, { seats: long(2), customerId: long(3) }, timestamp);
-    if (session !== null) sendLongs(this.cluster, session, [long(0), result, this.seatsLeft]);
+      longAt(1) === PAY
+        ? pay(this, longAt(2))
+        : reserve(this, { seats: longAt(2), customerId: longAt(3) }, timestamp);
+    if (session !== null) sendLongs(this.cluster, session, [longAt(0), result, this.seatsLeft]);
   }
 
   onTimerEvent(correlationId: number): void {
@@ -74,11 +74,11 @@ export const boxOfficeProtocol: ClientMessageCodec = {
       correlationId,
       verb === 'pay' ? PAY : RESERVE,
       Number(amount),
-      people.indexOf(name),
+      customerNames.indexOf(name),
     ]);
   },
   decode: (buffer) => ({
     correlationId: buffer.getLong(0),
-    words: `${buffer.getLong(8) > 0 ? `OK (${buffer.getLong(8)})` : 'rejected'}, ${buffer.getLong(16)} seats left`,
+    text: `${buffer.getLong(8) > 0 ? `OK (${buffer.getLong(8)})` : 'rejected'}, ${buffer.getLong(16)} seats left`,
   }),
 };

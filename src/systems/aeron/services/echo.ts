@@ -47,7 +47,7 @@ export const echoProtocol: ClientMessageCodec = {
   },
   decode: (buffer) => ({
     correlationId: buffer.getLong(CORRELATION_ID_OFFSET),
-    words: buffer.getStringAscii(TEXT_OFFSET),
+    text: buffer.getStringAscii(TEXT_OFFSET),
   }),
 };
 

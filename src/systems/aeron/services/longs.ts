@@ -10,13 +10,13 @@ import {
 
 /** Writes a message that consists of longs. @returns its length in bytes */
 export function putLongs(buffer: MutableDirectBuffer, longs: readonly number[]): number {
-  longs.forEach((long, at) => buffer.putLong(8 * at, long));
+  longs.forEach((long, index) => buffer.putLong(8 * index, long));
   return 8 * longs.length;
 }
 
 /** Reads as many complete longs as fit in `length`. */
 export const readLongs = (buffer: DirectBuffer, offset: number, length: number): number[] =>
-  Array.from({ length: length >> 3 }, (_, at) => buffer.getLong(offset + 8 * at));
+  Array.from({ length: length >> 3 }, (_, index) => buffer.getLong(offset + 8 * index));
 
 /** Retries an offer under back pressure, and gives up after `maxAttempts`. */
 function retryOffer({ idleStrategy }: Cluster, offer: () => number, maxAttempts: number): void {

@@ -40,7 +40,7 @@ export const observedAuctionSystem = (
   service: () => ClusteredService = () => new AuctionService(),
 ): ClusterSystem => ({
   ...clusterSystem({ service: () => observe(service()), protocol: bidProtocol }, { retries: true }),
-  clients: { retryAfter: 900, insists: true, tries: 100 },
+  clients: { retryAfter: 900, retriesSameNode: true, maxAttempts: 100 },
 });
 
 /** In euros, from the service's response to the last bid: 0 before any bid, and null if it offered no response. */
@@ -56,7 +56,7 @@ export const appliedBids = ({ log, commitPosition }: AeronMemberState) =>
   );
 
 /** Describes a member's response that contradicts the bids that it has applied. */
-export function wrongBestPrice(member: AeronMemberState): string | undefined {
+export function findPriceMismatch(member: AeronMemberState): string | undefined {
   const expected = Math.max(0, ...appliedBids(member).map(({ price, isLate }) => (isLate ? 0 : price)));
   const actual = bestPriceOf(member);
   if (actual === null || actual === expected) return undefined;

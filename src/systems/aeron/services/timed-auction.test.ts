@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkDeterminism } from '../determinism-check.ts';
 import { runCluster } from '../testing.ts';
-import { EXTENSION, timedAuction, timedAuctionProtocol } from './timed-auction.ts';
+import { EXTENSION_MS, timedAuction, timedAuctionProtocol } from './timed-auction.ts';
 import { ExpandableArrayBuffer } from '../buffer.ts';
 
 const requestLine = (at: number, text: string) => `at ${at}ms client ana sends "${text}" to client`;
@@ -17,7 +17,7 @@ describe('an auction that ends by a timer', () => {
       requestLine(1_100, 'bid 120 by 8 in 1'),
       'until 1300ms',
     ]);
-    expect(run.answers).toEqual([
+    expect(run.responses).toEqual([
       'done, auction 1 ends at 1020, no bid',
       'done, auction 1 ends at 1020, 110 by 7',
       'refused, auction 1 ends at 1020, 110 by 7',
@@ -32,9 +32,9 @@ describe('an auction that ends by a timer', () => {
       requestLine(650, 'bid 110 by 7 in 1'),
       'until 1200ms',
     ]);
-    expect(run.answers[1]).toBe(`done, auction 1 ends at ${670 + EXTENSION}, 110 by 7`);
+    expect(run.responses[1]).toBe(`done, auction 1 ends at ${670 + EXTENSION_MS}, 110 by 7`);
     const timers = run.members[0]!.log.filter(({ kind }) => kind === 'TimerEvent');
-    expect(timers).toMatchObject([{ timestamp: 670 + EXTENSION }]);
+    expect(timers).toMatchObject([{ timestamp: 670 + EXTENSION_MS }]);
     expect(notifications(run)).toHaveLength(1);
   });
 
@@ -46,7 +46,7 @@ describe('an auction that ends by a timer', () => {
       'until 1300ms',
     ]);
     const timers = run.members[0]!.log.filter(({ kind }) => kind === 'TimerEvent');
-    expect(timers).toMatchObject([{ timestamp: 720 }, { timestamp: 710 + EXTENSION }]);
+    expect(timers).toMatchObject([{ timestamp: 720 }, { timestamp: 710 + EXTENSION_MS }]);
     expect(notifications(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
   });
 
@@ -59,7 +59,7 @@ describe('an auction that ends by a timer', () => {
       requestLine(570, 'bid 110 by 7 in 2'),
       'until 1200ms',
     ]);
-    expect(run.answers.slice(1)).toEqual([
+    expect(run.responses.slice(1)).toEqual([
       'done, auction 1 is over, no bid',
       'refused, auction 1 is over, no bid',
       'refused, auction 1 is over, no bid',
@@ -79,9 +79,13 @@ describe('an auction that ends by a timer', () => {
         'bid 11 by 8 in 1',
         'withdraw 1',
       ];
-      const { sentence, answers } = checkDeterminism(timedAuction, { requests, seed, refusals: seed % 2 });
-      expect(sentence).toBeNull();
-      expect(answers).toHaveLength(requests.length);
+      const { violation, responses } = checkDeterminism(timedAuction, {
+        requests,
+        seed,
+        rejections: seed % 2,
+      });
+      expect(violation).toBeNull();
+      expect(responses).toHaveLength(requests.length);
     },
   );
 

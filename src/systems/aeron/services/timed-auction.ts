@@ -5,7 +5,7 @@ import type { ClientSession, Cluster, ClusteredService, ExclusivePublication, Im
 import { loadLongs, putLongs, readLongs, saveLongs, sendLongs } from './longs.ts';
 
 /** In milliseconds, like all times in this file. */
-export const EXTENSION = 300;
+export const EXTENSION_MS = 300;
 
 /** The request types, stored in a request's second long. */
 const OPEN = 1;
@@ -37,27 +37,27 @@ class AuctionHouse implements ClusteredService {
 
   /** @returns whether the bid was accepted */
   private bid(id: number, price: number, customerId: number, timestamp: number): boolean {
-    const auction = this.inTime(id, timestamp);
+    const auction = this.findOpenAuction(id, timestamp);
     if (!auction || price <= auction.bestPrice) return false;
-    const deadline = Math.max(auction.deadline, timestamp + EXTENSION);
-    const taken = { bestPrice: price, winner: customerId };
-    this.auctions.set(id, { ...auction, ...taken, deadline });
+    const deadline = Math.max(auction.deadline, timestamp + EXTENSION_MS);
+    const bestBid = { bestPrice: price, winner: customerId };
+    this.auctions.set(id, { ...auction, ...bestBid, deadline });
     if (deadline !== auction.deadline) this.schedule(id, deadline);
     return true;
   }
 
   /** @returns whether the auction has been withdrawn */
   private withdraw(id: number, timestamp: number): boolean {
-    const auction = this.inTime(id, timestamp);
+    const auction = this.findOpenAuction(id, timestamp);
     if (!auction) return false;
-    const nobody = { bestPrice: 0, winner: -1 };
-    this.auctions.set(id, { ...auction, ...nobody, isOpen: false });
+    const noBid = { bestPrice: 0, winner: -1 };
+    this.auctions.set(id, { ...auction, ...noBid, isOpen: false });
     while (!this.cluster.cancelTimer(id)) this.cluster.idleStrategy.idle();
     return true;
   }
 
   /** The auction, if it accepts bids at that time. */
-  private inTime(id: number, timestamp: number): Auction | undefined {
+  private findOpenAuction(id: number, timestamp: number): Auction | undefined {
     const auction = this.auctions.get(id);
     return auction?.isOpen && timestamp < auction.deadline ? auction : undefined;
   }
@@ -74,12 +74,12 @@ class AuctionHouse implements ClusteredService {
       return;
     }
     this.auctions.set(correlationId, { ...auction, isOpen: false });
-    this.tellAll(correlationId);
+    this.broadcastStatus(correlationId);
   }
 
   /** Tells every session the state of the auction. */
-  private tellAll(id: number): void {
-    for (const session of this.cluster.clientSessions()) this.tell(session, -1, true, id);
+  private broadcastStatus(id: number): void {
+    for (const session of this.cluster.clientSessions()) this.sendStatus(session, -1, true, id);
   }
 
   onStart(cluster: Cluster, snapshotImage: Image | null): void {
@@ -95,22 +95,22 @@ class AuctionHouse implements ClusteredService {
     offset: number,
     length: number,
   ): void {
-    const [correlationId, kind, id, ...amounts] = readLongs(buffer, offset, length);
+    const [correlationId, kind, id, ...args] = readLongs(buffer, offset, length);
     if (correlationId === undefined || id === undefined) return;
-    const [one = 0, other = 0] = amounts;
-    let isDone = false;
-    if (kind === OPEN) isDone = this.open(id, one, timestamp);
-    if (kind === BID) isDone = this.bid(id, one, other, timestamp);
-    if (kind === WITHDRAW) isDone = this.withdraw(id, timestamp);
-    if (session !== null) this.tell(session, correlationId, isDone, id);
+    const [amount = 0, customerId = 0] = args;
+    let ok = false;
+    if (kind === OPEN) ok = this.open(id, amount, timestamp);
+    if (kind === BID) ok = this.bid(id, amount, customerId, timestamp);
+    if (kind === WITHDRAW) ok = this.withdraw(id, timestamp);
+    if (session !== null) this.sendStatus(session, correlationId, ok, id);
   }
 
   /**
    * Sends the correlation ID, 1 for success, and the auction: its ID, 1 if it's
    * open, its deadline, best price and winner.
    */
-  private tell(session: ClientSession, correlationId: number, isDone: boolean, id: number): void {
-    sendLongs(this.cluster, session, [correlationId, isDone ? 1 : 0, ...this.longsOf(id)]);
+  private sendStatus(session: ClientSession, correlationId: number, ok: boolean, id: number): void {
+    sendLongs(this.cluster, session, [correlationId, ok ? 1 : 0, ...this.longsOf(id)]);
   }
 
   private longsOf(id: number): number[] {
@@ -130,7 +130,7 @@ class AuctionHouse implements ClusteredService {
   onTerminate(): void {}
 }
 
-const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
+const requestFormats: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
   [/^open (\d+) for (\d+)ms$/, (auction, duration) => [1, auction!, duration!]],
   [/^bid (\d+) by (\d+) in (\d+)$/, (price, customer, auction) => [2, auction!, price!, customer!]],
   [/^withdraw (\d+)$/, (auction) => [3, auction!]],
@@ -139,19 +139,19 @@ const forms: readonly (readonly [RegExp, (...numbers: readonly number[]) => read
 /** Requests as text. In the log they are longs: correlation id, kind, auction, and up to two more. */
 export const timedAuctionProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
-    const [form, longsOf] = forms.find(([form]) => form.test(text)) ?? [];
-    if (!form)
+    const [pattern, longsOf] = requestFormats.find(([pattern]) => pattern.test(text)) ?? [];
+    if (!pattern)
       throw new Error(
         `“${text}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1`,
       );
-    return putLongs(buffer, [correlationId, ...longsOf!(...form.exec(text)!.slice(1).map(Number))]);
+    return putLongs(buffer, [correlationId, ...longsOf!(...pattern.exec(text)!.slice(1).map(Number))]);
   },
   decode(buffer) {
-    const [correlationId = 0, isDone, ...auction] = readLongs(buffer, 0, 7 * 8);
+    const [correlationId = 0, ok, ...auction] = readLongs(buffer, 0, 7 * 8);
     const text = formatAuction(auction);
     return correlationId < 0
-      ? { correlationId: null, words: text }
-      : { correlationId, words: `${isDone ? 'done' : 'refused'}, ${text}` };
+      ? { correlationId: null, text }
+      : { correlationId, text: `${ok ? 'done' : 'refused'}, ${text}` };
   },
 };
 

@@ -38,13 +38,13 @@ export function bus<Event extends DomainEvent = DomainEvent>({
   type Result = { readonly state: BusState; readonly effects: Effects };
 
   const initial = Object.fromEntries(
-    Object.entries(subscribers).map(([node, subscribed]) => [node, createSubscriberQueue(subscribed)]),
+    Object.entries(subscribers).map(([node, topics]) => [node, createSubscriberQueue(topics)]),
   );
 
   const write = (node: NodeId, queue: SubscriberQueue) => persist(keyOf(node), queue);
-  const deliver = (node: NodeId, waiting: Delivery): Effects => [
-    send(node, { kind: 'event', ...(waiting as Delivery & NewEvent<Event>) }),
-    setTimer(timerOf(node, waiting.delivery), redeliverAfterMs),
+  const deliver = (node: NodeId, pending: Delivery): Effects => [
+    send(node, { kind: 'event', ...(pending as Delivery & NewEvent<Event>) }),
+    setTimer(timerOf(node, pending.delivery), redeliverAfterMs),
   ];
 
   function publish(state: BusState, from: NodeId, published: NewEvent): Result {
@@ -60,7 +60,7 @@ export function bus<Event extends DomainEvent = DomainEvent>({
         // acknowledgment, and retries.
         ...appended.map(([node, queue]) => write(node, queue)),
         send(from, { kind: 'published', id }),
-        ...appended.flatMap(([node, { waiting }]) => deliver(node, waiting.at(-1)!)),
+        ...appended.flatMap(([node, { unacked }]) => deliver(node, unacked.at(-1)!)),
       ],
     };
   }
@@ -76,15 +76,15 @@ export function bus<Event extends DomainEvent = DomainEvent>({
           );
           const restored = withQueues(state, stored);
           // Messages in flight during the crash may or may not have arrived, so the bus sends them again.
-          const all = Object.entries(restored.queues);
+          const queues = Object.entries(restored.queues);
           return {
             state: restored,
-            effects: all.flatMap(([node, { waiting }]) => waiting.flatMap((each) => deliver(node, each))),
+            effects: queues.flatMap(([node, { unacked }]) => unacked.flatMap((each) => deliver(node, each))),
           };
         }
         case 'timer': {
-          const overdue = Object.entries(state.queues).flatMap(([node, { waiting }]) =>
-            waiting
+          const overdue = Object.entries(state.queues).flatMap(([node, { unacked }]) =>
+            unacked
               .filter((each) => timerOf(node, each.delivery) === input.timer)
               .map((each) => ({ node, each })),
           );

@@ -4,8 +4,8 @@ import type { NewEvent } from '../event.ts';
 export interface SubscriberQueue {
   readonly topics: readonly string[];
   /** The number of the last delivery that was added. */
-  readonly last: number;
-  readonly waiting: readonly Delivery[];
+  readonly lastDelivery: number;
+  readonly unacked: readonly Delivery[];
 }
 
 export interface Delivery extends NewEvent {
@@ -14,21 +14,21 @@ export interface Delivery extends NewEvent {
 
 export const createSubscriberQueue = (topics: readonly string[]): SubscriberQueue => ({
   topics,
-  last: 0,
-  waiting: [],
+  lastDelivery: 0,
+  unacked: [],
 });
 
 export const enqueue = (
-  { topics, last, waiting }: SubscriberQueue,
+  { topics, lastDelivery, unacked }: SubscriberQueue,
   { event, metadata }: NewEvent,
 ): SubscriberQueue => ({
   topics,
-  last: last + 1,
-  waiting: [...waiting, { delivery: last + 1, event, metadata }],
+  lastDelivery: lastDelivery + 1,
+  unacked: [...unacked, { delivery: lastDelivery + 1, event, metadata }],
 });
 
 /** Removes a delivery from the queue. A duplicate acknowledgment changes nothing. */
 export const acknowledge = (queue: SubscriberQueue, delivery: number): SubscriberQueue =>
-  queue.waiting.some((each) => each.delivery === delivery)
-    ? { ...queue, waiting: queue.waiting.filter((each) => each.delivery !== delivery) }
+  queue.unacked.some((each) => each.delivery === delivery)
+    ? { ...queue, unacked: queue.unacked.filter((each) => each.delivery !== delivery) }
     : queue;

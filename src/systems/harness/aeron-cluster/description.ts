@@ -4,7 +4,7 @@ import { isMember, type Application } from '../../aeron/cluster.ts';
 import { isLeading } from '../../aeron/consensus/state.ts';
 import {
   aeronDescription,
-  appliedIn,
+  appliedEntries,
   timerCalls,
   type AeronDescription,
   type AeronStep,
@@ -24,20 +24,19 @@ export const describeService = (
 ): AeronDescription => ({
   ...aeronDescription,
   legend: `${legend} ${aeronDescription.legend}`,
-  caption: (step, who, nameOf) => [
-    aeronDescription.caption(step, who, nameOf),
+  caption: (step, nodeName, nameOf) => [
+    aeronDescription.caption(step, nodeName, nameOf),
     isMember(step.after) && [checkResponse(reference, step as AeronStep), check(step as AeronStep)],
   ],
 });
 
 function checkResponse(reference: Application, step: AeronStep): Caption {
   const { before, sent } = step;
-  const request = appliedIn(step).findLast((entry) => entry.kind === 'SessionMessage');
+  const request = appliedEntries(step).findLast((entry) => entry.kind === 'SessionMessage');
   if (!request || !isLeading(before)) return '';
   const log = step.after.log.filter(({ position }) => position <= request.position);
-  const { answers } = replay(reference, log);
-  const expected = answers.get(request.payload.says)!;
-  const responses = sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.says : []));
+  const expected = replay(reference, log).responses.get(request.payload.text)!;
+  const responses = sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.text : []));
   if (expected.length === 0 || responses.some((response) => expected.includes(response))) return '';
   const actual = responses.at(-1);
   return wrong(
@@ -61,11 +60,13 @@ export function compareWithLeader(step: AeronStep): Caption {
       `After the same log, ${difference.path} is ${difference.other} on the leader, but ${difference.one} here.`,
     );
   const timer = leader.timers.find(
-    ({ correlationId }) => !after.timers.some((own) => own.correlationId === correlationId),
+    ({ correlationId }) => !after.timers.some((each) => each.correlationId === correlationId),
   );
   if (!timer) return '';
   const id = timer.correlationId;
-  const cause = appliedIn(step).some((entry) => entry.kind === 'TimerEvent' && entry.correlationId === id)
+  const cause = appliedEntries(step).some(
+    (entry) => entry.kind === 'TimerEvent' && entry.correlationId === id,
+  )
     ? `On a follower, the event removes timer ${id} even if it has been moved since, unless the service schedules it again.`
     : timerCalls(step).length === 0 &&
       'It’s a follower, and its service doesn’t call scheduleTimer for this entry.';
@@ -79,4 +80,4 @@ export function compareWithLeader(step: AeronStep): Caption {
 }
 
 const callsService = (step: AeronStep): boolean =>
-  appliedIn(step).some(({ kind }) => kind === 'SessionMessage' || kind === 'TimerEvent');
+  appliedEntries(step).some(({ kind }) => kind === 'SessionMessage' || kind === 'TimerEvent');

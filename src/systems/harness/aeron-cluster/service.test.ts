@@ -23,22 +23,22 @@ const protocol: ClientMessageCodec = {
     buffer.putLong(0, correlationId);
     return 8;
   },
-  decode: (buffer) => ({ correlationId: buffer.getLong(0), words: 'pong' }),
+  decode: (buffer) => ({ correlationId: buffer.getLong(0), text: 'pong' }),
 };
 
-function failureWith(options: { refusals?: number }, Service = Echo): string | undefined {
+function failureWith(options: { rejections?: number }, Service = Echo): string | undefined {
   const system = clusteredServiceSystem(
     { Echo: Service },
     { name: 'Echo', Reference: Echo, protocol, ...options },
     () => {},
   );
   const script = 'seed 1\nat 600ms client ana sends ping to c1\nuntil 1500ms';
-  return runScenario(system, parseScenario(script, system)).failure?.sentence;
+  return runScenario(system, parseScenario(script, system)).failure?.message;
 }
 
 it('applies back pressure only if the exercise asks for it', () => {
   expect(failureWith({})).toBeUndefined();
-  expect(failureWith({ refusals: 1 })).toContain('never received a response');
+  expect(failureWith({ rejections: 1 })).toContain('never received a response');
 });
 
 it('reports a service that remembers its role', () => {

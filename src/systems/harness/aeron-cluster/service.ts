@@ -3,7 +3,7 @@ import { clusterInvariants } from '../../aeron/invariants.ts';
 import { replay } from '../../aeron/replay.ts';
 import type { ClusteredService } from '../../aeron/index.ts';
 import type { ClientMessageCodec } from '../../aeron/client.ts';
-import { keptUnless, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
+import { toCheckResult, WorldError, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReferenceMethods, dedupeFallbackReports } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 
@@ -14,7 +14,7 @@ interface ServiceExercise<Service extends ClusteredService> {
   readonly Reference: new () => Service;
   readonly protocol: ClientMessageCodec;
   /** Applies back pressure, for an exercise that requires retrying an offer. See `ContainerOptions`. The default is 0. */
-  readonly refusals?: number;
+  readonly rejections?: number;
 }
 
 /** Returns a factory for the learner's service, whose unimplemented methods fall back to the reference. */
@@ -39,17 +39,17 @@ export function learnerService<Service extends ClusteredService>(
  */
 export function clusteredServiceSystem<Service extends ClusteredService>(
   learnerExports: LearnerExports,
-  { name, Reference, protocol, refusals = 0 }: ServiceExercise<Service>,
+  { name, Reference, protocol, rejections = 0 }: ServiceExercise<Service>,
   onFallback: (name: string) => void,
 ): System {
   const service = learnerService(learnerExports, { name, Reference }, onFallback);
   const reference: Application = { service: () => new Reference(), protocol };
   return {
-    ...clusterSystem({ service, protocol }, { clients: ['c1', 'c2'], retries: true, refusals }),
-    clients: { retryAfter: 1_000, insists: true },
-    always: clusterInvariants(),
-    inTheEnd: (trace, world) =>
-      keptUnless(checkResponses(reference, trace, world as World<AeronNodeState, string>)),
+    ...clusterSystem({ service, protocol }, { clients: ['c1', 'c2'], retries: true, rejections }),
+    clients: { retryAfter: 1_000, retriesSameNode: true },
+    invariant: clusterInvariants(),
+    finalCheck: (trace, world) =>
+      toCheckResult(checkResponses(reference, trace, world as World<AeronNodeState, string>)),
   };
 }
 
@@ -67,22 +67,22 @@ function checkResponses(
     .filter(isMember)
     .sort((one, other) => other.commitPosition - one.commitPosition);
   const { log, commitPosition } = longest!;
-  const { answers } = replay(
+  const { responses } = replay(
     reference,
     log.filter(({ position }) => position <= commitPosition),
   );
-  const open = new Map<string, string>();
+  const pending = new Map<string, string>();
   for (const event of events) {
-    if (event.kind === 'invoke') open.set(`${event.node} ${event.request}`, String(event.command));
+    if (event.kind === 'invoke') pending.set(`${event.node} ${event.request}`, String(event.command));
     if (event.kind !== 'return') continue;
-    const command = open.get(`${event.node} ${event.request}`)!;
+    const command = pending.get(`${event.node} ${event.request}`)!;
     const received = String(event.reply);
-    const expected = answers.get(command) ?? [];
+    const expected = responses.get(command) ?? [];
     if (!expected.includes(received))
       return `“${command}” received the response “${received}”. ${expected.length === 0 ? 'This request isn’t in the log, so the response belongs to a different one.' : `Expected “${[...new Set(expected)].join('” or “')}”.`}`;
-    open.delete(`${event.node} ${event.request}`);
+    pending.delete(`${event.node} ${event.request}`);
   }
-  const [unanswered] = open.values();
+  const [unanswered] = pending.values();
   return unanswered && `“${unanswered}” never received a response with its correlation ID.`;
 }
 

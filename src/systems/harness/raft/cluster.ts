@@ -19,9 +19,9 @@ import {
   type Server as AnyServer,
 } from '../../raft/index.ts';
 import {
-  keptUnless,
+  toCheckResult,
   setTimer,
-  together,
+  combineResults,
   type Effect,
   type Input,
   type NodeId,
@@ -59,12 +59,14 @@ export function fromExerciseLog(
   entries: readonly Entry[],
   before: ExerciseRaftServer['log'],
 ): ExerciseRaftServer['log'] {
-  const given = toExerciseEntries(before.entries);
-  const isKept = ({ term, command }: Entry, at: number) =>
-    term === given[at]?.term && command === given[at].command;
-  if (entries.length === given.length && entries.every(isKept)) return before;
+  const original = toExerciseEntries(before.entries);
+  const isUnchanged = ({ term, command }: Entry, index: number) =>
+    term === original[index]?.term && command === original[index].command;
+  if (entries.length === original.length && entries.every(isUnchanged)) return before;
   return logOf(
-    Array.from(entries, (entry, at) => (isKept(entry, at) ? before.entries[at]! : fromExerciseEntry(entry))),
+    Array.from(entries, (entry, index) =>
+      isUnchanged(entry, index) ? before.entries[index]! : fromExerciseEntry(entry),
+    ),
   );
 }
 
@@ -88,7 +90,7 @@ export const raftServerWithRules = (
 
 /** The log of a server without snapshots. */
 export const logOf = (entries: KeyValueEntries): ExerciseRaftServer['log'] => ({
-  after: { index: 0, term: 0 },
+  base: { index: 0, term: 0 },
   entries,
 });
 
@@ -99,32 +101,32 @@ export interface InitialServerState {
   /** Its current term and vote. */
   readonly vote?: TermAndVote;
   /** If present, the server starts as leader of the last term, with this `matchIndex`. */
-  readonly leads?: Readonly<Record<NodeId, number>>;
+  readonly leaderMatchIndex?: Readonly<Record<NodeId, number>>;
 }
 
 /** Wraps a server so that its first start gives it this log, vote and role. */
 export const withInitialState = (
   program: KeyValueRaftProgram,
-  { terms, commitIndex = 0, vote, leads }: InitialServerState,
+  { terms, commitIndex = 0, vote, leaderMatchIndex }: InitialServerState,
 ): KeyValueRaftProgram => ({
   init: program.init,
   step(before, input) {
     const next = program.step(before, input);
     if (input.kind !== 'start' || Object.keys(input.disk).length > 0) return next;
     const entries = terms.map(
-      (term, at) =>
-        ({ term, kind: 'command', client: 'Ana', request: at + 1, command: `set x ${term}` }) as const,
+      (term, index) =>
+        ({ term, kind: 'command', client: 'Ana', request: index + 1, command: `set x ${term}` }) as const,
     );
     const forAllMembers = (value: number) => Object.fromEntries(before.members.map((name) => [name, value]));
     const leader: ExerciseRaftServer['role'] = {
       kind: 'leader',
       nextIndex: forAllMembers(terms.length + 1),
-      matchIndex: { ...forAllMembers(0), ...leads },
+      matchIndex: { ...forAllMembers(0), ...leaderMatchIndex },
       round: 1,
-      acknowledged: forAllMembers(0),
+      ackedRound: forAllMembers(0),
       checkedRound: 0,
       reads: [],
-      handover: null,
+      transfer: null,
     };
     const state: ExerciseRaftServer = {
       ...next.state,
@@ -132,9 +134,9 @@ export const withInitialState = (
       log: logOf(entries),
       commitIndex,
       ...vote,
-      ...(leads && { role: leader, votedFor: before.self }),
+      ...(leaderMatchIndex && { role: leader, votedFor: before.self }),
     };
-    const timers = leads ? [...next.effects, setTimer('heartbeat', 50)] : next.effects;
+    const timers = leaderMatchIndex ? [...next.effects, setTimer('heartbeat', 50)] : next.effects;
     return { state, effects: [...diskWrites(next.state, state), ...timers] };
   },
 });
@@ -154,22 +156,26 @@ export function checkedRaftCluster(
     clients: retryingClients,
     readCommand,
     ...properties,
-    inTheEnd: (trace, world) =>
-      together([properties.inTheEnd(trace, world), keptUnless(findUnansweredRequest(trace))]),
+    finalCheck: (trace, world) =>
+      combineResults([properties.finalCheck(trace, world), toCheckResult(findUnansweredRequest(trace))]),
   };
 }
 
 /**
  * Runs one step of the reference server with a decision that the learner's code made. The server handles
- * roles and timers as usual. `correct` and `reply` then put the learner's results into the state and the
+ * roles and timers as usual. The two overrides then put the learner's results into the state and the
  * outgoing messages, before anything is persisted.
  */
 export function stepWithOverrides(
   before: ExerciseRaftServer,
   input: ServerInput,
   rules: Partial<Rules>,
-  correct: (state: ExerciseRaftServer) => ExerciseRaftServer,
-  reply: (message: KeyValueRaftMessage, to: NodeId, after: ExerciseRaftServer) => KeyValueRaftMessage,
+  overrideState: (state: ExerciseRaftServer) => ExerciseRaftServer,
+  overrideMessage: (
+    message: KeyValueRaftMessage,
+    to: NodeId,
+    after: ExerciseRaftServer,
+  ) => KeyValueRaftMessage,
   timing?: RaftTiming,
 ): ReturnType<KeyValueRaftProgram['step']> {
   const { state, effects } = raftServerWithRules(
@@ -177,9 +183,11 @@ export function stepWithOverrides(
     undefined,
     timing,
   ).step(before, input);
-  const after = correct(state);
+  const after = overrideState(state);
   const sent = effects.map((effect): Effect<KeyValueRaftMessage> =>
-    effect.kind === 'send' ? { ...effect, message: reply(effect.message, effect.to, after) } : effect,
+    effect.kind === 'send'
+      ? { ...effect, message: overrideMessage(effect.message, effect.to, after) }
+      : effect,
   );
   return {
     state: after,

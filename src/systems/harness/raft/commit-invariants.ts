@@ -18,32 +18,33 @@ interface CommitHistory {
   /** Formatted entries. Position 0 holds log index 1. */
   readonly entries: readonly string[];
   /** Each server's highest `commitIndex`. */
-  readonly upTo: Readonly<Record<NodeId, number>>;
-  readonly wrong: string | null;
+  readonly commitIndexes: Readonly<Record<NodeId, number>>;
+  readonly violated: string | null;
 }
 
 /** A history variable that records committed entries, which must never change on any server. */
-export const commitHistory: NonNullable<ModelSpec['past']> = {
-  start: { entries: [], upTo: {}, wrong: null } satisfies CommitHistory,
-  add: (past, nodes) =>
+export const commitHistory: NonNullable<ModelSpec['history']> = {
+  start: { entries: [], commitIndexes: {}, violated: null } satisfies CommitHistory,
+  add: (history, nodes) =>
     Object.keys(nodes).reduce(
       (before, name) => recordServer(before, name, nodes[name]!.state),
-      past as CommitHistory,
+      history as CommitHistory,
     ),
 };
 
 function recordServer(before: CommitHistory, name: NodeId, state: unknown): CommitHistory {
   const server = observe(state);
-  if (before.wrong !== null || server === null) return before;
+  if (before.violated !== null || server === null) return before;
   const { log, commitIndex } = server;
-  const last = before.upTo[name] ?? 0;
-  const wrong = (sentence: string): CommitHistory => ({ ...before, wrong: sentence });
-  if (commitIndex < last) return wrong(`${name}’s commitIndex decreased from ${last} to ${commitIndex}.`);
+  const previous = before.commitIndexes[name] ?? 0;
+  const violated = (message: string): CommitHistory => ({ ...before, violated: message });
+  if (commitIndex < previous)
+    return violated(`${name}’s commitIndex decreased from ${previous} to ${commitIndex}.`);
   if (commitIndex > lastIndex(log))
-    return wrong(`${name}’s commitIndex is ${commitIndex}, but its log ends at index ${lastIndex(log)}.`);
+    return violated(`${name}’s commitIndex is ${commitIndex}, but its log ends at index ${lastIndex(log)}.`);
   const outOfOrder = log.entries.findIndex(({ term }, at) => term < (log.entries[at - 1]?.term ?? 0));
   if (outOfOrder >= 0)
-    return wrong(
+    return violated(
       `Entry ${outOfOrder + 1} on ${name} is from term ${log.entries[outOfOrder]!.term}, but follows an entry from term ${log.entries[outOfOrder - 1]!.term}.`,
     );
   const entries = [...before.entries];
@@ -51,11 +52,13 @@ function recordServer(before: CommitHistory, name: NodeId, state: unknown): Comm
     const entryText = describeEntryAt(log, index);
     entries[index - 1] ??= entryText;
     if (entries[index - 1] !== entryText)
-      return wrong(`${name} has ${entryText} as entry ${index}, where ${entries[index - 1]} was committed.`);
+      return violated(
+        `${name} has ${entryText} as entry ${index}, where ${entries[index - 1]} was committed.`,
+      );
   }
-  return commitIndex === last
+  return commitIndex === previous
     ? before
-    : { entries, upTo: { ...before.upTo, [name]: commitIndex }, wrong: null };
+    : { entries, commitIndexes: { ...before.commitIndexes, [name]: commitIndex }, violated: null };
 }
 
 const describeEntryAt = (log: Log<unknown>, index: number): string => {
@@ -64,8 +67,8 @@ const describeEntryAt = (log: Log<unknown>, index: number): string => {
 };
 
 /** Describes the first committed entry that was lost or replaced, or returns null. */
-export const committedEntryViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
-  (past as CommitHistory).wrong;
+export const committedEntryViolation = ({ history }: Pick<GlobalState, 'history'>): string | null =>
+  (history as CommitHistory).violated;
 
 /**
  * Finds the first index at which a follower's log differs from the leader's, and the leader's `matchIndex`
@@ -79,20 +82,24 @@ function compareLogs({ nodes }: GlobalState, leader: NodeId, follower: NodeId) {
   const { role } = nodes[leader]!.state as Server;
   if (role.kind !== 'leader' || followerView.currentTerm > leaderView.currentTerm) return null;
   const last = lastIndex(leaderView.log);
-  const differs = Array.from({ length: last }, (_, at) => at + 1).find(
+  const mismatchIndex = Array.from({ length: last }, (_, at) => at + 1).find(
     (index) => describeEntryAt(followerView.log, index) !== describeEntryAt(leaderView.log, index),
   );
-  return { last, differs, confirmed: role.matchIndex[follower]! };
+  return { last, mismatchIndex, matchIndex: role.matchIndex[follower]! };
 }
 
 /** Reports a follower that lacks an entry that it has acknowledged. */
-export function findLostAcknowledgedEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
-  const found = compareLogs(at, leader, follower);
+export function findLostAcknowledgedEntry(
+  state: GlobalState,
+  leader: NodeId,
+  follower: NodeId,
+): string | null {
+  const found = compareLogs(state, leader, follower);
   if (!found) return null;
-  const { last, differs, confirmed } = found;
-  if (confirmed > last) return `${follower} acknowledged entry ${confirmed}, which ${leader} never sent.`;
-  return differs !== undefined && differs <= confirmed
-    ? `${follower} acknowledged entry ${differs} to ${leader}, but doesn’t have it.`
+  const { last, mismatchIndex, matchIndex } = found;
+  if (matchIndex > last) return `${follower} acknowledged entry ${matchIndex}, which ${leader} never sent.`;
+  return mismatchIndex !== undefined && mismatchIndex <= matchIndex
+    ? `${follower} acknowledged entry ${mismatchIndex} to ${leader}, but doesn’t have it.`
     : null;
 }
 
@@ -100,9 +107,10 @@ export function findLostAcknowledgedEntry(at: GlobalState, leader: NodeId, follo
  * Reports a follower that lacks one of the leader's entries after all messages were delivered. Valid only
  * without message loss.
  */
-export function findUnreplicatedEntry(at: GlobalState, leader: NodeId, follower: NodeId): string | null {
-  const differs = at.packets.length > 0 ? undefined : compareLogs(at, leader, follower)?.differs;
-  return differs === undefined
+export function findUnreplicatedEntry(state: GlobalState, leader: NodeId, follower: NodeId): string | null {
+  const mismatchIndex =
+    state.packets.length > 0 ? undefined : compareLogs(state, leader, follower)?.mismatchIndex;
+  return mismatchIndex === undefined
     ? null
-    : `All messages were delivered, but ${follower} is missing entry ${differs} from ${leader}.`;
+    : `All messages were delivered, but ${follower} is missing entry ${mismatchIndex} from ${leader}.`;
 }

@@ -15,21 +15,21 @@ interface ElectionHistory {
   /** Term → voter → candidate. */
   readonly votes: Readonly<Record<number, Readonly<Record<NodeId, NodeId>>>>;
   readonly leaders: Readonly<Record<number, NodeId>>;
-  /** The first violation of any rule. `rivals` is the first case of two leaders in one term. */
-  readonly wrong: string | null;
-  readonly rivals: string | null;
+  /** The first violation of any rule. `splitBrain` is the first case of two leaders in one term. */
+  readonly violation: string | null;
+  readonly splitBrain: string | null;
 }
 
 /**
  * A history variable that records votes and leaders, because two states can conflict even though each is
  * valid alone.
  */
-export const electionHistory: NonNullable<ModelSpec['past']> = {
-  start: { terms: {}, votes: {}, leaders: {}, wrong: null, rivals: null } satisfies ElectionHistory,
-  add: (past, nodes) =>
+export const electionHistory: NonNullable<ModelSpec['history']> = {
+  start: { terms: {}, votes: {}, leaders: {}, violation: null, splitBrain: null } satisfies ElectionHistory,
+  add: (history, nodes) =>
     Object.keys(nodes).reduce(
       (before, name, _, servers) => recordServer(before, name, nodes[name]!.state, servers),
-      past as ElectionHistory,
+      history as ElectionHistory,
     ),
 };
 
@@ -41,46 +41,47 @@ function recordServer(
 ): ElectionHistory {
   if (!isElectionState(state)) return before;
   const { currentTerm: term, votedFor, role } = state;
-  const last = before.terms[name] ?? 0;
-  const ballots = before.votes[term] ?? {};
-  const vote = ballots[name] ?? votedFor;
+  const lastTerm = before.terms[name] ?? 0;
+  const termVotes = before.votes[term] ?? {};
+  const vote = termVotes[name] ?? votedFor;
   const leader = before.leaders[term] ?? (role.kind === 'leader' ? name : undefined);
-  const isNew = last !== term || (vote !== null && vote !== ballots[name]) || before.leaders[term] !== leader;
+  const isNew =
+    lastTerm !== term || (vote !== null && vote !== termVotes[name]) || before.leaders[term] !== leader;
   const after: ElectionHistory = isNew
     ? {
         ...before,
         terms: { ...before.terms, [name]: term },
-        votes: vote === null ? before.votes : { ...before.votes, [term]: { ...ballots, [name]: vote } },
+        votes: vote === null ? before.votes : { ...before.votes, [term]: { ...termVotes, [name]: vote } },
         leaders: leader === undefined ? before.leaders : { ...before.leaders, [term]: leader },
       }
     : before;
-  const rivals =
+  const splitBrain =
     role.kind === 'leader' && leader !== name
       ? `${leader} and ${name} are both leaders of term ${term}.`
       : null;
-  const wrong = before.wrong ?? rivals ?? findViolation(name, state, last, after, servers);
-  return wrong === before.wrong && (rivals === null || before.rivals !== null)
+  const violation = before.violation ?? splitBrain ?? findViolation(name, state, lastTerm, after, servers);
+  return violation === before.violation && (splitBrain === null || before.splitBrain !== null)
     ? after
-    : { ...after, wrong, rivals: before.rivals ?? rivals };
+    : { ...after, violation, splitBrain: before.splitBrain ?? splitBrain };
 }
 
 function findViolation(
   name: NodeId,
   { currentTerm: term, votedFor, role }: ElectionState,
-  last: number,
+  lastTerm: number,
   { votes, leaders }: ElectionHistory,
   servers: readonly NodeId[],
 ): string | null {
-  if (!(term >= last)) return `${name}’s term decreased from ${last} to ${term}.`;
-  const ballots = votes[term] ?? {};
-  const vote = ballots[name] ?? null;
+  if (!(term >= lastTerm)) return `${name}’s term decreased from ${lastTerm} to ${term}.`;
+  const termVotes = votes[term] ?? {};
+  const vote = termVotes[name] ?? null;
   if (vote !== votedFor)
     return votedFor === null
       ? `${name} voted for ${vote} in term ${term}, but lost its record of the vote.`
       : `${name} voted for both ${vote} and ${votedFor} in term ${term}.`;
   if (role.kind === 'follower' && role.leader != null && role.leader !== leaders[term])
     return `${name} follows ${role.leader} in term ${term}, but ${role.leader} isn’t the leader of that term.`;
-  const count = servers.filter((voter) => ballots[voter] === name).length;
+  const count = servers.filter((voter) => termVotes[voter] === name).length;
   return role.kind === 'leader' && count <= servers.length / 2
     ? `${name} became leader of term ${term} with only ${count} of ${servers.length} votes.`
     : null;
@@ -90,18 +91,18 @@ const isElectionState = (state: unknown): state is ElectionState =>
   typeof state === 'object' && state !== null && 'currentTerm' in state;
 
 /** Describes the first violation of an election rule, or returns null. */
-export const electionRuleViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
-  (past as ElectionHistory).wrong;
+export const electionRuleViolation = ({ history }: Pick<GlobalState, 'history'>): string | null =>
+  (history as ElectionHistory).violation;
 
 /** Describes the first violation of Election Safety (two leaders in one term), or returns null. */
-export const electionSafetyViolation = ({ past }: Pick<GlobalState, 'past'>): string | null =>
-  (past as ElectionHistory).rivals;
+export const electionSafetyViolation = ({ history }: Pick<GlobalState, 'history'>): string | null =>
+  (history as ElectionHistory).splitBrain;
 
 /** Returns the latest term with a vote, and its winner, which may have stepped down since. */
 export function latestTermAndWinner({
-  past,
-}: Pick<GlobalState, 'past'>): readonly [term: number, leader?: NodeId] {
-  const { leaders, votes } = past as ElectionHistory;
+  history,
+}: Pick<GlobalState, 'history'>): readonly [term: number, leader?: NodeId] {
+  const { leaders, votes } = history as ElectionHistory;
   const latest = Math.max(0, ...Object.keys(votes).map(Number));
   return [latest, leaders[latest]];
 }
@@ -110,10 +111,10 @@ export function latestTermAndWinner({
  * Reports that no leader was elected after all messages were delivered. Valid only without message loss, when
  * two of three servers are candidates with up-to-date logs, so that the third breaks the tie.
  */
-export function findLeaderlessTerm({ packets, past }: GlobalState): string | null {
-  const [latest, leader] = latestTermAndWinner({ past });
-  const isQuiet = packets.length === 0 && latest > 0;
-  return isQuiet && leader === undefined
+export function findLeaderlessTerm({ packets, history }: GlobalState): string | null {
+  const [latest, leader] = latestTermAndWinner({ history });
+  const isQuiescent = packets.length === 0 && latest > 0;
+  return isQuiescent && leader === undefined
     ? `All messages were delivered, but term ${latest} has no leader.`
     : null;
 }

@@ -27,10 +27,10 @@ at 60ms client Ana sends add x 5 to n1
 at 900ms client Ben sends get x to n2
 until 4s`,
   faults: [{ ...fault, on: true }, rollingCrashes],
-  build(own, onFallback) {
+  build(solution, onFallback) {
     const server = withLaterStages({
-      ...(own[stage] as Partial<Handlers> | undefined),
-      ...withReferenceFallback(own, reference, onFallback, { canMutate: true }),
+      ...(solution[stage] as Partial<Handlers> | undefined),
+      ...withReferenceFallback(solution, reference, onFallback, { canMutate: true }),
     });
     return checkedRaftCluster(servers, () => server);
   },

@@ -26,7 +26,7 @@ export function withLearnerBuffer(
       }));
       return {
         receiver: { ...before, ...receiver, bufferCalls },
-        effects: [...deliveries, ...effects.filter(({ kind }) => kind === 'ask')],
+        effects: [...deliveries, ...effects.filter(({ kind }) => kind === 'resend')],
       };
     },
   };

@@ -18,12 +18,12 @@ export function createReplayer(
   const report = dedupeFallbackReports(onFallback);
   return <Result>(calls: readonly MethodCall[], constructorInputs: readonly unknown[] = []) => {
     const [name] = calls.at(-1)!;
-    let running = name;
+    let currentMethod = name;
     const replayOn = (Class: unknown) => () => {
       const instance = new (Class as new (...inputs: unknown[]) => Methods)(...copyOf(constructorInputs));
       let result: unknown;
       for (const [method, ...inputs] of copyOf(calls)) {
-        running = method;
+        currentMethod = method;
         result = requireSynchronous(method, instance[method]!(...inputs));
       }
       return result;
@@ -31,7 +31,7 @@ export function createReplayer(
     const replay = withReferenceFallback(
       typeof learnerClass === 'function' ? { [name]: replayOn(learnerClass) } : {},
       { [name]: replayOn(Reference) },
-      () => report(running),
+      () => report(currentMethod),
     )[name]!;
     return replay() as Result;
   };

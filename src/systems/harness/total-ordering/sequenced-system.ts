@@ -4,7 +4,7 @@ import {
   sequencerSolution,
   type ReplicaState,
 } from '../../ordering/index.ts';
-import { keptUnless, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
+import { toCheckResult, type NodeId, type System, type Trace, type World } from '../../../sim/index.ts';
 import { withReferenceFallback } from '../reference-fallback.ts';
 import type { LearnerExports } from '../exercise-system.ts';
 import { findUnansweredRequest } from '../liveness.ts';
@@ -30,14 +30,14 @@ export function learnerSequencedSystem(
     ...sequencedSystem({
       replicas,
       // Only one replica responds, so clients often miss the response and retry.
-      answering: replicas.slice(0, 1),
+      responders: replicas.slice(0, 1),
       sequencer: withReferenceFallback(learnerExports, sequencerSolution, sequencer),
       receiver,
     }),
-    clients: { retryAfter: 150, insists: true, tries: 40 },
-    always: (world) => sequencerViolation(replicas, world) ?? deliveryOrderViolation(replicas, world),
-    inTheEnd: (trace, world) =>
-      keptUnless(findUnappliedRequest(replicas, trace, world) ?? findUnansweredRequest(trace)),
+    clients: { retryAfter: 150, retriesSameNode: true, maxAttempts: 40 },
+    invariant: (world) => sequencerViolation(replicas, world) ?? deliveryOrderViolation(replicas, world),
+    finalCheck: (trace, world) =>
+      toCheckResult(findUnappliedRequest(replicas, trace, world) ?? findUnansweredRequest(trace)),
   };
 }
 
@@ -49,9 +49,9 @@ const replicaIn = (world: World, name: string) => world.state(name) as Replica;
 
 /** The sequencer's invariant: requests and sequence numbers correspond one to one. */
 function sequencerViolation(replicas: readonly NodeId[], world: World): string | undefined {
-  const byNumber = new Map<number, Replica['heard'][number]>();
+  const byNumber = new Map<number, Replica['received'][number]>();
   const byRequest = new Map<string, number>();
-  for (const entry of replicas.flatMap((name) => replicaIn(world, name).heard)) {
+  for (const entry of replicas.flatMap((name) => replicaIn(world, name).received)) {
     const { sequence, client, id, command } = entry;
     const other = byNumber.get(sequence) ?? entry;
     if (other.client !== client || other.id !== id)
@@ -87,8 +87,8 @@ function findUnappliedRequest(
   for (const event of events) {
     if (event.kind !== 'invoke') continue;
     const lagging = replicas.find((name) => {
-      const { heard, applied } = replicaIn(world, name);
-      const entry = heard.find(({ client, id }) => client === event.node && id === event.request);
+      const { received, applied } = replicaIn(world, name);
+      const entry = received.find(({ client, id }) => client === event.node && id === event.request);
       return !applied.some(({ sequence }) => sequence === entry?.sequence);
     });
     if (lagging !== undefined)

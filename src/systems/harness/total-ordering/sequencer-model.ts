@@ -34,8 +34,8 @@ interface SequencerModelOptions extends Partial<ModelInstance> {
  * overlap.
  */
 export function sequencerModel(
-  { nodes, program, always }: System,
-  { journal = [], requestCounts: countsByClient, ...rest }: SequencerModelOptions,
+  { nodes, program, invariant }: System,
+  { journal = [], requestCounts, ...rest }: SequencerModelOptions,
 ): ModelInstance {
   return {
     nodes: {
@@ -45,13 +45,13 @@ export function sequencerModel(
         nodes,
       ),
       ...Object.fromEntries(
-        Object.entries(countsByClient).map(([name, count]) => [
+        Object.entries(requestCounts).map(([name, count]) => [
           name,
           requestSenderProgram('sequencer', ...commands.slice(0, count)),
         ]),
       ),
     },
-    broken: (at) => always!(globalStateAsWorld(at)) ?? null,
+    violation: (state) => invariant!(globalStateAsWorld(state)) ?? null,
     ...rest,
   };
 }
@@ -63,13 +63,13 @@ export function sequencerModel(
 export function findUnappliedRequest(
   { nodes, packets }: GlobalState,
   replica: NodeId,
-  countsByClient: Readonly<Record<NodeId, number>>,
+  requestCounts: Readonly<Record<NodeId, number>>,
 ): string | null {
   if (packets.length > 0) return null;
-  const { heard, applied } = nodes[replica]!.state as ReplicaState<unknown, unknown>;
-  for (const [client, requests] of Object.entries(countsByClient))
+  const { received, applied } = nodes[replica]!.state as ReplicaState<unknown, unknown>;
+  for (const [client, requests] of Object.entries(requestCounts))
     for (let id = 1; id <= requests; id++) {
-      const entry = heard.find((each) => each.client === client && each.id === id);
+      const entry = received.find((each) => each.client === client && each.id === id);
       if (!applied.some(({ sequence, command }) => sequence === entry?.sequence && command === entry.command))
         return `All messages were delivered, but ${replica} hasn’t applied ${client}’s request ${id}, “${commands[id - 1]}”.`;
     }
@@ -80,6 +80,8 @@ export function findUnappliedRequest(
 export function findDuplicateSequenceNumber({ nodes }: GlobalState): string | null {
   const { entries } = (nodes['sequencer']!.state as SequencerState).sequencer;
   const numbers = entries.map(({ sequence }) => sequence);
-  const twice = numbers.find((number, at) => numbers.indexOf(number) < at);
-  return twice === undefined ? null : `The sequencer assigned sequence number ${twice} to two requests.`;
+  const duplicate = numbers.find((number, index) => numbers.indexOf(number) < index);
+  return duplicate === undefined
+    ? null
+    : `The sequencer assigned sequence number ${duplicate} to two requests.`;
 }

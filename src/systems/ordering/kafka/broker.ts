@@ -27,7 +27,7 @@ import { fetchMaxWaitMs, heartbeatIntervalMs, type TopicConfig } from './topic-c
 export interface BrokerState {
   readonly self: NodeId;
   /** The latest version of the controller's metadata that it knows. 0 if it has received none. */
-  readonly metadata: number;
+  readonly metadataVersion: number;
   /** Partition → this broker's copy of it. */
   readonly partitions: readonly PartitionReplica[];
 }
@@ -61,7 +61,7 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
   ): PartitionUpdate {
     const { leadership, records, partition } = replica;
     const isStale =
-      replica.leading !== null ||
+      replica.leaderState !== null ||
       leadership.leader !== from ||
       leadership.leaderEpoch !== response.leaderEpoch;
     if (isStale || response.offset !== records.length) return { replica, effects: [] };
@@ -69,20 +69,24 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
       // Records that only this log has were never committed, or were lost in an unclean election.
       const localEpochEnd = endOfEpoch(records, response.diverging.epoch);
       const end = Math.min(localEpochEnd.end, response.diverging.end);
-      const kept = records.slice(0, end);
-      const truncated = { ...replica, records: kept, highWatermark: Math.min(replica.highWatermark, end) };
+      const retained = records.slice(0, end);
+      const truncated = {
+        ...replica,
+        records: retained,
+        highWatermark: Math.min(replica.highWatermark, end),
+      };
       return {
         replica: truncated,
         effects: [
           note(`truncates its log of partition ${partition} from ${records.length} records to ${end}`),
-          persist(partitionDiskKey(partition), kept, { sync: false }),
+          persist(partitionDiskKey(partition), retained, { sync: false }),
           ...fetch(truncated, self),
         ],
       };
     }
-    const all = [...records, ...response.records];
-    const highWatermark = Math.max(replica.highWatermark, Math.min(response.highWatermark, all.length));
-    const extended = { ...replica, records: all, highWatermark };
+    const merged = [...records, ...response.records];
+    const highWatermark = Math.max(replica.highWatermark, Math.min(response.highWatermark, merged.length));
+    const extended = { ...replica, records: merged, highWatermark };
     return {
       replica: extended,
       effects: [
@@ -98,41 +102,41 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
     self: NodeId,
     clock: number,
   ): PartitionUpdate {
-    const known = before.leadership;
-    if (leadership.partitionEpoch <= known.partitionEpoch) return { replica: before, effects: [] };
+    const previous = before.leadership;
+    if (leadership.partitionEpoch <= previous.partitionEpoch) return { replica: before, effects: [] };
     // The controller has decided on the ISR, so no follower is still waiting to join it.
-    const leading = before.leading && { ...before.leading, joining: [] };
-    const replica = { ...before, leadership, leading };
-    if (leadership.leaderEpoch === known.leaderEpoch) return advanceHighWatermark(replica, topic);
+    const leaderState = before.leaderState && { ...before.leaderState, joining: [] };
+    const replica = { ...before, leadership, leaderState };
+    if (leadership.leaderEpoch === previous.leaderEpoch) return advanceHighWatermark(replica, topic);
     const rejections = rejectPendingRequests(replica);
     if (leadership.leader === self) {
-      const begun = becomeLeader(replica, topic, self, clock);
+      const promoted = becomeLeader(replica, topic, self, clock);
       const leaderNote = note(
         `becomes leader of partition ${replica.partition} in epoch ${leadership.leaderEpoch}`,
       );
       return {
-        replica: begun.replica,
-        effects: [...rejections, leaderNote, ...begun.effects, setTimer('tend', fetchMaxWaitMs)],
+        replica: promoted.replica,
+        effects: [...rejections, leaderNote, ...promoted.effects, setTimer('isr-check', fetchMaxWaitMs)],
       };
     }
-    const following = { ...replica, leading: null };
-    return { replica: following, effects: [...rejections, ...fetch(following, self)] };
+    const follower = { ...replica, leaderState: null };
+    return { replica: follower, effects: [...rejections, ...fetch(follower, self)] };
   }
 
-  const withPartition = (
+  const updatePartition = (
     state: BrokerState,
     partition: number,
-    act: (replica: PartitionReplica) => PartitionUpdate,
+    update: (replica: PartitionReplica) => PartitionUpdate,
   ): Result => {
     const replica = state.partitions[partition];
     if (replica === undefined) return { state, effects: [] };
-    const outcome = act(replica);
+    const outcome = update(replica);
     const partitions = state.partitions.with(partition, outcome.replica);
     return { state: { ...state, partitions }, effects: outcome.effects };
   };
 
-  const withAll = (state: BrokerState, act: (replica: PartitionReplica) => PartitionUpdate): Result => {
-    const outcomes = state.partitions.map(act);
+  const updateAll = (state: BrokerState, update: (replica: PartitionReplica) => PartitionUpdate): Result => {
+    const outcomes = state.partitions.map(update);
     return {
       state: { ...state, partitions: outcomes.map(({ replica }) => replica) },
       effects: outcomes.flatMap(({ effects }) => effects),
@@ -144,20 +148,20 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
     { version, partitions }: KafkaMessage & { kind: 'metadata' },
     clock: number,
   ): Result =>
-    withAll({ ...state, metadata: Math.max(state.metadata, version) }, (replica) =>
+    updateAll({ ...state, metadataVersion: Math.max(state.metadataVersion, version) }, (replica) =>
       onLeadership(replica, partitions[replica.partition]!, state.self, clock),
     );
 
   return {
     init: (self) => ({
       self,
-      metadata: 0,
+      metadataVersion: 0,
       partitions: Array.from({ length: topic.partitions }, (_, partition) => ({
         partition,
         leadership: noLeader,
         records: [],
         highWatermark: 0,
-        leading: null,
+        leaderState: null,
       })),
     }),
 
@@ -183,34 +187,36 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
             return {
               state,
               effects: [
-                send(controller, { kind: 'heartbeat', metadata: state.metadata }),
+                send(controller, { kind: 'heartbeat', metadataVersion: state.metadataVersion }),
                 setTimer('heartbeat', heartbeatIntervalMs),
               ],
             };
-          if (timer === 'tend') {
-            const checked = withAll(state, (replica) => checkLaggingFollowers(replica, topic, input.clock));
-            const leads = checked.state.partitions.some(({ leading }) => leading !== null);
+          if (timer === 'isr-check') {
+            const checked = updateAll(state, (replica) => checkLaggingFollowers(replica, topic, input.clock));
+            const isLeader = checked.state.partitions.some(({ leaderState }) => leaderState !== null);
             return {
               state: checked.state,
-              effects: leads ? [...checked.effects, setTimer('tend', fetchMaxWaitMs)] : checked.effects,
+              effects: isLeader
+                ? [...checked.effects, setTimer('isr-check', fetchMaxWaitMs)]
+                : checked.effects,
             };
           }
           const replica = state.partitions[Number(partition)];
-          return { state, effects: replica && replica.leading === null ? fetch(replica, self) : [] };
+          return { state, effects: replica && replica.leaderState === null ? fetch(replica, self) : [] };
         }
         case 'message': {
           const { from, message, clock } = input;
           switch (message.kind) {
             case 'produce':
-              return withPartition(state, message.partition, (replica) =>
+              return updatePartition(state, message.partition, (replica) =>
                 onProduce(replica, topic, from, message),
               );
             case 'fetch':
-              return withPartition(state, message.partition, (replica) =>
+              return updatePartition(state, message.partition, (replica) =>
                 onFetch(replica, topic, from, message, clock),
               );
             case 'fetched':
-              return withPartition(state, message.partition, (replica) =>
+              return updatePartition(state, message.partition, (replica) =>
                 onFetched(replica, self, from, message),
               );
             case 'metadata':
@@ -227,8 +233,8 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
 }
 
 /** The records on the disk, up to the first one that a crash has torn. */
-function intactRecords(kept: unknown): readonly LogRecord[] {
-  const records = (kept ?? []) as readonly LogRecord[];
-  const torn = records.findIndex(isTorn);
-  return torn < 0 ? records : records.slice(0, torn);
+function intactRecords(stored: unknown): readonly LogRecord[] {
+  const records = (stored ?? []) as readonly LogRecord[];
+  const tornIndex = records.findIndex(isTorn);
+  return tornIndex < 0 ? records : records.slice(0, tornIndex);
 }

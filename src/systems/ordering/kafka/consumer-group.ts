@@ -25,12 +25,12 @@ export type ConsumerGroupMessage =
 export interface PartitionState {
   readonly records: readonly ClientRequest<string>[];
   /** The consumer whose fetch is waiting for the next record. */
-  readonly waiting: NodeId | null;
+  readonly waitingConsumer: NodeId | null;
 }
 
 export interface CoordinatorState {
   readonly committed: OffsetsByPartition;
-  readonly heardAt: Readonly<Record<NodeId, Time>>;
+  readonly lastSeenAt: Readonly<Record<NodeId, Time>>;
 }
 
 export interface GroupConsumerState {
@@ -42,30 +42,33 @@ export interface GroupConsumerState {
 
 const consumers = ['c1', 'c2'];
 const partitions = [0, 1];
-const [pollEvery, sessionTimeout] = [100, 150];
+const [pollIntervalMs, sessionTimeout] = [100, 150];
 
 export const partitionsIn = (offsets: OffsetsByPartition): number[] => Object.keys(offsets).map(Number);
 
 /** The leader of one partition. Producers are idempotent, so a retry isn't appended again. */
 function partitionLeader(partition: number): Program<PartitionState, ConsumerGroupMessage, string, number> {
-  const record = (to: NodeId, offset: number, value: string) =>
+  const sendRecord = (to: NodeId, offset: number, value: string) =>
     send(to, { kind: 'record', partition, offset, value } as const);
   return {
-    init: () => ({ records: [], waiting: null }),
+    init: () => ({ records: [], waitingConsumer: null }),
     step(state, input) {
-      const { records, waiting } = state;
+      const { records, waitingConsumer } = state;
       if (input.kind === 'start')
-        return { state: { waiting, records: (input.disk['records'] ?? []) as typeof records }, effects: [] };
+        return {
+          state: { waitingConsumer, records: (input.disk['records'] ?? []) as typeof records },
+          effects: [],
+        };
       if (input.kind === 'request') {
         const { client, request, command } = input;
-        const known = records.findIndex((each) => sameRequest(each, input));
-        if (known >= 0) return { state, effects: [reply(input, known)] };
+        const existingOffset = records.findIndex((each) => sameRequest(each, input));
+        if (existingOffset >= 0) return { state, effects: [reply(input, existingOffset)] };
         return {
-          state: { records: [...records, { client, request, command }], waiting: null },
+          state: { records: [...records, { client, request, command }], waitingConsumer: null },
           effects: [
             append('records', { client, request, command }),
             reply(input, records.length),
-            ...(waiting === null ? [] : [record(waiting, records.length, command)]),
+            ...(waitingConsumer === null ? [] : [sendRecord(waitingConsumer, records.length, command)]),
           ],
         };
       }
@@ -73,25 +76,25 @@ function partitionLeader(partition: number): Program<PartitionState, ConsumerGro
       const { offset } = input.message;
       const found = records[offset];
       return found
-        ? { state, effects: [record(input.from, offset, found.command)] }
-        : { state: { records, waiting: input.from }, effects: [] };
+        ? { state, effects: [sendRecord(input.from, offset, found.command)] }
+        : { state: { records, waitingConsumer: input.from }, effects: [] };
     },
   };
 }
 
 /** Stores the committed offsets, and divides the partitions among the consumers whose session hasn't timed out. */
 const coordinator: Program<CoordinatorState, ConsumerGroupMessage, never, never> = {
-  init: () => ({ committed: Object.fromEntries(partitions.map((each) => [each, 0])), heardAt: {} }),
+  init: () => ({ committed: Object.fromEntries(partitions.map((each) => [each, 0])), lastSeenAt: {} }),
   step(state, input) {
     if (input.kind === 'start') {
       const committed = (input.disk['committed'] ?? state.committed) as OffsetsByPartition;
-      const heardAt = Object.fromEntries(consumers.map((id) => [id, input.clock]));
-      return { state: { committed, heardAt }, effects: [] };
+      const lastSeenAt = Object.fromEntries(consumers.map((id) => [id, input.clock]));
+      return { state: { committed, lastSeenAt }, effects: [] };
     }
     if (input.kind !== 'message') return { state, effects: [] };
     const { from, message, clock } = input;
-    const heardAt = { ...state.heardAt, [from]: clock };
-    const alive = consumers.filter((id) => clock - heardAt[id]! < sessionTimeout);
+    const lastSeenAt = { ...state.lastSeenAt, [from]: clock };
+    const alive = consumers.filter((id) => clock - lastSeenAt[id]! < sessionTimeout);
     const assigned = partitions.filter((each) => alive[each % alive.length] === from);
     if (message.kind === 'commit' && assigned.includes(message.partition)) {
       const committed = { ...state.committed, [message.partition]: message.offset };
@@ -104,7 +107,7 @@ const coordinator: Program<CoordinatorState, ConsumerGroupMessage, never, never>
     const offsets = Object.fromEntries(assigned.map((each) => [each, state.committed[each]!]));
     const isCurrent = message.partitions.join() === assigned.join();
     return {
-      state: { ...state, heardAt },
+      state: { ...state, lastSeenAt },
       effects: isCurrent ? [] : [send(from, { kind: 'assign', offsets })],
     };
   },
@@ -130,7 +133,7 @@ const groupConsumer: Program<GroupConsumerState, ConsumerGroupMessage, never, ne
           ...assignedPartitions
             .filter((each) => positions[each]! > committed[each]!)
             .map((each) => commit(each, positions[each]!)),
-          setTimer('poll', pollEvery),
+          setTimer('poll', pollIntervalMs),
         ],
       };
     }
@@ -183,6 +186,6 @@ export const consumerGroupSystem: System = {
       : consumers.includes(node)
         ? groupConsumer
         : partitionLeader(Number(node.slice(1))),
-  clients: { retryAfter: 300, insists: true, tries: 100 },
+  clients: { retryAfter: 300, retriesSameNode: true, maxAttempts: 100 },
   readCommand: (text) => text,
 };

@@ -44,14 +44,14 @@ export function consumer(topic: TopicConfig): Program<ConsumerState, KafkaMessag
     if (offset !== state.offsets[partition]) return { state, effects: [] };
     if (error === 'OFFSET_OUT_OF_RANGE') {
       // Records that it has read are no longer in the log. It continues at the end, because `auto.offset.reset` is `latest`.
-      const moved = { ...state, offsets: state.offsets.with(partition, logEndOffset) };
+      const reset = { ...state, offsets: state.offsets.with(partition, logEndOffset) };
       const message = `has read up to ${offset}, and the log of partition ${partition} ends at ${logEndOffset}`;
-      return { state: moved, effects: [note(message), ...fetch(moved, partition)] };
+      return { state: reset, effects: [note(message), ...fetch(reset, partition)] };
     }
     if (error !== null) {
       // There's no leader, or the leader hasn't received the new metadata yet.
       if (leader === null || leader === state.leaders[partition])
-        return { state, effects: [setTimer(`again ${partition}`, retryAfterMs)] };
+        return { state, effects: [setTimer(`retry ${partition}`, retryAfterMs)] };
       return switchLeader(state, partition, leader);
     }
     if (records.length === 0) return { state, effects: fetch(state, partition) };
@@ -86,11 +86,11 @@ export function consumer(topic: TopicConfig): Program<ConsumerState, KafkaMessag
         case 'timer': {
           const [timer, name] = input.timer.split(' ');
           const partition = Number(name);
-          if (timer === 'again') return { state, effects: fetch(state, partition) };
+          if (timer === 'retry') return { state, effects: fetch(state, partition) };
           // The fetch timed out. The leader may be down, so try the next broker: one that isn't the leader
           // responds with the leader's name.
-          const at = brokers.indexOf(state.leaders[partition]!);
-          return switchLeader(state, partition, brokers[(at + 1) % brokers.length]!);
+          const index = brokers.indexOf(state.leaders[partition]!);
+          return switchLeader(state, partition, brokers[(index + 1) % brokers.length]!);
         }
         case 'message':
           return input.message.kind === 'fetched' ? onFetched(state, input.message) : { state, effects: [] };

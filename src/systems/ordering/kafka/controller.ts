@@ -32,12 +32,12 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
   const { brokers } = topic;
 
   /** Changes some partitions, and sends the new metadata to every broker. */
-  function change(
+  function updatePartitions(
     state: ControllerState,
-    changed: (leadership: PartitionLeaderAndIsr, partition: number) => PartitionLeaderAndIsr,
+    update: (leadership: PartitionLeaderAndIsr, partition: number) => PartitionLeaderAndIsr,
     notes: Effects = [],
   ): Result {
-    const partitions = state.partitions.map(changed);
+    const partitions = state.partitions.map(update);
     if (partitions.every((each, index) => each === state.partitions[index])) return { state, effects: [] };
     const version = state.version + 1;
     return {
@@ -59,17 +59,17 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
     const inSync = leadership.isr.filter((broker) => alive.includes(broker));
     // The last in-sync broker stays in the ISR even when it is down, because only it has every committed record.
     const isr = inSync.length > 0 ? inSync : leadership.isr.slice(-1);
-    const candidates = preferred(partition).filter((broker) => inSync.includes(broker));
-    const keeps = leadership.leader !== null && inSync.includes(leadership.leader);
-    const leader = keeps ? leadership.leader : (candidates[0] ?? null);
+    const candidates = preferredLeaders(partition).filter((broker) => inSync.includes(broker));
+    const isLeaderInSync = leadership.leader !== null && inSync.includes(leadership.leader);
+    const leader = isLeaderInSync ? leadership.leader : (candidates[0] ?? null);
     if (leader === null && topic.uncleanLeaderElection && alive.length > 0) {
-      const chosen = preferred(partition).find((broker) => alive.includes(broker))!;
-      return next(leadership, chosen, [chosen]);
+      const chosen = preferredLeaders(partition).find((broker) => alive.includes(broker))!;
+      return nextLeadership(leadership, chosen, [chosen]);
     }
-    return next(leadership, leader, isr);
+    return nextLeadership(leadership, leader, isr);
   }
 
-  const next = (
+  const nextLeadership = (
     before: PartitionLeaderAndIsr,
     leader: NodeId | null,
     isr: readonly NodeId[],
@@ -85,40 +85,40 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
   };
 
   /** The brokers in the order in which they should lead this partition. The first one differs from partition to partition. */
-  const preferred = (partition: number): readonly NodeId[] =>
+  const preferredLeaders = (partition: number): readonly NodeId[] =>
     brokers.map((_, index) => brokers[(partition + index) % brokers.length]!);
 
-  function withoutSession(state: ControllerState, gone: readonly NodeId[]): Result {
+  function expireSessions(state: ControllerState, failed: readonly NodeId[]): Result {
     const sessions = Object.fromEntries(
-      Object.entries(state.sessions).filter(([broker]) => !gone.includes(broker)),
+      Object.entries(state.sessions).filter(([broker]) => !failed.includes(broker)),
     );
-    const notes = gone.map((broker) => note(`considers ${broker} failed`));
-    return change(
+    const notes = failed.map((broker) => note(`considers ${broker} failed`));
+    return updatePartitions(
       { ...state, sessions },
       (leadership, partition) => elect(leadership, partition, Object.keys(sessions)),
       notes,
     );
   }
 
-  function withSession(state: ControllerState, broker: NodeId, clock: number): Result {
+  function renewSession(state: ControllerState, broker: NodeId, clock: number): Result {
     const sessions = { ...state.sessions, [broker]: clock };
     if (broker in state.sessions) return { state: { ...state, sessions }, effects: [] };
-    return change({ ...state, sessions }, (leadership, partition) =>
+    return updatePartitions({ ...state, sessions }, (leadership, partition) =>
       leadership.leader === null ? elect(leadership, partition, Object.keys(sessions)) : leadership,
     );
   }
 
   function onRegister(state: ControllerState, broker: NodeId, incarnation: number, clock: number): Result {
-    const known = state.incarnations[broker];
+    const previous = state.incarnations[broker];
     const registered = { ...state, incarnations: { ...state.incarnations, [broker]: incarnation } };
-    if (known === incarnation || (known === undefined && broker in state.sessions))
-      return withSession(registered, broker, clock);
+    if (previous === incarnation || (previous === undefined && broker in state.sessions))
+      return renewSession(registered, broker, clock);
     // The broker restarted before its session expired, and has lost its in-memory state, so end the old
     // session first.
-    const left =
-      broker in state.sessions ? withoutSession(registered, [broker]) : { state: registered, effects: [] };
-    const back = withSession(left.state, broker, clock);
-    return { state: back.state, effects: [...left.effects, ...back.effects] };
+    const expired =
+      broker in state.sessions ? expireSessions(registered, [broker]) : { state: registered, effects: [] };
+    const renewed = renewSession(expired.state, broker, clock);
+    return { state: renewed.state, effects: [...expired.effects, ...renewed.effects] };
   }
 
   const sendMetadata = (state: ControllerState, broker: NodeId): Effects => [
@@ -129,9 +129,9 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
     init: () => ({
       version: 1,
       partitions: Array.from({ length: topic.partitions }, (_, partition) => ({
-        leader: preferred(partition)[0]!,
+        leader: preferredLeaders(partition)[0]!,
         leaderEpoch: 0,
-        isr: preferred(partition),
+        isr: preferredLeaders(partition),
         partitionEpoch: 0,
       })),
       sessions: {},
@@ -151,10 +151,10 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
           };
         }
         case 'timer': {
-          const expired = Object.entries(state.sessions).flatMap(([broker, heardAt]) =>
-            input.clock - heardAt > topic.brokerSessionTimeout ? [broker] : [],
+          const expired = Object.entries(state.sessions).flatMap(([broker, lastSeenAt]) =>
+            input.clock - lastSeenAt > topic.brokerSessionTimeout ? [broker] : [],
           );
-          const result = expired.length > 0 ? withoutSession(state, expired) : { state, effects: [] };
+          const result = expired.length > 0 ? expireSessions(state, expired) : { state, effects: [] };
           return {
             state: result.state,
             effects: [...result.effects, setTimer('sessions', Math.ceil(topic.brokerSessionTimeout / 3))],
@@ -167,21 +167,23 @@ export function controller(topic: TopicConfig): Program<ControllerState, KafkaMe
             return { state: result.state, effects: [...result.effects, ...sendMetadata(result.state, from)] };
           }
           if (message.kind === 'heartbeat') {
-            const result = withSession(state, from, clock);
-            const behind = message.metadata < result.state.version && result.effects.length === 0;
+            const result = renewSession(state, from, clock);
+            const isStale = message.metadataVersion < result.state.version && result.effects.length === 0;
             return {
               state: result.state,
-              effects: [...result.effects, ...(behind ? sendMetadata(result.state, from) : [])],
+              effects: [...result.effects, ...(isStale ? sendMetadata(result.state, from) : [])],
             };
           }
           if (message.kind !== 'alter-isr') return { state, effects: [] };
           const { partition, leaderEpoch, partitionEpoch } = message;
-          const now = state.partitions[partition]!;
+          const current = state.partitions[partition]!;
           const isr = message.isr.filter((broker) => broker in state.sessions);
           const isCurrent =
-            now.leader === from && now.leaderEpoch === leaderEpoch && now.partitionEpoch === partitionEpoch;
+            current.leader === from &&
+            current.leaderEpoch === leaderEpoch &&
+            current.partitionEpoch === partitionEpoch;
           if (!isCurrent || !isr.includes(from)) return { state, effects: [] };
-          return change(
+          return updatePartitions(
             state,
             // Increase the partition epoch even if the ISR stays the same, so that an older request still in
             // flight is rejected.

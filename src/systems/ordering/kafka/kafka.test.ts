@@ -6,7 +6,7 @@ import {
   type NodeId,
   type Program,
   type Script,
-  type SomeFaults,
+  type PartialFaults,
 } from '../../../sim/index.ts';
 import { broker, type BrokerState } from './broker.ts';
 import { consumer, type ConsumerState } from './consumer.ts';
@@ -19,7 +19,7 @@ interface RunOptions {
   readonly seed?: number;
   readonly topic?: Partial<TopicConfig>;
   readonly options?: ProducerOptions;
-  readonly faults?: SomeFaults;
+  readonly faults?: PartialFaults;
   readonly requests?: number;
   readonly keyOf?: (index: number) => string;
   readonly script?: Script<KeyedCommand>;
@@ -69,11 +69,11 @@ const at = (time: number, ...what: Intervention<KeyedCommand>[]): Script<KeyedCo
   what.map((each) => ({ at: time, intervention: each }));
 const crash = (node: NodeId): Intervention<KeyedCommand> => ({ kind: 'crash', node });
 const restart = (node: NodeId): Intervention<KeyedCommand> => ({ kind: 'restart', node });
-const cut = (from: NodeId, to: NodeId, ways: 'one' | 'both' = 'both'): Intervention<KeyedCommand> => ({
+const cut = (from: NodeId, to: NodeId, directions: 'one' | 'both' = 'both'): Intervention<KeyedCommand> => ({
   kind: 'cut',
   from,
   to,
-  ways,
+  directions,
 });
 const commands = (count: number) => Array.from({ length: count }, (_, index) => `c${index}`);
 
@@ -99,12 +99,12 @@ describe('a partition', () => {
   });
 
   it('removes a follower that does not catch up from the ISR, and adds it again when it does', () => {
-    const away = at(90, { kind: 'pause', node: 'b3' });
+    const pause = at(90, { kind: 'pause', node: 'b3' });
     const heartbeats = { topic: { brokerSessionTimeout: 10_000 } };
-    const during = run({ ...heartbeats, script: away, until: 1_500 });
-    expect(during.metadata().isr).toEqual(['b1', 'b2']);
-    expect(during.seen('r1')).toEqual(commands(10));
-    const after = run({ ...heartbeats, script: [...away, ...at(1_500, { kind: 'resume', node: 'b3' })] });
+    const whilePaused = run({ ...heartbeats, script: pause, until: 1_500 });
+    expect(whilePaused.metadata().isr).toEqual(['b1', 'b2']);
+    expect(whilePaused.seen('r1')).toEqual(commands(10));
+    const after = run({ ...heartbeats, script: [...pause, ...at(1_500, { kind: 'resume', node: 'b3' })] });
     expect([...after.metadata().isr].sort()).toEqual(['b1', 'b2', 'b3']);
     expect(after.partition('b3').records).toHaveLength(10);
   });
@@ -112,7 +112,7 @@ describe('a partition', () => {
 
 describe('across partitions', () => {
   const keyOf = (index: number) => (index % 2 ? 'abc' : '21');
-  const slow = at(90, { kind: 'network', link: { from: 'r1', to: 'b1', ways: 'both' }, faults: { latency: { kind: 'constant', ms: 120 } } }); // oxfmt-ignore
+  const slow = at(90, { kind: 'network', link: { from: 'r1', to: 'b1', directions: 'both' }, faults: { latency: { kind: 'constant', ms: 120 } } }); // oxfmt-ignore
 
   it('there is no order: a consumer may see a later record first', () => {
     const { seen } = run({ topic: { partitions: 2 }, keyOf, script: slow });
@@ -207,10 +207,10 @@ describe('with too few in-sync replicas', () => {
   });
 
   /** Two brokers crash, and the third stores records alone. Then it crashes too, and one of the first two restarts. */
-  const successively = [...followersCrash, ...at(1_000, crash('b1')), ...at(1_500, restart('b2'))];
+  const rollingCrashes = [...followersCrash, ...at(1_000, crash('b1')), ...at(1_500, restart('b2'))];
 
   it('there is no leader while the last in-sync broker is down', () => {
-    const { metadata, acknowledged, seen } = run({ script: successively });
+    const { metadata, acknowledged, seen } = run({ script: rollingCrashes });
     expect(metadata()).toMatchObject({ leader: null, isr: ['b1'] });
     expect(acknowledged).toHaveLength(10);
     expect(seen('r1')).toEqual(commands(10));
@@ -219,7 +219,7 @@ describe('with too few in-sync replicas', () => {
   it('an unclean election restores the partition without the acknowledged records', () => {
     const { metadata, acknowledged, partition } = run({
       topic: { uncleanLeaderElection: true },
-      script: successively,
+      script: rollingCrashes,
     });
     expect(metadata()).toMatchObject({ leader: 'b2', isr: ['b2'] });
     expect(acknowledged).toHaveLength(10);
@@ -240,7 +240,7 @@ describe('a producer whose acknowledgment is lost', () => {
   });
 
   it('is not recognized after a restart, so the application’s retry is stored as a new record', () => {
-    const again = {
+    const retry = {
       kind: 'request',
       client: 'bo',
       to: 'gateway',
@@ -249,10 +249,10 @@ describe('a producer whose acknowledgment is lost', () => {
     const { seen } = run({
       requests: 0,
       script: [
-        ...at(100, again),
+        ...at(100, retry),
         ...at(300, crash('gateway')),
         ...at(350, restart('gateway')),
-        ...at(400, again),
+        ...at(400, retry),
       ],
     });
     expect(seen('r1')).toEqual(['pay', 'pay']);
@@ -309,10 +309,10 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
     // The application’s requests arrive in order, so that the test covers only the producer and the brokers.
     const reliableClientLink = at(0, {
       kind: 'network',
-      link: { from: 'ana', to: 'gateway', ways: 'both' },
+      link: { from: 'ana', to: 'gateway', directions: 'both' },
       faults: { loss: 0, duplication: 0, reordering: 0 },
     });
-    const safe = fc.property(fc.nat(10_000), scripts, (seed, script) => {
+    const safety = fc.property(fc.nat(10_000), scripts, (seed, script) => {
       const { seen, acknowledged, partition } = run({
         seed,
         topic: { minInsyncReplicas: 2 },
@@ -332,6 +332,6 @@ describe('acks=all with two in-sync replicas and clean elections', () => {
       ...at(940, crash('b1')),
       ...at(0, cut('b3', 'gateway', 'one')),
     ];
-    fc.assert(safe, { numRuns: 60, seed: 20261124, examples: [[6836, joinsTooEarly]] });
+    fc.assert(safety, { numRuns: 60, seed: 20261124, examples: [[6836, joinsTooEarly]] });
   });
 });

@@ -31,14 +31,14 @@ export type KafkaMessage =
   | {
       readonly kind: 'produce';
       readonly partition: number;
-      readonly correlation: string;
+      readonly correlationId: string;
       readonly acks: Acks;
       readonly record: ProducerRecord;
     }
   | {
       readonly kind: 'produced';
       readonly partition: number;
-      readonly correlation: string;
+      readonly correlationId: string;
       readonly error: ProduceError | null;
       readonly offset: number | null;
       /** The leader at which to retry, if the broker knows it. */
@@ -51,7 +51,7 @@ export type KafkaMessage =
   /** A broker has started. Each start has a new incarnation. */
   | { readonly kind: 'register'; readonly incarnation: number }
   /** The broker is alive, and knows this version of the metadata. */
-  | { readonly kind: 'heartbeat'; readonly metadata: number }
+  | { readonly kind: 'heartbeat'; readonly metadataVersion: number }
   | {
       readonly kind: 'metadata';
       readonly version: number;

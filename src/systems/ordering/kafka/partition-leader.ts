@@ -18,12 +18,12 @@ export interface PartitionReplica {
   /** Every in-sync replica has all records below this offset, and consumers may read them. */
   readonly highWatermark: number;
   /** `null` on a follower. */
-  readonly leading: PartitionLeaderState | null;
+  readonly leaderState: PartitionLeaderState | null;
 }
 
 export interface PartitionLeaderState {
   /** The log end offset when this broker began to lead. */
-  readonly since: number;
+  readonly epochStartOffset: number;
   readonly followers: Readonly<Record<NodeId, FollowerFetchState>>;
   /**
    * Followers that the leader has asked the controller to add to the ISR. Until the controller responds, they
@@ -31,7 +31,7 @@ export interface PartitionLeaderState {
    */
   readonly joining: readonly NodeId[];
   /** Requests with `acks=all` that wait for the high watermark. */
-  readonly waiting: readonly WaitingProducer[];
+  readonly pendingAcks: readonly PendingAck[];
   /** Fetches that wait for new records. */
   readonly parked: readonly ParkedFetch[];
 }
@@ -46,9 +46,9 @@ export interface FollowerFetchState {
   readonly endAtFetch: number;
 }
 
-interface WaitingProducer {
+interface PendingAck {
   readonly producer: NodeId;
-  readonly correlation: string;
+  readonly correlationId: string;
   readonly offset: number;
 }
 
@@ -68,13 +68,13 @@ export function becomeLeader(
   self: NodeId,
   clock: number,
 ): PartitionUpdate {
-  const since = replica.records.length;
-  const unknown = { logEndOffset: 0, caughtUpAt: clock, fetchedAt: clock, endAtFetch: since };
+  const epochStartOffset = replica.records.length;
+  const initial = { logEndOffset: 0, caughtUpAt: clock, fetchedAt: clock, endAtFetch: epochStartOffset };
   const followers = Object.fromEntries(
-    topic.brokers.filter((broker) => broker !== self).map((broker) => [broker, unknown]),
+    topic.brokers.filter((broker) => broker !== self).map((broker) => [broker, initial]),
   );
   return advanceHighWatermark(
-    { ...replica, leading: { since, followers, joining: [], waiting: [], parked: [] } },
+    { ...replica, leaderState: { epochStartOffset, followers, joining: [], pendingAcks: [], parked: [] } },
     topic,
   );
 }
@@ -85,13 +85,13 @@ export function onProduce(
   producer: NodeId,
   request: KafkaMessage & { kind: 'produce' },
 ): PartitionUpdate {
-  const { leading, leadership, records, partition } = replica;
-  const { acks, correlation, record } = request;
+  const { leaderState, leadership, records, partition } = replica;
+  const { acks, correlationId, record } = request;
   const reject = (error: ProduceError): PartitionUpdate => ({
     replica,
-    effects: acks === 0 ? [] : [produceResponse(replica, producer, correlation, { error })],
+    effects: acks === 0 ? [] : [produceResponse(replica, producer, correlationId, { error })],
   });
-  if (leading === null) return reject('NOT_LEADER_OR_FOLLOWER');
+  if (leaderState === null) return reject('NOT_LEADER_OR_FOLLOWER');
   // Only acks=all depends on the number of in-sync replicas.
   if (acks === 'all' && leadership.isr.length < topic.minInsyncReplicas) return reject('NOT_ENOUGH_REPLICAS');
   const offset = deduplicatedOffset(records, record.producer);
@@ -100,13 +100,16 @@ export function onProduce(
   const appended: LogRecord = { ...record, leaderEpoch: leadership.leaderEpoch };
   const isNew = offset === records.length;
   // With 'all', the producer is acknowledged when every in-sync replica has the record.
-  const waiting = acks === 'all' ? [...leading.waiting, { producer, correlation, offset }] : leading.waiting;
+  const pendingAcks =
+    acks === 'all'
+      ? [...leaderState.pendingAcks, { producer, correlationId, offset }]
+      : leaderState.pendingAcks;
   // With 1, it's acknowledged now, and with 0 never.
-  const acknowledgments = acks === 1 ? [produceResponse(replica, producer, correlation, { offset })] : [];
+  const acknowledgments = acks === 1 ? [produceResponse(replica, producer, correlationId, { offset })] : [];
   const extended: PartitionReplica = {
     ...replica,
     records: isNew ? [...records, appended] : records,
-    leading: { ...leading, waiting },
+    leaderState: { ...leaderState, pendingAcks },
   };
   const advanced = advanceHighWatermark(extended, topic);
   return {
@@ -122,40 +125,40 @@ export function onFetch(
   fetch: FetchRequest,
   clock: number,
 ): PartitionUpdate {
-  const { leading, leadership, records, partition } = replica;
+  const { leaderState, leadership, records, partition } = replica;
   const { follower, offset } = fetch;
-  if (leading === null || (follower && follower.leaderEpoch !== leadership.leaderEpoch))
+  if (leaderState === null || (follower && follower.leaderEpoch !== leadership.leaderEpoch))
     return { replica, effects: [fetchResponse(replica, from, fetch, { error: 'NOT_LEADER_OR_FOLLOWER' })] };
   if (follower?.lastEpoch != null) {
-    const known = endOfEpoch(records, follower.lastEpoch);
-    if (known.epoch !== follower.lastEpoch || known.end < offset)
-      return { replica, effects: [fetchResponse(replica, from, fetch, { diverging: known })] };
+    const epochEnd = endOfEpoch(records, follower.lastEpoch);
+    if (epochEnd.epoch !== follower.lastEpoch || epochEnd.end < offset)
+      return { replica, effects: [fetchResponse(replica, from, fetch, { diverging: epochEnd })] };
   }
   if (offset > records.length)
     return { replica, effects: [fetchResponse(replica, from, fetch, { error: 'OFFSET_OUT_OF_RANGE' })] };
   if (!follower) return park(replica, from, fetch);
 
-  const before = leading.followers[from]!;
+  const before = leaderState.followers[from]!;
   const caughtUpAt =
     offset >= records.length ? clock : offset >= before.endAtFetch ? before.fetchedAt : before.caughtUpAt;
   const progress = { logEndOffset: offset, caughtUpAt, fetchedAt: clock, endAtFetch: records.length };
-  const noted = {
+  const updated = {
     ...replica,
-    leading: { ...leading, followers: { ...leading.followers, [from]: progress } },
+    leaderState: { ...leaderState, followers: { ...leaderState.followers, [from]: progress } },
   };
-  const advanced = advanceHighWatermark(noted, topic);
+  const advanced = advanceHighWatermark(updated, topic);
   // A follower is in sync if it has every record below the high watermark, and every record from earlier
   // leader epochs.
-  const inSync = offset >= Math.max(advanced.replica.highWatermark, leading.since);
-  const joins = inSync && !maximalIsr(advanced.replica).includes(from);
-  const joined = joins ? markJoining(advanced.replica, from) : advanced.replica;
+  const inSync = offset >= Math.max(advanced.replica.highWatermark, leaderState.epochStartOffset);
+  const shouldJoin = inSync && !maximalIsr(advanced.replica).includes(from);
+  const joined = shouldJoin ? markJoining(advanced.replica, from) : advanced.replica;
   const parked = park(joined, from, fetch);
   return {
     replica: parked.replica,
     effects: [
       ...advanced.effects,
       ...parked.effects,
-      ...(joins ? [alterIsr(topic, partition, leadership, maximalIsr(joined))] : []),
+      ...(shouldJoin ? [alterIsr(topic, partition, leadership, maximalIsr(joined))] : []),
     ],
   };
 }
@@ -169,18 +172,18 @@ export function checkLaggingFollowers(
   topic: TopicConfig,
   clock: number,
 ): PartitionUpdate {
-  const { leading, leadership, partition } = replica;
-  if (leading === null) return { replica, effects: [] };
+  const { leaderState, leadership, partition } = replica;
+  if (leaderState === null) return { replica, effects: [] };
   const isr = maximalIsr(replica).filter((broker) => {
-    const progress = leading.followers[broker];
+    const progress = leaderState.followers[broker];
     return progress === undefined || clock - progress.caughtUpAt <= topic.replicaLagTimeMax;
   });
   // Repeat a request to which the controller hasn't responded, because it may have been lost.
-  const needsIsrChange = isr.length < leadership.isr.length || leading.joining.length > 0;
+  const needsIsrChange = isr.length < leadership.isr.length || leaderState.joining.length > 0;
   return {
-    replica: { ...replica, leading: { ...leading, parked: [] } },
+    replica: { ...replica, leaderState: { ...leaderState, parked: [] } },
     effects: [
-      ...leading.parked.map((fetch) => fetchResponse(replica, fetch.from, fetch)),
+      ...leaderState.parked.map((fetch) => fetchResponse(replica, fetch.from, fetch)),
       ...(needsIsrChange ? [alterIsr(topic, partition, leadership, isr)] : []),
     ],
   };
@@ -192,9 +195,11 @@ export function checkLaggingFollowers(
  */
 export function rejectPendingRequests(replica: PartitionReplica): readonly Effect<KafkaMessage, never>[] {
   const error = 'NOT_LEADER_OR_FOLLOWER';
-  const { waiting = [], parked = [] } = replica.leading ?? {};
+  const { pendingAcks = [], parked = [] } = replica.leaderState ?? {};
   return [
-    ...waiting.map(({ producer, correlation }) => produceResponse(replica, producer, correlation, { error })),
+    ...pendingAcks.map(({ producer, correlationId }) =>
+      produceResponse(replica, producer, correlationId, { error }),
+    ),
     ...parked.map((fetch) => fetchResponse(replica, fetch.from, fetch, { error })),
   ];
 }
@@ -204,41 +209,45 @@ export function rejectPendingRequests(replica: PartitionReplica): readonly Effec
  * that waited for it.
  */
 export function advanceHighWatermark(replica: PartitionReplica, topic: TopicConfig): PartitionUpdate {
-  const { leading, leadership, records } = replica;
-  if (leading === null) return { replica, effects: [] };
-  const ends = maximalIsr(replica).map((broker) => leading.followers[broker]?.logEndOffset ?? records.length);
-  const held = leadership.isr.length < topic.minInsyncReplicas;
-  const highWatermark = held ? replica.highWatermark : Math.max(replica.highWatermark, Math.min(...ends));
+  const { leaderState, leadership, records } = replica;
+  if (leaderState === null) return { replica, effects: [] };
+  const endOffsets = maximalIsr(replica).map(
+    (broker) => leaderState.followers[broker]?.logEndOffset ?? records.length,
+  );
+  const isUnderMinIsr = leadership.isr.length < topic.minInsyncReplicas;
+  const highWatermark = isUnderMinIsr
+    ? replica.highWatermark
+    : Math.max(replica.highWatermark, Math.min(...endOffsets));
 
-  const moved = { ...replica, highWatermark };
-  const done = leading.waiting.filter(({ offset }) => offset < highWatermark);
-  const ready = leading.parked.filter((fetch) => hasNewData(moved, fetch));
+  const advanced = { ...replica, highWatermark };
+  const acked = leaderState.pendingAcks.filter(({ offset }) => offset < highWatermark);
+  const ready = leaderState.parked.filter((fetch) => hasNewData(advanced, fetch));
   return {
     replica: {
-      ...moved,
-      leading: {
-        ...leading,
-        waiting: leading.waiting.filter((each) => !done.includes(each)),
-        parked: leading.parked.filter((each) => !ready.includes(each)),
+      ...advanced,
+      leaderState: {
+        ...leaderState,
+        pendingAcks: leaderState.pendingAcks.filter((each) => !acked.includes(each)),
+        parked: leaderState.parked.filter((each) => !ready.includes(each)),
       },
     },
     effects: [
-      ...done.map(({ producer, correlation, offset }) =>
-        produceResponse(moved, producer, correlation, { offset }),
+      ...acked.map(({ producer, correlationId, offset }) =>
+        produceResponse(advanced, producer, correlationId, { offset }),
       ),
-      ...ready.map((fetch) => fetchResponse(moved, fetch.from, fetch)),
+      ...ready.map((fetch) => fetchResponse(advanced, fetch.from, fetch)),
     ],
   };
 }
 
-const maximalIsr = ({ leadership: { isr }, leading }: PartitionReplica): readonly NodeId[] => [
+const maximalIsr = ({ leadership: { isr }, leaderState }: PartitionReplica): readonly NodeId[] => [
   ...isr,
-  ...(leading?.joining ?? []),
+  ...(leaderState?.joining ?? []),
 ];
 
 const markJoining = (replica: PartitionReplica, follower: NodeId): PartitionReplica => {
-  const leading = replica.leading!;
-  return { ...replica, leading: { ...leading, joining: [...leading.joining, follower] } };
+  const leaderState = replica.leaderState!;
+  return { ...replica, leaderState: { ...leaderState, joining: [...leaderState.joining, follower] } };
 };
 
 const hasNewData = (
@@ -252,13 +261,13 @@ const hasNewData = (
  * at most one parked fetch.
  */
 function park(replica: PartitionReplica, from: NodeId, fetch: FetchRequest): PartitionUpdate {
-  const leading = replica.leading!;
-  const parked = leading.parked.filter((other) => other.from !== from);
+  const leaderState = replica.leaderState!;
+  const parked = leaderState.parked.filter((other) => other.from !== from);
   const isReady = hasNewData(replica, fetch);
   return {
     replica: {
       ...replica,
-      leading: { ...leading, parked: isReady ? parked : [...parked, { ...fetch, from }] },
+      leaderState: { ...leaderState, parked: isReady ? parked : [...parked, { ...fetch, from }] },
     },
     effects: isReady ? [fetchResponse(replica, from, fetch)] : [],
   };
@@ -289,10 +298,10 @@ function fetchResponse(
 const produceResponse = (
   { partition, leadership: { leader } }: PartitionReplica,
   to: NodeId,
-  correlation: string,
+  correlationId: string,
   { error = null, offset = null }: { readonly error?: ProduceError | null; readonly offset?: number | null },
 ): Effect<KafkaMessage, never> =>
-  send(to, { kind: 'produced', partition, correlation, error, offset, leader });
+  send(to, { kind: 'produced', partition, correlationId, error, offset, leader });
 
 const alterIsr = (
   { controller }: TopicConfig,

@@ -128,6 +128,9 @@ export function findWrongPayment(
       return `${account} was ${verb} ${payment} ${times === 2 ? 'twice' : `${times} times`}.`;
     return `${account} should have been ${verb} ${payment}, but was ${actual > 0 ? 'paid' : 'debited'} ${euros(Math.abs(actual))}.`;
   }
-  const stray = tables.credits.find(({ account }) => !balances.has(account));
-  return stray && `Payment ${stray.paymentId} changed the balance of an unknown account, “${stray.account}”.`;
+  const unexpected = tables.credits.find(({ account }) => !balances.has(account));
+  return (
+    unexpected &&
+    `Payment ${unexpected.paymentId} changed the balance of an unknown account, “${unexpected.account}”.`
+  );
 }

@@ -28,19 +28,19 @@ export interface ProducerOptions {
 
 export interface ProducerState {
   /** The producer ID, which is new after each start. Brokers therefore can't deduplicate across a restart. */
-  readonly session: string;
+  readonly producerId: string;
   /** How many records it has created. */
-  readonly made: number;
+  readonly recordCount: number;
   /** Partition → the broker that it believes to be the leader. */
   readonly leaders: readonly NodeId[];
   /** Partition → the next sequence number. */
   readonly sequences: readonly number[];
   /** Partition → unacknowledged records, oldest first. The first few are in flight. */
-  readonly open: readonly (readonly PendingRecord[])[];
+  readonly unacked: readonly (readonly PendingRecord[])[];
   /** Whether its timer is running. */
-  readonly isWaiting: boolean;
+  readonly isTimerSet: boolean;
   /** Completed requests. If the application repeats one in this session, it gets the same response. */
-  readonly answered: readonly (ClientRequest & { readonly stored: RecordMetadata })[];
+  readonly completed: readonly (ClientRequest & { readonly metadata: RecordMetadata })[];
 }
 
 interface PendingRecord extends ClientRequest {
@@ -48,7 +48,7 @@ interface PendingRecord extends ClientRequest {
   readonly sequence: number;
   /** When it was last sent. `null` if it has not been sent. */
   readonly sentAt: number | null;
-  readonly correlation: string;
+  readonly correlationId: string;
   readonly record: ProducerRecord;
 }
 
@@ -72,29 +72,29 @@ export function producer(
   function transmit(state: ProducerState, partition: number, clock: number, resendAfterMs: number): Result {
     const leader = state.leaders[partition]!;
     const effects: Effect<KafkaMessage, RecordMetadata>[] = [];
-    const all = state.open[partition]!;
+    const queue = state.unacked[partition]!;
     // Count from the oldest unacknowledged record, because the broker tracks only a few sequence numbers.
     // Send the very first record alone, because a broker accepts any sequence number from an unknown
     // producer.
-    const oldest = all[0]?.sequence ?? 0;
+    const oldest = queue[0]?.sequence ?? 0;
     const end = oldest + (idempotent && oldest === 0 ? 1 : dedupWindowSize);
-    const open = all.map((each) => {
+    const unacked = queue.map((each) => {
       if (each.sequence >= end || (each.sentAt !== null && clock - each.sentAt < resendAfterMs)) return each;
-      const { correlation, record } = each;
-      effects.push(send(leader, { kind: 'produce', partition, correlation, acks, record }));
+      const { correlationId, record } = each;
+      effects.push(send(leader, { kind: 'produce', partition, correlationId, acks, record }));
       return { ...each, sentAt: clock };
     });
-    if (effects.length > 0 && acks !== 0 && !state.isWaiting)
+    if (effects.length > 0 && acks !== 0 && !state.isTimerSet)
       effects.push(setTimer('retry', retryIntervalMs));
-    const isWaiting = state.isWaiting || (effects.length > 0 && acks !== 0);
-    return { state: { ...state, isWaiting, open: state.open.with(partition, open) }, effects };
+    const isTimerSet = state.isTimerSet || (effects.length > 0 && acks !== 0);
+    return { state: { ...state, isTimerSet, unacked: state.unacked.with(partition, unacked) }, effects };
   }
 
   function onRequest(state: ProducerState, request: ClientRequest<KeyedCommand>, clock: number): Result {
     const { key, command } = request.command;
-    const before = state.answered.find((each) => sameRequest(each, request));
-    if (before) return { state, effects: [reply(request, before.stored)] };
-    if (state.open.flat().some((each) => sameRequest(each, request))) return { state, effects: [] };
+    const duplicate = state.completed.find((each) => sameRequest(each, request));
+    if (duplicate) return { state, effects: [reply(request, duplicate.metadata)] };
+    if (state.unacked.flat().some((each) => sameRequest(each, request))) return { state, effects: [] };
 
     const partition = partitionFor(key, topic.partitions);
     const sequence = state.sequences[partition]!;
@@ -102,19 +102,19 @@ export function producer(
       ...request,
       sequence,
       sentAt: null,
-      correlation: `${state.session}/${state.made}`,
+      correlationId: `${state.producerId}/${state.recordCount}`,
       record: {
         key,
         value: { client: request.client, request: request.request, command },
-        producer: idempotent ? { id: state.session, sequence } : null,
+        producer: idempotent ? { id: state.producerId, sequence } : null,
       },
     };
     const sent = transmit(
       {
         ...state,
-        made: state.made + 1,
+        recordCount: state.recordCount + 1,
         sequences: state.sequences.with(partition, sequence + 1),
-        open: state.open.with(partition, [...state.open[partition]!, pending]),
+        unacked: state.unacked.with(partition, [...state.unacked[partition]!, pending]),
       },
       partition,
       clock,
@@ -130,19 +130,19 @@ export function producer(
   function complete(
     state: ProducerState,
     partition: number,
-    each: PendingRecord,
+    pending: PendingRecord,
     offset: number | null,
   ): Result {
-    const { client, request, command, correlation } = each;
-    const stored: RecordMetadata = { partition, offset };
-    const left = state.open[partition]!.filter((other) => other.correlation !== correlation);
+    const { client, request, command, correlationId } = pending;
+    const metadata: RecordMetadata = { partition, offset };
+    const remaining = state.unacked[partition]!.filter((other) => other.correlationId !== correlationId);
     return {
       state: {
         ...state,
-        open: state.open.with(partition, left),
-        answered: [...state.answered, { client, request, command, stored }],
+        unacked: state.unacked.with(partition, remaining),
+        completed: [...state.completed, { client, request, command, metadata }],
       },
-      effects: [reply({ client, request }, stored)],
+      effects: [reply({ client, request }, metadata)],
     };
   }
 
@@ -151,15 +151,15 @@ export function producer(
     response: KafkaMessage & { kind: 'produced' },
     clock: number,
   ): Result {
-    const { partition, correlation, error, offset, leader } = response;
-    const each = state.open[partition]!.find((other) => other.correlation === correlation);
-    if (each === undefined) return { state, effects: [] };
+    const { partition, correlationId, error, offset, leader } = response;
+    const pending = state.unacked[partition]!.find((other) => other.correlationId === correlationId);
+    if (pending === undefined) return { state, effects: [] };
     if (error !== null) {
       if (leader === null || leader === state.leaders[partition]) return { state, effects: [] };
       // Another broker leads now. Send it every record in flight again, in order.
       return transmit({ ...state, leaders: state.leaders.with(partition, leader) }, partition, clock, 0);
     }
-    const done = complete(state, partition, each, offset);
+    const done = complete(state, partition, pending, offset);
     const next = transmit(done.state, partition, clock, requestTimeoutMs);
     return { state: next.state, effects: [...done.effects, ...next.effects] };
   }
@@ -171,10 +171,10 @@ export function producer(
   function retryTimedOut(before: ProducerState, clock: number): Result {
     const { brokers } = topic;
     const isTimedOut = ({ sentAt }: PendingRecord) => sentAt !== null && clock - sentAt >= requestTimeoutMs;
-    let state = { ...before, isWaiting: before.open.some((open) => open.length > 0) };
+    let state = { ...before, isTimerSet: before.unacked.some((unacked) => unacked.length > 0) };
     const effects: Effect<KafkaMessage, RecordMetadata>[] = [];
-    before.open.forEach((open, partition) => {
-      if (!open.some(isTimedOut)) return;
+    before.unacked.forEach((unacked, partition) => {
+      if (!unacked.some(isTimedOut)) return;
       const leader = brokers[(brokers.indexOf(state.leaders[partition]!) + 1) % brokers.length]!;
       const sent = transmit(
         { ...state, leaders: state.leaders.with(partition, leader) },
@@ -185,24 +185,24 @@ export function producer(
       state = sent.state;
       effects.push(...sent.effects);
     });
-    return { state, effects: state.isWaiting ? [...effects, setTimer('retry', retryIntervalMs)] : effects };
+    return { state, effects: state.isTimerSet ? [...effects, setTimer('retry', retryIntervalMs)] : effects };
   }
 
   return {
     init: (self) => ({
-      session: self,
-      made: 0,
+      producerId: self,
+      recordCount: 0,
       leaders: Array.from({ length: topic.partitions }, (_, p) => topic.brokers[p % topic.brokers.length]!),
       sequences: Array.from({ length: topic.partitions }, () => 0),
-      open: Array.from({ length: topic.partitions }, () => []),
-      isWaiting: false,
-      answered: [],
+      unacked: Array.from({ length: topic.partitions }, () => []),
+      isTimerSet: false,
+      completed: [],
     }),
 
     step(state, input): Result {
       switch (input.kind) {
         case 'start':
-          return { state: { ...state, session: `${state.session}@${input.clock}` }, effects: [] };
+          return { state: { ...state, producerId: `${state.producerId}@${input.clock}` }, effects: [] };
         case 'request': {
           const { client, request, command } = input;
           return onRequest(state, { client, request, command }, input.clock);

@@ -27,22 +27,22 @@ export interface ProducerIdAndSequence {
 export const dedupWindowSize = 5;
 
 /**
- * The offset at which a leader stores a record with this stamp: the old one if it is a duplicate, and otherwise the end of the log. Null if the
+ * The offset at which a leader stores a record with this sequence number: the old one if it is a duplicate, and otherwise the end of the log. Null if the
  * producer has skipped a number. The leader knows producers only from its log, so a new leader has the same knowledge.
  */
 export function deduplicatedOffset(
   records: readonly LogRecord[],
-  stamp: ProducerIdAndSequence | null,
+  incoming: ProducerIdAndSequence | null,
 ): number | null {
-  if (stamp === null) return records.length;
+  if (incoming === null) return records.length;
   const recent = records
-    .flatMap(({ producer }, offset) => (producer?.id === stamp.id ? [{ ...producer, offset }] : []))
+    .flatMap(({ producer }, offset) => (producer?.id === incoming.id ? [{ ...producer, offset }] : []))
     .slice(-dedupWindowSize);
-  const known = recent.find(({ sequence }) => sequence === stamp.sequence);
-  if (known) return known.offset;
+  const duplicate = recent.find(({ sequence }) => sequence === incoming.sequence);
+  if (duplicate) return duplicate.offset;
   const last = recent.at(-1);
   // If the log has no records of this producer, any number is accepted.
-  return last === undefined || stamp.sequence === last.sequence + 1 ? records.length : null;
+  return last === undefined || incoming.sequence === last.sequence + 1 ? records.length : null;
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { oneOrder } from '../request-outcomes.ts';
+import { totalOrderCheck } from '../request-outcomes.ts';
 import { broker } from './broker.ts';
 import { consumer } from './consumer.ts';
 import { controller } from './controller.ts';
@@ -45,6 +45,6 @@ export function kafkaSystem(
         throw new Error('A record needs a key. Write: ana: deposit 5');
       return { key, command };
     },
-    inTheEnd: oneOrder(replicas),
+    finalCheck: totalOrderCheck(replicas),
   };
 }

@@ -37,25 +37,25 @@ export function commitPosition(leader: Leader): number {
     .map((member) => (member === self ? end : (acknowledged[member] ?? 0)))
     .sort((a, b) => b - a);
   // The highest comes first, so more than half have reached this one.
-  const reached = positions[Math.floor(members.length / 2)]!;
-  return Math.max(commit, Math.min(reached, end));
+  const quorumPosition = positions[Math.floor(members.length / 2)]!;
+  return Math.max(commit, Math.min(quorumPosition, end));
 }
 
-/** The leader appends `entries` more entries to its own log. */
-export function append(leader: Leader, entries: number): Leader {
-  const longer = { ...leader, end: leader.end + entries };
-  return { ...longer, commit: commitPosition(longer) };
+/** The leader appends `count` more entries to its own log. */
+export function append(leader: Leader, count: number): Leader {
+  const updated = { ...leader, end: leader.end + count };
+  return { ...updated, commit: commitPosition(updated) };
 }
 
 /** Handles an acknowledgment: `from` has stored everything up to `position`. */
 export function acknowledge(leader: Leader, from: string, position: number): Leader {
   const before = leader.acknowledged[from] ?? 0;
-  const heard = {
+  const updated = {
     ...leader,
     acknowledged: {
       ...leader.acknowledged,
       [from]: Math.max(before, position),
     },
   };
-  return { ...heard, commit: commitPosition(heard) };
+  return { ...updated, commit: commitPosition(updated) };
 }

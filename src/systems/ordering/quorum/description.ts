@@ -24,35 +24,35 @@ export const quorumDescription: SystemDescription<QuorumReplicationState, Quorum
       case 'store':
         return message.entries.length > 0
           ? { text: `store ${message.entries.map(({ command }) => command).join(', ')}` }
-          : { text: 'heartbeat', drawn: 'routine' };
+          : { text: 'heartbeat', visibility: 'routine' };
       case 'stored':
-        return { text: 'ack', isReply: true, drawn: 'routine' };
+        return { text: 'ack', isReply: true, visibility: 'routine' };
       case 'prepare':
         return { text: `follow me in term ${message.term}` };
       case 'promise':
-        return { text: 'yes, here’s my log', isReply: true, drawn: 'always' };
+        return { text: 'yes, here’s my log', isReply: true, visibility: 'always' };
     }
   },
   response: responseLabel,
   state: ({ role, term, log, commit }) => ({
     role: role.kind,
     term,
-    cells: log.map(({ command }, at) => ({
+    cells: log.map(({ command }, index) => ({
       label: literalLabel(command),
-      index: at + 1,
-      isCommitted: at < commit,
+      index: index + 1,
+      isCommitted: index < commit,
     })),
   }),
-  caption(step, who) {
+  caption(step, subject) {
     const { input, before, after } = step;
-    const { name, it, verb } = who;
+    const { name, it, verb } = subject;
     if (input.kind === 'start') return '';
     if (after.role.kind === 'candidate')
       return (
         after.term > before.term &&
         `${name} ${verb('has', 'have')} heard from no leader, so ${it} ${verb('tries', 'try')} to take over in term ${after.term}.`
       );
-    if (after.role.kind === 'follower') return explainFollower(step, who);
+    if (after.role.kind === 'follower') return explainFollower(step, subject);
     const added = quote(after.log.slice(before.log.length));
     return [
       before.role.kind === 'leader'
@@ -66,14 +66,14 @@ export const quorumDescription: SystemDescription<QuorumReplicationState, Quorum
 function explainFollower({ input, before, after }: Step, { name, verb }: Subject): Caption {
   if (input.kind !== 'message') return '';
   const onlyIn = (log: QuorumLog<string>, other: QuorumLog<string>) =>
-    log.filter((entry, at) => !other[at] || !sameRequest(entry, other[at]));
+    log.filter((entry, index) => !other[index] || !sameRequest(entry, other[index]));
   const [deleted, added] = [quote(onlyIn(before.log, after.log)), quote(onlyIn(after.log, before.log))];
   const lost = quote(onlyIn(before.log.slice(0, before.commit), after.log));
   const committed = quote(after.log.slice(before.commit, after.commit));
-  const deletes = `${name} ${verb('deletes')} ${deleted}, which the new leader’s log doesn’t have.`;
+  const deletionText = `${name} ${verb('deletes')} ${deleted}, which the new leader’s log doesn’t have.`;
   return [
     after.term > before.term && `${name} ${verb('moves')} to ${input.from[0]}’s term ${after.term}.`,
-    lost ? wrong(`loses ${lost}`, deletes) : deleted && deletes,
+    lost ? wrong(`loses ${lost}`, deletionText) : deleted && deletionText,
     added && `${name} ${verb('stores')} ${added}.`,
     committed && `${name} ${verb('learns')} that the leader has committed ${committed}.`,
   ];
@@ -90,7 +90,7 @@ function explainCommit(step: Step): Caption {
       ? input.message.position
       : 0;
   if (position <= before.commit) return '';
-  const countIn = (steps: readonly Step[]) =>
+  const countAcks = (steps: readonly Step[]) =>
     1 +
     new Set(
       steps.flatMap(({ input }) =>
@@ -103,15 +103,15 @@ function explainCommit(step: Step): Caption {
       ),
     ).size;
   const earlier = earlierSteps(step);
-  const count = countIn([step, ...earlier]);
-  if (!isCommit && count === countIn(earlier)) return '';
+  const count = countAcks([step, ...earlier]);
+  if (!isCommit && count === countAcks(earlier)) return '';
   const tally = `${count} of ${members.length}`;
-  const have = `Counting ${node}, ${tally} replicas ${count === 1 ? 'has' : 'have'} acknowledged ${quote(log.slice(position - 1, position)) || `position ${position}`}`;
+  const ackSummary = `Counting ${node}, ${tally} replicas ${count === 1 ? 'has' : 'have'} acknowledged ${quote(log.slice(position - 1, position)) || `position ${position}`}`;
   if (count < majorityOf(members.length))
     return isCommit
-      ? wrong(`only ${tally}`, `${have}. ${node} commits it, although that’s not a majority.`)
-      : `${have}: not yet a majority.`;
+      ? wrong(`only ${tally}`, `${ackSummary}. ${node} commits it, although that’s not a majority.`)
+      : `${ackSummary}: not yet a majority.`;
   return isCommit
-    ? `${have}, so ${node} commits it.`
-    : wrong('no commit', `${have}. That’s a majority, but ${node} doesn’t commit it.`);
+    ? `${ackSummary}, so ${node} commits it.`
+    : wrong('no commit', `${ackSummary}. That’s a majority, but ${node} doesn’t commit it.`);
 }

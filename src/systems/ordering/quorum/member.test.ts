@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createWorld, type Script, type SomeFaults, type Trace } from '../../../sim/index.ts';
+import { createWorld, type Script, type PartialFaults, type Trace } from '../../../sim/index.ts';
 import { redirectTarget } from '../request.ts';
 import { journal } from '../journal-machine.ts';
 import { quorumMember, type QuorumMemberState } from './member.ts';
@@ -11,14 +11,14 @@ interface RunOptions {
   readonly seed?: number;
   readonly size?: number;
   readonly requests?: number;
-  readonly needs?: 'majority' | 'all';
-  readonly faults?: SomeFaults;
+  readonly acks?: 'majority' | 'all';
+  readonly faults?: PartialFaults;
   readonly script?: Script<string>;
   readonly until?: number;
 }
 
 /** Runs a group with requests from two clients, one every 20 ms, and a script of faults. */
-function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], until = 6_000 }: RunOptions) {
+function run({ seed = 1, size = 3, requests = 10, acks, faults, script = [], until = 6_000 }: RunOptions) {
   const names = ['n1', 'n2', 'n3', 'n4', 'n5'].slice(0, size);
   const requestLines: Script<string> = Array.from({ length: requests }, (_, index) => ({
     at: 10 + 20 * index,
@@ -26,9 +26,9 @@ function run({ seed = 1, size = 3, requests = 10, needs, faults, script = [], un
   }));
   const world = createWorld({
     seed,
-    nodes: Object.fromEntries(names.map((name) => [name, quorumMember(journal, { needs })])),
+    nodes: Object.fromEntries(names.map((name) => [name, quorumMember(journal, { acks })])),
     faults,
-    clients: { retryAfter: 150, tries: 60, redirect: redirectTarget },
+    clients: { retryAfter: 150, maxAttempts: 60, redirect: redirectTarget },
     script: [...requestLines, ...script],
   });
   world.run({ until });
@@ -70,8 +70,8 @@ describe('a group with a leader and a majority', () => {
 
   it('commits nothing while a member is paused, if all members are needed', () => {
     const away: Script<string> = [{ at: 5, intervention: { kind: 'pause', node: 'n3' } }];
-    expect(returns(run({ needs: 'all' }).trace)).toHaveLength(10);
-    expect(returns(run({ needs: 'all', script: away }).trace)).toHaveLength(0);
+    expect(returns(run({ acks: 'all' }).trace)).toHaveLength(10);
+    expect(returns(run({ acks: 'all', script: away }).trace)).toHaveLength(0);
   });
 
   it('commits nothing without a majority', () => {
@@ -135,7 +135,7 @@ describe('a group with a leader and a majority', () => {
       }),
       fc
         .uniqueArray(node, { minLength: 2, maxLength: 2 })
-        .map(([from, to]) => ({ kind: 'cut' as const, from: from!, to: to!, ways: 'one' as const })),
+        .map(([from, to]) => ({ kind: 'cut' as const, from: from!, to: to!, directions: 'one' as const })),
       fc.constant({ kind: 'heal-all' as const }),
     );
     const scripts = fc.array(fc.record({ at: time, intervention: fault }), { minLength: 8, maxLength: 30 });
@@ -146,7 +146,7 @@ describe('a group with a leader and a majority', () => {
         { at: 1_600, intervention: { kind: 'resume', node: name } },
       ]),
     ];
-    const safe = fc.property(fc.nat(10_000), scripts, (seed, script) => {
+    const safety = fc.property(fc.nat(10_000), scripts, (seed, script) => {
       const { members, trace } = run({
         seed,
         size: 5,
@@ -163,6 +163,6 @@ describe('a group with a leader and a majority', () => {
         expect(output).toBe(position);
       }
     });
-    fc.assert(safe, { numRuns: 120, seed: 20261124 });
+    fc.assert(safety, { numRuns: 120, seed: 20261124 });
   });
 });

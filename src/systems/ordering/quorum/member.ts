@@ -13,7 +13,7 @@ import {
   type NodeId,
   type Program,
 } from '../../../sim/index.ts';
-import { sameRequest, type Answer, type ClientRequest, type RedirectReply } from '../request.ts';
+import { sameRequest, type ClientReply, type ClientRequest, type RedirectReply } from '../request.ts';
 import { acknowledge, append, newLeader, type Leader } from './commit-position.ts';
 import type { QuorumLog, QuorumMessage } from './messages.ts';
 import { majorityOf } from './majority.ts';
@@ -24,8 +24,8 @@ export const quorumSolution = { newLeader, append, acknowledge };
 
 export interface QuorumOptions {
   /** How many members must store an entry before it is committed. With `all`, one missing member stops the whole group. */
-  readonly needs?: 'majority' | 'all';
-  readonly counting?: QuorumSolution;
+  readonly acks?: 'majority' | 'all';
+  readonly solution?: QuorumSolution;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface QuorumReplicationState<Command = string> {
 export type QuorumRole<Command = string> =
   | { readonly kind: 'follower'; readonly leader: NodeId | null }
   | { readonly kind: 'candidate'; readonly promises: Readonly<Record<NodeId, PromisedLog<Command>>> }
-  | { readonly kind: 'leader'; readonly counted: Leader };
+  | { readonly kind: 'leader'; readonly progress: Leader };
 
 /** The log of a member that has promised to ignore earlier terms. */
 type PromisedLog<Command> = Pick<QuorumReplicationState<Command>, 'logTerm' | 'log'>;
@@ -67,8 +67,13 @@ export interface QuorumMemberState<State, Command, Output> extends QuorumReplica
  */
 export function quorumMember<State, Output>(
   machine: StateMachine<State, string, Output>,
-  { needs = 'majority', counting = quorumSolution }: QuorumOptions = {},
-): Program<QuorumMemberState<State, string, Output>, QuorumMessage, string, Answer<Output> | RedirectReply> {
+  { acks = 'majority', solution = quorumSolution }: QuorumOptions = {},
+): Program<
+  QuorumMemberState<State, string, Output>,
+  QuorumMessage,
+  string,
+  ClientReply<Output> | RedirectReply
+> {
   type Replica = QuorumMemberState<State, string, Output>;
 
   const respond = ({ log, outputs }: Replica, position: number) =>
@@ -111,8 +116,8 @@ export function quorumMember<State, Output>(
         if (position > 0)
           return { state: before, effects: position <= before.commit ? [respond(before, position)] : [] };
       }
-      const { member, effects } = handleInput(before, input, counting);
-      const applied = applyCommitted(before, { ...member, commit: committed(member, needs) });
+      const { member, effects } = handleInput(before, input, solution);
+      const applied = applyCommitted(before, { ...member, commit: commitPosition(member, acks) });
       return { state: applied.state, effects: [...effects, ...applied.effects] };
     },
   };
@@ -122,10 +127,10 @@ export function quorumMember<State, Output>(
  * The commit position. A leader computes it from the acknowledgments, and a follower has it from its leader's
  * messages.
  */
-function committed({ role, log, commit }: QuorumReplicationState, needs: QuorumOptions['needs']): number {
+function commitPosition({ role, log, commit }: QuorumReplicationState, acks: QuorumOptions['acks']): number {
   if (role.kind !== 'leader') return commit;
-  const { counted } = role;
-  const stored = needs === 'all' ? storedByAll(counted) : counted.commit;
+  const { progress } = role;
+  const stored = acks === 'all' ? storedByAll(progress) : progress.commit;
   return Math.max(commit, Math.min(stored, log.length));
 }
 
@@ -142,37 +147,40 @@ const ignore = (member: QuorumReplicationState): MemberUpdate => ({ member, effe
 function handleInput(
   member: QuorumReplicationState,
   input: Input<QuorumMessage, string>,
-  counting: QuorumSolution,
+  solution: QuorumSolution,
 ): MemberUpdate {
   const isLeader = member.role.kind === 'leader';
   switch (input.kind) {
     case 'start': {
       const saved = input.disk['log'] as Pick<QuorumReplicationState, 'term' | 'logTerm' | 'log'> | undefined;
       if (saved)
-        return { member: follow({ ...member, ...saved }, saved.term, null), effects: [resetElectionTimer()] };
+        return {
+          member: becomeFollower({ ...member, ...saved }, saved.term, null),
+          effects: [resetElectionTimer()],
+        };
       return member.self === member.members[0]
-        ? lead(member, counting)
+        ? becomeLeader(member, solution)
         : { member, effects: [resetElectionTimer()] };
     }
     case 'request': {
       const { client, request, command } = input;
-      return onRequest(member, { client, request, command }, counting);
+      return onRequest(member, { client, request, command }, solution);
     }
     case 'timer':
-      if (input.timer === 'patience') return isLeader ? ignore(member) : campaign(member, counting);
+      if (input.timer === 'election') return isLeader ? ignore(member) : campaign(member, solution);
       if (!isLeader) return ignore(member);
-      return { member, effects: [...sendMissing(member), setTimer('beat', heartbeatIntervalMs)] };
+      return { member, effects: [...sendMissing(member), setTimer('heartbeat', heartbeatIntervalMs)] };
     case 'message': {
       const { from, message } = input;
       switch (message.kind) {
         case 'store':
           return onStore(member, from, message);
         case 'stored':
-          return onStored(member, from, message, counting);
+          return onStored(member, from, message, solution);
         case 'prepare':
           return onPrepare(member, from, message.term);
         case 'promise':
-          return onPromise(member, from, message, counting);
+          return onPromise(member, from, message, solution);
       }
     }
   }
@@ -185,17 +193,17 @@ function onRequest(
 ): MemberUpdate {
   const { role, term, log, commit } = member;
   if (role.kind !== 'leader') {
-    const elsewhere = role.kind === 'follower' ? role.leader : null;
-    return { member, effects: elsewhere === null ? [] : [reply(request, { elsewhere })] };
+    const redirectTo = role.kind === 'follower' ? role.leader : null;
+    return { member, effects: redirectTo === null ? [] : [reply(request, { redirectTo })] };
   }
   const extended: QuorumReplicationState = {
     ...member,
     log: [...log, request],
-    role: { kind: 'leader', counted: append(role.counted, 1) },
+    role: { kind: 'leader', progress: append(role.progress, 1) },
   };
   // Send only the new entry. Each heartbeat repeats the entries that were not acknowledged.
   const entry = { kind: 'store', term, start: log.length, entries: [request], commit } as const;
-  return { member: extended, effects: [persistLog(extended), ...sendAll(others(member), entry)] };
+  return { member: extended, effects: [persistLog(extended), ...sendAll(peersOf(member), entry)] };
 }
 
 function onStore(
@@ -204,17 +212,17 @@ function onStore(
   { term, start, entries, commit }: QuorumMessage & { kind: 'store' },
 ): MemberUpdate {
   if (term < member.term) return ignore(member);
-  const follower = follow(member, term, from);
+  const follower = becomeFollower(member, term, from);
   // The member continues the log of a leader that it already follows. From a new leader, it accepts only the whole log.
-  const known = member.logTerm === term ? member.log : [];
-  const fits = start <= known.length;
-  const log = fits ? [...known, ...entries.slice(known.length - start)] : known;
+  const prefix = member.logTerm === term ? member.log : [];
+  const isContiguous = start <= prefix.length;
+  const log = isContiguous ? [...prefix, ...entries.slice(prefix.length - start)] : prefix;
   const committed = Math.max(member.commit, Math.min(commit, log.length));
-  const stored = fits ? { ...follower, logTerm: term, log, commit: committed } : follower;
+  const stored = isContiguous ? { ...follower, logTerm: term, log, commit: committed } : follower;
   return {
     member: stored,
     effects: [
-      ...(fits ? [persistLog(stored)] : []),
+      ...(isContiguous ? [persistLog(stored)] : []),
       send(from, { kind: 'stored', term, position: log.length }),
       resetElectionTimer(),
     ],
@@ -229,12 +237,12 @@ function onStored(
 ): MemberUpdate {
   const { role } = member;
   if (role.kind !== 'leader' || term !== member.term) return ignore(member);
-  const counted = acknowledge(role.counted, from, position);
-  return { member: { ...member, role: { kind: 'leader', counted } }, effects: [] };
+  const progress = acknowledge(role.progress, from, position);
+  return { member: { ...member, role: { kind: 'leader', progress } }, effects: [] };
 }
 
 /** Starts a new term in which this member tries to become the leader. */
-function campaign(member: QuorumReplicationState, counting: QuorumSolution): MemberUpdate {
+function campaign(member: QuorumReplicationState, solution: QuorumSolution): MemberUpdate {
   const { self, logTerm, log } = member;
   const term = member.term + 1;
   const candidate: QuorumReplicationState = {
@@ -242,12 +250,12 @@ function campaign(member: QuorumReplicationState, counting: QuorumSolution): Mem
     term,
     role: { kind: 'candidate', promises: { [self]: { logTerm, log } } },
   };
-  if (member.members.length === 1) return lead(candidate, counting);
+  if (member.members.length === 1) return becomeLeader(candidate, solution);
   return {
     member: candidate,
     effects: [
       persistLog(candidate),
-      ...sendAll(others(member), { kind: 'prepare', term } as const),
+      ...sendAll(peersOf(member), { kind: 'prepare', term } as const),
       resetElectionTimer(),
     ],
   };
@@ -255,7 +263,7 @@ function campaign(member: QuorumReplicationState, counting: QuorumSolution): Mem
 
 function onPrepare(member: QuorumReplicationState, from: NodeId, term: number): MemberUpdate {
   if (term <= member.term) return ignore(member);
-  const promised = follow(member, term, null);
+  const promised = becomeFollower(member, term, null);
   const { logTerm, log } = promised;
   return {
     member: promised,
@@ -271,36 +279,36 @@ function onPromise(
   member: QuorumReplicationState,
   from: NodeId,
   { term, logTerm, log }: QuorumMessage & { kind: 'promise' },
-  counting: QuorumSolution,
+  solution: QuorumSolution,
 ): MemberUpdate {
   if (member.role.kind !== 'candidate' || term !== member.term) return ignore(member);
   const promises = { ...member.role.promises, [from]: { logTerm, log } };
-  const known = Object.values(promises);
-  if (known.length < majorityOf(member.members.length))
+  const logs = Object.values(promises);
+  if (logs.length < majorityOf(member.members.length))
     return { member: { ...member, role: { kind: 'candidate', promises } }, effects: [] };
-  const [best] = known.sort((one, other) => other.logTerm - one.logTerm || other.log.length - one.log.length);
-  return lead({ ...member, log: best!.log }, counting);
+  const [best] = logs.sort((a, b) => b.logTerm - a.logTerm || b.log.length - a.log.length);
+  return becomeLeader({ ...member, log: best!.log }, solution);
 }
 
-function lead(member: QuorumReplicationState, { newLeader, append }: QuorumSolution): MemberUpdate {
+function becomeLeader(member: QuorumReplicationState, { newLeader, append }: QuorumSolution): MemberUpdate {
   const { self, members, term, log, commit } = member;
   // Appending no entries recomputes the commit position, so that the leader of a one-member group commits its
   // log immediately.
-  const counted = append(newLeader(self, members, log.length, commit), 0);
-  const leading: QuorumReplicationState = { ...member, logTerm: term, role: { kind: 'leader', counted } };
+  const progress = append(newLeader(self, members, log.length, commit), 0);
+  const leader: QuorumReplicationState = { ...member, logTerm: term, role: { kind: 'leader', progress } };
   return {
-    member: leading,
+    member: leader,
     effects: [
-      persistLog(leading),
+      persistLog(leader),
       note(`becomes leader in term ${term}, with ${log.length} entries`),
-      ...sendMissing(leading),
-      cancelTimer('patience'),
-      setTimer('beat', heartbeatIntervalMs),
+      ...sendMissing(leader),
+      cancelTimer('election'),
+      setTimer('heartbeat', heartbeatIntervalMs),
     ],
   };
 }
 
-const follow = (
+const becomeFollower = (
   member: QuorumReplicationState,
   term: number,
   leader: NodeId | null,
@@ -310,14 +318,14 @@ const follow = (
   role: { kind: 'follower', leader },
 });
 
-const others = ({ members, self }: QuorumReplicationState) => members.filter((member) => member !== self);
+const peersOf = ({ members, self }: QuorumReplicationState) => members.filter((member) => member !== self);
 
 /** Sends every member the entries that it has not acknowledged. */
 function sendMissing(member: QuorumReplicationState) {
   const { role, term, log, commit } = member;
   if (role.kind !== 'leader') return [];
-  return others(member).map((to) => {
-    const start = Math.min(role.counted.acknowledged[to] ?? 0, log.length);
+  return peersOf(member).map((to) => {
+    const start = Math.min(role.progress.acknowledged[to] ?? 0, log.length);
     return send(to, { kind: 'store', term, start, entries: log.slice(start), commit } as const);
   });
 }
@@ -325,6 +333,6 @@ function sendMissing(member: QuorumReplicationState) {
 const persistLog = ({ term, logTerm, log }: QuorumReplicationState) => persist('log', { term, logTerm, log });
 
 /** Restarts the election timer, with a new random timeout each time. */
-const resetElectionTimer = () => setTimer('patience', [150, 300]);
+const resetElectionTimer = () => setTimer('election', [150, 300]);
 
 const heartbeatIntervalMs = 50;

@@ -1,7 +1,7 @@
 import type { NodeId, System } from '../../../sim/index.ts';
-import { redirectTarget, type Answer, type RedirectReply } from '../request.ts';
+import { redirectTarget, type ClientReply, type RedirectReply } from '../request.ts';
 import { journal } from '../journal-machine.ts';
-import { oneOrder } from '../request-outcomes.ts';
+import { totalOrderCheck } from '../request-outcomes.ts';
 import { quorumMember, type QuorumOptions } from './member.ts';
 import type { QuorumMessage } from './messages.ts';
 
@@ -9,12 +9,12 @@ import type { QuorumMessage } from './messages.ts';
 export function quorumSystem(
   members: readonly NodeId[] = ['n1', 'n2', 'n3'],
   options: QuorumOptions = {},
-): System<unknown, QuorumMessage, string, Answer<number> | RedirectReply> {
+): System<unknown, QuorumMessage, string, ClientReply<number> | RedirectReply> {
   return {
     nodes: members,
     program: () => quorumMember(journal, options),
-    clients: { retryAfter: 150, tries: 40, redirect: redirectTarget },
+    clients: { retryAfter: 150, maxAttempts: 40, redirect: redirectTarget },
     readCommand: (text) => text,
-    inTheEnd: oneOrder(members),
+    finalCheck: totalOrderCheck(members),
   };
 }

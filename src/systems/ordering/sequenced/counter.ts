@@ -16,6 +16,6 @@ export const sequencedCounterSystem = (receiver?: ReceiverSolution): System => (
   nodes: ['sequencer', ...replicaIds],
   program: (node) =>
     node === 'sequencer' ? sequencer({ receivers: replicaIds }) : sequencedReplica(counterMachine, receiver),
-  clients: { retryAfter: 150, insists: true, tries: 100 },
+  clients: { retryAfter: 150, retriesSameNode: true, maxAttempts: 100 },
   readCommand: (text) => text,
 });

@@ -22,7 +22,7 @@ type Step<State> = ObservedStep<State, SequencerMessage>;
 
 const entryLabel = ({ sequence, command }: Message) => `#${sequence}: ${command}`;
 const cellsOf = (entries: readonly Message[]) => entries.map((entry) => ({ label: entryLabel(entry) }));
-const numbers = (sequences: readonly number[]) =>
+const formatSequences = (sequences: readonly number[]) =>
   formatList([...new Set(sequences)].map((each) => `#${each}`));
 const entriesIn = (messages: readonly SequencerMessage[]) =>
   messages.flatMap((message) => ('entry' in message ? [message.entry] : []));
@@ -39,11 +39,11 @@ export const sequencerDescription: SystemDescription<
       case 'copy':
         return { text: entryLabel(message.entry) };
       case 'heartbeat':
-        return { text: `heartbeat: latest is #${message.last}`, drawn: 'routine' };
-      case 'ask':
+        return { text: `heartbeat: latest is #${message.last}`, visibility: 'routine' };
+      case 'resend':
         return {
           text: `resend #${message.from}${message.to > message.from ? ` to #${message.to}` : ''}`,
-          drawn: 'always',
+          visibility: 'always',
         };
       case 'copied':
         return { text: `ack #${message.last}`, isReply: true };
@@ -56,7 +56,9 @@ export const sequencerDescription: SystemDescription<
     if (!('applied' in state))
       return { role: 'follower', roleName: 'Passive', cells: cellsOf(state.entries) };
     const applied = new Set(state.applied.map(({ sequence }) => sequence));
-    const waiting = numbers(state.heard.map(({ sequence }) => sequence).filter((each) => !applied.has(each)));
+    const waiting = formatSequences(
+      state.received.map(({ sequence }) => sequence).filter((each) => !applied.has(each)),
+    );
     return { cells: cellsOf(state.applied), text: waiting && `received ${waiting}` };
   },
   caption(step, who) {
@@ -66,7 +68,7 @@ export const sequencerDescription: SystemDescription<
     const { length } = (before as StandbyState).entries;
     if ('sequencer' in after)
       return `${who.name} is promoted. Its log ${length > 0 ? `ends at #${length}` : 'is empty'}, so it continues with #${after.sequencer.nextSequence}.`;
-    const stored = numbers(after.entries.slice(length).map(({ sequence }) => sequence));
+    const stored = formatSequences(after.entries.slice(length).map(({ sequence }) => sequence));
     return stored && `${who.name} stores a copy of ${stored}.`;
   },
 };
@@ -74,7 +76,7 @@ export const sequencerDescription: SystemDescription<
 function explainSequencer(step: Step<SequencerState>, { name }: Subject): Caption {
   const { input, before, after } = step;
   const sent = entriesIn(step.sent);
-  const sentNumbers = numbers(sent.map(({ sequence }) => sequence));
+  const sentNumbers = formatSequences(sent.map(({ sequence }) => sequence));
   const last = (input.kind === 'start' ? after : before).sequencer.entries.at(-1)?.sequence;
   if (input.kind === 'start')
     return (
@@ -84,7 +86,7 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
   if (input.kind === 'message')
     return (
       sentNumbers &&
-      (input.message.kind === 'ask'
+      (input.message.kind === 'resend'
         ? `${name} resends ${sentNumbers}.`
         : `The standby has ${sentNumbers}, so ${name} publishes it.`)
     );
@@ -92,15 +94,15 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
 
   const isThisRequest = ({ client, id }: Entry) => client === input.from && id === input.request;
   const published = entriesIn(earlierSteps(step).flatMap((each) => each.sent));
-  const known = [...before.sequencer.entries, ...published].find(isThisRequest);
+  const existing = [...before.sequencer.entries, ...published].find(isThisRequest);
   const entry = sent[0] ?? after.sequencer.entries[before.sequencer.entries.length];
   const request = `It’s that client’s request ${input.request}`;
   if (!entry)
-    return known && after.gating
-      ? `${name} is still waiting for the standby to acknowledge #${known.sequence}.`
+    return existing && after.gating
+      ? `${name} is still waiting for the standby to acknowledge #${existing.sequence}.`
       : wrong(
           'not published',
-          `${request}${known ? `, which already has #${known.sequence}` : ''}. ${name} publishes nothing, so no replica responds.`,
+          `${request}${existing ? `, which already has #${existing.sequence}` : ''}. ${name} publishes nothing, so no replica responds.`,
         );
   const number = `#${entry.sequence}`;
   if (!isThisRequest(entry))
@@ -108,26 +110,26 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
       'not published',
       `${request}, but ${name} takes it for ${entry.client}’s request ${entry.id}, and publishes ${number} again.`,
     );
-  if (known)
-    return known.sequence === entry.sequence
+  if (existing)
+    return existing.sequence === entry.sequence
       ? `${name} publishes it again as ${number}.`
       : wrong(
-          `both #${known.sequence} and ${number}`,
-          `${request}, which already has #${known.sequence}, but ${name} also assigns it ${number}.`,
+          `both #${existing.sequence} and ${number}`,
+          `${request}, which already has #${existing.sequence}, but ${name} also assigns it ${number}.`,
         );
-  const other = published.find((each) => each.sequence === entry.sequence && !isThisRequest(each));
-  if (other)
+  const conflicting = published.find((each) => each.sequence === entry.sequence && !isThisRequest(each));
+  if (conflicting)
     return wrong(
       `${number} reused`,
-      `${name} assigns it ${number}, although it has already published “${other.command}” as ${number}.`,
+      `${name} assigns it ${number}, although it has already published “${conflicting.command}” as ${number}.`,
     );
   if (last && entry.sequence > last + 1)
     return wrong(`skips #${last + 1}`, `${name} assigns it ${number}, although its log ends at #${last}.`);
-  const equal = published.find(({ command }) => command === entry.command);
+  const sameCommand = published.find(({ command }) => command === entry.command);
   return sent.length > 0 && effectsOf(step, 'write').length === 0
     ? wrong(`${number} not on disk`, `${name} publishes it as ${number} without having written it to disk.`)
     : [
-        equal && `It’s a new request with the same command as #${equal.sequence}.`,
+        sameCommand && `It’s a new request with the same command as #${sameCommand.sequence}.`,
         `${name} assigns it ${number}.`,
       ];
 }
@@ -141,19 +143,19 @@ function explainReplica(step: Step<Replica>, who: Subject): Caption {
   const first = message ? before.receiver.highest + 1 : 1;
   const missing = Array.from(
     { length: Math.min(after.receiver.highest - first + 1, 100) },
-    (_, at) => first + at,
-  ).filter((number) => !after.heard.some(({ sequence }) => sequence === number));
-  const subject = entry
+    (_, index) => first + index,
+  ).filter((number) => !after.received.some(({ sequence }) => sequence === number));
+  const opening = entry
     ? verb('It', 'They')
     : message
       ? `The heartbeat shows that ${name}`
       : `When the retry timer fires, ${name} still`;
-  const lacks = `${subject} ${verb('lacks')} ${numbers(missing)}`;
+  const gapText = `${opening} ${verb('lacks')} ${formatSequences(missing)}`;
   const delivery = entry && explainDelivery(step, who, entry);
   // A wrong delivery can end the run before the request arrives, and then it has no arrow.
   const isCorrect = sentencesOf(delivery).every((each) => typeof each === 'string');
-  const asks = missing.length > 0 && sent.some(({ kind }) => kind === 'ask');
-  return [delivery, isCorrect && asks && `${lacks}, so ${it} ${verb('requests')} a resend.`];
+  const requestsResend = missing.length > 0 && sent.some(({ kind }) => kind === 'resend');
+  return [delivery, isCorrect && requestsResend && `${gapText}, so ${it} ${verb('requests')} a resend.`];
 }
 
 function explainDelivery(
@@ -161,30 +163,30 @@ function explainDelivery(
   { name, it, verb }: Subject,
   entry: Entry,
 ): Caption {
-  const [number, count, applies] = [
+  const [number, count, applyText] = [
     `#${entry.sequence}`,
     before.applied.length,
     `${name} ${verb('applies', 'apply')}`,
   ];
   const applied = after.applied.slice(count).map(({ sequence }) => sequence);
-  const misplaced = applied.findIndex((sequence, at) => sequence !== count + at + 1);
+  const misplaced = applied.findIndex((sequence, index) => sequence !== count + index + 1);
   if (misplaced >= 0) {
     const [actual, expected] = [applied[misplaced]!, count + misplaced + 1];
     return actual < expected
       ? wrong(
           `#${actual} twice`,
-          `${applies} #${actual} a second time${actual === entry.sequence ? ', instead of dropping the duplicate' : ''}.`,
+          `${applyText} #${actual} a second time${actual === entry.sequence ? ', instead of dropping the duplicate' : ''}.`,
         )
       : wrong(
           `#${actual} before #${expected}`,
-          `${applies} #${actual}, although ${it} ${verb('hasn’t', 'haven’t')} applied #${expected}.`,
+          `${applyText} #${actual}, although ${it} ${verb('hasn’t', 'haven’t')} applied #${expected}.`,
         );
   }
-  const next = after.heard.find(({ sequence }) => sequence === after.applied.length + 1);
+  const next = after.received.find(({ sequence }) => sequence === after.applied.length + 1);
   if (applied.length > 0 || next)
     return [
       applied.length > 0 &&
-        `${applies} #${applied[0]}${applied.length > 1 ? `, and then ${numbers(applied.slice(1))}, which ${it} had held back` : ''}.`,
+        `${applyText} #${applied[0]}${applied.length > 1 ? `, and then ${formatSequences(applied.slice(1))}, which ${it} had held back` : ''}.`,
       next &&
         wrong(
           `#${next.sequence} not applied`,
@@ -194,8 +196,8 @@ function explainDelivery(
   const earlier = before.applied[entry.sequence - 1];
   if (!earlier)
     return `${name} ${verb('doesn’t', 'don’t')} apply ${number} yet: #${count + 1} must come first.`;
-  const drops = `${name} ${verb('drops')} “${entry.command}”: ${it} already applied`;
+  const dropText = `${name} ${verb('drops')} “${entry.command}”: ${it} already applied`;
   return earlier.command === entry.command
-    ? `${drops} ${number}.`
-    : wrong(`drops ${entry.command}`, `${drops} a different command, “${earlier.command}”, as ${number}.`);
+    ? `${dropText} ${number}.`
+    : wrong(`drops ${entry.command}`, `${dropText} a different command, “${earlier.command}”, as ${number}.`);
 }

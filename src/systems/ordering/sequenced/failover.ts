@@ -40,7 +40,7 @@ export function failoverSystem<State, Output>(
     },
   };
 
-  const monitored: Program<StandbyState | SequencerState, FailoverMessage, string, never> = {
+  const monitoringStandby: Program<StandbyState | SequencerState, FailoverMessage, string, never> = {
     init: passive.init,
     step(before, input) {
       const isFromSequencer = input.kind === 'message' && input.from === 'sequencer';
@@ -48,16 +48,16 @@ export function failoverSystem<State, Output>(
         return { state: before, effects: [send('sequencer', { kind: 'replaced' })] };
       // Only the standby sends `replaced`.
       const { state, effects } = passive.step(before, input as Parameters<typeof passive.step>[1]);
-      const waits = !('sequencer' in state) && (isFromSequencer || input.kind === 'start');
-      return { state, effects: waits ? [...effects, setTimer('promote', promoteAfterMs)] : effects };
+      const resetsTimer = !('sequencer' in state) && (isFromSequencer || input.kind === 'start');
+      return { state, effects: resetsTimer ? [...effects, setTimer('promote', promoteAfterMs)] : effects };
     },
   };
 
   return {
     nodes: ['sequencer', 'standby', ...replicas],
     program: (node) =>
-      node === 'sequencer' ? primary : node === 'standby' ? monitored : sequencedReplica(machine),
-    clients: { retryAfter: 150, tries: 100, redirect: redirectTarget },
+      node === 'sequencer' ? primary : node === 'standby' ? monitoringStandby : sequencedReplica(machine),
+    clients: { retryAfter: 150, maxAttempts: 100, redirect: redirectTarget },
     readCommand: (text) => text,
   };
 }

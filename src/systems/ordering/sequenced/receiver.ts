@@ -11,14 +11,14 @@ export interface Receiver {
   /** The highest number known to exist. `next - 1` if all are delivered. */
   readonly highest: number;
   /** Buffered early messages, sorted by sequence number, without duplicates. */
-  readonly waiting: readonly Message[];
+  readonly buffered: readonly Message[];
 }
 
 export type Effect =
   /** Deliver the message to the state machine. */
   | { readonly kind: 'deliver'; readonly message: Message }
   /** Request retransmission of this range, inclusive. */
-  | { readonly kind: 'ask'; readonly from: number; readonly to: number };
+  | { readonly kind: 'resend'; readonly from: number; readonly to: number };
 
 export interface Step {
   readonly receiver: Receiver;
@@ -30,27 +30,30 @@ export interface Step {
  * `position`: the position of a snapshot, or 0 for a new machine.
  */
 export function joinAt(position: number): Receiver {
-  return { next: position + 1, highest: position, waiting: [] };
+  return { next: position + 1, highest: position, buffered: [] };
 }
 
 /** Handles a message: the next one, an early one or a duplicate. */
 export function onMessage(receiver: Receiver, message: Message): Step {
-  const { next, waiting } = receiver;
-  const waits = waiting.some(({ sequence }) => sequence === message.sequence);
-  if (message.sequence < next || waits) return { receiver, effects: [] };
+  const { next, buffered } = receiver;
+  const isBuffered = buffered.some(({ sequence }) => sequence === message.sequence);
+  if (message.sequence < next || isBuffered) return { receiver, effects: [] };
 
   // A message proves that the numbers before it exist.
-  const earlier = onHeartbeat(receiver, message.sequence - 1);
-  const queue = [...waiting, message].sort((a, b) => a.sequence - b.sequence);
-  const gap = queue.findIndex(({ sequence }, at) => sequence !== next + at);
-  const due = gap < 0 ? queue : queue.slice(0, gap);
+  const gapCheck = onHeartbeat(receiver, message.sequence - 1);
+  const queue = [...buffered, message].sort((a, b) => a.sequence - b.sequence);
+  const gap = queue.findIndex(({ sequence }, index) => sequence !== next + index);
+  const deliverable = gap < 0 ? queue : queue.slice(0, gap);
   return {
     receiver: {
-      next: next + due.length,
-      highest: Math.max(earlier.receiver.highest, message.sequence),
-      waiting: queue.slice(due.length),
+      next: next + deliverable.length,
+      highest: Math.max(gapCheck.receiver.highest, message.sequence),
+      buffered: queue.slice(deliverable.length),
     },
-    effects: [...due.map((each): Effect => ({ kind: 'deliver', message: each })), ...earlier.effects],
+    effects: [
+      ...deliverable.map((each): Effect => ({ kind: 'deliver', message: each })),
+      ...gapCheck.effects,
+    ],
   };
 }
 
@@ -63,18 +66,18 @@ export function onHeartbeat(receiver: Receiver, last: number): Step {
   return {
     receiver: { ...receiver, highest: last },
     // The receiver has already asked for what is missing up to `highest`.
-    effects: [{ kind: 'ask', from: receiver.highest + 1, to: last }],
+    effects: [{ kind: 'resend', from: receiver.highest + 1, to: last }],
   };
 }
 
 /** Handles the retry timer. Requests and retransmissions can be lost too. */
 export function onTimer(receiver: Receiver): Step {
-  const { next, highest, waiting } = receiver;
-  const ends = [...waiting.map(({ sequence }) => sequence), highest + 1];
+  const { next, highest, buffered } = receiver;
+  const gapEnds = [...buffered.map(({ sequence }) => sequence), highest + 1];
   const effects: Effect[] = [];
   let from = next;
-  for (const end of ends) {
-    if (from < end) effects.push({ kind: 'ask', from, to: end - 1 });
+  for (const end of gapEnds) {
+    if (from < end) effects.push({ kind: 'resend', from, to: end - 1 });
     from = end + 1;
   }
   return { receiver, effects };

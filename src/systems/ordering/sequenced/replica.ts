@@ -10,7 +10,7 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import { run, type StateMachine } from '../../voting/index.ts';
-import type { Answer, RedirectReply } from '../request.ts';
+import type { ClientReply, RedirectReply } from '../request.ts';
 import type { SequencerMessage } from './messages.ts';
 import {
   joinAt,
@@ -31,13 +31,13 @@ export interface ReplicaState<State, Output> {
   readonly source: NodeId | null;
   readonly receiver: Receiver;
   /** Every entry that has arrived, early ones included. The receiver passes on only its number and its command. */
-  readonly heard: readonly Entry[];
+  readonly received: readonly Entry[];
   /** What the receiver delivered and the machine applied, in this order. */
-  readonly applied: readonly Applied<Output>[];
+  readonly applied: readonly AppliedEntry<Output>[];
   readonly machine: State;
 }
 
-interface Applied<Output> extends Message {
+interface AppliedEntry<Output> extends Message {
   readonly output: Output;
 }
 
@@ -51,11 +51,14 @@ export function sequencedReplica<State, Output>(
   machine: StateMachine<State, string, Output>,
   { joinAt, onMessage, onHeartbeat, onTimer }: ReceiverSolution = receiverSolution,
   responds = true,
-): Program<ReplicaState<State, Output>, SequencerMessage, string, Answer<Output> | RedirectReply> {
+): Program<ReplicaState<State, Output>, SequencerMessage, string, ClientReply<Output> | RedirectReply> {
   type Replica = ReplicaState<State, Output>;
-  type Effects = Effect<SequencerMessage, Answer<Output> | RedirectReply>[];
+  type Effects = Effect<SequencerMessage, ClientReply<Output> | RedirectReply>[];
 
-  const respond = (received: readonly Entry[], { sequence: position, output }: Applied<Output>): Effects => {
+  const respond = (
+    received: readonly Entry[],
+    { sequence: position, output }: AppliedEntry<Output>,
+  ): Effects => {
     const entry = entryWithSequence(received, position);
     return responds && entry
       ? [reply({ client: entry.client, request: entry.id }, { position, output })]
@@ -65,7 +68,7 @@ export function sequencedReplica<State, Output>(
   /** Applies the entries that the receiver delivers, and requests the missing ones. */
   function executeStep(before: Replica, { receiver, effects }: Step) {
     const delivered = effects.flatMap((effect) => (effect.kind === 'deliver' ? [effect.message] : []));
-    const resendRequests = effects.filter((effect) => effect.kind === 'ask');
+    const resendRequests = effects.filter((effect) => effect.kind === 'resend');
     const results = run(
       machine,
       delivered.map(({ command }) => command),
@@ -80,9 +83,9 @@ export function sequencedReplica<State, Output>(
     return {
       state,
       effects: [
-        ...applied.flatMap((each) => [apply(each.sequence, each.command), ...respond(before.heard, each)]),
+        ...applied.flatMap((each) => [apply(each.sequence, each.command), ...respond(before.received, each)]),
         ...resendRequests.map((range) => send(before.source!, range)),
-        ...(resendRequests.length > 0 ? [setTimer('ask', resendRequestIntervalMs)] : []),
+        ...(resendRequests.length > 0 ? [setTimer('resend', resendRequestIntervalMs)] : []),
       ],
     };
   }
@@ -91,7 +94,7 @@ export function sequencedReplica<State, Output>(
    * Handles a sequence number that was already applied. Either the client missed the response, or two
    * sequencers assigned the number to different requests.
    */
-  function onRepeated({ heard: received, applied }: Replica, entry: Entry): Effects {
+  function onDuplicate({ received, applied }: Replica, entry: Entry): Effects {
     const { sequence, client } = entry;
     const before = applied[sequence - 1];
     if (!before) return [];
@@ -105,13 +108,13 @@ export function sequencedReplica<State, Output>(
   }
 
   return {
-    init: () => ({ source: null, receiver: joinAt(0), heard: [], applied: [], machine: machine.initial }),
+    init: () => ({ source: null, receiver: joinAt(0), received: [], applied: [], machine: machine.initial }),
 
     step(state, input) {
       if (input.kind === 'timer') return executeStep(state, onTimer(state.receiver));
       if (input.kind === 'request') {
         const { source } = state;
-        return { state, effects: source === null ? [] : [reply(input, { elsewhere: source })] };
+        return { state, effects: source === null ? [] : [reply(input, { redirectTo: source })] };
       }
       if (input.kind !== 'message') return { state, effects: [] };
       const { from, message } = input;
@@ -119,19 +122,23 @@ export function sequencedReplica<State, Output>(
         return executeStep({ ...state, source: from }, onHeartbeat(state.receiver, message.last));
       if (message.kind !== 'entry') return { state, effects: [] };
       const { entry } = message;
-      const isKnown = state.heard.some(
+      const isDuplicate = state.received.some(
         (other) => other.sequence === entry.sequence && sameRequest(other, entry),
       );
-      const received = { ...state, source: from, heard: isKnown ? state.heard : [...state.heard, entry] };
+      const updated = {
+        ...state,
+        source: from,
+        received: isDuplicate ? state.received : [...state.received, entry],
+      };
       const { sequence, command } = entry;
-      const next = executeStep(received, onMessage(state.receiver, { sequence, command }));
-      return { ...next, effects: [...next.effects, ...onRepeated(received, entry)] };
+      const next = executeStep(updated, onMessage(state.receiver, { sequence, command }));
+      return { ...next, effects: [...next.effects, ...onDuplicate(updated, entry)] };
     },
   };
 }
 
-const sameRequest = (one: Pick<Entry, 'client' | 'id'>, other: Pick<Entry, 'client' | 'id'>): boolean =>
-  one.client === other.client && one.id === other.id;
+const sameRequest = (a: Pick<Entry, 'client' | 'id'>, b: Pick<Entry, 'client' | 'id'>): boolean =>
+  a.client === b.client && a.id === b.id;
 
 /** If two requests have this number, the receiver has dropped the later one. */
 const entryWithSequence = (received: readonly Entry[], number: number): Entry | undefined =>

@@ -4,10 +4,10 @@ import {
   type Intervention,
   type Program,
   type Script,
-  type SomeFaults,
+  type PartialFaults,
   type Trace,
 } from '../../../sim/index.ts';
-import { redirectTarget, type Answer, type RedirectReply } from '../request.ts';
+import { redirectTarget, type ClientReply, type RedirectReply } from '../request.ts';
 import { journal } from '../journal-machine.ts';
 import type { SequencerMessage } from './messages.ts';
 import { sequencedReplica, type ReplicaState } from './replica.ts';
@@ -19,7 +19,7 @@ const receivers = ['r1', 'r2', 'r3'];
 interface RunOptions {
   readonly seed?: number;
   readonly options?: Partial<SequencerOptions>;
-  readonly faults?: SomeFaults;
+  readonly faults?: PartialFaults;
   readonly script?: Script<string>;
   readonly until?: number;
 }
@@ -37,7 +37,7 @@ function run({ seed = 1, options, faults, script = [], until = 3_000 }: RunOptio
   }));
   const node = sequencer({ receivers, ...options });
   const replica = sequencedReplica(journal);
-  const nodes: Record<string, Program<unknown, SequencerMessage, string, Answer | RedirectReply>> = {
+  const nodes: Record<string, Program<unknown, SequencerMessage, string, ClientReply | RedirectReply>> = {
     sequencer: node,
     ...(options?.standby !== undefined && { [options.standby]: standby(sequencer({ receivers })) }),
     ...Object.fromEntries(receivers.map((name) => [name, replica])),
@@ -46,7 +46,7 @@ function run({ seed = 1, options, faults, script = [], until = 3_000 }: RunOptio
     seed,
     nodes,
     faults,
-    clients: { retryAfter: 150, tries: 30, redirect: redirectTarget },
+    clients: { retryAfter: 150, maxAttempts: 30, redirect: redirectTarget },
     script: [...requests, ...script],
   });
   world.run({ until });
@@ -66,7 +66,7 @@ const splitBrain = [
 ];
 const returns = ({ events }: Trace) => events.filter(({ kind }) => kind === 'return').length;
 const notes = ({ events }: Trace) => events.flatMap((event) => (event.kind === 'note' ? [event.text] : []));
-const unreliableNetwork: SomeFaults = { network: { loss: 0.2, duplication: 0.2, reordering: 0.3 } };
+const unreliableNetwork: PartialFaults = { network: { loss: 0.2, duplication: 0.2, reordering: 0.3 } };
 
 describe('a sequencer', () => {
   it.each([1, 2, 3, 4, 5, 6, 7, 8])(
@@ -115,7 +115,7 @@ describe('a sequencer without gating', () => {
   const options = { standby: 'standby' } as const;
   /** The sequencer crashes right after it publishes an entry that its standby never receives. */
   const failover = [
-    ...at(85, { kind: 'cut', from: 'sequencer', to: 'standby', ways: 'both' }),
+    ...at(85, { kind: 'cut', from: 'sequencer', to: 'standby', directions: 'both' }),
     ...at(140, crash('sequencer')),
     ...at(300, fire('standby', 'promote')),
   ];
@@ -129,7 +129,7 @@ describe('a sequencer without gating', () => {
   it('lets replicas diverge if only some of them received the first request with that number', () => {
     const { logs } = run({
       options,
-      script: [...at(85, { kind: 'cut', from: 'sequencer', to: 'r3', ways: 'both' }), ...failover],
+      script: [...at(85, { kind: 'cut', from: 'sequencer', to: 'r3', directions: 'both' }), ...failover],
     });
     expect(logs[2]).not.toEqual(logs[0]);
   });
@@ -157,11 +157,11 @@ describe('a gating sequencer', () => {
   });
 
   it('publishes nothing while its standby is down, until the operator lets it continue alone', () => {
-    const away = at(5, crash('standby'));
-    expect(run({ options, script: away }).logs[0]).toHaveLength(0);
-    expect(run({ options, script: [...away, ...at(500, fire('sequencer', 'alone'))] }).logs[0]).toHaveLength(
-      10,
-    );
+    const standbyCrash = at(5, crash('standby'));
+    expect(run({ options, script: standbyCrash }).logs[0]).toHaveLength(0);
+    expect(
+      run({ options, script: [...standbyCrash, ...at(500, fire('sequencer', 'ungate'))] }).logs[0],
+    ).toHaveLength(10);
   });
 
   it('creates no second order if its standby is promoted while it is still running', () => {

@@ -27,7 +27,7 @@ export interface SequencerOptions {
   readonly standby?: NodeId;
   /**
    * A gating sequencer publishes an entry only after its standby has it. Without gating, it publishes each entry immediately, and if it then fails,
-   * the standby may lack published entries. An operator ends the gating with the timer `alone`.
+   * the standby may lack published entries. An operator ends the gating with the timer `ungate`.
    */
   readonly gating?: boolean;
 }
@@ -36,7 +36,7 @@ export interface SequencerState {
   readonly sequencer: Sequencer;
   readonly gating: boolean;
   /** The standby has confirmed the entries up to this number. */
-  readonly copied: number;
+  readonly ackedUpTo: number;
 }
 
 /** The process that puts all requests into a total order by assigning each a sequence number. */
@@ -47,45 +47,45 @@ export function sequencer(
   type Effects = Effect<SequencerMessage, never>[];
 
   /** Whether the receivers have to wait until the standby has this entry. */
-  const isHeld = ({ gating, copied }: SequencerState, { sequence }: Entry): boolean =>
-    gating && sequence > copied;
+  const isGated = ({ gating, ackedUpTo }: SequencerState, { sequence }: Entry): boolean =>
+    gating && sequence > ackedUpTo;
 
   const publish = (entries: readonly Entry[], to = receivers): Effects =>
     entries.flatMap((entry) => sendAll(to, { kind: 'entry', entry } as const));
-  const copy = (entries: readonly Entry[]): Effects =>
+  const replicate = (entries: readonly Entry[]): Effects =>
     standby === undefined ? [] : entries.map((entry) => send(standby, { kind: 'copy', entry }));
 
-  function order(before: SequencerState, request: ClientRequest) {
+  function handleRequest(before: SequencerState, request: ClientRequest) {
     const { state: sequencer, effects } = onRequest(before.sequencer, request);
     const state = { ...before, sequencer };
     const persisted = effects.flatMap(({ kind, entry }) => (kind === 'persist' ? [entry] : []));
     const executed = effects.flatMap(({ kind, entry }): Effects => {
       if (kind === 'persist') return [append('journal', entry)];
-      return isHeld(state, entry) ? [] : publish([entry]);
+      return isGated(state, entry) ? [] : publish([entry]);
     });
-    return { state, effects: [...executed, ...copy(persisted)] };
+    return { state, effects: [...executed, ...replicate(persisted)] };
   }
 
   /** Publishes the entries that were held until now. */
   function release(before: SequencerState, state: SequencerState) {
-    const held = state.sequencer.entries.filter((entry) => isHeld(before, entry));
-    return { state, effects: publish(held.filter((entry) => !isHeld(state, entry))) };
+    const gated = state.sequencer.entries.filter((entry) => isGated(before, entry));
+    return { state, effects: publish(gated.filter((entry) => !isGated(state, entry))) };
   }
 
   function sendHeartbeats(state: SequencerState): Effects {
     const { entries, nextSequence } = state.sequencer;
     const last = nextSequence - 1;
     return [
-      ...sendAll(receivers, { kind: 'heartbeat', last: state.gating ? state.copied : last } as const),
+      ...sendAll(receivers, { kind: 'heartbeat', last: state.gating ? state.ackedUpTo : last } as const),
       ...(standby === undefined ? [] : [send(standby, { kind: 'heartbeat', last } as const)]),
       // The standby may not have received the entries that it has not confirmed.
-      ...copy(entries.filter((entry) => isHeld(state, entry))),
+      ...replicate(entries.filter((entry) => isGated(state, entry))),
       setTimer('heartbeat', heartbeatIntervalMs),
     ];
   }
 
   return {
-    init: () => ({ sequencer: sequencerSolution.recover([]), gating, copied: 0 }),
+    init: () => ({ sequencer: sequencerSolution.recover([]), gating, ackedUpTo: 0 }),
 
     step(state, input) {
       switch (input.kind) {
@@ -98,24 +98,24 @@ export function sequencer(
         }
         case 'request': {
           const { client, request: id, command } = input;
-          return order(state, { client, id, command });
+          return handleRequest(state, { client, id, command });
         }
         case 'timer':
-          if (input.timer === 'alone') return release(state, { ...state, gating: false });
+          if (input.timer === 'ungate') return release(state, { ...state, gating: false });
           return { state, effects: input.timer === 'heartbeat' ? sendHeartbeats(state) : [] };
         case 'message': {
           const { from, message } = input;
           if (message.kind === 'copied')
-            return release(state, { ...state, copied: Math.max(state.copied, message.last) });
-          if (message.kind !== 'ask') return { state, effects: [] };
+            return release(state, { ...state, ackedUpTo: Math.max(state.ackedUpTo, message.last) });
+          if (message.kind !== 'resend') return { state, effects: [] };
           const missing = state.sequencer.entries.filter(
             ({ sequence }) => message.from <= sequence && sequence <= message.to,
           );
-          if (from === standby) return { state, effects: copy(missing) };
+          if (from === standby) return { state, effects: replicate(missing) };
           return {
             state,
             effects: publish(
-              missing.filter((entry) => !isHeld(state, entry)),
+              missing.filter((entry) => !isGated(state, entry)),
               [from],
             ),
           };

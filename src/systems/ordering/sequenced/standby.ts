@@ -16,7 +16,7 @@ export interface StandbyState {
 export function standby(
   sequencer: Program<SequencerState, SequencerMessage, string, never>,
 ): Program<StandbyState | SequencerState, SequencerMessage, string, never> {
-  const alone = { gating: false, copied: 0 };
+  const ungated = { gating: false, ackedUpTo: 0 };
   return {
     init: () => ({ receiver: joinAt(0), entries: [] }),
 
@@ -24,12 +24,12 @@ export function standby(
       if ('sequencer' in state) return sequencer.step(state, input);
       if (input.kind === 'start') {
         if (input.disk['promoted'] === true)
-          return sequencer.step({ sequencer: recover([]), ...alone }, input);
+          return sequencer.step({ sequencer: recover([]), ...ungated }, input);
         const entries = (input.disk['journal'] ?? []) as readonly Entry[];
         return { state: { entries, receiver: joinAt(entries.length) }, effects: [] };
       }
       if (input.kind === 'timer' && input.timer === 'promote') {
-        const promoted = { sequencer: recover([...state.entries]), ...alone };
+        const promoted = { sequencer: recover([...state.entries]), ...ungated };
         return {
           state: promoted,
           effects: [
@@ -44,7 +44,7 @@ export function standby(
       if (message.kind === 'heartbeat') {
         const { receiver } = onHeartbeat(state.receiver, message.last);
         // Each heartbeat also triggers another request for missing entries.
-        const missing = onTimer(receiver).effects.filter((effect) => effect.kind === 'ask');
+        const missing = onTimer(receiver).effects.filter((effect) => effect.kind === 'resend');
         return { state: { ...state, receiver }, effects: missing.map((range) => send(from, range)) };
       }
       if (message.kind !== 'copy') return { state, effects: [] };
@@ -58,7 +58,7 @@ export function standby(
         effects: [
           ...delivered.map((entry) => append('journal', entry)),
           send(from, { kind: 'copied', last: receiver.next - 1 }),
-          ...effects.filter((effect) => effect.kind === 'ask').map((range) => send(from, range)),
+          ...effects.filter((effect) => effect.kind === 'resend').map((range) => send(from, range)),
         ],
       };
     },

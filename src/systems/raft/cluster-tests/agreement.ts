@@ -17,21 +17,21 @@ const evenSplit = (servers: number, sizeName: string): ClusterTestCase => ({
   title: `of ${sizeName} elects no leader and commits nothing while it is partitioned in half`,
   servers,
   drive(cluster, random) {
-    cluster.agree();
+    cluster.converge();
     const leader = cluster.leader();
     const leaderSide = pickRandomServers(random, serversExcept(cluster.servers, leader), servers / 2 - 1);
     const others = serversExcept(cluster.servers, leader, ...leaderSide);
     cluster.do({ kind: 'partition', groups: [[leader, ...leaderSide], others] });
-    const pending = cluster.ask('add x 1', { to: leader });
+    const pending = cluster.submit('add x 1', { to: leader });
     cluster.wait(1_000);
     expectNoResponse(cluster, [pending], `only ${servers / 2} of ${servers} servers could reach each other`);
-    const second = others.find((server) => cluster.look(server)!.role === 'leader');
+    const second = others.find((server) => cluster.inspect(server)!.role === 'leader');
     cluster.expect(
       second === undefined,
       `${second} became leader with only ${servers / 2} of ${servers} votes.`,
     );
     cluster.do({ kind: 'heal-all' });
-    cluster.agree([pending]);
+    cluster.converge([pending]);
   },
 });
 
@@ -40,7 +40,7 @@ export const agreementCases: readonly ClusterTestCase[] = [
     title: 'sends few messages while idle',
     servers: 3,
     drive(cluster) {
-      cluster.agree();
+      cluster.converge();
       cluster.wait(100);
       expectMessagesAtMost(
         cluster,
@@ -56,9 +56,9 @@ export const agreementCases: readonly ClusterTestCase[] = [
     drive(cluster) {
       cluster.leader();
       cluster.wait(200);
-      const before = cluster.traffic().entries;
-      for (const command of commands(8)) cluster.agree([cluster.ask(command)]);
-      const entries = cluster.traffic().entries - before;
+      const before = cluster.rpcCounts().entries;
+      for (const command of commands(8)) cluster.converge([cluster.submit(command)]);
+      const entries = cluster.rpcCounts().entries - before;
       // A heartbeat, a new commit index and a reply can each repeat an entry that isn't acknowledged yet.
       const limit = 4 * 8 * 4;
       cluster.expect(
@@ -71,14 +71,14 @@ export const agreementCases: readonly ClusterTestCase[] = [
     title: 'stays available without one follower, but not without both',
     servers: 3,
     drive(cluster, random) {
-      cluster.agree();
+      cluster.converge();
       const disconnected = randomFollower(cluster, random);
-      cluster.cutOff(disconnected);
-      cluster.agree();
+      cluster.isolate(disconnected);
+      cluster.converge();
       cluster.wait(300);
-      cluster.agree();
-      cluster.cutOff(...serversExcept(cluster.servers, cluster.leader()));
-      const pending = cluster.ask('add x 1');
+      cluster.converge();
+      cluster.isolate(...serversExcept(cluster.servers, cluster.leader()));
+      const pending = cluster.submit('add x 1');
       cluster.wait(1_000);
       expectNoResponse(cluster, [pending], 'no server could reach another one');
     },
@@ -87,13 +87,15 @@ export const agreementCases: readonly ClusterTestCase[] = [
     title: 'stays available without its leader, but not without two servers',
     servers: 3,
     drive(cluster) {
-      cluster.agree();
+      cluster.converge();
       const first = cluster.leader();
-      cluster.cutOff(first);
-      cluster.agree();
+      cluster.isolate(first);
+      cluster.converge();
       const second = cluster.leader();
-      cluster.cutOff(first, second);
-      const pending = cluster.servers.map((to, at) => cluster.ask('add x 1', { client: `c${at + 2}`, to }));
+      cluster.isolate(first, second);
+      const pending = cluster.servers.map((to, index) =>
+        cluster.submit('add x 1', { client: `c${index + 2}`, to }),
+      );
       cluster.wait(1_000);
       expectNoResponse(cluster, pending, 'no server could reach another one');
     },
@@ -102,28 +104,28 @@ export const agreementCases: readonly ClusterTestCase[] = [
     title: 'catches up a follower that was disconnected',
     servers: 3,
     drive(cluster, random) {
-      cluster.agree();
+      cluster.converge();
       const disconnected = randomFollower(cluster, random);
-      cluster.cutOff(disconnected);
-      for (let n = 0; n < 4; n++) cluster.agree();
+      cluster.isolate(disconnected);
+      for (let n = 0; n < 4; n++) cluster.converge();
       cluster.rejoin(disconnected);
-      cluster.agree();
-      cluster.agree();
+      cluster.converge();
+      cluster.converge();
     },
   },
   {
     title: 'converges on one log after a minority couldn’t commit its entries',
     servers: 5,
     drive(cluster, random) {
-      cluster.agree();
+      cluster.converge();
       const leader = cluster.leader();
-      cluster.cutOff(...pickRandomServers(random, serversExcept(cluster.servers, leader), 3));
-      const pending = cluster.ask('add x 1', { to: leader });
+      cluster.isolate(...pickRandomServers(random, serversExcept(cluster.servers, leader), 3));
+      const pending = cluster.submit('add x 1', { to: leader });
       cluster.wait(1_000);
       expectNoResponse(cluster, [pending], 'only two of five servers could reach each other');
-      cluster.cutOff();
-      cluster.agree([pending]);
-      cluster.agree();
+      cluster.isolate();
+      cluster.converge([pending]);
+      cluster.converge();
     },
   },
   {
@@ -135,9 +137,9 @@ export const agreementCases: readonly ClusterTestCase[] = [
       const count = 10;
       // For each of two followers: every request, its commit, one more after each of their replies, and five
       // heartbeats. A leader that limits its batches needs that many for each batch.
-      const budget = () => 2 * (4 * count + 5) * Math.ceil(count / cluster.traffic().largestBatch);
+      const budget = () => 2 * (4 * count + 5) * Math.ceil(count / cluster.rpcCounts().largestBatch);
       expectMessagesAtMost(cluster, `agree on ${count} requests`, budget, () =>
-        cluster.agree(submitAll(cluster, commands(count), leader)),
+        cluster.converge(submitAll(cluster, commands(count), leader)),
       );
     },
   },

@@ -42,14 +42,14 @@ it('a run that the linearizability check can’t decide is reported as unknown',
     { snapshotAfter: 1 },
   );
   const checkResult = checkCluster(countingServer, { servers: 1, seed: 1, rerunHint: '' }, (trial) => {
-    const askAll = (command: (index: number) => string, count: number) =>
-      Array.from({ length: count }, (_, index) => trial.ask(command(index), { client: `c${index}` }));
-    trial.answered(askAll((index) => `set x ${index * 10}`, 12));
-    trial.answered(askAll(() => 'get x', 2));
+    const submitEach = (command: (index: number) => string, count: number) =>
+      Array.from({ length: count }, (_, index) => trial.submit(command(index), { client: `c${index}` }));
+    trial.awaitResponses(submitEach((index) => `set x ${index * 10}`, 12));
+    trial.awaitResponses(submitEach(() => 'get x', 2));
   });
   expect(checkResult).toEqual({
     kind: 'unknown',
-    sentence: expect.stringContaining('Send fewer concurrent commands'),
+    message: expect.stringContaining('Send fewer concurrent commands'),
   });
 });
 
@@ -93,7 +93,7 @@ describe('a failure message', () => {
   });
 
   it('contains the error that the program threw', () => {
-    const broken: AnyServer = {
+    const faulty: AnyServer = {
       init: () => ({ role: 'follower', currentTerm: 0, log: [], commitIndex: 0 }),
       step() {
         throw new RangeError('no such term');
@@ -101,7 +101,7 @@ describe('a failure message', () => {
     };
     const { drive, ...trial } = clusterTestCases[0]!;
     const run = () =>
-      checkCluster(broken, { ...trial, seed: 3, rerunHint: '' }, (it) => drive(it, clusterTestRandom(3)));
+      checkCluster(faulty, { ...trial, seed: 3, rerunHint: '' }, (it) => drive(it, clusterTestRandom(3)));
     expect(run).toThrow(/^With seed 3: n\d threw while handling its start event: RangeError: no such term/);
     expect(run).toThrow(expect.objectContaining({ cause: expect.anything() }));
   });

@@ -7,20 +7,18 @@ export const crashCases: readonly ClusterTestCase[] = [
     title: 'recovers after any one server crashes, and after all of them crash',
     servers: 3,
     drive(cluster, random) {
-      cluster.agree();
+      cluster.converge();
       cluster.crash(...cluster.servers);
       cluster.restart(...cluster.servers);
-      cluster.agree();
-      for (const which of ['leader', 'follower']) {
+      cluster.converge();
+      for (const role of ['leader', 'follower']) {
         const leader = cluster.leader();
         const [server] =
-          which === 'leader'
-            ? [leader]
-            : pickRandomServers(random, serversExcept(cluster.servers, leader), 1);
+          role === 'leader' ? [leader] : pickRandomServers(random, serversExcept(cluster.servers, leader), 1);
         cluster.crash(server!);
-        cluster.agree();
+        cluster.converge();
         cluster.restart(server!);
-        cluster.agree();
+        cluster.converge();
       }
     },
   },
@@ -29,7 +27,7 @@ export const crashCases: readonly ClusterTestCase[] = [
     servers: 5,
     drive(cluster) {
       for (let round = 0; round < 2; round++) {
-        cluster.agree();
+        cluster.converge();
         const leader = cluster.leader();
         const [one, two, three, four] = serversExcept(cluster.servers, leader) as [
           NodeId,
@@ -38,32 +36,32 @@ export const crashCases: readonly ClusterTestCase[] = [
           NodeId,
         ];
         cluster.crash(one, two);
-        cluster.agree();
+        cluster.converge();
         cluster.crash(leader, three, four);
         cluster.restart(one, two);
         cluster.wait(300);
         cluster.restart(three);
-        cluster.agree();
+        cluster.converge();
         cluster.restart(four, leader);
       }
-      cluster.agree();
+      cluster.converge();
     },
   },
   {
     title: 'keeps a committed entry that one server never received',
     servers: 3,
     drive(cluster) {
-      cluster.agree();
+      cluster.converge();
       const leader = cluster.leader();
       const [follower, disconnected] = serversExcept(cluster.servers, leader) as [NodeId, NodeId];
-      cluster.cutOff(disconnected);
-      cluster.agree();
+      cluster.isolate(disconnected);
+      cluster.converge();
       cluster.crash(leader, follower);
       cluster.rejoin(disconnected);
       cluster.restart(leader);
-      cluster.agree();
+      cluster.converge();
       cluster.restart(follower);
-      cluster.agree();
+      cluster.converge();
     },
   },
   {
@@ -71,16 +69,16 @@ export const crashCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       for (let round = 0; round < 6; round++) {
-        cluster.agree();
+        cluster.converge();
         const node = random.pick(cluster.servers);
         const point = { after: random.integer(4) };
         cluster.do({ kind: 'crash', node, point });
-        const pending = cluster.ask('add x 1');
+        const pending = cluster.submit('add x 1');
         cluster.wait(20 + random.integer(200));
         // The server may not have reached that point.
         cluster.crash(node);
         cluster.restart(node);
-        cluster.agree([pending]);
+        cluster.converge([pending]);
       }
     },
   },

@@ -21,12 +21,12 @@ export const electionCases: readonly ClusterTestCase[] = [
       );
       const leader = cluster.leader();
       cluster.wait(200);
-      const { currentTerm } = cluster.look(leader)!;
+      const { currentTerm } = cluster.inspect(leader)!;
       cluster.wait(1_000);
       for (const server of cluster.servers)
         cluster.expect(
-          cluster.look(server)!.currentTerm === currentTerm,
-          `${server} moved to term ${cluster.look(server)!.currentTerm}, although the leader of term ${currentTerm} never failed.`,
+          cluster.inspect(server)!.currentTerm === currentTerm,
+          `${server} moved to term ${cluster.inspect(server)!.currentTerm}, although the leader of term ${currentTerm} never failed.`,
         );
     },
   },
@@ -35,14 +35,14 @@ export const electionCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster) {
       const first = cluster.leader();
-      cluster.cutOff(first);
+      cluster.isolate(first);
       cluster.leader();
       cluster.rejoin(first);
       cluster.wait(300);
       expectOneLeader(cluster);
       const last = cluster.leader();
       const [other] = serversExcept(cluster.servers, last) as [NodeId, NodeId];
-      cluster.cutOff(last, other);
+      cluster.isolate(last, other);
       cluster.wait(1_000);
       expectNoLeader(cluster);
       cluster.rejoin(other);
@@ -58,9 +58,9 @@ export const electionCases: readonly ClusterTestCase[] = [
     drive(cluster, random) {
       cluster.leader();
       for (let round = 0; round < 5; round++) {
-        cluster.cutOff(...pickRandomServers(random, cluster.servers, 3));
+        cluster.isolate(...pickRandomServers(random, cluster.servers, 3));
         cluster.leader();
-        cluster.cutOff();
+        cluster.isolate();
       }
       cluster.leader();
     },

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { confineClient, serversExcept } from './helpers.ts';
+import { pinClient, serversExcept } from './helpers.ts';
 import type { ClusterTestCase, ClusterTest } from './cluster-test.ts';
 
 /** Fires the election timer of a server every 35 ms until it leads. Returns false if it cannot win. */
 function tryToElect(cluster: ClusterTest, node: NodeId): boolean {
   for (let polls = 0; polls < 56; polls++) {
-    if (cluster.look(node)?.role === 'leader') return true;
+    if (cluster.inspect(node)?.role === 'leader') return true;
     if (polls % 7 === 0) cluster.do({ kind: 'fire', node, timer: 'election' });
     cluster.wait(5);
   }
@@ -20,8 +20,8 @@ function elect(cluster: ClusterTest, node: NodeId): void {
 }
 
 function submitWithoutRetry(cluster: ClusterTest, client: NodeId, to: NodeId): void {
-  cluster.ask('add x 1', { client, to });
-  confineClient(cluster, client, to);
+  cluster.submit('add x 1', { client, to });
+  pinClient(cluster, client, to);
 }
 
 export const figure8Cases: readonly ClusterTestCase[] = [
@@ -33,30 +33,30 @@ export const figure8Cases: readonly ClusterTestCase[] = [
       const [s1, s2, s3, s4, s5] = cluster.servers as [NodeId, NodeId, NodeId, NodeId, NodeId];
       // (a) s1 leads, and stores an entry on s2.
       elect(cluster, s1);
-      cluster.cutOff(s3, s4, s5);
+      cluster.isolate(s3, s4, s5);
       submitWithoutRetry(cluster, 'c8', s1);
       cluster.wait(30);
       cluster.crash(s1);
       // (b) s5 leads, and stores another entry at the same index, only on itself.
-      cluster.cutOff(s2);
+      cluster.isolate(s2);
       elect(cluster, s5);
-      cluster.cutOff(...cluster.servers);
+      cluster.isolate(...cluster.servers);
       submitWithoutRetry(cluster, 'c9', s5);
       cluster.wait(20);
       cluster.crash(s5);
       // (c) s1 leads again, and sends its old entry to s3.
       cluster.restart(s1);
-      cluster.cutOff(s4);
+      cluster.isolate(s4);
       elect(cluster, s1);
       cluster.wait(150);
       cluster.crash(s1);
       // (d) s5 leads again, and all servers take its entry, unless s1 has committed an entry from its own term.
       cluster.restart(s5);
-      cluster.cutOff();
+      cluster.isolate();
       tryToElect(cluster, s5);
       cluster.wait(150);
       cluster.restart(s1);
-      cluster.agree();
+      cluster.converge();
     },
   },
   {
@@ -64,15 +64,15 @@ export const figure8Cases: readonly ClusterTestCase[] = [
     servers: 5,
     drive(cluster, random) {
       for (let round = 0; round < 25; round++) {
-        const leaders = cluster.connected().filter((server) => cluster.look(server)?.role === 'leader');
-        for (const to of leaders) cluster.ask(`set x ${round}`, { client: `c${round}`, to });
+        const leaders = cluster.connected().filter((server) => cluster.inspect(server)?.role === 'leader');
+        for (const to of leaders) cluster.submit(`set x ${round}`, { client: `c${round}`, to });
         cluster.wait(random.chance(0.1) ? random.integer(250) : random.integer(14));
         cluster.crash(...leaders);
         const down = serversExcept(cluster.servers, ...cluster.connected());
         if (down.length > 2) cluster.restart(random.pick(down));
       }
       cluster.restart(...cluster.servers);
-      cluster.agree();
+      cluster.converge();
     },
   },
 ];

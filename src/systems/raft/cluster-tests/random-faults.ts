@@ -6,12 +6,12 @@ import type { SubmittedRequest, ClusterTestCase, ClusterTest } from './cluster-t
 export const lossyNetwork = { latency: { kind: 'uniform', from: 1, to: 26 }, loss: 0.1 } as const;
 
 /** Ends all faults. The requests that were sent during them must then complete. */
-function healAndAgree(cluster: ClusterTest, pending: readonly SubmittedRequest[]): void {
+function healAndConverge(cluster: ClusterTest, pending: readonly SubmittedRequest[]): void {
   cluster.do({ kind: 'network', faults: { loss: 0, duplication: 0, reordering: 0 } });
-  cluster.cutOff();
+  cluster.isolate();
   cluster.restart(...cluster.servers);
-  cluster.agree(pending);
-  cluster.agree();
+  cluster.converge(pending);
+  cluster.converge();
 }
 
 function churn(cluster: ClusterTest, random: Random): void {
@@ -19,20 +19,23 @@ function churn(cluster: ClusterTest, random: Random): void {
   const disconnected = new Set<NodeId>();
   for (let round = 0; round < 12; round++) {
     pending.push(
-      cluster.ask('add x 1', { client: `c${random.integer(3) + 1}`, to: random.pick(cluster.servers) }),
+      cluster.submit('add x 1', { client: `c${random.integer(3) + 1}`, to: random.pick(cluster.servers) }),
     );
     const server = random.pick(cluster.servers);
-    const what = random.integer(3);
-    if (what === 0 && disconnected.size < 2) cluster.cutOff(...disconnected.add(server));
-    if (what === 1 && serversExcept(cluster.connected(), server).length >= majorityOf(cluster.servers.length))
+    const action = random.integer(3);
+    if (action === 0 && disconnected.size < 2) cluster.isolate(...disconnected.add(server));
+    if (
+      action === 1 &&
+      serversExcept(cluster.connected(), server).length >= majorityOf(cluster.servers.length)
+    )
       cluster.crash(server);
-    if (what === 2) {
+    if (action === 2) {
       cluster.restart(server);
-      if (disconnected.delete(server)) cluster.cutOff(...disconnected);
+      if (disconnected.delete(server)) cluster.isolate(...disconnected);
     }
     cluster.wait(random.integer(150));
   }
-  healAndAgree(cluster, pending);
+  healAndConverge(cluster, pending);
 }
 
 export const randomFaultCases: readonly ClusterTestCase[] = [
@@ -41,8 +44,8 @@ export const randomFaultCases: readonly ClusterTestCase[] = [
     servers: 5,
     network: lossyNetwork,
     drive(cluster) {
-      for (let round = 0; round < 5; round++) cluster.agree(submitAll(cluster, commands(4)), 3);
-      healAndAgree(cluster, []);
+      for (let round = 0; round < 5; round++) cluster.converge(submitAll(cluster, commands(4)), 3);
+      healAndConverge(cluster, []);
     },
   },
   {
@@ -53,17 +56,18 @@ export const randomFaultCases: readonly ClusterTestCase[] = [
       let disconnected: readonly NodeId[] = [];
       let pending: SubmittedRequest[] = [];
       for (let round = 0; round < 25; round++) {
-        const leaders = cluster.servers.filter((server) => cluster.look(server)?.role === 'leader');
+        const leaders = cluster.servers.filter((server) => cluster.inspect(server)?.role === 'leader');
         // Every retry adds an entry, so more waiting clients would overload a leader with small batches.
-        pending = pending.filter((each) => !cluster.isAnswered(each));
+        pending = pending.filter((each) => !cluster.hasResponse(each));
         if (pending.length < 4)
-          for (const to of leaders) pending.push(cluster.ask(`set x ${round}`, { client: `c${round}`, to }));
+          for (const to of leaders)
+            pending.push(cluster.submit(`set x ${round}`, { client: `c${round}`, to }));
         cluster.wait(random.chance(0.2) ? random.integer(250) : random.integer(14));
         if (random.chance(0.5)) disconnected = [...new Set([...disconnected, ...leaders])];
         if (disconnected.length > 2) disconnected = serversExcept(disconnected, random.pick(disconnected));
-        cluster.cutOff(...disconnected);
+        cluster.isolate(...disconnected);
       }
-      healAndAgree(cluster, []);
+      healAndConverge(cluster, []);
     },
   },
   { title: 'survives repeated server failures', servers: 5, drive: churn },

@@ -7,13 +7,13 @@ import { lossyNetwork } from './random-faults.ts';
 export const snapshotThresholdEntries = 10;
 
 /** Sometimes more commands than a snapshot needs, and sometimes fewer. */
-const someCommands = (random: Random) =>
+const randomBatch = (random: Random) =>
   commands(snapshotThresholdEntries / 2 + random.integer(snapshotThresholdEntries));
 
 function expectShortLogs(cluster: ClusterTest): void {
   const maxLength = 3 * snapshotThresholdEntries;
   for (const server of cluster.servers) {
-    const length = cluster.look(server)?.log.entries.length ?? 0;
+    const length = cluster.inspect(server)?.log.entries.length ?? 0;
     cluster.expect(
       length <= maxLength,
       `${server}’s log has ${length} entries. With a snapshot every ${snapshotThresholdEntries} entries, it should have at most ${maxLength}.`,
@@ -30,7 +30,7 @@ const withLossyLinks =
   (cluster, random) => {
     for (const from of cluster.servers)
       for (const to of serversExcept(cluster.servers, from))
-        cluster.do({ kind: 'network', link: { from, to, ways: 'one' }, faults: lossyNetwork });
+        cluster.do({ kind: 'network', link: { from, to, directions: 'one' }, faults: lossyNetwork });
     drive(cluster, random);
   };
 
@@ -38,24 +38,24 @@ const withLossyLinks =
  * Disconnects or crashes a follower and the leader in turn. Meanwhile, the others commit so many entries that they
  * discard those that the absent server needs.
  */
-function whileOneIsAway(leave: 'cutOff' | 'crash', comeBack: 'rejoin' | 'restart'): ClusterTestCase['drive'] {
+function withOneOffline(fail: 'isolate' | 'crash', recover: 'rejoin' | 'restart'): ClusterTestCase['drive'] {
   return (cluster, random) => {
     for (let round = 0; round < 4; round++) {
       const leader = cluster.leader();
-      const absent =
+      const offline =
         round % 2 === 1 ? leader : pickRandomServers(random, serversExcept(cluster.servers, leader), 1)[0]!;
-      cluster[leave](absent);
-      for (let half = 0; half < 2; half++) cluster.agree(submitAll(cluster, someCommands(random)));
+      cluster[fail](offline);
+      for (let batch = 0; batch < 2; batch++) cluster.converge(submitAll(cluster, randomBatch(random)));
       expectShortLogs(cluster);
-      cluster[comeBack](absent);
-      cluster.agree();
+      cluster[recover](offline);
+      cluster.converge();
     }
-    cluster.expect(cluster.traffic().snapshots > 0, 'The leader never sent InstallSnapshot.');
+    cluster.expect(cluster.rpcCounts().snapshots > 0, 'The leader never sent InstallSnapshot.');
   };
 }
 
 const highestCommitIndex = (cluster: ClusterTest): number =>
-  Math.max(...cluster.servers.map((server) => cluster.look(server)!.commitIndex));
+  Math.max(...cluster.servers.map((server) => cluster.inspect(server)!.commitIndex));
 
 function crashAll(cluster: ClusterTest): void {
   cluster.crash(...cluster.servers);
@@ -72,7 +72,7 @@ export const snapshotCases: readonly ClusterTestCase[] = [
     servers: 3,
     drive(cluster, random) {
       for (let round = 0; round < 5; round++) {
-        cluster.agree(submitAll(cluster, someCommands(random)));
+        cluster.converge(submitAll(cluster, randomBatch(random)));
         expectShortLogs(cluster);
       }
     },
@@ -80,32 +80,32 @@ export const snapshotCases: readonly ClusterTestCase[] = [
   {
     title: 'catches up a partitioned server with a snapshot',
     servers: 3,
-    drive: whileOneIsAway('cutOff', 'rejoin'),
+    drive: withOneOffline('isolate', 'rejoin'),
   },
   {
     title: 'catches up a partitioned server with a snapshot, despite message loss',
     servers: 3,
-    drive: withLossyLinks(whileOneIsAway('cutOff', 'rejoin')),
+    drive: withLossyLinks(withOneOffline('isolate', 'rejoin')),
   },
   {
     title: 'catches up a restarted server with a snapshot',
     servers: 3,
-    drive: whileOneIsAway('crash', 'restart'),
+    drive: withOneOffline('crash', 'restart'),
   },
   {
     title: 'catches up a restarted server with a snapshot, despite message loss',
     servers: 3,
-    drive: withLossyLinks(whileOneIsAway('crash', 'restart')),
+    drive: withLossyLinks(withOneOffline('crash', 'restart')),
   },
   {
     title: 'keeps the state in its snapshots when all servers crash',
     servers: 3,
     drive(cluster, random) {
       for (let round = 0; round < 4; round++) {
-        cluster.agree(submitAll(cluster, someCommands(random)));
+        cluster.converge(submitAll(cluster, randomBatch(random)));
         const before = highestCommitIndex(cluster);
         crashAll(cluster);
-        cluster.agree();
+        cluster.converge();
         const after = highestCommitIndex(cluster);
         cluster.expect(
           after > before,
@@ -118,11 +118,11 @@ export const snapshotCases: readonly ClusterTestCase[] = [
     title: 'restores its snapshot after each of two crashes',
     servers: 3,
     drive(cluster) {
-      cluster.agree(submitAll(cluster, commands(snapshotThresholdEntries + 1)));
+      cluster.converge(submitAll(cluster, commands(snapshotThresholdEntries + 1)));
       for (let round = 0; round < 2; round++) {
         crashAll(cluster);
         // One entry after the snapshot, so that the disk contains both.
-        cluster.agree();
+        cluster.converge();
       }
     },
   },

@@ -15,8 +15,8 @@ export function firstFailureMessage(
   const { drive, ...testCase } = cases.find((each) => title.test(each.title))!;
   try {
     for (let seed = 1; seed <= seeds; seed++)
-      checkCluster(server, { ...testCase, seed, rerunHint: 'Again.' }, (it) =>
-        drive(it, clusterTestRandom(seed)),
+      checkCluster(server, { ...testCase, seed, rerunHint: 'Again.' }, (cluster) =>
+        drive(cluster, clusterTestRandom(seed)),
       );
     return '';
   } catch (error) {

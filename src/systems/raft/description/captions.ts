@@ -27,45 +27,45 @@ import {
  * Says what a Raft server did in a step, and why. It gives a reason only if the trace confirms it: for a server
  * that breaks a rule, “because” turns into “although”.
  */
-export function explainRaftStep(observed: ObservedStep, who: Subject): Caption {
+export function explainRaftStep(observed: ObservedStep, subject: Subject): Caption {
   const step = readRaftStep(observed);
   if (!step) return '';
   if (step.input.kind === 'start') return explainRestart(step);
   return [
-    explainStepDown(step, who),
+    explainStepDown(step, subject),
     checkTermAndVote(step),
-    explainInput(step, who),
-    explainCommit(step, who),
-    checkSessions(step, who),
+    explainInput(step, subject),
+    explainCommit(step, subject),
+    checkSessions(step, subject),
     checkNewLeader(step),
     checkSentEntries(step),
   ];
 }
 
-function explainInput(step: RaftStep, who: Subject): Caption {
+function explainInput(step: RaftStep, subject: Subject): Caption {
   const { input } = step;
-  if (input.kind === 'timer') return input.timer === 'election' && explainElectionTimeout(step, who);
-  if (input.kind === 'request') return explainRequest(step, who);
-  if (input.kind !== 'message') return describeLogChange(step, who, 'the leader');
+  if (input.kind === 'timer') return input.timer === 'election' && explainElectionTimeout(step, subject);
+  if (input.kind === 'request') return explainRequest(step, subject);
+  if (input.kind !== 'message') return describeLogChange(step, subject, 'the leader');
   const [message, sender] = [input.message, formatList(input.from)];
   switch (message.kind) {
     case 'RequestVote':
     case 'PreVote':
-      return [explainVote(step, who, sender, message), describeLogChange(step, who, sender)];
+      return [explainVote(step, subject, sender, message), describeLogChange(step, subject, sender)];
     case 'RequestVoteReply':
     case 'PreVoteReply':
       return explainVoteCount(step, input.from, message);
     case 'AppendEntries':
-      return [explainAppend(step, who, sender, message), explainTimerReset(step, who, sender)];
+      return [explainAppend(step, subject, sender, message), explainTimerReset(step, subject, sender)];
     case 'AppendEntriesReply':
       return explainAppendReply(step, subjectOf(input.from), message);
     case 'TimeoutNow':
       return (
         startsElection(step) &&
-        `${sender} hands over its leadership, so ${who.name} starts an election for term ${step.after.currentTerm} immediately.`
+        `${sender} hands over its leadership, so ${subject.name} starts an election for term ${step.after.currentTerm} immediately.`
       );
     default:
-      return describeLogChange(step, who, sender);
+      return describeLogChange(step, subject, sender);
   }
 }
 
@@ -79,17 +79,17 @@ function explainRestart(step: RaftStep): Caption {
       first <= lastIndex(before.log) && nameOfEntries(before.log, first, lastIndex(before.log)),
     ].filter((loss) => loss !== false),
   );
-  const sentence = `${node} had ${losses} before the crash, but doesn’t get that back from its disk.`;
+  const lossText = `${node} had ${losses} before the crash, but doesn’t get that back from its disk.`;
   const last = nameOfEntry(after.log, after.commitIndex);
   // A server can safely lose the changes of a step that it never told anyone about.
-  const told = previous?.sent.length === 0 ? readRaftState(previous.before)! : before;
+  const published = previous?.sent.length === 0 ? readRaftState(previous.before)! : before;
   const isSafe =
-    (after.currentTerm > told.currentTerm ||
-      (after.currentTerm === told.currentTerm &&
-        (told.votedFor === null || told.votedFor === after.votedFor))) &&
-    firstDifference(told.log, after.log) >= firstDifference(told.log, before.log);
+    (after.currentTerm > published.currentTerm ||
+      (after.currentTerm === published.currentTerm &&
+        (published.votedFor === null || published.votedFor === after.votedFor))) &&
+    firstDifference(published.log, after.log) >= firstDifference(published.log, before.log);
   return [
-    after.commitIndex > Math.max(before.commitIndex, after.log.after.index) &&
+    after.commitIndex > Math.max(before.commitIndex, after.log.base.index) &&
       wrong(
         `commits ${last}`,
         `${node} now treats ${last} as committed, although it didn’t before the crash.`,
@@ -99,10 +99,10 @@ function explainRestart(step: RaftStep): Caption {
         `lastApplied ${after.lastApplied}`,
         `${node} treats entry ${after.lastApplied} as applied, although its commit index is ${after.commitIndex}.`,
       ),
-    losses && (isSafe ? sentence : wrong('state lost', sentence)),
+    losses && (isSafe ? lossText : wrong('state lost', lossText)),
     first <= lastIndex(before.log) &&
       first <= lastIndex(after.log) &&
-      `From entry ${first} on, its disk has ${formatList(after.log.entries.slice(first - after.log.after.index - 1).map((entry) => `“${entryLabel(entry)}”`))}.`,
+      `From entry ${first} on, its disk has ${formatList(after.log.entries.slice(first - after.log.base.index - 1).map((entry) => `“${entryLabel(entry)}”`))}.`,
   ];
 }
 
@@ -136,15 +136,15 @@ function explainStepDown({ before, after, input }: RaftStep, { name, it, its, ve
 
 function explainAppend(
   step: RaftStep,
-  who: Subject,
+  subject: Subject,
   leader: NodeId,
   request: AppendEntries<unknown>,
 ): Caption {
   const { before, after } = step;
-  const { name, it, its, verb } = who;
+  const { name, it, its, verb } = subject;
   const { term, prevLogIndex, prevLogTerm, entries } = request;
   const ownTerm = termAt(before.log, prevLogIndex);
-  const objection = [
+  const rejectReason = [
     term < before.currentTerm && `${it} ${verb('is', 'are')} already in term ${before.currentTerm}`,
     prevLogIndex > lastIndex(before.log) && `${its} log lacks entry ${prevLogIndex}, which must come first`,
     ownTerm !== undefined &&
@@ -152,33 +152,33 @@ function explainAppend(
       `${its} entry ${prevLogIndex} is from term ${ownTerm}, and ${leader}’s from term ${prevLogTerm}`,
   ].find(Boolean);
   const success = sentMessage(step, 'AppendEntriesReply')?.success;
-  const change = describeLogChange(step, who, leader);
+  const change = describeLogChange(step, subject, leader);
   if (success === false) {
-    const rejects = `${name} ${verb('rejects')} ${leader}’s message`;
+    const rejectText = `${name} ${verb('rejects')} ${leader}’s message`;
     return [
-      objection || ownTerm === undefined
-        ? `${rejects}${objection ? `: ${objection}` : ''}.`
+      rejectReason || ownTerm === undefined
+        ? `${rejectText}${rejectReason ? `: ${rejectReason}` : ''}.`
         : wrong(
             'rejected',
-            `${rejects}, although ${prevLogIndex === 0 ? 'no entry has to come first' : `${its} entry ${prevLogIndex} matches`}.`,
+            `${rejectText}, although ${prevLogIndex === 0 ? 'no entry has to come first' : `${its} entry ${prevLogIndex} matches`}.`,
           ),
       // A follower can safely delete an entry that doesn't match the current leader's right away.
-      objection && term >= before.currentTerm && firstDifference(before.log, after.log) >= prevLogIndex
+      rejectReason && term >= before.currentTerm && firstDifference(before.log, after.log) >= prevLogIndex
         ? captionText(change)
         : change,
     ];
   }
-  if (objection && (success || change))
+  if (rejectReason && (success || change))
     return [
-      wrong('accepted', `${name} ${verb('accepts')} ${leader}’s message, although ${objection}.`),
+      wrong('accepted', `${name} ${verb('accepts')} ${leader}’s message, although ${rejectReason}.`),
       change,
     ];
   const [conflict, end] = [firstDifference(before.log, after.log), prevLogIndex + entries.length];
   if (conflict <= Math.min(end, lastIndex(before.log)) && lastIndex(after.log) > end) {
-    const kept = nameOfEntries(after.log, end + 1, lastIndex(after.log));
+    const staleTail = nameOfEntries(after.log, end + 1, lastIndex(after.log));
     return wrong(
-      `keeps ${kept}`,
-      `${name} ${verb('replaces')} ${nameOfEntry(before.log, conflict)} with ${nameOfEntry(after.log, conflict)}, but ${verb('keeps')} ${kept} after it.`,
+      `keeps ${staleTail}`,
+      `${name} ${verb('replaces')} ${nameOfEntry(before.log, conflict)} with ${nameOfEntry(after.log, conflict)}, but ${verb('keeps')} ${staleTail} after it.`,
     );
   }
   if (lastIndex(after.log) > Math.max(end, lastIndex(before.log)))
@@ -189,7 +189,9 @@ function explainAppend(
         `The message ends at entry ${end}, but ${its} log has grown to ${lastIndex(after.log)} entries.`,
       ),
     ];
-  const missing = entries.findIndex((entry, at) => !holds(after.log, prevLogIndex + at + 1, entry.term));
+  const missing = entries.findIndex(
+    (entry, offset) => !hasEntry(after.log, prevLogIndex + offset + 1, entry.term),
+  );
   const index = prevLogIndex + missing + 1;
   const stored = missing >= 0 && index >= conflict && entryAt(after.log, index);
   if (success && stored && entryLabel(stored) === entryLabel(entries[missing]!))
@@ -241,34 +243,34 @@ function explainAppendReply(step: RaftStep, follower: Subject, reply: AppendEntr
   if (!(matchIndex > after.commitIndex) || after.matchIndex === null || reply.term !== after.currentTerm)
     return `${follower.name} ${follower.verb('acknowledges')} ${node} as the leader of term ${reply.term}.`;
   const members = membersOf(step);
-  const count = holdersOf(step, matchIndex).filter(
+  const count = replicasOf(step, matchIndex).filter(
     (each) => each === node || after.matchIndex![each]! >= matchIndex,
   ).length;
-  const knows = `${node} knows that ${count} of ${members.length} servers ${count === 1 ? 'has' : 'have'} ${nameOfEntry(after.log, matchIndex)}`;
-  if (count < majorityOf(members.length)) return `${knows}: not yet a majority.`;
+  const progressText = `${node} knows that ${count} of ${members.length} servers ${count === 1 ? 'has' : 'have'} ${nameOfEntry(after.log, matchIndex)}`;
+  if (count < majorityOf(members.length)) return `${progressText}: not yet a majority.`;
   const term = termAt(after.log, matchIndex);
   const oldestTerm = termAt(after.log, after.commitIndex + 1);
-  const earlier =
+  const oldTermNote =
     oldestTerm === term
       ? ''
       : ` A commit would include entry ${after.commitIndex + 1}, from the earlier term ${oldestTerm}.`;
   return term !== undefined && term < after.currentTerm
-    ? `${knows}, but doesn’t commit it: it’s from the earlier term ${term}.`
+    ? `${progressText}, but doesn’t commit it: it’s from the earlier term ${term}.`
     : wrong(
         'no commit',
-        `${knows}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.${earlier}`,
+        `${progressText}: itself and ${count - 1} of its ${members.length - 1} followers. That’s a majority, but it leaves its commit index at ${after.commitIndex}, so the entry can’t be applied.${oldTermNote}`,
       );
 }
 
-function explainRequest(step: RaftStep, who: Subject): Caption {
+function explainRequest(step: RaftStep, subject: Subject): Caption {
   const { node, input, before, after, states } = step;
   const reply = effectsOf(step, 'send').find(({ role }) => role === 'reply')?.message as Reply | undefined;
   if (lastIndex(after.log) > lastIndex(before.log)) {
-    const appends = `appends ${nameOfEntry(after.log, lastIndex(after.log))} to its log as entry ${lastIndex(after.log)}`;
+    const appendText = `appends ${nameOfEntry(after.log, lastIndex(after.log))} to its log as entry ${lastIndex(after.log)}`;
     const pending =
-      before.log.after.index + 1 + before.log.entries.findLastIndex(({ kind }) => kind === 'configuration');
+      before.log.base.index + 1 + before.log.entries.findLastIndex(({ kind }) => kind === 'configuration');
     return [
-      before.role === 'leader' ? `${node} is the leader, so it ${appends}.` : `${node} ${appends}.`,
+      before.role === 'leader' ? `${node} is the leader, so it ${appendText}.` : `${node} ${appendText}.`,
       after.log.entries.at(-1)?.kind === 'configuration' &&
         pending > before.commitIndex &&
         wrong(
@@ -283,23 +285,23 @@ function explainRequest(step: RaftStep, who: Subject): Caption {
   if (reply?.kind === 'not-leader')
     return before.role !== 'leader' && `${node} isn’t the leader, so it rejects the request.`;
   if (reply?.kind === 'done') {
-    const ahead = Object.keys(states).find(
+    const newerServer = Object.keys(states).find(
       (other) => (readRaftState(states[other])?.commitIndex ?? 0) > after.commitIndex,
     );
     return [
       `${node} responds immediately, from its own state.`,
-      ahead &&
+      newerServer &&
         input.kind === 'request' &&
         String(input.command).startsWith('get ') &&
         wrong(
           'stale state',
-          `It doesn’t first confirm that it’s the leader, and ${ahead} has committed more entries.`,
+          `It doesn’t first confirm that it’s the leader, and ${newerServer} has committed more entries.`,
         ),
     ];
   }
   return !reply && sentMessage(step, 'AppendEntries')
     ? `${node} appends nothing, and doesn’t respond in this step. It sends AppendEntries to its followers.`
-    : describeLogChange(step, who, node);
+    : describeLogChange(step, subject, node);
 }
 
 function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
@@ -310,40 +312,45 @@ function explainCommit(step: RaftStep, { name, verb }: Subject): Caption {
       `commit index ${commitIndex}`,
       `${node}’s commit index goes back from ${before.commitIndex} to ${commitIndex}.`,
     );
-  if (commitIndex === before.commitIndex || log.after.index > lastIndex(before.log)) return '';
+  if (commitIndex === before.commitIndex || log.base.index > lastIndex(before.log)) return '';
   const entries = nameOfEntries(log, before.commitIndex + 1, commitIndex);
   const last = nameOfEntry(log, commitIndex);
-  const isOwnDecision = before.role === 'leader' && after.currentTerm === before.currentTerm;
-  if (!isOwnDecision && after.role !== 'leader') {
+  const isLeaderCommit = before.role === 'leader' && after.currentTerm === before.currentTerm;
+  if (!isLeaderCommit && after.role !== 'leader') {
     const request = received(step, 'AppendEntries');
-    const confirmed =
+    const confirmedIndex =
       request && Math.min(request.leaderCommit, request.prevLogIndex + request.entries.length);
-    const commits = `${name} ${verb('commits')} ${entries}`;
+    const commitText = `${name} ${verb('commits')} ${entries}`;
     if (sentMessage(step, 'AppendEntriesReply')?.success === false)
-      return wrong(`commits ${last}`, `${commits} anyway.`);
-    if (request && commitIndex > confirmed!)
+      return wrong(`commits ${last}`, `${commitText} anyway.`);
+    if (request && commitIndex > confirmedIndex!)
       return wrong(
         `commits ${last}`,
-        `${commits}, up to entry ${commitIndex}, although ${request.from[0]}’s message confirms the log only up to entry ${confirmed}.`,
+        `${commitText}, up to entry ${commitIndex}, although ${request.from[0]}’s message confirms the log only up to entry ${confirmedIndex}.`,
       );
-    if (input.kind !== 'message' || !holdersOf(step, commitIndex, input.from).length) return `${commits}.`;
+    if (input.kind !== 'message' || !replicasOf(step, commitIndex, input.from).length)
+      return `${commitText}.`;
     return `${name} ${verb('learns')} from ${formatList(input.from)} that ${entries} ${commitIndex - before.commitIndex > 1 ? 'are' : 'is'} committed.`;
   }
-  const [members, holders, term] = [membersOf(step), holdersOf(step, commitIndex), termAt(log, commitIndex)];
-  if (holders.length < majorityOf(members.length))
+  const [members, replicas, term] = [
+    membersOf(step),
+    replicasOf(step, commitIndex),
+    termAt(log, commitIndex),
+  ];
+  if (replicas.length < majorityOf(members.length))
     return wrong(
       `commits ${last}`,
-      `${node} commits ${entries}, although only ${holders.length} of ${members.length} servers ${holders.length === 1 ? 'has' : 'have'} ${entries === last ? 'it' : last}.`,
+      `${node} commits ${entries}, although only ${replicas.length} of ${members.length} servers ${replicas.length === 1 ? 'has' : 'have'} ${entries === last ? 'it' : last}.`,
     );
   const majority = members.includes(node) ? 'A majority' : `A majority of ${formatList(members)}`;
-  const commits = `${majority} has ${last}, so ${node} commits ${entries === last ? 'it' : entries}`;
+  const commitText = `${majority} has ${last}, so ${node} commits ${entries === last ? 'it' : entries}`;
   if (term !== undefined && term < after.currentTerm)
     return wrong(
       `commits an entry of term ${term}`,
-      `${commits}, although it’s from the earlier term ${term}.`,
+      `${commitText}, although it’s from the earlier term ${term}.`,
     );
   return [
-    `${commits}.`,
+    `${commitText}.`,
     after.role === 'follower' &&
       !members.includes(node) &&
       `${node} is no longer a member, so it steps down.`,
@@ -367,12 +374,12 @@ function checkSessions(step: RaftStep, { name, verb }: Subject): Caption {
       .map(readRaftState)
       .some((other) =>
         other?.log.entries.some(
-          (each, at) =>
+          (each, offset) =>
             each.kind === 'command' &&
             entry?.kind === 'command' &&
             each.client === entry.client &&
             each.request === entry.request &&
-            other.log.after.index + at < Math.min(position - 1, other.commitIndex),
+            other.log.base.index + offset < Math.min(position - 1, other.commitIndex),
         ),
       );
     return (
@@ -394,7 +401,7 @@ function checkNewLeader({ node, before, after, states }: RaftStep): Caption {
     if (role === 'leader' && currentTerm === after.currentTerm)
       return wrong('second leader', `${name} has already won that term.`);
     const entry = nameOfEntry(log, commitIndex);
-    if (!holds(after.log, commitIndex, termAt(log, commitIndex)))
+    if (!hasEntry(after.log, commitIndex, termAt(log, commitIndex)))
       return wrong(
         `lacks ${entry}`,
         `Its log lacks ${entry}, which ${name} committed as entry ${commitIndex}.`,
@@ -421,16 +428,16 @@ function checkSentEntries(step: RaftStep): Caption {
       `${sender} sends prevLogTerm ${prevLogTerm}, although its log has term ${ownTerm} at prevLogIndex ${prevLogIndex}.`,
     );
   const index = prevLogIndex + 1;
-  const [sent, own] = [request.entries[0], entryAt(after.log, index)].map(
+  const [sent, stored] = [request.entries[0], entryAt(after.log, index)].map(
     (entry) => entry && entryLabel(entry),
   );
   return (
     sent &&
-    own &&
-    sent !== own &&
+    stored &&
+    sent !== stored &&
     wrong(
       `sends ${sent} as entry ${index}`,
-      `${sender} sends “${sent}” as entry ${index}, although its own entry ${index} is “${own}”.`,
+      `${sender} sends “${sent}” as entry ${index}, although its own entry ${index} is “${stored}”.`,
     )
   );
 }
@@ -441,44 +448,44 @@ function describeLogChange(
   leader: string,
 ): Caption {
   const [old, log] = [before.log, after.log];
-  if (log.after.index > lastIndex(old))
-    return `${name} ${verb('installs')} ${leader}’s snapshot, which covers the log up to entry ${log.after.index}.`;
+  if (log.base.index > lastIndex(old))
+    return `${name} ${verb('installs')} ${leader}’s snapshot, which covers the log up to entry ${log.base.index}.`;
   const first = firstDifference(old, log);
   const added = first <= lastIndex(log) && nameOfEntries(log, first, lastIndex(log));
   if (first <= lastIndex(old)) {
     const deleted = nameOfEntries(old, first, lastIndex(old));
-    const deletes = `${name} ${verb('deletes')} ${deleted}`;
+    const deleteText = `${name} ${verb('deletes')} ${deleted}`;
     return added
-      ? `${deletes}, and ${verb('stores')} ${added} from ${leader} instead.`
+      ? `${deleteText}, and ${verb('stores')} ${added} from ${leader} instead.`
       : wrong(
           `deletes ${deleted}`,
-          `${deletes}, although nothing replaces ${first === lastIndex(old) ? 'it' : 'them'}.`,
+          `${deleteText}, although nothing replaces ${first === lastIndex(old) ? 'it' : 'them'}.`,
         );
   }
   if (added) return `${name} ${verb('stores')} ${added}.`;
   return (
-    log.after.index > old.after.index &&
-    `${name} ${verb('replaces')} ${its} log up to entry ${log.after.index} with a snapshot.`
+    log.base.index > old.base.index &&
+    `${name} ${verb('replaces')} ${its} log up to entry ${log.base.index} with a snapshot.`
   );
 }
 
 /** The first index at which `log` lacks the entry of `old`, or the one after the end of `old`. */
 function firstDifference(old: Log<unknown>, log: Log<unknown>): LogIndex {
-  let first = Math.max(old.after.index, log.after.index) + 1;
+  let first = Math.max(old.base.index, log.base.index) + 1;
   while (entryAt(old, first) && termAt(old, first) === termAt(log, first)) first++;
   return first;
 }
 
-const holds = (log: Log<unknown>, index: LogIndex, term: number | undefined): boolean =>
-  log.after.index > index || (term !== undefined && termAt(log, index) === term);
+const hasEntry = (log: Log<unknown>, index: LogIndex, term: number | undefined): boolean =>
+  log.base.index > index || (term !== undefined && termAt(log, index) === term);
 
 /** The servers whose logs really have this server's entry, whatever it believes. */
-const holdersOf = (step: RaftStep, index: LogIndex, servers = membersOf(step)): readonly NodeId[] =>
+const replicasOf = (step: RaftStep, index: LogIndex, servers = membersOf(step)): readonly NodeId[] =>
   servers.filter((server) => {
     // A model check can leave a server out, and give the leader its acknowledgments.
     if (!(server in step.states)) return (step.after.matchIndex?.[server] ?? 0) >= index;
     const log = readRaftState(step.states[server])?.log;
-    return log && holds(log, index, termAt(step.after.log, index));
+    return log && hasEntry(log, index, termAt(step.after.log, index));
   });
 
 function nameOfEntry(log: Log<unknown>, index: LogIndex): string {

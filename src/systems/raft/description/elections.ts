@@ -7,7 +7,7 @@ import { earlierSteps, wrong, type Caption } from '../../../sim/trace/descriptio
 import { majorityOf } from '../../ordering/quorum/majority.ts';
 import { isUpToDate } from '../election.ts';
 import { lastIndex, lastTerm } from '../log.ts';
-import type { Candidacy, Term, VoteReply } from '../types.ts';
+import type { VoteRequest, Term, VoteReply } from '../types.ts';
 import { membersOf, readRaftState, received, sentMessage, type RaftStep } from './server-state.ts';
 
 export const startsElection = ({ before, after }: RaftStep): boolean =>
@@ -15,20 +15,20 @@ export const startsElection = ({ before, after }: RaftStep): boolean =>
 
 export function explainElectionTimeout(step: RaftStep, { name, it, its, verb }: Subject): Caption {
   const { node, before, after } = step;
-  const fires = `election ${verb('timer fires', 'timers fire')}`;
+  const timerText = `election ${verb('timer fires', 'timers fire')}`;
   if (before.role === 'leader' && after.role === 'follower') {
     const recent = earlierSteps(step, ({ input }) => input.kind !== 'timer' || input.timer !== 'election');
     const repliers = new Set(recent.flatMap((each) => received(each, 'AppendEntriesReply')?.from ?? []));
     return repliers.size + 1 < majorityOf(membersOf(step).length)
       ? `${name} ${verb('has', 'have')} had no reply from a majority for an election timeout, so ${it} ${verb('steps')} down.`
-      : `${name}’s ${fires}, and ${it} ${verb('steps')} down.`;
+      : `${name}’s ${timerText}, and ${it} ${verb('steps')} down.`;
   }
   const isPreVote = sentMessage(step, 'PreVote');
   if (!isPreVote && !startsElection(step)) return '';
   const action = isPreVote
     ? `${verb('asks')} for pre-votes`
     : `${verb('becomes')} ${after.role === 'leader' ? 'the leader of' : verb('a candidate in', 'candidates in')} term ${after.currentTerm}`;
-  const lastHeard = earlierSteps(step, (each) => readRaftState(each.after)?.role !== 'leader').find(
+  const lastContact = earlierSteps(step, (each) => readRaftState(each.after)?.role !== 'leader').find(
     (each) =>
       (received(each, 'AppendEntries', 'InstallSnapshot')?.term ?? -1) >=
       readRaftState(each.before)!.currentTerm,
@@ -36,20 +36,20 @@ export function explainElectionTimeout(step: RaftStep, { name, it, its, verb }: 
   const cause =
     before.role === 'candidate'
       ? `${verb('hasn’t', 'haven’t')} won term ${before.currentTerm}`
-      : lastHeard && `last heard from a leader at ${lastHeard.at} ms`;
+      : lastContact && `last heard from a leader at ${lastContact.at} ms`;
   const ownVote =
     !isPreVote && after.votedFor === node ? ` and ${verb('votes for itself', 'vote for themselves')}` : '';
   const oldVotes = formatList(after.votes.filter((voter) => voter !== node));
-  const requested = sentMessage(step, 'RequestVote')?.term ?? after.currentTerm;
+  const requestTerm = sentMessage(step, 'RequestVote')?.term ?? after.currentTerm;
   return [
-    `${cause ? `${name} ${cause}. ${capitalize(its)}` : `${name}’s`} ${fires}, so ${it} ${action}${ownVote}.`,
+    `${cause ? `${name} ${cause}. ${capitalize(its)}` : `${name}’s`} ${timerText}, so ${it} ${action}${ownVote}.`,
     !isPreVote &&
       after.votedFor !== node &&
       wrong('no vote for itself', `${node} doesn’t record a vote for itself.`),
-    requested !== after.currentTerm &&
+    requestTerm !== after.currentTerm &&
       wrong(
-        `asks in term ${requested}`,
-        `${node} sends RequestVote with term ${requested}, although it’s in term ${after.currentTerm}.`,
+        `asks in term ${requestTerm}`,
+        `${node} sends RequestVote with term ${requestTerm}, although it’s in term ${after.currentTerm}.`,
       ),
     oldVotes &&
       wrong(
@@ -59,45 +59,50 @@ export function explainElectionTimeout(step: RaftStep, { name, it, its, verb }: 
   ];
 }
 
-export function explainVote(step: RaftStep, who: Subject, candidate: NodeId, request: Candidacy): Caption {
-  const { name, it, its, verb } = who;
+export function explainVote(
+  step: RaftStep,
+  subject: Subject,
+  candidate: NodeId,
+  request: VoteRequest,
+): Caption {
+  const { name, it, its, verb } = subject;
   const reply = sentMessage(step, 'RequestVoteReply', 'PreVoteReply');
   if (!reply) return '';
   const isPreVote = reply.kind === 'PreVoteReply';
-  const objection = objectionToVote(step, who, candidate, request, isPreVote);
+  const denyReason = reasonToDeny(step, subject, candidate, request, isPreVote);
   const { log } = step.before;
   const winsByTerm = request.lastLogTerm > lastTerm(log) && request.lastLogIndex <= lastIndex(log);
-  const isEligible = `${isPreVote ? '' : `${it} hadn’t voted for anyone else, and `}${candidate}’s log ${winsByTerm ? `ends in a later term, ${request.lastLogTerm}` : 'is up to date'}`;
+  const grantReason = `${isPreVote ? '' : `${it} hadn’t voted for anyone else, and `}${candidate}’s log ${winsByTerm ? `ends in a later term, ${request.lastLogTerm}` : 'is up to date'}`;
   if (reply.voteGranted) {
-    const votes = `${name} ${isPreVote ? 'would vote' : verb('votes')} for ${candidate}`;
-    if (objection) return wrong(`votes for ${candidate}`, `${votes}, although ${objection}.`);
+    const voteText = `${name} ${isPreVote ? 'would vote' : verb('votes')} for ${candidate}`;
+    if (denyReason) return wrong(`votes for ${candidate}`, `${voteText}, although ${denyReason}.`);
     if (!isPreVote && reply.term !== request.term)
       return wrong(
         `replies with term ${reply.term}`,
-        `${votes} in term ${request.term}, but ${its} reply says term ${reply.term}.`,
+        `${voteText} in term ${request.term}, but ${its} reply says term ${reply.term}.`,
       );
     return isPreVote || step.after.votedFor === candidate
-      ? `${votes}: ${isEligible}.`
-      : wrong('vote not recorded', `${votes}, but ${verb('doesn’t', 'don’t')} record that in votedFor.`);
+      ? `${voteText}: ${grantReason}.`
+      : wrong('vote not recorded', `${voteText}, but ${verb('doesn’t', 'don’t')} record that in votedFor.`);
   }
   const { role, leader, votedFor } = step.after;
-  const loyalty =
+  const leaderReason =
     role === 'leader' ? 'it’s the leader' : leader && `${it} still ${verb('follows')} ${leader}`;
-  const reason = objection ?? (isPreVote && loyalty);
-  const denies = `${name} ${verb('denies', 'deny')} the ${isPreVote ? 'pre-vote' : 'vote'}`;
-  if (reason || isPreVote) return `${denies}${reason ? `: ${reason}` : ''}.`;
+  const reason = denyReason ?? (isPreVote && leaderReason);
+  const denyText = `${name} ${verb('denies', 'deny')} the ${isPreVote ? 'pre-vote' : 'vote'}`;
+  if (reason || isPreVote) return `${denyText}${reason ? `: ${reason}` : ''}.`;
   return [
-    wrong('vote denied', `${denies}, although in term ${request.term} ${isEligible}.`),
+    wrong('vote denied', `${denyText}, although in term ${request.term} ${grantReason}.`),
     votedFor !== null && `${capitalize(its)} votedFor is ${votedFor}.`,
   ];
 }
 
 /** The rule of the RequestVote receiver that forbids this vote, as a clause. */
-function objectionToVote(
+function reasonToDeny(
   step: RaftStep,
   { it, its, verb }: Subject,
   candidate: NodeId,
-  request: Candidacy,
+  request: VoteRequest,
   isPreVote: boolean,
 ): string | undefined {
   const { currentTerm, log } = step.before;
@@ -134,22 +139,22 @@ export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], repl
         return vote?.voteGranted && vote.term === after.currentTerm ? vote.from : [];
       });
   const hasOwnVote = isPreVote || before.votedFor === node || after.votedFor === node;
-  const withOwn = hasOwnVote ? 'With its own' : 'Without its own';
+  const ownVoteText = hasOwnVote ? 'With its own' : 'Without its own';
   const count = members.filter((member) => (member === node ? hasOwnVote : granted.includes(member))).length;
   const [tally, majority] = [`${count} of ${members.length} ${noun}`, majorityOf(members.length)];
   const isStale = !isPreVote && reply.term < before.currentTerm;
   if (isPreVote ? startsElection(step) : after.role === 'leader' && before.role !== 'leader') {
-    const becomes = `becomes ${after.role === 'leader' ? 'the leader of' : 'a candidate in'} term ${after.currentTerm}`;
+    const roleText = `becomes ${after.role === 'leader' ? 'the leader of' : 'a candidate in'} term ${after.currentTerm}`;
     if (isStale)
       return wrong(
         `vote from term ${reply.term}`,
-        `${node} counts a vote from term ${reply.term}, and ${becomes}.`,
+        `${node} counts a vote from term ${reply.term}, and ${roleText}.`,
       );
     return count >= majority
-      ? `${withOwn}, ${node} has ${tally}, a majority, so it ${becomes}.`
+      ? `${ownVoteText}, ${node} has ${tally}, a majority, so it ${roleText}.`
       : wrong(
           `only ${tally}`,
-          `${node} ${becomes}, although it has only ${tally}${isPreVote ? '' : ' from this term'}.`,
+          `${node} ${roleText}, although it has only ${tally}${isPreVote ? '' : ' from this term'}.`,
         );
   }
   if (before.role === 'leader' && after.role === 'leader')
@@ -162,12 +167,12 @@ export function explainVoteCount(step: RaftStep, voters: readonly NodeId[], repl
   }
   if (isStale && after.votes.length === before.votes.length)
     return `${node} ignores this reply from term ${reply.term}: it’s now in term ${after.currentTerm}.`;
-  const has = `${formatList(voters)} said ${reply.voteGranted ? 'yes' : 'no'}. ${withOwn}, ${node} has ${tally}`;
-  const counted = after.votes.length < count && formatList(after.votes);
+  const tallyText = `${formatList(voters)} said ${reply.voteGranted ? 'yes' : 'no'}. ${ownVoteText}, ${node} has ${tally}`;
+  const recordedVoters = after.votes.length < count && formatList(after.votes);
   return count < majority || step.effects.some(({ kind }) => kind === 'syncing')
-    ? `${has}. A majority is ${majority}.`
+    ? `${tallyText}. A majority is ${majority}.`
     : wrong(
         'not leader',
-        `${has}, a majority, but it ${counted ? `has recorded only ${counted} as voting for it, and ` : ''}remains a candidate.`,
+        `${tallyText}, a majority, but it ${recordedVoters ? `has recorded only ${recordedVoters} as voting for it, and ` : ''}remains a candidate.`,
       );
 }

@@ -18,7 +18,7 @@ export const raftDescription = {
   request: commandLabel,
   response(reply) {
     if (reply.kind === 'not-leader')
-      return { text: reply.leader ? `redirect to ${reply.leader}` : 'leader unknown', drawn: 'routine' };
+      return { text: reply.leader ? `redirect to ${reply.leader}` : 'leader unknown', visibility: 'routine' };
     if (reply.kind === 'refused') return { text: `rejected: ${reply.why}` };
     if (reply.kind !== 'done') return undefined;
     return { text: reply.output === undefined ? 'done' : `result ${literalLabel(reply.output)}` };
@@ -47,7 +47,7 @@ export const raftElectionsDescription: RaftDescription = {
       message.kind === 'AppendEntries'
         ? message.entries.length > 0
         : message.kind === 'AppendEntriesReply' && message.success;
-    return { ...messageLabel(message), ...(isReplication && { drawn: 'never' }) };
+    return { ...messageLabel(message), ...(isReplication && { visibility: 'never' }) };
   },
   state: (state, node) => ({ ...visibleState(state, node), cells: undefined }),
   isRelevant: (step) => step.input.kind === 'timer' && raftDescription.isRelevant(step),
@@ -64,7 +64,7 @@ function messageLabel(message: RaftMessage): MessageLabel {
       return {
         text: `${vote} ${message.voteGranted ? 'granted' : 'denied'}`,
         isReply: true,
-        drawn: 'always',
+        visibility: 'always',
       };
     }
     case 'AppendEntries': {
@@ -72,13 +72,13 @@ function messageLabel(message: RaftMessage): MessageLabel {
       const labels = entries.length > 2 ? `${entries.length} entries` : entries.map(entryLabel).join(', ');
       return {
         text: entries.length > 0 ? `append ${labels}` : `heartbeat, ${term}`,
-        drawn: entries.every(({ kind }) => kind === 'no-op') ? 'routine' : undefined,
+        visibility: entries.every(({ kind }) => kind === 'no-op') ? 'routine' : undefined,
       };
     }
     case 'AppendEntriesReply':
       return message.success
-        ? { text: 'ack', isReply: true, drawn: 'routine' }
-        : { text: `rejected, ${term}`, isReply: true, drawn: 'always' };
+        ? { text: 'ack', isReply: true, visibility: 'routine' }
+        : { text: `rejected, ${term}`, isReply: true, visibility: 'always' };
     case 'InstallSnapshotReply':
       return { text: 'snapshot ack', isReply: true };
     case 'PreVote':
@@ -93,7 +93,7 @@ function visibleState(state: unknown, node?: string): VisibleState {
   if (!server) return {};
   const { role, currentTerm, votedFor, log } = server;
   const vote = votedFor && `voted for ${votedFor === node ? 'itself' : votedFor}`;
-  const snapshotIndex = log.after.index;
+  const snapshotIndex = log.base.index;
   return {
     role: role === 'pre-candidate' ? 'candidate' : role,
     roleName: role === 'pre-candidate' ? 'Pre-vote' : undefined,
@@ -109,12 +109,12 @@ function visibleState(state: unknown, node?: string): VisibleState {
 const cellCache = new WeakMap<readonly Entry<unknown>[], { key: string; cells: readonly VisibleCell[] }>();
 const labelCache = new WeakMap<Entry<unknown>, string>();
 
-function raftCells({ log: { after, entries }, commitIndex }: RaftServerState): readonly VisibleCell[] {
-  const key = `${after.index} ${commitIndex}`;
+function raftCells({ log: { base, entries }, commitIndex }: RaftServerState): readonly VisibleCell[] {
+  const key = `${base.index} ${commitIndex}`;
   const cached = cellCache.get(entries);
   if (cached?.key === key) return cached.cells;
-  const cells = entries.map((entry, at) => {
-    const index = after.index + at + 1;
+  const cells = entries.map((entry, offset) => {
+    const index = base.index + offset + 1;
     if (!labelCache.has(entry)) labelCache.set(entry, entryLabel(entry));
     return { label: labelCache.get(entry)!, isCommitted: index <= commitIndex, index, term: entry.term };
   });

@@ -37,31 +37,31 @@ function readServer(state: object): RaftServerState | null {
   // A learner's log can contain anything.
   if (!observed?.log.entries.every(isRecord)) return null;
   const { role, ...rest } = state as Readonly<Record<string, unknown>>;
-  const all = isRecord(role) ? { ...rest, ...role } : rest;
+  const fields = isRecord(role) ? { ...rest, ...role } : rest;
   const isLeader = observed.role === 'leader';
   const isCandidate = observed.role === 'candidate' || observed.role === 'pre-candidate';
-  const members = isNames(all['members']) ? all['members'] : null;
+  const members = isNodeIds(fields['members']) ? fields['members'] : null;
   return {
     ...observed,
-    leader: observed.role === 'follower' && typeof all['leader'] === 'string' ? all['leader'] : null,
-    votes: isCandidate && isNames(all['votes']) ? all['votes'] : [],
-    nextIndex: isLeader ? countsOf(all['nextIndex']) : null,
-    matchIndex: isLeader ? countsOf(all['matchIndex']) : null,
+    leader: observed.role === 'follower' && typeof fields['leader'] === 'string' ? fields['leader'] : null,
+    votes: isCandidate && isNodeIds(fields['votes']) ? fields['votes'] : [],
+    nextIndex: isLeader ? indexesOf(fields['nextIndex']) : null,
+    matchIndex: isLeader ? indexesOf(fields['matchIndex']) : null,
     members,
     isNonMember:
       observed.role === 'follower' &&
-      typeof all['self'] === 'string' &&
-      members?.includes(all['self']) === false,
+      typeof fields['self'] === 'string' &&
+      members?.includes(fields['self']) === false,
   };
 }
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const isNames = (value: unknown): value is readonly NodeId[] =>
+const isNodeIds = (value: unknown): value is readonly NodeId[] =>
   Array.isArray(value) && value.every((name) => typeof name === 'string');
 
-const countsOf = (value: unknown): Readonly<Record<NodeId, number>> | null =>
+const indexesOf = (value: unknown): Readonly<Record<NodeId, number>> | null =>
   isRecord(value) && Object.values(value).every((count) => typeof count === 'number')
     ? (value as Readonly<Record<NodeId, number>>)
     : null;

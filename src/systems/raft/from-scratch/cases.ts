@@ -14,21 +14,21 @@ export type HostedCase = Omit<ClusterTestCase, 'drive'> & { readonly drive: Driv
 /** Returns at the moment of the election, before the winner has replicated anything. */
 function electAmong(cluster: Driver, ...nodes: readonly NodeId[]): NodeId {
   cluster.connect(...nodes);
-  cluster.within(2_000, () => nodes.some(cluster.leads));
+  cluster.waitUpTo(2_000, () => nodes.some(cluster.isLeader));
   return cluster.leader();
 }
 
 /** Waits until a server applies a new entry, which no other server then knows to be committed. */
 function nextCommit(cluster: Driver, ms = 500): void {
   const before = cluster.committed();
-  cluster.within(ms, () => cluster.committed() > before);
+  cluster.waitUpTo(ms, () => cluster.committed() > before);
 }
 
 /** In small groups, so that a leader with small batches keeps up. */
 function commitMany(cluster: Driver, count: number): void {
-  for (let left = count; left > 0; left -= 6) {
-    cluster.write(cluster.leader(), Math.min(left, 6) - 1, 0);
-    cluster.answered([cluster.ask('add x 1')]);
+  for (let remaining = count; remaining > 0; remaining -= 6) {
+    cluster.write(cluster.leader(), Math.min(remaining, 6) - 1, 0);
+    cluster.awaitResponses([cluster.submit('add x 1')]);
   }
 }
 
@@ -36,14 +36,14 @@ function commitMany(cluster: Driver, count: number): void {
 function failOverTo(cluster: Driver, ...nodes: readonly NodeId[]): void {
   cluster.read(electAmong(cluster, ...nodes));
   cluster.wait(30);
-  cluster.agree();
+  cluster.converge();
 }
 
 /** Elects `candidate` if it can win, by restarting its voters before their election timers fire. */
 function electPreferring(cluster: Driver, candidate: NodeId, ...voters: readonly NodeId[]): void {
   cluster.connect(candidate, ...voters);
   cluster.reboot(candidate, ...voters);
-  for (let n = 0; n < 8 && !cluster.within(140, () => cluster.leads(candidate)); n++)
+  for (let n = 0; n < 8 && !cluster.waitUpTo(140, () => cluster.isLeader(candidate)); n++)
     cluster.reboot(...voters);
 }
 
@@ -59,10 +59,10 @@ function redeliverSample(cluster: Driver, random: Random, from: NodeId, to: Node
 /** Sends no request, which would make up for a lost message. A new leader may need one, so an election ends the wait. */
 function catchUpWhileIdle(cluster: Driver, leader: NodeId, term: number, follower: NodeId): void {
   const index = cluster.applied(leader);
-  const isOver = () =>
-    cluster.applied(follower) >= index || !cluster.look(follower) || cluster.termOf(leader) > term;
+  const isDone = () =>
+    cluster.applied(follower) >= index || !cluster.inspect(follower) || cluster.termOf(leader) > term;
   cluster.expect(
-    cluster.within(3 * timeoutMs, isOver),
+    cluster.waitUpTo(3 * timeoutMs, isDone),
     `The leader ${leader} has applied entry ${index}, but ${follower} hasn’t, after ${3 * timeoutMs} ms without faults or new requests.`,
   );
 }
@@ -72,29 +72,29 @@ const failPower = (cluster: Driver, node: NodeId, nth: number) =>
   cluster.do({ kind: 'crash', node, point: { before: 'persist', nth } });
 
 /**
- * Lets the leader take a snapshot at `index`, before it learns that the follower has these entries and `more`. It then
+ * Lets the leader take a snapshot at `index`, before it learns that the follower has these entries and `extra` more. It then
  * commits those too, and all servers are left isolated.
  */
 function snapshotEarly(
   cluster: Driver,
   random: Random,
   index: number,
-  more: number,
+  extra: number,
   deliver?: (leader: NodeId, follower: NodeId) => void,
 ) {
   const [leader, follower, other] = cluster.settle();
   commitMany(cluster, index - 1 - cluster.committed());
-  cluster.agree([]);
+  cluster.converge([]);
   cluster.wait(15);
   cluster.connect();
   const start = cluster.sent(leader, follower);
   const nextMessage = (sent = cluster.sent(leader, follower)) =>
-    cluster.within(110, () => cluster.sent(leader, follower) > sent);
+    cluster.waitUpTo(110, () => cluster.sent(leader, follower) > sent);
   cluster.write(leader, 1, 25);
   cluster.redeliver(leader, other, 2);
   cluster.redeliver(leader, follower, 1, start);
   const before = cluster.sent(leader, follower);
-  cluster.write(leader, more, 25);
+  cluster.write(leader, extra, 25);
   // A stop-and-wait leader sends these only with its next heartbeat.
   nextMessage(before);
   // A pipelining leader sends a snapshot only after a rejection, so the last message arrives first.
@@ -114,10 +114,10 @@ function snapshotEarly(
 function rivalCandidates(cluster: Driver, random: Random, restarts = false): void {
   const term = Math.max(...cluster.servers.map(cluster.termOf));
   const candidates = () => cluster.servers.filter((node) => cluster.termOf(node) > term);
-  if (!cluster.within(1_000, () => candidates().length > 0)) return;
+  if (!cluster.waitUpTo(1_000, () => candidates().length > 0)) return;
   const first = candidates()[0]!;
-  cluster.cutOff(first);
-  if (!cluster.within(600, () => candidates().length > 1)) return;
+  cluster.isolate(first);
+  if (!cluster.waitUpTo(600, () => candidates().length > 1)) return;
   const second = serversExcept(candidates(), first)[0]!;
   const voter = serversExcept(cluster.servers, first, second)[0]!;
   cluster.connect();
@@ -133,7 +133,7 @@ function rivalCandidates(cluster: Driver, random: Random, restarts = false): voi
   if (!restarts) return;
   // The request arrives again once the voter has learned of the next term from a rejection, and has no vote in it.
   cluster.connect(first, voter);
-  cluster.within(600, () => cluster.termOf(first) > term + 1);
+  cluster.waitUpTo(600, () => cluster.termOf(first) > term + 1);
   cluster.connect();
   const sent = cluster.sent(first, voter);
   cluster.redeliver(voter, first, 20);
@@ -146,31 +146,31 @@ function rivalCandidates(cluster: Driver, random: Random, restarts = false): voi
 const lateCandidate: Drive = (cluster, random) => {
   cluster.connect();
   const start = cluster.termOf('n1');
-  const hasPreVote = !cluster.within(610, () => cluster.termOf('n1') > start);
+  const hasPreVote = !cluster.waitUpTo(610, () => cluster.termOf('n1') > start);
   cluster.connect(...cluster.servers);
-  const [old, behind, rival] = cluster.settle();
+  const [old, lagging, rival] = cluster.settle();
   // A voter that lags behind rejects the winner's no-op, so its log doesn't rule out the rival.
-  cluster.crash(behind);
+  cluster.crash(lagging);
   cluster.write(old, random.integer(3), 110);
   cluster.connect();
   cluster.reboot(...cluster.servers);
   if (hasPreVote) {
     cluster.wait(610);
-    cluster.redeliver(rival, behind, 1);
+    cluster.redeliver(rival, lagging, 1);
     cluster.wait(20);
   }
-  const preVote = cluster.sent(behind, rival);
+  const preVote = cluster.sent(lagging, rival);
   cluster.crash(rival);
-  const winner = electAmong(cluster, old, behind);
-  const voter = winner === old ? behind : old;
-  const [term, announcement] = [cluster.termOf(winner), cluster.sent(winner, voter)];
+  const winner = electAmong(cluster, old, lagging);
+  const voter = winner === old ? lagging : old;
+  const [term, firstHeartbeat] = [cluster.termOf(winner), cluster.sent(winner, voter)];
   cluster.connect();
-  cluster.within(random.pick([0, 1_300, 1_300]), () => !cluster.leads(winner));
+  cluster.waitUpTo(random.pick([0, 1_300, 1_300]), () => !cluster.isLeader(winner));
   cluster.restart(rival);
-  for (let n = 0; n < 20 && !cluster.within(60, () => cluster.termOf(rival) >= term); n++)
-    if (hasPreVote) cluster.redeliver(behind, rival, 1, preVote);
+  for (let n = 0; n < 20 && !cluster.waitUpTo(60, () => cluster.termOf(rival) >= term); n++)
+    if (hasPreVote) cluster.redeliver(lagging, rival, 1, preVote);
   for (let n = 0; n < 4 && cluster.termOf(rival) === term; n++) {
-    if (n === 1) cluster.redeliver(winner, voter, 1, announcement);
+    if (n === 1) cluster.redeliver(winner, voter, 1, firstHeartbeat);
     for (const node of [voter, winner].filter((each) => cluster.termOf(each) === term)) {
       cluster.redeliver(rival, node, 1);
       cluster.redeliver(node, rival, 1);
@@ -184,8 +184,8 @@ function loseOneMessage(cluster: Driver, random: Random, nodes: readonly NodeId[
   const links = nodes.flatMap((from) => serversExcept(nodes, from).map((to) => [from, to] as const));
   for (let n = 0; n < 12; n++) {
     const before = links.map(([from, to]) => [cluster.sent(from, to), cluster.applied(from)] as const);
-    const find = () => links.findIndex(([from, to], at) => cluster.sent(from, to) > before[at]![0]);
-    if (!cluster.within(610, () => find() >= 0)) return;
+    const find = () => links.findIndex(([from, to], index) => cluster.sent(from, to) > before[index]![0]);
+    if (!cluster.waitUpTo(610, () => find() >= 0)) return;
     const [from, to] = links[find()]!;
     // Most messages are repeated anyway. One that reports progress might not be.
     if (random.chance(cluster.applied(from) > before[find()]![1] ? 0.8 : 0.12))
@@ -200,11 +200,11 @@ function loseOneMessage(cluster: Driver, random: Random, nodes: readonly NodeId[
 const eachMajority =
   (crashes: boolean, missed = 2): Drive =>
   (cluster, random) => {
-    const [, behind] = cluster.settle();
-    if (crashes) cluster.crash(behind);
-    else cluster.cutOff(behind);
+    const [, lagging] = cluster.settle();
+    if (crashes) cluster.crash(lagging);
+    else cluster.isolate(lagging);
     commitMany(cluster, random.pick([0, missed, missed]));
-    if (crashes) cluster.restart(behind);
+    if (crashes) cluster.restart(lagging);
     if (random.chance(0.6)) {
       const old = cluster.leader();
       const others = serversExcept(cluster.servers, old);
@@ -214,25 +214,25 @@ const eachMajority =
       for (let n = random.pick([1, 3, 3]); n > 0; n--) {
         const term = Math.max(...others.map(cluster.termOf));
         cluster.connect(...others);
-        cluster.within(2_000, () => others.every((node) => cluster.termOf(node) > term));
+        cluster.waitUpTo(2_000, () => others.every((node) => cluster.termOf(node) > term));
         cluster.connect();
         cluster.wait(20);
       }
       if (crashes && random.chance(0.5)) cluster.reboot(old);
     }
-    for (const absent of pickRandomServers(random, cluster.servers, 3)) {
-      const pair = serversExcept(cluster.servers, absent);
+    for (const offline of pickRandomServers(random, cluster.servers, 3)) {
+      const pair = serversExcept(cluster.servers, offline);
       cluster.connect(...pair);
-      const request = cluster.ask('add x 1', { to: pair.find(cluster.leads) ?? pair[0] });
+      const request = cluster.submit('add x 1', { to: pair.find(cluster.isLeader) ?? pair[0] });
       if (crashes && random.chance(0.3)) {
-        const node = pair.includes(behind) ? behind : pair[0]!;
+        const node = pair.includes(lagging) ? lagging : pair[0]!;
         const peer = serversExcept(pair, node)[0]!;
         const replies = cluster.sent(node, peer) + random.pick([1, 2, 3]);
-        cluster.within(500, () => cluster.sent(node, peer) >= replies);
+        cluster.waitUpTo(500, () => cluster.sent(node, peer) >= replies);
         cluster.reboot(node);
       } else loseOneMessage(cluster, random, pair);
-      cluster.answered([request]);
-      cluster.agree([cluster.ask('get x')]);
+      cluster.awaitResponses([request]);
+      cluster.converge([cluster.submit('get x')]);
     }
   };
 
@@ -248,24 +248,25 @@ const returningLeader =
       const [old, ...others] = cluster.settle();
       if (round === 0) {
         // If a leader numbers its reads or heartbeats, its second term then reuses numbers of its first.
-        for (let n = 0; n < 6; n++) cluster.answered([cluster.ask('get x')]);
+        for (let n = 0; n < 6; n++) cluster.awaitResponses([cluster.submit('get x')]);
         cluster.wait(random.pick([0, 1_200, 1_200]));
       }
-      cluster.cutOff(old);
+      cluster.isolate(old);
       const acknowledgment = cluster.sent(others[0], old);
       // This keeps a leader with check-quorum from stepping down.
       const acknowledge = () => cluster.redeliver(others[0], old, 1, acknowledgment);
       for (const node of others) if (round > 0) redeliverSample(cluster, random, old, node);
       const replies = others.map((node) => cluster.sent(node, old));
       cluster.write(old, random.pick([0, 0, 2]), 0);
-      for (let n = 0; n < 12 && !cluster.within(100, () => others.some(cluster.leads)); n++) acknowledge();
+      for (let n = 0; n < 12 && !cluster.waitUpTo(100, () => others.some(cluster.isLeader)); n++)
+        acknowledge();
       const next = cluster.leader();
       const voter = serversExcept(others, next)[0]!;
       const start = cluster.sent(next, old);
 
       // The voter receives one write. What's sent to the old leader has another, and doesn't commit the first.
       cluster.cut(voter, next);
-      cluster.ask('add x 1', { client: 'writer', to: next });
+      cluster.submit('add x 1', { client: 'writer', to: next });
       acknowledge();
       cluster.wait(random.pick([35, 80, 130]));
       cluster.connect();
@@ -278,9 +279,9 @@ const returningLeader =
       cluster.wait(16);
       cluster.read(old);
       cluster.wait(16);
-      for (const [at, node] of others.entries()) {
-        redeliverSample(cluster, random, node, old, replies[at]);
-        cluster.redeliver(node, old, 6, replies[at]);
+      for (const [index, node] of others.entries()) {
+        redeliverSample(cluster, random, node, old, replies[index]);
+        cluster.redeliver(node, old, 6, replies[index]);
       }
 
       cluster.redeliver(next, old, end - start + 1, end);
@@ -289,7 +290,7 @@ const returningLeader =
       electAmong(cluster, old, voter);
       cluster.read(old);
       if (random.chance(0.5)) for (const node of others) redeliverSample(cluster, random, node, old);
-      cluster.agree();
+      cluster.converge();
     }
   };
 
@@ -297,7 +298,7 @@ const returningLeader =
 const divergesAfterSnapshot: Drive = (cluster, random) => {
   cluster.settle();
   commitMany(cluster, 9 - cluster.committed());
-  cluster.agree([]);
+  cluster.converge([]);
   const first = cluster.leader();
   const victim = random.pick(cluster.servers);
   const others = serversExcept(cluster.servers, victim);
@@ -310,52 +311,49 @@ const divergesAfterSnapshot: Drive = (cluster, random) => {
     nextCommit(cluster);
     cluster.crash(victim);
     cluster.connect(...others);
-    cluster.agree([]);
+    cluster.converge([]);
     electPreferring(cluster, victim, ...others);
   }
   cluster.connect(...others);
   cluster.write(victim, random.pick([4, 8]), 25);
-  cluster.agree();
+  cluster.converge();
   // A new leader has to search for the point at which the logs diverge.
-  const ally = cluster.leader();
-  const leader = electAmong(cluster, ...serversExcept(cluster.servers, ally));
+  const supporter = cluster.leader();
+  const leader = electAmong(cluster, ...serversExcept(cluster.servers, supporter));
   cluster.write(leader, 1, 0);
   nextCommit(cluster);
   if (random.chance(0.3)) cluster.reboot(victim);
-  failOverTo(cluster, victim, ally);
+  failOverTo(cluster, victim, supporter);
 };
 
 /** Commits entries on the leader and one follower only, disturbs that follower, and takes the leader away. */
 const bareMajority =
-  (
-    disturbance: 'none' | 'partial repair' | 'old messages' | 'restart' | 'power failure',
-    missed = 0,
-  ): Drive =>
+  (fault: 'none' | 'partial repair' | 'old messages' | 'restart' | 'power failure', missed = 0): Drive =>
   (cluster, random) => {
     const [first, second] = cluster.settle();
     // A deposed leader has entries to replace, and a follower only lacks some.
-    const behind = random.pick([first, first, second]);
-    cluster.cutOff(behind);
-    if (behind === first) cluster.write(first, random.pick([1, 3, 8, 8 + 2 * missed]));
+    const lagging = random.pick([first, first, second]);
+    cluster.isolate(lagging);
+    if (lagging === first) cluster.write(first, random.pick([1, 3, 8, 8 + 2 * missed]));
     commitMany(cluster, missed + random.pick([0, 1, 1]));
-    const pair = [cluster.leader(), behind];
+    const pair = [cluster.leader(), lagging];
     const other = serversExcept(cluster.servers, ...pair)[0]!;
     const leader = electAmong(cluster, ...pair);
     const follower = serversExcept(pair, leader)[0]!;
     const oldest = cluster.sent(leader, follower) - 2;
     const survivor =
-      !['old messages', 'partial repair'].includes(disturbance) && random.chance(0.3) ? leader : follower;
-    if (disturbance === 'power failure') {
-      if (missed === 0 && random.chance(0.7)) cluster.agree();
+      !['old messages', 'partial repair'].includes(fault) && random.chance(0.3) ? leader : follower;
+    if (fault === 'power failure') {
+      if (missed === 0 && random.chance(0.7)) cluster.converge();
       failPower(cluster, survivor, random.pick(missed > 0 ? [1, 2, 2, 3] : [1, 1, 2]));
-    } else for (let n = random.integer(3); n > 0; n--) cluster.agree();
-    cluster.ask('add x 1', { client: 'writer', to: leader });
+    } else for (let n = random.integer(3); n > 0; n--) cluster.converge();
+    cluster.submit('add x 1', { client: 'writer', to: leader });
     nextCommit(cluster);
     cluster.connect();
-    if (disturbance === 'old messages') {
+    if (fault === 'old messages') {
       for (let nth = Math.min(oldest + 20, cluster.sent(leader, follower)); nth > oldest; nth--)
         cluster.redeliver(leader, follower, 1, nth);
-    } else if (disturbance === 'partial repair') {
+    } else if (fault === 'partial repair') {
       // The two logs diverge after the committed entry, and only the leader's first attempts at a repair arrive.
       cluster.write(leader, random.pick([1, 1, 3]));
       electAmong(cluster, follower, other);
@@ -367,17 +365,17 @@ const bareMajority =
         cluster.redeliver(leader, follower, 1);
         cluster.redeliver(follower, leader, 1);
       }
-    } else if (disturbance !== 'none') cluster.reboot(survivor);
+    } else if (fault !== 'none') cluster.reboot(survivor);
     failOverTo(cluster, survivor, other);
-    if (disturbance === 'power failure') cluster.reboot(survivor);
+    if (fault === 'power failure') cluster.reboot(survivor);
     cluster.connect(...cluster.servers);
-    cluster.agree();
+    cluster.converge();
   };
 
 /** Figure 8 of the paper. With a no-op, it takes a backlog that's longer than a batch. */
 const figure8: Drive = (cluster, random) => {
   const [first, ...others] = cluster.settle();
-  cluster.cutOff(first);
+  cluster.isolate(first);
   cluster.write(first, random.pick([1, 1, 12, 40, 110]));
   const second = electAmong(cluster, ...others);
   const third = serversExcept(others, second)[0]!;
@@ -393,16 +391,16 @@ const figure8: Drive = (cluster, random) => {
 /** An isolated leader receives requests and old acknowledgments, while the others move on. */
 const deposedLeader: Drive = (cluster, random) => {
   const [old, ...others] = cluster.settle();
-  cluster.answered([cluster.ask('get x')]);
-  cluster.cutOff(old);
+  cluster.awaitResponses([cluster.submit('get x')]);
+  cluster.isolate(old);
   cluster.write(old, random.pick([0, 1, 5, 5]));
   const acknowledge = (count: number) =>
     others.forEach((node) => cluster.redeliver(node, old, count, last.get(node)));
   const last = new Map(others.map((node) => [node, cluster.sent(node, old)]));
   // These also keep a leader with check-quorum from stepping down.
-  for (let n = 0; n < 8 && !cluster.within(100, () => others.some(cluster.leads)); n++) acknowledge(1);
+  for (let n = 0; n < 8 && !cluster.waitUpTo(100, () => others.some(cluster.isLeader)); n++) acknowledge(1);
   acknowledge(1);
-  cluster.answered([cluster.ask('add x 1')]);
+  cluster.awaitResponses([cluster.submit('add x 1')]);
   const follower = serversExcept(others, cluster.leader())[0]!;
   cluster.connect();
   cluster.read(old);
@@ -416,13 +414,13 @@ const deposedLeader: Drive = (cluster, random) => {
 /** The others elect a leader and commit a write between two heartbeats, while an acknowledgment is in flight. */
 const delayedAcknowledgment: Drive = (cluster, random) => {
   const [old, voter, rival] = cluster.settle();
-  cluster.cutOff(rival);
+  cluster.isolate(rival);
   cluster.wait(610);
   cluster.do({ kind: 'network', faults: { latency: { kind: 'constant', ms: 1 } } });
   cluster.wait(15);
   cluster.cut(voter, old);
   const sent = cluster.sent(voter, old);
-  cluster.within(110, () => cluster.sent(voter, old) > sent);
+  cluster.waitUpTo(110, () => cluster.sent(voter, old) > sent);
   // The later read must not share this one's round of heartbeats.
   if (random.chance(0.5)) cluster.read(old);
   cluster.wait(3);
@@ -431,7 +429,7 @@ const delayedAcknowledgment: Drive = (cluster, random) => {
   // With pre-vote, a server refuses to vote while it remembers a leader.
   cluster.reboot(voter);
   cluster.redeliver(rival, voter, 1);
-  cluster.answered([cluster.ask('add x 1')]);
+  cluster.awaitResponses([cluster.submit('add x 1')]);
   cluster.read(old);
   cluster.wait(2);
   cluster.redeliver(voter, old, last - sent, last);
@@ -445,15 +443,15 @@ const interruptedTruncation: Drive = (cluster, random) => {
   cluster.write(old, 7, 140);
   cluster.crash(old, victim);
   const leader = electAmong(cluster, ...others);
-  const [ally, voter] = serversExcept(others, leader) as [NodeId, NodeId];
+  const [supporter, voter] = serversExcept(others, leader) as [NodeId, NodeId];
   cluster.crash(voter);
-  cluster.connect(leader, ally, victim);
+  cluster.connect(leader, supporter, victim);
   cluster.write(leader, 2, 15);
   cluster.restart(victim);
   failPower(cluster, victim, random.pick([2, 2, 3, 4]));
-  cluster.within(200, () => !cluster.look(victim));
+  cluster.waitUpTo(200, () => !cluster.inspect(victim));
   cluster.reboot(victim);
-  cluster.agree();
+  cluster.converge();
   electPreferring(cluster, old, victim, voter);
   failOverTo(cluster, old, victim, voter);
 };
@@ -462,26 +460,26 @@ const interruptedTruncation: Drive = (cluster, random) => {
 const reelectedLeader: Drive = (cluster, random) => {
   const [first, stale, ...others] = cluster.settle();
   // The followers drop out one at a time, so their logs can all differ in length.
-  for (const gone of [1, 2]) {
-    cluster.connect(first, stale, ...others.slice(gone));
+  for (const dropped of [1, 2]) {
+    cluster.connect(first, stale, ...others.slice(dropped));
     cluster.write(first, random.pick([0, 1, 1, 2]));
   }
   cluster.connect(first, stale);
   cluster.write(first, 10, 140);
   const last = cluster.sent(stale, first);
   failOverTo(cluster, ...others);
-  cluster.cutOff(stale);
+  cluster.isolate(stale);
   const [second] = cluster.settle();
-  const [ally, voter] = serversExcept(others, second) as [NodeId, NodeId];
+  const [supporter, voter] = serversExcept(others, second) as [NodeId, NodeId];
   // Only `first` reaches a majority.
-  cluster.connect(first, ally, voter);
-  cluster.do({ kind: 'cut', from: ally, to: voter, ways: 'both' });
-  if (!cluster.within(3_000, () => cluster.leads(first))) return;
-  cluster.connect(first, ally);
+  cluster.connect(first, supporter, voter);
+  cluster.do({ kind: 'cut', from: supporter, to: voter, directions: 'both' });
+  if (!cluster.waitUpTo(3_000, () => cluster.isLeader(first))) return;
+  cluster.connect(first, supporter);
   cluster.write(first, 1, 110);
   cluster.redeliver(stale, first, 4, last);
   cluster.wait(60);
-  failOverTo(cluster, ...serversExcept(cluster.servers, first, ally));
+  failOverTo(cluster, ...serversExcept(cluster.servers, first, supporter));
 };
 
 /** A deposed leader's log has a long part that matches the next leader's, and then a part that doesn't. */
@@ -494,10 +492,10 @@ const longBacklog: Drive = (cluster, random) => {
   cluster.write(old, random.pick([2, 30]));
   commitMany(cluster, random.pick([3, 35]));
   // Another leader has to search for the point at which the logs diverge.
-  cluster.agree([]);
+  cluster.converge([]);
   cluster.connect(old, ...(random.chance(0.7) ? serversExcept(others, cluster.leader()) : others));
-  cluster.agree([]);
-  cluster.agree();
+  cluster.converge([]);
+  cluster.converge();
 };
 
 /** Reads and writes throughout, with faults that tend to follow an election or a commit immediately. */
@@ -511,19 +509,19 @@ const randomFaults =
       faults: { loss: random.pick([0, 0.1]), duplication: 0.05, reordering: 0.3 },
     });
     for (let round = 0; round < 40; round++) {
-      cluster.within(400, () => cluster.connected().some(cluster.leads));
-      const leaders = servers.filter(cluster.leads);
+      cluster.waitUpTo(400, () => cluster.connected().some(cluster.isLeader));
+      const leaders = servers.filter(cluster.isLeader);
       for (const to of leaders) {
         const client = random.pick(['c2', 'c3']);
-        if (!pending.has(client) || cluster.isAnswered(pending.get(client)!))
-          pending.set(client, cluster.ask(random.pick(['add x 1', 'add x 1', 'get x']), { client, to }));
+        if (!pending.has(client) || cluster.hasResponse(pending.get(client)!))
+          pending.set(client, cluster.submit(random.pick(['add x 1', 'add x 1', 'get x']), { client, to }));
         if (random.chance(0.3)) cluster.read(to);
         cluster.write(to, random.pick([0, 0, 1, 4]), 0);
       }
       nextCommit(cluster, random.pick([0, 20, 100, 100]));
       const [node, peer] = pickRandomServers(random, servers, 2) as [NodeId, NodeId];
       const action = random.integer(crashes ? 8 : 5);
-      cluster.restart(...servers.filter((each) => !cluster.look(each)));
+      cluster.restart(...servers.filter((each) => !cluster.inspect(each)));
       if (action <= 1) cluster.connect(...pickMajority(cluster, random));
       if (action === 2) cluster.connect(...servers);
       if (action === 3) cluster.cut(node, peer);
@@ -536,11 +534,11 @@ const randomFaults =
     cluster.connect(...pickMajority(cluster, random));
     if (crashes) cluster.reboot(...servers);
     // A leader with small batches can have a long backlog by now.
-    pending.set('c1', cluster.ask('add x 1'));
-    cluster.within(30_000, () => [...pending.values()].every(cluster.isAnswered));
-    cluster.answered([...pending.values()]);
+    pending.set('c1', cluster.submit('add x 1'));
+    cluster.waitUpTo(30_000, () => [...pending.values()].every(cluster.hasResponse));
+    cluster.awaitResponses([...pending.values()]);
     cluster.connect(...servers);
-    cluster.agree([cluster.ask('get x')]);
+    cluster.converge([cluster.submit('get x')]);
   };
 
 /** The run that the statistics measure. Returns what `probe` gave before the load, at the crash and at the end. */
@@ -548,10 +546,10 @@ export function loadAndFailOver<Value>(cluster: Driver, probe: () => Value): [Va
   cluster.settle();
   const start = probe();
   for (let round = 0; round < steadyLoad.rounds; round++)
-    cluster.answered(submitAll(cluster, commands(steadyLoad.clients)));
+    cluster.awaitResponses(submitAll(cluster, commands(steadyLoad.clients)));
   cluster.crash(cluster.leader());
   const crash = probe();
-  cluster.answered([cluster.ask('add x 1')]);
+  cluster.awaitResponses([cluster.submit('add x 1')]);
   return [start, crash, probe()];
 }
 
@@ -572,12 +570,12 @@ export const hostedCases: readonly HostedCase[] = [
       cluster.connect(first, electAmong(cluster, ...others));
       cluster.wait(120);
       // With pre-vote, it takes a majority to become a candidate.
-      const voters = others.filter((node) => !cluster.leads(node));
+      const voters = others.filter((node) => !cluster.isLeader(node));
       cluster.connect(first, ...voters);
       cluster.do({ kind: 'partition', groups: voters.map((node) => [node]) });
-      cluster.within(2_000, () => others.every((node) => cluster.termOf(node) < cluster.termOf(first)));
+      cluster.waitUpTo(2_000, () => others.every((node) => cluster.termOf(node) < cluster.termOf(first)));
       cluster.connect(first, random.pick(voters));
-      others.forEach((node, at) => cluster.redeliver(node, first, 4, last[at]! + 1));
+      others.forEach((node, index) => cluster.redeliver(node, first, 4, last[index]! + 1));
       cluster.wait(700);
     },
     5,
@@ -589,24 +587,27 @@ export const hostedCases: readonly HostedCase[] = [
   }),
   define('applies a write on every server, and reads it', (cluster) => {
     const [, follower] = cluster.settle();
-    cluster.answered([cluster.ask('get x', { to: follower })]);
+    cluster.awaitResponses([cluster.submit('get x', { to: follower })]);
   }),
   define('resends lost entries when no more requests arrive', (cluster, random) => {
     const term = cluster.termOf(cluster.leader());
     const [leader, follower] = cluster.settle();
-    cluster.cutOff(follower);
+    cluster.isolate(follower);
     cluster.write(leader, random.pick([1, 1, 12]), random.pick([45, 90]));
     cluster.rejoin(follower);
     catchUpWhileIdle(cluster, leader, term, follower);
     // Now only the acknowledgments are lost.
     for (const node of serversExcept(cluster.servers, leader)) cluster.cut(node, leader);
-    const request = cluster.ask('add x 1', { client: 'writer', to: leader });
+    const request = cluster.submit('add x 1', { client: 'writer', to: leader });
     cluster.wait(45);
     cluster.connect(...cluster.servers);
-    cluster.until(
+    cluster.waitFor(
       `the leader ${leader} hasn’t responded to request ${request.request} from writer, although all servers are connected`,
       () =>
-        cluster.isAnswered(request) || !cluster.leads(leader) || cluster.termOf(leader) > term || undefined,
+        cluster.hasResponse(request) ||
+        !cluster.isLeader(leader) ||
+        cluster.termOf(leader) > term ||
+        undefined,
     );
   }),
   define('keeps an entry that only a bare majority has', bareMajority('none')),
@@ -616,18 +617,18 @@ export const hostedCases: readonly HostedCase[] = [
   define(
     'serves no stale read when only a minority follows a leader',
     (cluster) => {
-      const [old, ally, ...others] = cluster.settle();
-      cluster.cutOff(old, ally);
+      const [old, supporter, ...others] = cluster.settle();
+      cluster.isolate(old, supporter);
       const last = others.map((node) => cluster.sent(node, old));
       const exchange = () => {
         // Old acknowledgments keep a leader with check-quorum from stepping down.
         others.forEach((node, index) => cluster.redeliver(node, old, 1, last[index]));
-        cluster.redeliver(old, ally, 2);
-        cluster.redeliver(ally, old, 2);
+        cluster.redeliver(old, supporter, 2);
+        cluster.redeliver(supporter, old, 2);
       };
-      for (let n = 0; n < 20 && !cluster.within(40, () => others.some(cluster.leads)); n++) exchange();
+      for (let n = 0; n < 20 && !cluster.waitUpTo(40, () => others.some(cluster.isLeader)); n++) exchange();
       exchange();
-      cluster.answered([cluster.ask('add x 1')]);
+      cluster.awaitResponses([cluster.submit('add x 1')]);
       cluster.read(old);
       for (let n = 0; n < 6; n++) {
         exchange();
@@ -639,14 +640,14 @@ export const hostedCases: readonly HostedCase[] = [
   define('catches up a server whose term is ahead of the leader’s', (cluster) => {
     const [leader, ...others] = cluster.settle();
     const isAhead = (node: NodeId) => cluster.termOf(node) > cluster.termOf(leader);
-    cluster.cutOff(leader);
+    cluster.isolate(leader);
     const last = cluster.sent(others[0], leader);
-    for (let n = 0; n < 12 && !cluster.within(60, () => others.some(isAhead)); n++)
+    for (let n = 0; n < 12 && !cluster.waitUpTo(60, () => others.some(isAhead)); n++)
       cluster.redeliver(others[0], leader, 1, last);
     cluster.connect(leader, ...others.filter((node) => !isAhead(node)));
     cluster.wait(110);
     cluster.connect(...cluster.servers);
-    cluster.agree();
+    cluster.converge();
   }),
   define('keeps what it applied when two old leaders take turns', figure8),
   define('commits nothing in a minority when a leader is elected again', reelectedLeader, 5),
@@ -671,12 +672,12 @@ export const hostedCases: readonly HostedCase[] = [
     cluster.wait(110);
     cluster.redeliver(leader, old, 1);
     cluster.reboot(...cluster.servers);
-    cluster.agree();
+    cluster.converge();
   }),
   define('keeps an entry when one of the two servers that have it restarts', bareMajority('restart')),
   define('keeps the entries that replaced others when it restarts', (cluster, random) => {
     const [old, ...others] = cluster.settle();
-    cluster.cutOff(old);
+    cluster.isolate(old);
     cluster.write(old, random.pick([1, 2, 6]));
     const leader = electAmong(cluster, ...others);
     cluster.connect();
@@ -696,10 +697,10 @@ export const hostedCases: readonly HostedCase[] = [
       commitMany(cluster, 5);
       return Math.max(...cluster.servers.map(cluster.diskBytes));
     });
-    const [early, late] = [Math.max(...sizes.slice(0, 12)), Math.min(...sizes.slice(-6))];
+    const [earlySize, lateSize] = [Math.max(...sizes.slice(0, 12)), Math.min(...sizes.slice(-6))];
     cluster.expect(
-      late < 2 * early,
-      `A disk grew from ${early} bytes after 60 commands to ${sizes.at(-1)} after 200.`,
+      lateSize < 2 * earlySize,
+      `A disk grew from ${earlySize} bytes after 60 commands to ${sizes.at(-1)} after 200.`,
     );
   }),
   define('catches up a server with a snapshot, which survives a restart', bareMajority('restart', 12)),
@@ -715,58 +716,58 @@ export const hostedCases: readonly HostedCase[] = [
     catchUpWhileIdle(cluster, leader, term, follower);
     const last = cluster.sent(leader, follower);
     cluster.reboot(follower);
-    cluster.agree([]);
+    cluster.converge([]);
     if (random.chance(0.5)) {
       // The leader's messages arrive again, from its very first, and the replies are lost.
-      cluster.cutOff(follower);
+      cluster.isolate(follower);
       cluster.redeliver(leader, follower, last, random.pick([last, 1 + random.integer(last)]));
       cluster.rejoin(follower);
-      cluster.agree();
+      cluster.converge();
     }
     failOverTo(cluster, follower, other);
     cluster.redeliver(leader, follower, 6, last);
-    cluster.agree();
+    cluster.converge();
   }),
   define('elects the right leader when a snapshot has replaced a whole log', (cluster, random) => {
     const [leader, follower, other] = cluster.settle();
-    cluster.cutOff(other);
+    cluster.isolate(other);
     commitMany(cluster, random.pick([10, 10, 11]) - cluster.committed());
-    cluster.agree([]);
+    cluster.converge([]);
     if (random.chance(0.5)) cluster.reboot(leader, follower);
     failOverTo(cluster, random.pick([leader, follower]), other);
   }),
   define('continues after a snapshot that ends in an earlier term', (cluster) => {
     const [leader, follower, other] = cluster.settle();
     commitMany(cluster, 9 - cluster.committed());
-    cluster.cutOff(other);
+    cluster.isolate(other);
     cluster.write(leader, 1, 0);
     nextCommit(cluster);
     // The follower learns only from the next leader that entry 10 is committed.
     cluster.crash(follower);
     cluster.rejoin(other);
-    cluster.agree([]);
+    cluster.converge([]);
     cluster.restart(follower);
     failOverTo(cluster, follower, other);
   }),
   define('elects the right leader after a snapshot of an earlier term’s entries', (cluster, random) => {
-    const [old, behind, other] = cluster.settle();
+    const [old, lagging, other] = cluster.settle();
     // With 10 entries, it will take its own snapshot. With 9, it will receive one.
     commitMany(cluster, 9 - cluster.committed());
-    cluster.agree([]);
-    cluster.cutOff(random.pick([other, other, behind]));
+    cluster.converge([]);
+    cluster.isolate(random.pick([other, other, lagging]));
     cluster.write(old, 1, 0);
     nextCommit(cluster);
-    cluster.crash(behind);
+    cluster.crash(lagging);
     cluster.connect(old, other);
-    cluster.agree([]);
+    cluster.converge([]);
     const exceedsBatch = random.chance(0.5);
     commitMany(cluster, exceedsBatch ? 9 : 2);
-    cluster.agree([]);
-    cluster.connect(behind, other);
-    cluster.restart(behind);
-    cluster.within(2_000, () => cluster.applied(behind) >= 10);
-    if (exceedsBatch) electPreferring(cluster, behind, old);
-    failOverTo(cluster, behind, old);
+    cluster.converge([]);
+    cluster.connect(lagging, other);
+    cluster.restart(lagging);
+    cluster.waitUpTo(2_000, () => cluster.applied(lagging) >= 10);
+    if (exceedsBatch) electPreferring(cluster, lagging, old);
+    failOverTo(cluster, lagging, old);
   }),
   define('loses nothing when a snapshot arrives late', bareMajority('old messages', 12)),
   define('keeps the acknowledged entries that follow a snapshot', (cluster, random) => {
@@ -780,22 +781,22 @@ export const hostedCases: readonly HostedCase[] = [
   }),
   define('ignores a snapshot of entries that it has applied, but not compacted', (cluster, random) => {
     // The follower takes its snapshot at entry 14, so it has none when the leader's next one is due.
-    for (const [index, more] of [
+    for (const [index, extra] of [
       [10, 4],
       [20, 2],
     ] as const) {
-      const [leader, follower] = snapshotEarly(cluster, random, index, more);
+      const [leader, follower] = snapshotEarly(cluster, random, index, extra);
       const last = cluster.sent(leader, follower);
       cluster.connect(...cluster.servers);
-      cluster.agree([]);
+      cluster.converge([]);
       cluster.redeliver(leader, follower, 4, last);
     }
-    cluster.agree();
+    cluster.converge();
   }),
   define('loses nothing if the power fails while it takes a snapshot', (cluster, random) => {
     const [leader, follower, other] = cluster.settle();
     const victim = random.pick([leader, follower]);
-    cluster.cutOff(other);
+    cluster.isolate(other);
     commitMany(cluster, random.pick([9, 9, 19]) - cluster.committed());
     // The victim saves the entries first, so that its next saves are for the snapshot.
     cluster.write(leader, random.pick([1, 3]), 15);

@@ -23,38 +23,38 @@ export function createDriver(system: HostedSystem, world: World<HostedState, str
       throw new ClusterTestError(
         `The run had ${world.events} events by ${world.now} ms. Look for messages or timers that trigger each other.`,
       );
-    return system.always!(world);
+    return system.invariant!(world);
   }
   function run(until: Time) {
-    const sentence = world.run({ until, stopIf, budget: Infinity });
-    if (sentence !== undefined) throw new Violation(sentence);
+    const violation = world.run({ until, stopIf, budget: Infinity });
+    if (violation !== undefined) throw new Violation(violation);
   }
   function viewOf(state: unknown) {
     const { role, currentTerm, lastApplied } = state as HostedState;
     return observe({ role, currentTerm, log: [], commitIndex: lastApplied });
   }
   const cluster = createClusterTest(world, run, system.committed, { timeoutMs, viewOf });
-  const leads = (node: NodeId) => world.status(node) === 'up' && world.state(node).role.kind === 'leader';
+  const isLeader = (node: NodeId) => world.status(node) === 'up' && world.state(node).role.kind === 'leader';
   let writes = 0;
 
   /** Stops before any message of the deciding step arrives. It isn't a failure if the condition never holds. */
-  function within(ms: Time, holds: () => boolean): boolean {
-    for (const end = world.now + ms; !holds() && world.now < end;) cluster.wait(3);
-    return holds();
+  function waitUpTo(ms: Time, condition: () => boolean): boolean {
+    for (const end = world.now + ms; !condition() && world.now < end;) cluster.wait(3);
+    return condition();
   }
   /** Connects these servers, and isolates each of the others. */
   function connect(...nodes: readonly NodeId[]) {
-    cluster.cutOff();
+    cluster.isolate();
     const last = world.trace().script.at(-1);
     if (last?.intervention.kind !== 'heal-all') world.do({ kind: 'heal-all' });
-    cluster.cutOff(...serversExcept(world.nodes, ...nodes));
+    cluster.isolate(...serversExcept(world.nodes, ...nodes));
   }
   return {
     ...cluster,
     // Efficiency isn't judged, so the shared cases' message budgets count nothing.
-    traffic: () => countRpcs({ ...world.trace(), events: [] }),
-    leads,
-    within,
+    rpcCounts: () => countRpcs({ ...world.trace(), events: [] }),
+    isLeader,
+    waitUpTo,
     connect,
     now: () => world.now,
     sent: world.sent,
@@ -63,20 +63,20 @@ export function createDriver(system: HostedSystem, world: World<HostedState, str
     applied: (node: NodeId) => world.state(node).lastApplied,
     diskBytes: (node: NodeId) =>
       JSON.stringify([...system.processes.get(node)!.disk].filter(([, value]) => value !== null)).length,
-    cut: (from: NodeId, to: NodeId) => world.do({ kind: 'cut', from, to, ways: 'one' }),
+    cut: (from: NodeId, to: NodeId) => world.do({ kind: 'cut', from, to, directions: 'one' }),
     /** Commits a write, and returns the leader followed by the other servers. */
     settle() {
-      cluster.agree();
+      cluster.converge();
       cluster.expect(system.committed() > 0, 'A write received a response, but no server applied an entry.');
       const leader = cluster.leader();
       return [leader, ...serversExcept(world.nodes, leader)] as unknown as Servers;
     },
     /** Sends distinct writes that are never retried. */
     write(to: NodeId, count = 1, waitMs = 45) {
-      for (let n = 0; n < count; n++) cluster.ask(`set y ${++writes}`, { client: 'writer', to });
+      for (let n = 0; n < count; n++) cluster.submit(`set y ${++writes}`, { client: 'writer', to });
       cluster.wait(waitMs);
     },
-    read: (to: NodeId) => void cluster.ask('get x', { client: 'reader', to }),
+    read: (to: NodeId) => void cluster.submit('get x', { client: 'reader', to }),
     /** Delivers copies of a link's `count` messages up to number `last`, whether or not they arrived before. */
     redeliver(from: NodeId, to: NodeId, count: number, last = world.sent(from, to)) {
       for (let nth = Math.max(1, last - count + 1); nth <= last; nth++)

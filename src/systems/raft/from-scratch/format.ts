@@ -28,10 +28,14 @@ export function formatData(value: unknown, maxItems = 4, hidden: readonly unknow
   if (hidden.length > 7 || hidden.includes(value)) return '…';
   if (Object.keys(value).join() === 'clientId,seq,command') return `“${(value as ClientRequest).command}”`;
   const format = (item: unknown) => formatData(item, maxItems, [...hidden, value]);
-  const list = <Item>(items: Item[], max: number, each: (item: Item) => string) =>
+  const list = <Item>(items: Item[], max: number, formatItem: (item: Item) => string) =>
     items.length <= Math.max(max, maxItems) + 1
-      ? items.map(each)
-      : [each(items[0]!), `…${items.length - max} more`, ...items.slice(items.length + 1 - max).map(each)];
+      ? items.map(formatItem)
+      : [
+          formatItem(items[0]!),
+          `…${items.length - max} more`,
+          ...items.slice(items.length + 1 - max).map(formatItem),
+        ];
   if (Array.isArray(value) || value instanceof Set) {
     const items = [...value];
     // A list that starts with a primitive can be a tuple.
@@ -65,7 +69,7 @@ export const hostedDescription: SystemDescription<HostedState, unknown, string, 
   message: (message) => ({ text: formatData(message, 1).replace(/^\{(.*)\}$/, '$1') }),
   response: (reply) => ({
     text: formatResult(reply),
-    drawn: reply.kind === 'not-leader' ? 'routine' : undefined,
+    visibility: reply.kind === 'not-leader' ? 'routine' : undefined,
   }),
   state: ({ role, currentTerm, lastApplied }) => ({
     role: role.kind === 'leader' ? 'leader' : undefined,

@@ -29,8 +29,8 @@ export function hostedSystem(
   let monitor = createMonitor();
   const system: System<HostedState, unknown, string, Reply> = {
     nodes: ['n1', 'n2', 'n3'],
-    keepsMessages: true,
-    clients: { ...retryingClients, retryAfter: 300, tries: 1_000, withoutRetries },
+    retainsMessages: true,
+    clients: { ...retryingClients, retryAfter: 300, maxAttempts: 1_000, withoutRetries },
     program(node, scenario) {
       monitor = createMonitor();
       const snapshotEvery = scenario?.title === withoutSnapshots ? 1_000_000 : snapshotThresholdEntries;
@@ -54,12 +54,12 @@ export function hostedSystem(
         },
       };
     },
-    always: (world) => monitor.check(world),
-    inTheEnd(trace, world) {
-      const sentence = findsStalls && findStall(trace, world, monitor.log.length);
-      if (sentence) return { kind: 'broken', sentence };
+    invariant: (world) => monitor.check(world),
+    finalCheck(trace, world) {
+      const message = findsStalls && findStall(trace, world, monitor.log.length);
+      if (message) return { kind: 'violated', message };
       const entries = Array.from(monitor.log, (each) => (each?.request ? entryOf(each.request) : undefined));
-      return checkLinearizability(trace, { entries, isCertain: false });
+      return checkLinearizability(trace, { entries, isReliable: false });
     },
   };
   return { ...system, processes, committed: () => monitor.log.length };
@@ -71,15 +71,15 @@ const globals = globalThis as unknown as Record<'Math' | 'Date' | 'console', Rec
 
 /** `withFakeGlobals` would take longer than the step itself. */
 function withGlobals<Result>(random: unknown, now: unknown, log: unknown, run: () => Result): Result {
-  const { Math: math, Date: date, console: output } = globals;
-  const real = [math['random'], date['now'], output['log']];
+  const { Math: math, Date: date, console: logger } = globals;
+  const originals = [math['random'], date['now'], logger['log']];
   math['random'] = random;
   date['now'] = now;
-  output['log'] = log;
+  logger['log'] = log;
   try {
     return run();
   } finally {
-    [math['random'], date['now'], output['log']] = real;
+    [math['random'], date['now'], logger['log']] = originals;
   }
 }
 
@@ -133,8 +133,8 @@ function createMonitor() {
       highestTerms.set(id, Math.max(currentTerm, highestTerms.get(id) ?? 0));
       // After a crash within the step, some of its calls never took effect.
       if (world.status(id) === 'down') continue;
-      const sentence = checkTerm(world, id, state) ?? checkCalls(world, id, state);
-      if (sentence) return sentence;
+      const violation = checkTerm(world, id, state) ?? checkCalls(world, id, state);
+      if (violation) return violation;
     }
     return undefined;
   }

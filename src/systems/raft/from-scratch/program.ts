@@ -1,6 +1,6 @@
 import * as sim from '../../../sim/effects.ts';
 import type { Effect, Input, NodeId, Program } from '../../../sim/index.ts';
-import { takeOnce, type ReplicatedState } from '../sessions.ts';
+import { applyOnce, type ReplicatedState } from '../sessions.ts';
 import type { ClientRequest, StateMachine } from '../staged-server/types.ts';
 import type { Reply } from '../types.ts';
 import type { Host, ServerClass } from './host.ts';
@@ -8,7 +8,7 @@ import type { Host, ServerClass } from './host.ts';
 export type HostCall = Effect<unknown, Reply>;
 
 /** A tombstone: the simulated disk can't remove a key, and `null` is a value, as in `votedFor`. */
-const deleted = '(deleted)';
+const tombstone = '(deleted)';
 
 /** What the host has observed of a server. */
 export interface HostedState {
@@ -70,14 +70,14 @@ export function hostedProgram(
     init: (id, nodes) =>
       stateOf(processes.set(id, createProcess(id, nodes, machine, snapshotEvery)).get(id)!),
     step({ id }, input) {
-      const running = processes.get(id)!;
+      const instance = processes.get(id)!;
       if (input.kind === 'start') {
         for (const [key, value] of Object.entries(input.disk))
-          if (value !== deleted) running.disk.set(key, value);
-        running.server = new (loadClass())(running.host);
-      } else if (handle(running.server!, input) instanceof Promise)
+          if (value !== tombstone) instance.disk.set(key, value);
+        instance.server = new (loadClass())(instance.host);
+      } else if (handle(instance.server!, input) instanceof Promise)
         throw new Error('A handler can’t be async. Handle the reply to a message in onMessage.');
-      const state = stateOf(running);
+      const state = stateOf(instance);
       // Crash points count effects, so a note among them would let logging change the run.
       return { state, effects: state.calls.filter(({ kind }) => kind !== 'note') };
     },
@@ -95,7 +95,7 @@ function handle(
 
 /** The host validates each call immediately, so that the error's stack has the learner's line. */
 function createProcess(id: NodeId, nodes: readonly NodeId[], machine: StateMachine, snapshotEvery: number) {
-  const emit = (call: HostCall) => void running.calls.push(call);
+  const emit = (call: HostCall) => void instance.calls.push(call);
   const host: Host = {
     id,
     peers: nodes.filter((node) => node !== id),
@@ -113,55 +113,55 @@ function createProcess(id: NodeId, nodes: readonly NodeId[], machine: StateMachi
     cancelTimer: (name) => emit(sim.cancelTimer(name)),
     save(key, value) {
       const saved = copy(value);
-      if (saved === undefined) running.disk.delete(key);
-      else running.disk.set(key, saved);
-      emit(sim.persist(key, saved === undefined ? deleted : saved));
+      if (saved === undefined) instance.disk.delete(key);
+      else instance.disk.set(key, saved);
+      emit(sim.persist(key, saved === undefined ? tombstone : saved));
     },
-    load: (key) => copy(running.disk.get(key)) as never,
-    apply(index, given) {
-      if (index !== running.lastApplied + 1)
+    load: (key) => copy(instance.disk.get(key)) as never,
+    apply(index, rawRequest) {
+      if (index !== instance.lastApplied + 1)
         throw new Error(
-          `${id} applied entry ${index}, but its state machine needs entry ${running.lastApplied + 1}.`,
+          `${id} applied entry ${index}, but its state machine needs entry ${instance.lastApplied + 1}.`,
         );
-      const request = given ? requestIn('apply', given) : null;
+      const request = rawRequest ? validateRequest('apply', rawRequest) : null;
       let result: Reply = { kind: 'done', output: null };
       if (request) {
-        const after = takeOnce(machine, running.replicated, entryOf(request), Infinity);
-        running.replicated = { machine: after.machine, sessions: after.sessions };
+        const after = applyOnce(machine, instance.replicated, entryOf(request), Infinity);
+        instance.replicated = { machine: after.machine, sessions: after.sessions };
         result = after.reply;
       }
-      emit(sim.apply(++running.lastApplied, { request, result } satisfies AppliedEntry));
+      emit(sim.apply(++instance.lastApplied, { request, result } satisfies AppliedEntry));
       return { ...result };
     },
     read: ({ command }) => ({
       kind: 'done',
-      output: machine.apply(running.replicated.machine, command).output,
+      output: machine.apply(instance.replicated.machine, command).output,
     }),
     respond(request, result) {
-      const { clientId, seq } = requestIn('respond', request);
+      const { clientId, seq } = validateRequest('respond', request);
       if (!result?.kind) throw new Error('host.respond needs the result of host.apply or host.read.');
       emit(sim.reply({ client: clientId, request: seq }, copy(result) as Reply));
     },
     redirect: (request, leader) => host.respond(request, { kind: 'not-leader', leader: leader ?? null }),
     snapshot() {
-      host.log(`host.snapshot() covers entries up to ${running.lastApplied}`);
-      return JSON.stringify([running.lastApplied, running.replicated]);
+      host.log(`host.snapshot() covers entries up to ${instance.lastApplied}`);
+      return JSON.stringify([instance.lastApplied, instance.replicated]);
     },
     restore(snapshot) {
       if (!/^\[\d+,\{.*\}\]$/s.test(snapshot))
         throw new Error('host.restore needs exactly the string that host.snapshot returned.');
       const [index, replicated] = JSON.parse(snapshot) as [number, ReplicatedState<unknown>];
-      if (index < running.lastApplied)
+      if (index < instance.lastApplied)
         throw new Error(
-          `${id} restored a snapshot up to entry ${index} after applying entry ${running.lastApplied}.`,
+          `${id} restored a snapshot up to entry ${index} after applying entry ${instance.lastApplied}.`,
         );
-      Object.assign(running, { lastApplied: index, lastRestored: index, replicated });
+      Object.assign(instance, { lastApplied: index, lastRestored: index, replicated });
       host.log(`host.restore() loads entries up to ${index}`);
     },
     log: (text) => emit(sim.note(String(text))),
   };
   const replicated = { machine: machine.initial, sessions: [] };
-  const running: ServerProcess = {
+  const instance: ServerProcess = {
     host,
     disk: new Map(),
     calls: [],
@@ -169,10 +169,10 @@ function createProcess(id: NodeId, nodes: readonly NodeId[], machine: StateMachi
     lastRestored: 0,
     replicated,
   };
-  return running;
+  return instance;
 }
 
-function requestIn(method: string, request: ClientRequest): ClientRequest {
+function validateRequest(method: string, request: ClientRequest): ClientRequest {
   if (typeof request?.command !== 'string' || !request.clientId || request.seq === undefined)
     throw new Error(
       `host.${method} needs a request as onRequest received it, with clientId, seq and command.`,

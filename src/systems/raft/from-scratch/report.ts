@@ -7,7 +7,7 @@ import {
   type NodeId,
   type Trace,
 } from '../../../sim/index.ts';
-import { nameOperation } from '../../../sim/linearizability/history.ts';
+import { formatOperation } from '../../../sim/linearizability/history.ts';
 import { ClusterTestError } from '../cluster-tests/cluster-test.ts';
 import type { Reply } from '../types.ts';
 import { formatCall, formatData, formatResult } from './format.ts';
@@ -36,33 +36,33 @@ export function reportFailedCase(
   const system = hostedSystem(loadClass);
   const options = { checks: false, budget: events + 100 };
   const { trace, world, failure, error: thrown } = runScenario(system, scenario, options);
-  const head = [
-    `With seed ${scenario.seed}: ${failure && (!thrown || thrown.cause) ? failure.sentence : error.message}`,
+  const header = [
+    `With seed ${scenario.seed}: ${failure && (!thrown || thrown.cause) ? failure.message : error.message}`,
   ];
   if (!failure && !(error instanceof ClusterTestError))
-    head.push(
+    header.push(
       'This didn’t happen again when the run was repeated. Look for state outside the instance, such as a top-level variable.',
     );
-  if (thrown?.cause) head.push(describeStack(thrown.stack ?? ''));
-  const ends = world.nodes.map((node) => {
-    const running = system.processes.get(node)!;
+  if (thrown?.cause) header.push(describeStack(thrown.stack ?? ''));
+  const finalStates = world.nodes.map((node) => {
+    const instance = system.processes.get(node)!;
     const { role, currentTerm, lastApplied } = world.state(node);
     const status = world.status(node) === 'down' ? 'down, ' : role.kind === 'leader' ? 'leader, ' : '';
     const fields =
-      fieldsOf(running, 3).join(' ') || `no public fields, and saved ${formatData(running.disk)}`;
+      fieldsOf(instance, 3).join(' ') || `no public fields, and saved ${formatData(instance.disk)}`;
     return truncateWithEllipsis(
       `At the end, ${node} (${status}term ${currentTerm}, applied ${lastApplied}, timers [${runningTimers(trace, node).join(' ')}]) has ${fields}`,
       Math.floor(3_300 / world.nodes.length),
     );
   });
   // A line that ends with a colon separates the remarks above from the history.
-  if (head.length > 1) head.push('What happened:');
+  if (header.length > 1) header.push('What happened:');
   const steps = timeline(trace, system).map((step) => ({
     ...step,
     text: truncateWithEllipsis(step.text, 300),
   }));
   return {
-    message: [...head, ...ends].join('\n'),
+    message: [...header, ...finalStates].join('\n'),
     steps,
     logged: steps.filter(({ isLogged }) => isLogged).map(({ text }) => text),
     cause: thrown ?? error.cause,
@@ -76,12 +76,12 @@ export function reportFailedCase(
           init,
           step(state, input) {
             const result = step(state, input);
-            const running = system.processes.get(node)!;
+            const instance = system.processes.get(node)!;
             // A change can be in the part of a value that isn't printed.
-            const after = fieldsOf(running, Infinity);
+            const after = fieldsOf(instance, Infinity);
             changes.set(
               result.state,
-              fieldsOf(running, 6)
+              fieldsOf(instance, 6)
                 .filter((_, index) => input.kind === 'start' || !before.includes(after[index]!))
                 .join(' '),
             );
@@ -138,21 +138,21 @@ function timeline(
   const [lines, lateMessages, elections]: [ReportStep[], ReportStep[], ReportStep[]] = [[], [], []];
   const operationNames = new Map(
     historyOf(trace).flatMap((operation) =>
-      [operation.asked, operation.answered].map((end) => [
+      [operation.invocation, operation.response].map((end) => [
         end?.order,
         [
-          nameOperation(operation),
-          ...(operation.answered ? [] : [`“${operation.command}” has reached ${operation.client}`]),
+          formatOperation(operation),
+          ...(operation.response ? [] : [`“${operation.command}” has reached ${operation.client}`]),
         ],
       ]),
     ),
   );
-  const losesOne = trace.script.some(({ intervention }) => intervention.kind === 'lose');
+  const hasScriptedLoss = trace.script.some(({ intervention }) => intervention.kind === 'lose');
   let committed = 0;
   let links = describeLinks(nodes, cuts);
   for (const [index, event] of events.entries()) {
-    const add = (text: string, marks?: Omit<ReportStep, 'at' | 'text'>) =>
-      lines.push({ at: event.at, text: `${event.at}ms  ${text}`, ...marks });
+    const add = (text: string, flags?: Omit<ReportStep, 'at' | 'text'>) =>
+      lines.push({ at: event.at, text: `${event.at}ms  ${text}`, ...flags });
     const addFault = (text: string) => add(text, { isKey: true });
     const next = events[index + 1];
     if (event.kind === 'cut' || event.kind === 'heal') {
@@ -174,7 +174,7 @@ function timeline(
         `${event.node} receives the result of #${event.request} from ${event.from}: ${formatResult(event.reply as Reply)}`,
         { names: operationNames.get(index) },
       );
-    if (event.kind === 'lose' && event.why === 'loss' && losesOne)
+    if (event.kind === 'lose' && event.reason === 'loss' && hasScriptedLoss)
       addFault(
         `what ${event.node} sent to ${event.to} is lost: ${formatData(sent.get(event.id)!.message, 1)}`,
       );
@@ -183,11 +183,11 @@ function timeline(
       add(`  what ${event.node} sent to ${event.to} at ${sent.get(event.id)!.at}ms is lost`);
     if (event.kind === 'crash') {
       const calls = states.get(event.node)?.calls.filter(({ kind }) => kind !== 'note') ?? [];
-      const [done, lost] = event.effects
+      const [lastCall, lostCalls] = event.effects
         ? [calls[event.effects.done - 1], calls.slice(event.effects.done)]
         : [];
-      addFault(`${event.node} crashes${done ? ` right after it ${formatCall(done, 1)}` : ''}`);
-      for (const call of lost ?? [])
+      addFault(`${event.node} crashes${lastCall ? ` right after it ${formatCall(lastCall, 1)}` : ''}`);
+      for (const call of lostCalls ?? [])
         if (changes || call.kind === 'persist')
           addFault(`the crash comes before ${event.node} ${formatCall(call, 1)}`);
     }
@@ -199,14 +199,14 @@ function timeline(
 
     const { node } = event;
     const before = states.get(node);
-    const after = next?.kind === 'broke' ? undefined : (event.state as HostedState | undefined);
+    const after = next?.kind === 'error' ? undefined : (event.state as HostedState | undefined);
     if (after) states.set(node, after);
     let end = index + 1;
     while (events[end] && !['start', 'timer', 'deliver', 'crash'].includes(events[end]!.kind)) end++;
     const crash = events[end];
-    let left = crash?.kind === 'crash' && crash.effects ? crash.effects.done : Infinity;
+    let callsLeft = crash?.kind === 'crash' && crash.effects ? crash.effects.done : Infinity;
     const calls = (after ?? processes.get(node)!).calls.filter(
-      ({ kind }) => (kind === 'note' ? left : --left) >= 0,
+      ({ kind }) => (kind === 'note' ? callsLeft : --callsLeft) >= 0,
     );
     const applied = calls.filter((call) => call.kind === 'apply');
     const response = calls.find((call) => call.kind === 'reply' && call.reply.kind === 'done');
@@ -257,7 +257,7 @@ function timeline(
     for (const call of calls)
       if (changes || call.kind === 'note')
         add(`  ${node} ${formatCall(call, 6)}`, { isLogged: call.kind === 'note' });
-    if (left >= 0 && changes?.get(after)) add(`  ${node} now has ${changes.get(after)}`);
+    if (callsLeft >= 0 && changes?.get(after)) add(`  ${node} now has ${changes.get(after)}`);
   }
   const [from, until] = findRepetitions(trace) ?? [0, 0];
   const isRepetition = ({ at }: ReportStep) => at > from && at < until;
@@ -284,10 +284,10 @@ function describeLinks(nodes: readonly NodeId[], cuts: ReadonlySet<string>): str
     );
     groups = [...groups.filter((group) => !joined.includes(group)), [...joined.flat(), node]];
   }
-  const inside = [...cuts].filter((cut) =>
+  const innerCuts = [...cuts].filter((cut) =>
     groups.some((group) => cut.split('→').every((end) => group.includes(end))),
   );
-  const shape =
+  const topology =
     groups.length > 1 ? `split into ${groups.map((group) => `[${group.join(' ')}]`).join(' ')}` : 'connected';
-  return `the network is ${shape}${inside.length > 0 ? `, with ${inside.join(', ')} cut` : ''}`;
+  return `the network is ${topology}${innerCuts.length > 0 ? `, with ${innerCuts.join(', ')} cut` : ''}`;
 }

@@ -80,8 +80,8 @@ function attempt(
     const cluster = createDriver(system, world);
     cluster.wait(0);
     drive(cluster);
-    const result = system.inTheEnd!(world.trace(), world);
-    if (result.kind === 'broken') throw new Violation(result.sentence);
+    const result = system.finalCheck!(world.trace(), world);
+    if (result.kind === 'violated') throw new Violation(result.message);
     return undefined;
   } catch (error) {
     if (!(error instanceof Violation || error instanceof ClusterTestError || error instanceof WorldError))

@@ -25,7 +25,7 @@ export function findStall(
   for (const fault of faults.slice(faults.findLastIndex(({ kind }) => kind === 'heal-all') + 1)) {
     if (fault.kind === 'cut') return undefined;
     if (fault.kind !== 'partition') continue;
-    const [largest] = fault.groups.toSorted((one, other) => other.length - one.length);
+    const [largest] = fault.groups.toSorted((a, b) => b.length - a.length);
     connected = connected.filter((node) => largest!.includes(node));
   }
   const isUnreliable = faults.some(
@@ -34,18 +34,18 @@ export function findStall(
   if (isUnreliable || world.now < since + timeoutMs || 2 * connected.length <= world.nodes.length)
     return undefined;
 
-  const although = `at ${world.now} ms, although [${connected.join(' ')}] have been connected since ${since} ms.`;
+  const context = `at ${world.now} ms, although [${connected.join(' ')}] have been connected since ${since} ms.`;
   if (connected.every((node) => world.state(node).role.kind !== 'leader'))
-    return `The majority has no leader ${although}`;
+    return `The majority has no leader ${context}`;
   const requests = historyOf<string, unknown>(trace).filter(
-    ({ client, asked }) => !withoutRetries.includes(client) && asked.at + timeoutMs <= world.now,
+    ({ client, invocation }) => !withoutRetries.includes(client) && invocation.at + timeoutMs <= world.now,
   );
-  const waiting = requests.find(({ answered }) => !answered);
-  if (waiting) return `No response to “${waiting.command}” has reached ${waiting.client} ${although}`;
-  const behind = connected.find((node) => world.state(node).lastApplied < committed);
+  const pending = requests.find(({ response }) => !response);
+  if (pending) return `No response to “${pending.command}” has reached ${pending.client} ${context}`;
+  const lagging = connected.find((node) => world.state(node).lastApplied < committed);
   // Without a no-op, a leader needs a new write to learn what's committed.
-  if (!behind || !requests.some(({ asked }) => asked.at >= since + 500)) return undefined;
-  return `Entry ${committed} is committed, but ${behind} hasn’t applied it ${although}`;
+  if (!lagging || !requests.some(({ invocation }) => invocation.at >= since + 500)) return undefined;
+  return `Entry ${committed} is committed, but ${lagging} hasn’t applied it ${context}`;
 }
 
 /**

@@ -9,23 +9,23 @@ const runs = 9;
 const { rounds, clients } = steadyLoad;
 
 /** Describes the cost of a correct server beside the reference's, one sentence per line. */
-export function compareWithReference(own: ServerClass): string[] {
-  const results = [own, RaftServer].map((Server) =>
-    Array.from({ length: runs }, (_, at) => measure(Server, at + 1)),
+export function compareWithReference(solution: ServerClass): string[] {
+  const results = [solution, RaftServer].map((Server) =>
+    Array.from({ length: runs }, (_, index) => measure(Server, index + 1)),
   );
-  function both(name: keyof ReturnType<typeof measure>, digits: number, unit = '') {
-    const [yours, ours] = results.map((all) =>
-      all
+  function compare(name: keyof ReturnType<typeof measure>, digits: number, unit = '') {
+    const [actual, reference] = results.map((samples) =>
+      samples
         .map((run) => run[name])
         .sort((a, b) => a - b)
         [runs >> 1]!.toFixed(digits),
     );
-    return `${yours}${unit} (reference: ${ours}${unit})`;
+    return `${actual}${unit} (reference: ${reference}${unit})`;
   }
   return [
-    `Failover, from the leader’s crash to the next committed write: ${both('failoverMs', 0, ' ms')}.`,
-    `Messages per commit: ${both('messages', 1)}.`,
-    `Bytes of JSON per commit: ${both('bytes', 0)}.`,
+    `Failover, from the leader’s crash to the next committed write: ${compare('failoverMs', 0, ' ms')}.`,
+    `Messages per commit: ${compare('messages', 1)}.`,
+    `Bytes of JSON per commit: ${compare('bytes', 0)}.`,
     `These are medians of ${runs} runs with 3 servers and ${clients} clients, and aren’t graded.`,
   ];
 }

@@ -23,7 +23,7 @@ export function environmentFaults(random: Random, servers: readonly NodeId[]): S
     scriptLine(0, { kind: 'disk', faults: disk }),
     ...skewedServers.map((node) => {
       const faults = {
-        ahead: randomBetween(random, -500, 500),
+        offset: randomBetween(random, -500, 500),
         drift: randomBetween(random, -100_000, 100_000),
       };
       return scriptLine(0, { kind: 'clock', node, faults });
@@ -35,14 +35,14 @@ export function environmentFaults(random: Random, servers: readonly NodeId[]): S
 export function randomFaults(random: Random, servers: readonly NodeId[]): ScriptLine[] {
   return (['crashes', 'pauses', 'cuts', 'partitions'] as const).flatMap((of) => {
     if (random.chance(0.5)) return [];
-    const lasting = random.pick<readonly [Time, Time]>([
+    const duration = random.pick<readonly [Time, Time]>([
       [10, 100],
       [100, 400],
       [300, 1_000],
     ]);
     // With more servers, it takes more faults to hit one that matters.
     const every = Math.ceil((random.pick([150, 300, 600]) * 4) / servers.length);
-    return [scriptLine(0, { kind: 'random-faults', of, every, lasting, until: faultsEndMs })];
+    return [scriptLine(0, { kind: 'random-faults', of, every, duration, until: faultsEndMs })];
   });
 }
 

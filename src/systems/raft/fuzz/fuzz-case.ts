@@ -23,7 +23,7 @@ export interface RaftFuzzCase {
    */
   readonly mustRecover: boolean;
   /** The script lines that end all faults. */
-  readonly healing: Script;
+  readonly healScript: Script;
 }
 
 /** The times by which most clusters have recovered, and by which all of them must have, in milliseconds. */
@@ -40,8 +40,8 @@ export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
   const random = randomStream(seed, 'raft storm');
   const size = random.pick([3, 3, 3, 4, 5, 5, 5, 6, 7]);
   const changesMembers = random.chance(0.5);
-  const servers = names('n', Math.min(7, size + (changesMembers ? random.integer(3) : 0)));
-  const clients = names('c', 2 + random.integer(4));
+  const servers = nodeIds('n', Math.min(7, size + (changesMembers ? random.integer(3) : 0)));
+  const clients = nodeIds('c', 2 + random.integer(4));
   const targetsLeaders = random.chance(0.5);
   const faultsAndRequests = [
     ...environmentFaults(random, servers),
@@ -51,11 +51,11 @@ export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
     ...adminActions(random, servers, changesMembers),
     ...clientRequests(random, clients, servers),
   ];
-  const healing = healAll(servers, faultsAndRequests);
-  const script = [...faultsAndRequests, ...healing].sort((one, other) => one.at - other.at);
+  const healScript = healAll(servers, faultsAndRequests);
+  const script = [...faultsAndRequests, ...healScript].sort((a, b) => a.at - b.at);
   const preVote = random.chance(targetsLeaders ? 0.2 : 0.7);
   return {
-    healing,
+    healScript,
     mustRecover: preVote || !changesMembers,
     cluster: {
       servers,
@@ -77,8 +77,8 @@ export function generateRaftFuzzCase(seed: number): RaftFuzzCase {
   };
 }
 
-const names = (letter: string, count: number): NodeId[] =>
-  Array.from({ length: count }, (_, index) => `${letter}${index + 1}`);
+const nodeIds = (prefix: string, count: number): NodeId[] =>
+  Array.from({ length: count }, (_, index) => `${prefix}${index + 1}`);
 
 /**
  * The script lines that end all faults. A server can still have a scheduled crash that waits for an effect,
@@ -90,7 +90,7 @@ export const healAll = (servers: readonly NodeId[], script: readonly ScriptLine[
   ...servers.map((node) => scriptLine(faultsEndMs, { kind: 'resume', node })),
   ...servers
     .filter((node) =>
-      script.some(({ intervention: action }) => action.kind === 'crash' && action.node === node),
+      script.some(({ intervention }) => intervention.kind === 'crash' && intervention.node === node),
     )
     .flatMap((node) => [
       scriptLine(faultsEndMs, { kind: 'restart', node }),

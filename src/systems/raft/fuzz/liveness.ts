@@ -18,11 +18,11 @@ export function findLivenessViolation(trace: Trace, world: World): string | unde
       null,
     );
   if (leader === null) return `At ${world.now}ms, long after the last fault, there is no leader.`;
-  const behind = servers.find(
+  const lagging = servers.find(
     ({ self, commitIndex }) => leader.members.includes(self) && commitIndex < leader.commitIndex - maxLag,
   );
-  if (behind)
-    return `At ${world.now}ms, long after the last fault, ${behind.self} has commit index ${behind.commitIndex}, but the leader ${leader.self} has ${leader.commitIndex}.`;
+  if (lagging)
+    return `At ${world.now}ms, long after the last fault, ${lagging.self} has commit index ${lagging.commitIndex}, but the leader ${leader.self} has ${leader.commitIndex}.`;
   return findPendingRequest(trace);
 }
 
@@ -30,12 +30,12 @@ export function findLivenessViolation(trace: Trace, world: World): string | unde
 const maxLag = 2;
 
 function findPendingRequest({ events }: Trace): string | undefined {
-  const open = new Map<string, string>();
+  const pending = new Map<string, string>();
   for (const event of events) {
     if (event.kind === 'invoke')
-      open.set(`${event.node} ${event.request}`, `that ${event.node} sent at ${event.at}ms`);
-    if (event.kind === 'return') open.delete(`${event.node} ${event.request}`);
+      pending.set(`${event.node} ${event.request}`, `that ${event.node} sent at ${event.at}ms`);
+    if (event.kind === 'return') pending.delete(`${event.node} ${event.request}`);
   }
-  const [first] = open.values();
+  const [first] = pending.values();
   return first && `The request ${first} has no response, long after the last fault.`;
 }

@@ -30,18 +30,18 @@ export function adminActions(
   const adminRequest = (at: Time, text: string) =>
     scriptLine(at, { kind: 'request', client: 'admin', to: random.pick(servers), command: text });
   /** Adds lines at random times, but only in some fuzz cases. */
-  const sometimes = (
+  const maybeLines = (
     chance: number,
-    every: readonly Time[],
+    meanGaps: readonly Time[],
     lineAt: (at: Time) => ScriptLine,
-  ): ScriptLine[] => (random.chance(chance) ? randomTimes(random, random.pick(every)).map(lineAt) : []);
+  ): ScriptLine[] => (random.chance(chance) ? randomTimes(random, random.pick(meanGaps)).map(lineAt) : []);
   return [
-    ...sometimes(0.4, [100, 300], (at) =>
+    ...maybeLines(0.4, [100, 300], (at) =>
       scriptLine(at, { kind: 'fire', node: random.pick(servers), timer: 'election' }),
     ),
-    ...sometimes(0.5, [50, 200], (at) => adminRequest(at, 'snapshot')),
-    ...sometimes(0.3, [200, 500], (at) => adminRequest(at, `transfer to ${random.pick(servers)}`)),
-    ...sometimes(changesMembers ? 1 : 0, [60, 120, 250], (at) =>
+    ...maybeLines(0.5, [50, 200], (at) => adminRequest(at, 'snapshot')),
+    ...maybeLines(0.3, [200, 500], (at) => adminRequest(at, `transfer to ${random.pick(servers)}`)),
+    ...maybeLines(changesMembers ? 1 : 0, [60, 120, 250], (at) =>
       adminRequest(at, randomMembershipChange(random, servers)),
     ),
   ];

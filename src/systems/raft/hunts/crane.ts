@@ -5,7 +5,7 @@ import type { Hunt } from './hunt.ts';
 export const crane: Hunt = {
   name: 'crane',
   cluster: { entriesPerMessage: 1 },
-  promise: 'All servers apply the same commands in the same order.',
+  guarantee: 'All servers apply the same commands in the same order.',
   bug: {
     name: 'commits up to the end of its log, past the last entry that’s known to match the leader’s',
     rules: () => {

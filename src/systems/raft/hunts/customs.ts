@@ -4,7 +4,7 @@ import type { Hunt } from './hunt.ts';
 export const customs: Hunt = {
   name: 'customs',
   cluster: {},
-  promise: 'An acknowledged write is never lost.',
+  guarantee: 'An acknowledged write is never lost.',
   bug: {
     // This bug was found in an open-source library, which never compared the index.
     name: 'votes for a candidate with the same last term, even if its log is shorter',

@@ -4,12 +4,12 @@ import type { Hunt } from './hunt.ts';
 export const dryDock: Hunt = {
   name: 'dry-dock',
   cluster: { servers: ['n1', 'n2', 'n3', 'n4', 'n5'], members: ['n1', 'n2', 'n3'] },
-  promise: 'An acknowledged write is never lost, even when servers join or leave.',
+  guarantee: 'An acknowledged write is never lost, even when servers join or leave.',
   bug: {
     name: 'starts a second membership change before the first is committed',
     rules: {
       // BEGIN SWITCH: bug
-      refuseChange: (log, commitIndex, currentTerm) =>
+      validateChange: (log, commitIndex, currentTerm) =>
         termAt(log, commitIndex) === currentTerm ? null : 'Not yet.',
       // END SWITCH
     },

@@ -4,7 +4,7 @@ import type { Hunt } from './hunt.ts';
 export const ferry: Hunt = {
   name: 'ferry',
   cluster: { servers: ['n1', 'n2', 'n3', 'n4', 'n5'] },
-  promise: 'Each term has at most one leader.',
+  guarantee: 'Each term has at most one leader.',
   bug: {
     name: 'counts every response as a vote, even a duplicate from the same voter',
     rules: {

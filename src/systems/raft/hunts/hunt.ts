@@ -11,7 +11,7 @@ export interface Hunt {
   /** The servers, and the options that differ from the defaults for hunts. */
   readonly cluster: RaftClusterOptions;
   /** The guarantee that the bug violates, as one sentence. */
-  readonly promise: string;
+  readonly guarantee: string;
   /** The bug. Its code is between `BEGIN SWITCH: bug` and `END SWITCH` in the hunt's file. */
   readonly bug: InjectedBug;
 }

@@ -19,16 +19,16 @@ export interface InjectedBug {
   /** Faulty replacements for some of the rules. */
   readonly rules?: Partial<Rules> | ((cluster: RaftClusterOptions) => Partial<Rules>);
   /** Wraps a server, to change what it receives, sends or stores. */
-  readonly around?: (server: KeyValueServer) => KeyValueServer;
+  readonly wrap?: (server: KeyValueServer) => KeyValueServer;
 }
 
 /** A cluster whose servers have the given bug, if there is one. */
 export function clusterWithBug(
   options: RaftClusterOptions,
-  { rules, around }: Partial<InjectedBug> = {},
+  { rules, wrap }: Partial<InjectedBug> = {},
 ): Cluster {
   const system = raftSystem({ ...options, rules: typeof rules === 'function' ? rules(options) : rules });
-  return around ? { ...system, program: (node) => around(system.program(node)) } : system;
+  return wrap ? { ...system, program: (node) => wrap(system.program(node)) } : system;
 }
 
 /** A wrapper that transforms a server's inputs before the server handles them. */

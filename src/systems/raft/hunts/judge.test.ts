@@ -8,7 +8,7 @@ import { createHuntTests } from './judge.ts';
 function problemOf(text: string, hunt: Hunt = huntNamed('lighthouse')) {
   for (const find of Object.values(createHuntTests(hunt, text).tests)) {
     const problem = find();
-    if (problem) return { ...problem, sentence: problem.sentence.replace(/\/lab\/#\S+$/, '/lab/#…') };
+    if (problem) return { ...problem, message: problem.message.replace(/\/lab\/#\S+$/, '/lab/#…') };
   }
   return undefined;
 }
@@ -70,36 +70,36 @@ describe('a solution is rejected', () => {
       undefined,
       /^This run is too large: 5000/,
     ],
-  ])('if it %s', (_name, text, line, sentence) => {
+  ])('if it %s', (_name, text, line, message) => {
     expect(problemOf(text)).toEqual({
       ...(line !== undefined && { line }),
-      sentence: expect.stringMatching(sentence),
+      message: expect.stringMatching(message),
     });
   });
 
   it('if the cluster keeps every guarantee, and the message summarizes the run', () => {
-    expect(problemOf('crash n1\nat 10ms restart n1\nuntil 100ms')?.sentence).toBe(
+    expect(problemOf('crash n1\nat 10ms restart n1\nuntil 100ms')?.message).toBe(
       'No guarantee was violated in 100 ms. No leader was elected.\nOpen in the cluster lab: /lab/#…',
     );
-    const cutOff = `fire election of n1
+    const partitioned = `fire election of n1
 at 100ms partition n1 | n2 n3
 client c1 sends set x 1 to n1
 at 300ms fire election of n2
 at 400ms heal everything
 until 1s`;
-    expect(problemOf(cutOff, huntNamed('warehouse'))?.sentence).toMatch(
+    expect(problemOf(partitioned, huntNamed('warehouse'))?.message).toMatch(
       /^No guarantee was violated in 1000 ms\. n1 was leader from \d+ ms and n2 from \d+ ms\. At \d+ ms n1 lost an entry\.\n/,
     );
   });
 
   it('if a majority is down, which violates no guarantee', () => {
-    expect(problemOf('crash n1\ncrash n3\nuntil 1s')?.sentence).toContain(
+    expect(problemOf('crash n1\ncrash n3\nuntil 1s')?.message).toContain(
       'At the end, n1 and n3 are down. No cluster can respond without a majority, so that isn’t a bug. Restart a server.',
     );
   });
 
   it('if a correct cluster violates a guarantee, too', () => {
-    expect(problemOf(tooManyClients)?.sentence).toMatch(
+    expect(problemOf(tooManyClients)?.message).toMatch(
       /^This scenario also violates a guarantee on a correct cluster\. Linearizability: c1’s “add x 1” .* your scenario has 5\. Use fewer clients\.\nOpen in/,
     );
   });
@@ -108,11 +108,11 @@ until 1s`;
     // A single server appends, commits and compacts in one step, so the checker never sees its log. With the
     // bug, a read adds 1.
     const rules = {
-      takeOnce(machine, before, entry, maxSessions) {
-        const taken = standardRules.takeOnce(machine, before, entry, maxSessions);
+      applyOnce(machine, before, entry, maxSessions) {
+        const applied = standardRules.applyOnce(machine, before, entry, maxSessions);
         const isRead = String(entry.command).startsWith('get');
         const add = `add x 1` as typeof entry.command;
-        return isRead ? { ...taken, machine: machine.apply(taken.machine, add).state } : taken;
+        return isRead ? { ...applied, machine: machine.apply(applied.machine, add).state } : applied;
       },
     } satisfies Hunt['bug']['rules'];
     const unseen: Hunt = {
@@ -125,17 +125,17 @@ until 1s`;
         '\n',
       );
     const concurrentRequests = `at 400ms ${requests(12, (index) => `set x ${index * 10}`)}\nat 500ms ${requests(2, () => 'get x')}\nuntil 1s`;
-    expect(problemOf(concurrentRequests, unseen)?.sentence).toMatch(
+    expect(problemOf(concurrentRequests, unseen)?.message).toMatch(
       /^The checker couldn’t decide whether this cluster violates a guarantee\. .* Send fewer concurrent commands.*\nOpen in/,
     );
   });
 
   it('if only a correct cluster violates a guarantee', () => {
     const rules = {
-      takeOnce: (...[machine, before, entry]) => standardRules.takeOnce(machine, before, entry, 1_000),
+      applyOnce: (...[machine, before, entry]) => standardRules.applyOnce(machine, before, entry, 1_000),
     } satisfies Hunt['bug']['rules'];
     const harmless = { ...huntNamed('lighthouse'), bug: { name: 'remembers more clients', rules } };
-    expect(problemOf(tooManyClients, harmless)?.sentence).toMatch(
+    expect(problemOf(tooManyClients, harmless)?.message).toMatch(
       /^This scenario violates a guarantee only on the correct cluster, not on the buggy one\. Linearizability: /,
     );
   });

@@ -19,40 +19,40 @@ interface HuntRun {
   readonly scenario: Scenario;
   readonly run: ScenarioRun;
   /** Names the guarantee, if one is violated. */
-  readonly checkResult: CheckResult<{ readonly promise: string } & Partial<LinearizabilityViolation>>;
+  readonly checkResult: CheckResult<{ readonly guarantee: string } & Partial<LinearizabilityViolation>>;
 }
 
 /** The runs of a scenario on the hunt's cluster, and on the same cluster without the bug. */
 export interface HuntRuns {
-  readonly hunted: HuntRun;
+  readonly buggy: HuntRun;
   readonly repaired: HuntRun;
 }
 
 /** Whether only the cluster with the bug violates a guarantee. */
-export const isSolved = ({ hunted, repaired }: HuntRuns): boolean =>
-  hunted.checkResult.kind === 'broken' && repaired.checkResult.kind === 'kept';
+export const isSolved = ({ buggy, repaired }: HuntRuns): boolean =>
+  buggy.checkResult.kind === 'violated' && repaired.checkResult.kind === 'ok';
 
 /** Runs a scenario on both clusters. Returns the problem instead if it can't be run. */
 export function runHunt(hunt: Hunt, text: string): HuntRuns | HuntProblem {
   const scenario = parseHuntScenario(hunt, text);
-  if ('sentence' in scenario) return scenario;
+  if ('message' in scenario) return scenario;
   try {
     return runOnBothClusters(hunt, scenario);
   } catch (error) {
-    if (error instanceof WorldError) return { sentence: error.message };
+    if (error instanceof WorldError) return { message: error.message };
     throw error;
   }
 }
 
 function runOnBothClusters(hunt: Hunt, scenario: Scenario): HuntRuns | HuntProblem {
-  const hunted = runOnCluster(hunt, scenario, false);
+  const buggy = runOnCluster(hunt, scenario, false);
   const repaired = runOnCluster(hunt, scenario, true);
-  const oversized = [hunted, repaired].find(exceedsEventLimit);
+  const oversized = [buggy, repaired].find(exceedsEventLimit);
   return oversized
     ? {
-        sentence: `This run is too large: ${huntLimits.events} events by ${oversized.run.world.now} ms. Send fewer requests, or end the run earlier.`,
+        message: `This run is too large: ${huntLimits.events} events by ${oversized.run.world.now} ms. Send fewer requests, or end the run earlier.`,
       }
-    : { hunted, repaired };
+    : { buggy, repaired };
 }
 
 function runOnCluster(hunt: Hunt, solution: Scenario, isRepaired: boolean): HuntRun {
@@ -68,58 +68,58 @@ function runOnCluster(hunt: Hunt, solution: Scenario, isRepaired: boolean): Hunt
  * @returns the run up to the second leader of a term, or undefined if none is elected
  */
 export function runUntilTwoLeaders(hunt: Hunt, scenario: Scenario): HuntRun | undefined {
-  const promise = 'Election Safety';
+  const guarantee = 'Election Safety';
   let check: ReturnType<typeof watchInvariants> | undefined;
-  const { inTheEnd: _, ...system } = buildHuntSystem(hunt);
-  system.always = (world) => {
+  const { finalCheck: _, ...system } = buildHuntSystem(hunt);
+  system.invariant = (world) => {
     const violation = (check ??= watchInvariants(world))();
-    return violation?.invariant === promise ? violation.sentence : undefined;
+    return violation?.invariant === guarantee ? violation.message : undefined;
   };
   const run = runScenario(system, scenario, { budget: huntLimits.events });
   const { checkResult } = run;
-  return checkResult.kind === 'broken' && checkResult.of === 'always'
-    ? { scenario, run, checkResult: { ...checkResult, promise } }
+  return checkResult.kind === 'violated' && checkResult.source === 'invariant'
+    ? { scenario, run, checkResult: { ...checkResult, guarantee } }
     : undefined;
 }
 
 function checkResultOf({ checkResult, trace }: ScenarioRun): HuntRun['checkResult'] {
-  if (checkResult.kind !== 'broken') return checkResult;
-  if (checkResult.of === 'inTheEnd') return { ...checkResult, promise: 'Linearizability' };
-  return { ...checkResult, promise: findViolation(trace)?.invariant ?? 'Simulator rules' };
+  if (checkResult.kind !== 'violated') return checkResult;
+  if (checkResult.source === 'finalCheck') return { ...checkResult, guarantee: 'Linearizability' };
+  return { ...checkResult, guarantee: findViolation(trace)?.invariant ?? 'Simulator rules' };
 }
 
 const exceedsEventLimit = ({ run }: HuntRun): boolean => run.world.events >= huntLimits.events;
 
 /** The problem with a scenario in which the buggy cluster doesn't violate a guarantee. */
-function checkBuggyRun({ hunted, repaired }: HuntRuns): HuntProblem | undefined {
-  if (hunted.checkResult.kind === 'broken') return undefined;
-  if (hunted.checkResult.kind === 'unknown')
+function checkBuggyRun({ buggy, repaired }: HuntRuns): HuntProblem | undefined {
+  if (buggy.checkResult.kind === 'violated') return undefined;
+  if (buggy.checkResult.kind === 'unknown')
     return {
-      sentence: `The checker couldn’t decide whether this cluster violates a guarantee. ${describeRun(hunted)}`,
+      message: `The checker couldn’t decide whether this cluster violates a guarantee. ${describeRun(buggy)}`,
     };
-  if (repaired.checkResult.kind === 'broken')
+  if (repaired.checkResult.kind === 'violated')
     return {
-      sentence: `This scenario violates a guarantee only on the correct cluster, not on the buggy one. ${describeRun(repaired)}`,
+      message: `This scenario violates a guarantee only on the correct cluster, not on the buggy one. ${describeRun(repaired)}`,
     };
-  const { world } = hunted.run;
+  const { world } = buggy.run;
   const down = world.nodes.filter((node) => world.status(node) === 'down');
   const advice =
     2 * down.length >= world.nodes.length
       ? ` At the end, ${down.join(' and ')} ${down.length === 1 ? 'is' : 'are'} down. No cluster can respond without a majority, so that isn’t a bug. Restart a server.`
       : '';
   return {
-    sentence: `No guarantee was violated in ${world.now} ms. ${summarizeRun(hunted.run.trace)}${advice}${labLinkLine(hunted)}`,
+    message: `No guarantee was violated in ${world.now} ms. ${summarizeRun(buggy.run.trace)}${advice}${labLinkLine(buggy)}`,
   };
 }
 
 /** The problem with a scenario in which the correct cluster violates a guarantee too, or might. */
 function checkCorrectRun({ repaired }: HuntRuns): HuntProblem | undefined {
-  if (repaired.checkResult.kind === 'kept') return undefined;
-  const what =
-    repaired.checkResult.kind === 'broken'
+  if (repaired.checkResult.kind === 'ok') return undefined;
+  const summary =
+    repaired.checkResult.kind === 'violated'
       ? 'This scenario also violates a guarantee on a correct cluster.'
       : 'The checker couldn’t decide whether this scenario violates a guarantee on a correct cluster.';
-  return { sentence: `${what} ${describeRun(repaired)}` };
+  return { message: `${summary} ${describeRun(repaired)}` };
 }
 
 /**
@@ -128,17 +128,17 @@ function checkCorrectRun({ repaired }: HuntRuns): HuntProblem | undefined {
  */
 function describeRun(huntRun: HuntRun): string {
   const { checkResult, scenario } = huntRun;
-  const promise = checkResult.kind === 'broken' ? `${checkResult.promise}: ` : '';
-  const why = checkResult.kind === 'kept' ? '' : checkResult.sentence;
+  const guarantee = checkResult.kind === 'violated' ? `${checkResult.guarantee}: ` : '';
+  const reason = checkResult.kind === 'ok' ? '' : checkResult.message;
   const { script } = scenario;
   const clients = new Set(
-    script.flatMap(({ intervention: what }) => (what.kind === 'request' ? [what.client] : [])),
+    script.flatMap(({ intervention }) => (intervention.kind === 'request' ? [intervention.client] : [])),
   );
   const advice =
     clients.size > maxHuntClients
       ? ` The cluster keeps sessions for ${maxHuntClients} clients, but your scenario has ${clients.size}. Use fewer clients.`
       : '';
-  return `${promise}${why}${advice}${labLinkLine(huntRun)}`;
+  return `${guarantee}${reason}${advice}${labLinkLine(huntRun)}`;
 }
 
 /**
@@ -146,7 +146,7 @@ function describeRun(huntRun: HuntRun): string {
  * which can be long after the wrong response.
  */
 export const eventsUntilViolation = ({ run, checkResult }: HuntRun): number =>
-  checkResult.kind === 'broken' && checkResult.event !== undefined
+  checkResult.kind === 'violated' && checkResult.event !== undefined
     ? checkResult.event + 1
     : run.trace.events.length;
 
@@ -156,7 +156,7 @@ export const eventsUntilViolation = ({ run, checkResult }: HuntRun): number =>
 function labLinkLine(huntRun: HuntRun): string {
   const { scenario, run, checkResult } = huntRun;
   const event = eventsUntilViolation(huntRun);
-  const moment = checkResult.kind === 'broken' && { event, time: run.trace.events[event - 1]!.at };
+  const moment = checkResult.kind === 'violated' && { event, time: run.trace.events[event - 1]!.at };
   return `\nOpen in the cluster lab: ${labPath}${labHash({ scenario: printScenario(scenario), ...moment })}`;
 }
 
@@ -173,10 +173,10 @@ export function createHuntTests(hunt: Hunt, text: string): HuntTests {
   let result: HuntRuns | HuntProblem | undefined;
   const testWith = (find: (runs: HuntRuns) => HuntProblem | undefined) => () => {
     result ??= runHunt(hunt, text);
-    return 'sentence' in result ? result : find(result);
+    return 'message' in result ? result : find(result);
   };
   return {
-    todo: 'sentence' in parseHuntScenario(hunt, text) ? undefined : todoIn(text),
+    todo: 'message' in parseHuntScenario(hunt, text) ? undefined : todoIn(text),
     tests: {
       buggyCluster: testWith(checkBuggyRun),
       correctCluster: testWith(checkCorrectRun),

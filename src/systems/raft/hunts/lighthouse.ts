@@ -4,7 +4,7 @@ import type { Hunt } from './hunt.ts';
 export const lighthouse: Hunt = {
   name: 'lighthouse',
   cluster: {},
-  promise: 'Each term has at most one leader.',
+  guarantee: 'Each term has at most one leader.',
   bug: {
     name: 'doesn’t persist its vote',
     rules: {

@@ -10,28 +10,28 @@ const describeMinimized = (text: string, maxAttempts?: number) => {
   return result && describeMinimization(result);
 };
 
-const four = 'fire election of n1\nat 5ms fire election of n3\nat 12ms crash n2\nrestart n2';
-const nine = `client c1 sends set x 1 to n1\n${four}
+const fourActions = 'fire election of n1\nat 5ms fire election of n3\nat 12ms crash n2\nrestart n2';
+const nineActions = `client c1 sends set x 1 to n1\n${fourActions}
 at 200ms cut n1 -> n3
 at 300ms heal everything
 client c2 sends get x to n2
 at 400ms crash n3`;
 
 it('reports how many of a solution’s actions are needed', () => {
-  expect(describeMinimized(`${nine}\nuntil 1s`)).toBe('Your scenario has 9 actions. It only needs 4.');
+  expect(describeMinimized(`${nineActions}\nuntil 1s`)).toBe('Your scenario has 9 actions. It only needs 4.');
 });
 
 it('reports that all are needed only if the search finished', () => {
-  expect(describeMinimized(`${four}\nuntil 1s`)).toBe(
+  expect(describeMinimized(`${fourActions}\nuntil 1s`)).toBe(
     'Your scenario has 4 actions, and all of them are needed.',
   );
-  expect(describeMinimized(`${four}\nuntil 1s`, 3)).toBe(
+  expect(describeMinimized(`${fourActions}\nuntil 1s`, 3)).toBe(
     'Your scenario has 4 actions. We didn’t find a shorter one.',
   );
-  const shorter = four.split('\n').map((_, at) => four.split('\n').toSpliced(at, 1).join('\n'));
+  const shorter = fourActions.split('\n').map((_, at) => fourActions.split('\n').toSpliced(at, 1).join('\n'));
   for (const text of shorter) {
-    const judged = runHunt(lighthouse, `${text}\nuntil 1s`);
-    expect('hunted' in judged && isSolved(judged), text).toBe(false);
+    const runs = runHunt(lighthouse, `${text}\nuntil 1s`);
+    expect('buggy' in runs && isSolved(runs), text).toBe(false);
   }
 });
 

@@ -32,30 +32,32 @@ export function* minimizeSolution(
   const solution = parseHuntScenario(hunt, text);
   const solves = (text: string) => {
     const runs = runHunt(hunt, text);
-    return 'hunted' in runs && isSolved(runs);
+    return 'buggy' in runs && isSolved(runs);
   };
-  if ('sentence' in solution || !solves(text)) return null;
-  let tries = 0;
+  if ('message' in solution || !solves(text)) return null;
+  let attempts = 0;
   const minimal = yield* ddmin(solution.script, function* (script: Script): Steps<boolean> {
-    if (tries++ >= maxAttempts) return false;
+    if (attempts++ >= maxAttempts) return false;
     yield;
     return solves(printScenario({ ...solution, script }));
   });
   return {
     originalLength: solution.script.length,
     minimalLength: minimal.length,
-    isComplete: tries <= maxAttempts,
+    isComplete: attempts <= maxAttempts,
   };
 }
 
 /** The feedback that a learner sees about the length of their solution. */
 export function describeMinimization({
-  originalLength: taken,
-  minimalLength: enough,
-  isComplete: isSure,
+  originalLength,
+  minimalLength,
+  isComplete,
 }: MinimizationResult): string {
-  const summary = `Your scenario has ${taken} ${taken === 1 ? 'action' : 'actions'}`;
-  if (enough < taken) return `${summary}. It only needs ${enough}.`;
-  if (!isSure) return `${summary}. We didn’t find a shorter one.`;
-  return taken === 1 ? `${summary}, which is the minimum.` : `${summary}, and all of them are needed.`;
+  const summary = `Your scenario has ${originalLength} ${originalLength === 1 ? 'action' : 'actions'}`;
+  if (minimalLength < originalLength) return `${summary}. It only needs ${minimalLength}.`;
+  if (!isComplete) return `${summary}. We didn’t find a shorter one.`;
+  return originalLength === 1
+    ? `${summary}, which is the minimum.`
+    : `${summary}, and all of them are needed.`;
 }

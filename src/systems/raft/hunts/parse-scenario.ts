@@ -4,7 +4,7 @@ import { huntSystemName, buildHuntSystem } from './hunts.ts';
 
 /** Why a scenario isn't a solution, and the line that causes it, if there is one. */
 export interface HuntProblem {
-  readonly sentence: string;
+  readonly message: string;
   /** The first line is 1. */
   readonly line?: number;
 }
@@ -17,7 +17,7 @@ export const huntLimits = { lines: 60, until: 10_000, events: 5_000 };
 
 /** Parses a learner's scenario. Returns the problem instead if it can't run on the hunt's cluster. */
 export function parseHuntScenario(hunt: Hunt, text: string): Scenario | HuntProblem {
-  if (text.trim() === '') return { sentence: 'This file is empty. Reset restores the starter code.' };
+  if (text.trim() === '') return { message: 'This file is empty. Reset restores the starter code.' };
   const { nodes, readCommand } = buildHuntSystem(hunt);
   try {
     const scenario = parseScenario(text, { nodes, readCommand });
@@ -25,8 +25,8 @@ export function parseHuntScenario(hunt: Hunt, text: string): Scenario | HuntProb
   } catch (error) {
     if (!(error instanceof ScenarioError)) throw error;
     const [first, ...others] = error.problems;
-    const more = others.map(({ line, sentence }) => `Line ${line}: ${sentence}`);
-    return { line: first!.line, sentence: [first!.sentence, ...more].join('\n') };
+    const otherMessages = others.map(({ line, message }) => `Line ${line}: ${message}`);
+    return { line: first!.line, message: [first!.message, ...otherMessages].join('\n') };
   }
 }
 
@@ -37,35 +37,35 @@ function validate(
   text: string,
 ): HuntProblem | undefined {
   const lineMatching = (pattern: RegExp) => text.split('\n').findIndex((line) => pattern.test(line)) + 1;
-  const own = huntSystemName(hunt);
-  if (system !== '' && system !== own)
+  const expected = huntSystemName(hunt);
+  if (system !== '' && system !== expected)
     return {
       line: lineMatching(/^\s*system\b/),
-      sentence: `This bug hunt uses a different cluster. Write: system ${own}`,
+      message: `This bug hunt uses a different cluster. Write: system ${expected}`,
     };
   if (nodes.length > 0 && nodes.toSorted().join() !== servers.join())
     return {
       line: lineMatching(/^\s*nodes\b/),
-      sentence: `This cluster has the servers ${servers.join(', ')}. Delete the line “nodes …”.`,
+      message: `This cluster has the servers ${servers.join(', ')}. Delete the line “nodes …”.`,
     };
   const unknownNode = findUnknownNode(script, servers);
   if (unknownNode !== undefined)
     return {
       line: lineMatching(new RegExp(`^[^#]*\\b${unknownNode}\\b`)),
-      sentence: `There is no server ${unknownNode}, and no client of this name sends a request. The servers are ${servers.join(', ')}.`,
+      message: `There is no server ${unknownNode}, and no client of this name sends a request. The servers are ${servers.join(', ')}.`,
     };
   if (until === null)
     return {
-      sentence: 'This run would never end, because a leader sends heartbeats forever. Write: until 1s',
+      message: 'This run would never end, because a leader sends heartbeats forever. Write: until 1s',
     };
   if (until > huntLimits.until)
     return {
       line: lineMatching(/^\s*until\b/),
-      sentence: `This run is too long. The limit is ${huntLimits.until / 1000} seconds. Write: until 1s`,
+      message: `This run is too long. The limit is ${huntLimits.until / 1000} seconds. Write: until 1s`,
     };
   return script.length > huntLimits.lines
     ? {
-        sentence: `This scenario has ${script.length} commands, but the limit is ${huntLimits.lines}. Remove the ones that aren’t needed to trigger the bug.`,
+        message: `This scenario has ${script.length} commands, but the limit is ${huntLimits.lines}. Remove the ones that aren’t needed to trigger the bug.`,
       }
     : undefined;
 }
@@ -77,13 +77,14 @@ function validate(
 function findUnknownNode(script: Scenario['script'], servers: readonly NodeId[]): NodeId | undefined {
   const known = new Set([
     ...servers,
-    ...script.flatMap(({ intervention: action }) => (action.kind === 'request' ? [action.client] : [])),
+    ...script.flatMap(({ intervention }) => (intervention.kind === 'request' ? [intervention.client] : [])),
   ]);
   return script
-    .flatMap(({ intervention: action }): readonly NodeId[] => {
-      if (action.kind === 'partition') return action.groups.flat();
-      if (action.kind === 'network') return action.link ? [action.link.from, action.link.to] : [];
-      return 'from' in action ? [action.from, action.to] : [];
+    .flatMap(({ intervention }): readonly NodeId[] => {
+      if (intervention.kind === 'partition') return intervention.groups.flat();
+      if (intervention.kind === 'network')
+        return intervention.link ? [intervention.link.from, intervention.link.to] : [];
+      return 'from' in intervention ? [intervention.from, intervention.to] : [];
     })
     .find((name) => !known.has(name));
 }

@@ -3,7 +3,7 @@ import type { Hunt } from './hunt.ts';
 import { mapServerInputs, type KeyValueInput } from './inject-bug.ts';
 
 /** Changes a snapshot that arrives from another server. */
-export const snapshotArrives = (change: (snapshot: RaftSnapshot<KeyValues>) => RaftSnapshot<KeyValues>) =>
+export const mapSnapshot = (change: (snapshot: RaftSnapshot<KeyValues>) => RaftSnapshot<KeyValues>) =>
   mapServerInputs((input): KeyValueInput => {
     if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
     return { ...input, message: { ...input.message, snapshot: change(input.message.snapshot) } };
@@ -12,11 +12,11 @@ export const snapshotArrives = (change: (snapshot: RaftSnapshot<KeyValues>) => R
 export const pilotBoat: Hunt = {
   name: 'pilot-boat',
   cluster: {},
-  promise: 'A request takes effect only once, however often the client retries it.',
+  guarantee: 'A request takes effect only once, however often the client retries it.',
   bug: {
     name: 'leaves the client sessions out of a snapshot',
     // BEGIN SWITCH: bug
-    around: snapshotArrives((snapshot) => ({ ...snapshot, sessions: [] })),
+    wrap: mapSnapshot((snapshot) => ({ ...snapshot, sessions: [] })),
     // END SWITCH
   },
 };

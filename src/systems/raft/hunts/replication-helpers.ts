@@ -7,7 +7,7 @@ import {
 } from '../index.ts';
 
 /** The result of a follower that has stored a message's entries and now has this log. */
-export const stored = <Command>(
+export const appendSuccess = <Command>(
   log: Log<Command>,
   { prevLogIndex, entries }: AppendEntries<Command>,
 ): AppendEntriesResult<Command> => ({
@@ -25,4 +25,4 @@ export const stored = <Command>(
 export const restartFromMatchIndex: Rules['progressAfter'] = (log, progress, outcome) =>
   outcome.success
     ? standardRules.progressAfter(log, progress, outcome)
-    : { ...progress, nextIndex: Math.max(progress.matchIndex, log.after.index) + 1 };
+    : { ...progress, nextIndex: Math.max(progress.matchIndex, log.base.index) + 1 };

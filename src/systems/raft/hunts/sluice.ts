@@ -3,7 +3,7 @@ import type { Hunt } from './hunt.ts';
 export const sluice: Hunt = {
   name: 'sluice',
   cluster: { servers: ['n1', 'n2', 'n3', 'n4'] },
-  promise: 'Each term has at most one leader.',
+  guarantee: 'Each term has at most one leader.',
   bug: {
     name: 'becomes leader with only half of the votes',
     rules: {

@@ -31,6 +31,6 @@ export function summarizeRun({ events }: Trace): string {
 /** The number of entries that are now neither in the log nor covered by a snapshot. */
 const countLost = (before: RaftServerView['log'], after: RaftServerView['log']): number =>
   before.entries.filter((entry, offset) => {
-    const index = before.after.index + 1 + offset;
-    return index > after.after.index && entryAt(after, index)?.term !== entry.term;
+    const index = before.base.index + 1 + offset;
+    return index > after.base.index && entryAt(after, index)?.term !== entry.term;
   }).length;

@@ -26,11 +26,11 @@ export const respondsImmediately =
 export const ticketOffice: Hunt = {
   name: 'ticket-office',
   cluster: {},
-  promise: 'An acknowledged write is never lost.',
+  guarantee: 'An acknowledged write is never lost.',
   bug: {
     name: 'acknowledges a write before it’s committed',
     // BEGIN SWITCH: bug
-    around: respondsImmediately((command, role) => !command.startsWith('get') && role === 'leader'),
+    wrap: respondsImmediately((command, role) => !command.startsWith('get') && role === 'leader'),
     // END SWITCH
   },
 };

@@ -4,13 +4,13 @@ import type { Hunt } from './hunt.ts';
 export const tollBridge: Hunt = {
   name: 'toll-bridge',
   cluster: {},
-  promise: 'A request takes effect only once, however often the client retries it.',
+  guarantee: 'A request takes effect only once, however often the client retries it.',
   bug: {
     name: 'applies a request every time it appears in the log',
     rules: {
       // BEGIN SWITCH: bug
-      takeOnce: (machine, before, entry, maxSessions) => ({
-        ...standardRules.takeOnce(machine, { ...before, sessions: [] }, entry, maxSessions),
+      applyOnce: (machine, before, entry, maxSessions) => ({
+        ...standardRules.applyOnce(machine, { ...before, sessions: [] }, entry, maxSessions),
         sessions: before.sessions,
       }),
       // END SWITCH

@@ -1,11 +1,11 @@
 import { standardRules } from '../index.ts';
-import { stored } from './replication-helpers.ts';
+import { appendSuccess } from './replication-helpers.ts';
 import type { Hunt } from './hunt.ts';
 
 export const warehouse: Hunt = {
   name: 'warehouse',
   cluster: {},
-  promise: 'If two logs have the same last entry, all earlier entries match too.',
+  guarantee: 'If two logs have the same last entry, all earlier entries match too.',
   bug: {
     name: 'replaces a conflicting entry but keeps the entries after it',
     rules: {
@@ -14,7 +14,7 @@ export const warehouse: Hunt = {
         const appended = standardRules.appendEntries(log, request);
         if (!appended.success || appended.log === log) return appended;
         const tail = log.entries.slice(appended.log.entries.length);
-        return stored({ ...appended.log, entries: [...appended.log.entries, ...tail] }, request);
+        return appendSuccess({ ...appended.log, entries: [...appended.log.entries, ...tail] }, request);
       },
       // END SWITCH
     },

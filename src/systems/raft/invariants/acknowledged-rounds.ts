@@ -10,11 +10,11 @@ export const onlyStartedRoundsAcknowledged = {
 
   /** @param state a server's state. One that has no rounds, such as a learner's, never violates the invariant. */
   check(node: NodeId, state: { readonly role: Partial<Leader> }): string | undefined {
-    const { round, acknowledged } = state.role;
-    if (typeof round !== 'number' || !acknowledged) return undefined;
-    for (const member in acknowledged)
-      if (acknowledged[member]! > round)
-        return `${node} counts round ${acknowledged[member]} as acknowledged by ${member}, but has only started round ${round} in this term.`;
+    const { round, ackedRound } = state.role;
+    if (typeof round !== 'number' || !ackedRound) return undefined;
+    for (const member in ackedRound)
+      if (ackedRound[member]! > round)
+        return `${node} counts round ${ackedRound[member]} as acknowledged by ${member}, but has only started round ${round} in this term.`;
     return undefined;
   },
 };

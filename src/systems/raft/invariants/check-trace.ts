@@ -20,26 +20,26 @@ export function checkEvent(
   checker: InvariantChecker,
 ): InvariantViolation | undefined {
   const event = events[index]!;
-  if (event.kind === 'crash' || event.kind === 'stop') checker.see(event.node, null, event.at);
+  if (event.kind === 'crash' || event.kind === 'stop') checker.check(event.node, null, event.at);
   // If a crash interrupts a step, the server never reaches the state after that step.
-  return 'state' in event && !crashesWithin(events, index)
-    ? checker.see(event.node, event.state, event.at)
+  return 'state' in event && !crashesMidStep(events, index)
+    ? checker.check(event.node, event.state, event.at)
     : undefined;
 }
 
 /** Whether the step that begins with this event ends in a crash. The effects of a step follow it in the trace. */
-function crashesWithin(events: readonly TraceEvent[], index: number): boolean {
+function crashesMidStep(events: readonly TraceEvent[], index: number): boolean {
   const { kind } = events[index]!;
   if (kind !== 'start' && kind !== 'deliver' && kind !== 'timer' && kind !== 'synced') return false;
   for (let next = index + 1; next < events.length; next++) {
     const event = events[next]!;
     if (event.kind === 'crash') return event.effects !== null;
-    if (!effects.has(event.kind)) return false;
+    if (!effectKinds.has(event.kind)) return false;
   }
   return false;
 }
 
-const effects: ReadonlySet<TraceEvent['kind']> = new Set([
+const effectKinds: ReadonlySet<TraceEvent['kind']> = new Set([
   'send',
   'write',
   'sync',

@@ -17,11 +17,11 @@ import { stateMachineSafety } from './state-machine-safety.ts';
 /** The name of a violated invariant, and a description of the violation. */
 export interface InvariantViolation {
   readonly invariant: string;
-  readonly sentence: string;
+  readonly message: string;
 }
 
 /**
- * Checks Raft's invariants during one run. Call `see` after every event. Its cost depends on what has
+ * Checks Raft's invariants during one run. Call `check` after every event. Its cost depends on what has
  * changed, not on the length of the logs.
  */
 export interface InvariantChecker {
@@ -32,7 +32,7 @@ export interface InvariantChecker {
    * Checks the state of a server after an event. The state of a server that is down is null. Each invariant is reported
    * only once, so that it does not hide others.
    */
-  see(node: NodeId, state: unknown, at: Time): InvariantViolation | undefined;
+  check(node: NodeId, state: unknown, at: Time): InvariantViolation | undefined;
 }
 
 /** All committed entries, followed by those that the latest leader has appended. */
@@ -46,7 +46,7 @@ export interface ClusterLog {
    * Whether the log is a reliable record of what took effect: no invariant was violated, and no entry is
    * missing.
    */
-  readonly isCertain: boolean;
+  readonly isReliable: boolean;
 }
 
 export interface CheckerOptions {
@@ -54,11 +54,11 @@ export interface CheckerOptions {
    * Whether to also compare the state machines of servers that have applied the same entries; true by
    * default.
    */
-  readonly machines?: boolean;
+  readonly compareMachines?: boolean;
 }
 
 /** Checks the five properties of Figure 3 and the invariants on which they depend, and reports the first violation. */
-export function createChecker({ machines = true }: CheckerOptions = {}): InvariantChecker {
+export function createChecker({ compareMachines = true }: CheckerOptions = {}): InvariantChecker {
   const committed = createCommitHistory();
   const entries = createEntryHistory();
   const reported = new Set<string>();
@@ -70,14 +70,14 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Invaria
     logMatching(entries),
     stateMachineSafety(committed, entries),
     leaderCompleteness(committed),
-    ...(machines ? [replicaConsistency()] : []),
+    ...(compareMachines ? [replicaConsistency()] : []),
   ];
-  const known = new Map<NodeId, RaftServerView>();
+  const views = new Map<NodeId, RaftServerView>();
 
-  function report(invariant: string, sentence: string): InvariantViolation | undefined {
+  function report(invariant: string, message: string): InvariantViolation | undefined {
     if (reported.has(invariant)) return undefined;
     reported.add(invariant);
-    return { invariant, sentence };
+    return { invariant, message };
   }
 
   function checkRounds(
@@ -86,31 +86,31 @@ export function createChecker({ machines = true }: CheckerOptions = {}): Invaria
     { role }: RaftServerView,
   ): InvariantViolation | undefined {
     if (role !== 'leader') return undefined;
-    const sentence = onlyStartedRoundsAcknowledged.check(node, state as { readonly role: Partial<Leader> });
-    return sentence === undefined ? undefined : report(onlyStartedRoundsAcknowledged.name, sentence);
+    const message = onlyStartedRoundsAcknowledged.check(node, state as { readonly role: Partial<Leader> });
+    return message === undefined ? undefined : report(onlyStartedRoundsAcknowledged.name, message);
   }
 
   return {
     committed,
     log() {
-      const known = Array.from({ length: committed.last }, (_, at) => committed.at(at + 1)?.entry);
-      const log = [...known, ...entries.logUpTo(entries.latest, committed.last + 1)];
-      return { entries: log, isCertain: reported.size === 0 && !log.includes(undefined) };
+      const prefix = Array.from({ length: committed.last }, (_, offset) => committed.at(offset + 1)?.entry);
+      const log = [...prefix, ...entries.logUpTo(entries.latest, committed.last + 1)];
+      return { entries: log, isReliable: reported.size === 0 && !log.includes(undefined) };
     },
-    see(node, state, at) {
+    check(node, state, at) {
       const after = observe(state);
       if (after === null) {
-        if (known.delete(node)) for (const { onDown: down } of invariants) down?.(node);
+        if (views.delete(node)) for (const { onDown } of invariants) onDown?.(node);
         return undefined;
       }
-      const before = known.get(node) ?? null;
+      const before = views.get(node) ?? null;
       if (before !== null && isSame(before, after)) return checkRounds(node, state, after);
       const change = diffServerState(node, at, before, after);
-      known.set(node, after);
+      views.set(node, after);
       let first: InvariantViolation | undefined;
       for (const invariant of invariants) {
-        const sentence = invariant.check(change);
-        if (sentence !== undefined) first ??= report(invariant.name, sentence);
+        const message = invariant.check(change);
+        if (message !== undefined) first ??= report(invariant.name, message);
       }
       return first ?? checkRounds(node, state, after);
     },
@@ -122,23 +122,23 @@ export function watchInvariants(
   world: World,
   checker: InvariantChecker = createChecker(),
 ): () => InvariantViolation | undefined {
-  const seen = world.nodes.map((node) => ({
+  const watched = world.nodes.map((node) => ({
     node,
     view: world.view(node),
     state: null as unknown,
     starts: 0,
   }));
   return () => {
-    for (const last of seen) {
+    for (const last of watched) {
       const { node, view } = last;
       const { starts } = view;
       const state = view.status === 'down' ? null : view.state;
       if (state === last.state && starts === last.starts) continue;
       // The server restarted between two checks, so its earlier state no longer counts.
-      if (starts !== last.starts) checker.see(node, null, world.now);
+      if (starts !== last.starts) checker.check(node, null, world.now);
       last.state = state;
       last.starts = starts;
-      const violation = checker.see(node, state, world.now);
+      const violation = checker.check(node, state, world.now);
       if (violation) return violation;
     }
     return undefined;
@@ -146,11 +146,11 @@ export function watchInvariants(
 }
 
 /** Most messages change a server's state, but often no part of it that an invariant reads. */
-const isSame = (one: RaftServerView, other: RaftServerView): boolean =>
-  one.log === other.log &&
-  one.commitIndex === other.commitIndex &&
-  one.currentTerm === other.currentTerm &&
-  one.role === other.role &&
-  one.votedFor === other.votedFor &&
-  one.lastApplied === other.lastApplied &&
-  one.machine === other.machine;
+const isSame = (a: RaftServerView, b: RaftServerView): boolean =>
+  a.log === b.log &&
+  a.commitIndex === b.commitIndex &&
+  a.currentTerm === b.currentTerm &&
+  a.role === b.role &&
+  a.votedFor === b.votedFor &&
+  a.lastApplied === b.lastApplied &&
+  a.machine === b.machine;

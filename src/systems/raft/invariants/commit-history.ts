@@ -15,8 +15,8 @@ export interface CommitHistory {
 export interface CommitRecord {
   readonly entry: Entry<unknown>;
   /** The term of the first server that knew it to be committed. It can be later than the entry's term. */
-  readonly inTerm: Term;
-  readonly by: NodeId;
+  readonly commitTerm: Term;
+  readonly node: NodeId;
   readonly at: Time;
 }
 

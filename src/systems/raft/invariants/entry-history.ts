@@ -5,7 +5,7 @@ import type { Entry, LogIndex, Position, Term } from '../types.ts';
 /** An entry as it was first seen in a log, and the term of the entry before it. */
 export interface ObservedEntry {
   readonly entry: Entry<unknown>;
-  readonly previous: Term | undefined;
+  readonly prevTerm: Term | undefined;
   readonly node: NodeId;
 }
 
@@ -14,32 +14,32 @@ export interface EntryHistory {
   /** The last entry of the latest term. The log that ends with it contains every committed entry. */
   readonly latest: Position;
   at(index: LogIndex, term: Term): ObservedEntry | undefined;
-  add(index: LogIndex, seen: ObservedEntry): void;
+  add(index: LogIndex, observed: ObservedEntry): void;
   /** A log from index `first` on. Because of Log Matching, its last entry determines all others. */
   logUpTo(last: Position, first: LogIndex): readonly (Entry<unknown> | undefined)[];
 }
 
 export function createEntryHistory(): EntryHistory {
-  const all: ObservedEntry[][] = [];
+  const byIndex: ObservedEntry[][] = [];
   let latest = positionBeforeFirstEntry;
-  const at = (index: LogIndex, term: Term) => all[index]?.find(({ entry }) => entry.term === term);
+  const at = (index: LogIndex, term: Term) => byIndex[index]?.find(({ entry }) => entry.term === term);
   return {
     get latest() {
       return latest;
     },
     at,
-    add(index, seen) {
-      const { term } = seen.entry;
+    add(index, observed) {
+      const { term } = observed.entry;
       if (term > latest.term || (term === latest.term && index > latest.index)) latest = { index, term };
-      (all[index] ??= []).push(seen);
+      (byIndex[index] ??= []).push(observed);
     },
     logUpTo(last, first) {
       const log: (Entry<unknown> | undefined)[] = [];
       let term: Term | undefined = last.term;
       for (let { index } = last; index >= first && term !== undefined; index--) {
-        const seen = at(index, term);
-        log[index - first] = seen?.entry;
-        term = seen?.previous;
+        const observed = at(index, term);
+        log[index - first] = observed?.entry;
+        term = observed?.prevTerm;
       }
       return log;
     },

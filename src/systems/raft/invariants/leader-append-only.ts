@@ -8,7 +8,7 @@ export const leaderAppendOnly = (): Invariant => ({
     if (before?.role !== 'leader' || after.role !== 'leader' || before.currentTerm !== after.currentTerm)
       return undefined;
     if (changedFrom > lastIndex(before.log)) return undefined;
-    const did = changedFrom > lastIndex(after.log) ? 'deleted' : 'overwrote';
-    return `${node}, leader of term ${after.currentTerm}, ${did} entry ${changedFrom} of its own log.`;
+    const verb = changedFrom > lastIndex(after.log) ? 'deleted' : 'overwrote';
+    return `${node}, leader of term ${after.currentTerm}, ${verb} entry ${changedFrom} of its own log.`;
   },
 });

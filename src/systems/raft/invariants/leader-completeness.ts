@@ -17,7 +17,7 @@ export function leaderCompleteness(committed: CommitHistory): Invariant {
   /** Because of Log Matching, a leader that has the last of these entries has all of them. */
   function checkNewLeader(node: NodeId, leader: RaftServerView): string | undefined {
     let last = committed.last;
-    while (last > 0 && !isFromBefore(committed.at(last), leader)) last -= 1;
+    while (last > 0 && !isEarlierTerm(committed.at(last), leader)) last -= 1;
     if (last === 0 || hasEntry(leader, last, committed)) return undefined;
     let first = last;
     while (first > 1 && !hasEntry(leader, first - 1, committed)) first -= 1;
@@ -29,7 +29,7 @@ export function leaderCompleteness(committed: CommitHistory): Invariant {
     for (; checked < committed.last; checked++) {
       for (const [node, leader] of leaders) {
         const commit = committed.at(checked + 1);
-        if (commit && isFromBefore(commit, leader) && !hasEntry(leader, checked + 1, committed))
+        if (commit && isEarlierTerm(commit, leader) && !hasEntry(leader, checked + 1, committed))
           return describeMissing(node, leader, checked + 1, commit);
       }
     }
@@ -50,13 +50,13 @@ export function leaderCompleteness(committed: CommitHistory): Invariant {
   return { name: 'Leader Completeness', check, onDown: (node) => void leaders.delete(node) };
 }
 
-const isFromBefore = (commit: CommitRecord | undefined, leader: RaftServerView): boolean =>
-  commit !== undefined && commit.inTerm < leader.currentTerm;
+const isEarlierTerm = (commit: CommitRecord | undefined, leader: RaftServerView): boolean =>
+  commit !== undefined && commit.commitTerm < leader.currentTerm;
 
 /** An entry that was never observed doesn't count as missing. */
 function hasEntry({ log }: RaftServerView, index: LogIndex, committed: CommitHistory): boolean {
   const commit = committed.at(index);
-  return commit === undefined || index <= log.after.index || termAt(log, index) === commit.entry.term;
+  return commit === undefined || index <= log.base.index || termAt(log, index) === commit.entry.term;
 }
 
 const describeMissing = (

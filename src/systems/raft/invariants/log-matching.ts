@@ -13,22 +13,22 @@ import type { EntryHistory } from './entry-history.ts';
  */
 export function logMatching(entries: EntryHistory): Invariant {
   function checkIndex(index: LogIndex, { node, after: { log } }: ServerStateChange): string | undefined {
-    const entry = log.entries[index - log.after.index - 1]!;
+    const entry = log.entries[index - log.base.index - 1]!;
     const first = entries.at(index, entry.term);
-    const previous = termAt(log, index - 1);
+    const prevTerm = termAt(log, index - 1);
     if (first === undefined) {
-      entries.add(index, { entry, previous, node });
+      entries.add(index, { entry, prevTerm, node });
       return undefined;
     }
-    const where = `entry ${index} of term ${entry.term}`;
+    const entryName = `entry ${index} of term ${entry.term}`;
     const logs =
       first.node === node
         ? `The log of ${node} and an earlier version of it`
         : `The logs of ${first.node} and ${node}`;
     if (!sameEntry(first.entry, entry))
-      return `${logs} both have an ${where}, but it’s “${formatEntry(first.entry)}” in one and “${formatEntry(entry)}” in the other.`;
-    if (first.previous !== previous)
-      return `${logs} both have the ${where}, but the preceding entry is from term ${first.previous} in one and term ${previous} in the other.`;
+      return `${logs} both have an ${entryName}, but it’s “${formatEntry(first.entry)}” in one and “${formatEntry(entry)}” in the other.`;
+    if (first.prevTerm !== prevTerm)
+      return `${logs} both have the ${entryName}, but the preceding entry is from term ${first.prevTerm} in one and term ${prevTerm} in the other.`;
     return undefined;
   }
 

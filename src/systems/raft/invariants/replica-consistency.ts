@@ -31,8 +31,8 @@ const describeDifference = (
   lastApplied: LogIndex,
   machine: unknown,
 ): string => {
-  const shown = [first.machine, machine].map((state) => formatValueCompactly(state, 60));
+  const formatted = [first.machine, machine].map((state) => formatValueCompactly(state, 60));
   return first.node === node
-    ? `After applying entries 1 to ${lastApplied}, the state of ${node} was ${shown[0]} before, but is ${shown[1]} now.`
-    : `After applying entries 1 to ${lastApplied}, the state of ${first.node} is ${shown[0]}, but the state of ${node} is ${shown[1]}.`;
+    ? `After applying entries 1 to ${lastApplied}, the state of ${node} was ${formatted[0]} before, but is ${formatted[1]} now.`
+    : `After applying entries 1 to ${lastApplied}, the state of ${first.node} is ${formatted[0]}, but the state of ${node} is ${formatted[1]}.`;
 };

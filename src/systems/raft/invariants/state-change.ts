@@ -40,7 +40,7 @@ export function diffServerState(
     at,
     before,
     after,
-    changedFrom: before ? firstChange(before, after) : after.log.after.index + 1,
+    changedFrom: before ? firstChange(before, after) : after.log.base.index + 1,
   };
 }
 
@@ -48,19 +48,21 @@ export function diffServerState(
  * The first index at which two logs differ. It skips the entries that the server knew to be committed,
  * because they were checked at that time, so only the few uncommitted entries are compared.
  */
-function firstChange({ log: one, commitIndex }: RaftServerView, { log: other }: RaftServerView): LogIndex {
-  const end = Math.min(lastIndex(one), lastIndex(other));
-  const from = Math.max(one.after.index, other.after.index, commitIndex) + 1;
-  const [oldEntries, newEntries] = [one.entries, other.entries];
-  const [oldFirst, newFirst] = [one.after.index + 1, other.after.index + 1];
+function firstChange(
+  { log: oldLog, commitIndex }: RaftServerView,
+  { log: newLog }: RaftServerView,
+): LogIndex {
+  const end = Math.min(lastIndex(oldLog), lastIndex(newLog));
+  const from = Math.max(oldLog.base.index, newLog.base.index, commitIndex) + 1;
+  const [oldEntries, newEntries] = [oldLog.entries, newLog.entries];
+  const [oldFirst, newFirst] = [oldLog.base.index + 1, newLog.base.index + 1];
   if (oldEntries !== newEntries || oldFirst !== newFirst) {
     for (let index = from; index <= end; index++)
       if (!sameEntry(oldEntries[index - oldFirst]!, newEntries[index - newFirst]!)) return index;
   }
   // If a snapshot covers more than the old log, the entries begin after the snapshot.
-  return Math.max(end, other.after.index) + 1;
+  return Math.max(end, newLog.base.index) + 1;
 }
 
 /** Servers in the same world share entries by reference. Only copies need a deep comparison. */
-export const sameEntry = (one: Entry<unknown>, other: Entry<unknown>): boolean =>
-  one === other || deepEqual(one, other);
+export const sameEntry = (a: Entry<unknown>, b: Entry<unknown>): boolean => a === b || deepEqual(a, b);

@@ -22,7 +22,7 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
     const from = Math.min(before?.commitIndex ?? 0, before?.lastApplied ?? 0, commitIndex) + 1;
     // An entry can be committed and compacted in the same step. A leader never overwrites entries, so its
     // previous log still has them.
-    const compacted = log.after.index < from ? [] : entries.logUpTo(log.after, from);
+    const compacted = log.base.index < from ? [] : entries.logUpTo(log.base, from);
     const previousLog = before !== null && role === 'leader' ? before.log : emptyLog;
     for (let index = from; index <= commitIndex; index++) {
       const entry = entryAt(log, index) ?? compacted[index - from] ?? entryAt(previousLog, index);
@@ -30,7 +30,7 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
       const violation = entry && checkIndex(index, entry, change);
       if (violation !== undefined) return violation;
     }
-    return before?.log.after === log.after ? undefined : checkSnapshot(change);
+    return before?.log.base === log.base ? undefined : checkSnapshot(change);
   }
 
   function checkIndex(
@@ -40,7 +40,7 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
   ): string | undefined {
     const commit = committed.at(index);
     if (commit === undefined) {
-      committed.add(index, { entry, inTerm: after.currentTerm, by: node, at });
+      committed.add(index, { entry, commitTerm: after.currentTerm, node, at });
       return undefined;
     }
     return sameEntry(commit.entry, entry) ? undefined : describeConflict(index, commit, node, after, entry);
@@ -48,10 +48,10 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
 
   /** A snapshot contains no entries, only the index and term of its last one. */
   function checkSnapshot({ node, after: { log } }: ServerStateChange): string | undefined {
-    const { index, term } = log.after;
+    const { index, term } = log.base;
     const commit = committed.at(index);
     if (index === 0 || commit === undefined || commit.entry.term === term) return undefined;
-    return `The snapshot of ${node} ends with entry ${index} of term ${term}, but entry ${index} of term ${commit.entry.term} was committed at ${commit.at}ms by ${commit.by}.`;
+    return `The snapshot of ${node} ends with entry ${index} of term ${term}, but entry ${index} of term ${commit.entry.term} was committed at ${commit.at}ms by ${commit.node}.`;
   }
 
   return { name: 'State Machine Safety', check };
@@ -64,6 +64,6 @@ function describeConflict(
   { lastApplied }: RaftServerView,
   entry: Entry<unknown>,
 ): string {
-  const did = index <= lastApplied ? 'applied' : 'is about to apply';
-  return `${node} ${did} “${formatEntry(entry)}” of term ${entry.term} as entry ${index}, where ${commit.by} committed “${formatEntry(commit.entry)}” of term ${commit.entry.term} at ${commit.at}ms.`;
+  const verb = index <= lastApplied ? 'applied' : 'is about to apply';
+  return `${node} ${verb} “${formatEntry(entry)}” of term ${entry.term} as entry ${index}, where ${commit.node} committed “${formatEntry(commit.entry)}” of term ${commit.entry.term} at ${commit.at}ms.`;
 }

@@ -13,7 +13,7 @@ import {
   type Program,
 } from '../../../sim/index.ts';
 import { keyValueStore } from '../key-value.ts';
-import { takeOnce } from '../sessions.ts';
+import { applyOnce } from '../sessions.ts';
 import type { Conflict, Reply } from '../types.ts';
 import {
   serialize,
@@ -87,7 +87,7 @@ export const assembleServer = (
     const isNoOp = recognizeNoOps(before, input, server);
     const io = createIo(effects, isNoOp, ({ clientId: client, seq: request, command }) => {
       const entry = { term: server.currentTerm, kind: 'command', client, request, command } as const;
-      const { reply, isNew, ...after } = takeOnce(machine, replicated, entry, Infinity);
+      const { reply, isNew, ...after } = applyOnce(machine, replicated, entry, Infinity);
       replicated = after;
       while (position < server.log.length && isNoOp(server.log[position]!.command)) position++;
       position++;
@@ -244,7 +244,7 @@ function conflictAt(log: readonly Entry[], prevLogIndex: number): Conflict {
 function withWrites(
   handlers: Handlers,
   before: Server,
-  { server: after, effects: others, isNoOp }: Step,
+  { server: after, effects: otherEffects, isNoOp }: Step,
 ): Effects {
   const effects: Effects = [];
   const write = (record: StoredRecord) => void effects.push(append(walKey, record, { sync: false }));
@@ -257,7 +257,7 @@ function withWrites(
       append: (entries) => write({ kind: 'append', entries: toSimulatedEntries(entries, isNoOp) }),
       fsync: () => void effects.push(sync()),
     },
-    () => void effects.push(...others),
+    () => void effects.push(...otherEffects),
   );
   return effects;
 }

@@ -71,14 +71,15 @@ export function toServer(state: SimulatedServer): Server {
 /** The result shares `before`'s log if the entries are the same. */
 export function toState(server: Server, before: SimulatedServer, isNoOp: IsNoOp): SimulatedServer {
   const log = toSimulatedEntries(server.log, isNoOp);
-  const isSameLog = log.length === before.log.length && log.every((entry, at) => entry === before.log[at]);
+  const isSameLog =
+    log.length === before.log.length && log.every((entry, index) => entry === before.log[index]);
   const nextIndex: Record<NodeId, number> = {};
   const matchIndex: Record<NodeId, number> = {};
   const progress: Record<NodeId, Progress> = {};
-  for (const [peer, own] of server.progress) {
-    progress[peer] = { ...own };
-    nextIndex[peer] = own.nextIndex;
-    matchIndex[peer] = own.matchIndex;
+  for (const [peer, peerProgress] of server.progress) {
+    progress[peer] = { ...peerProgress };
+    nextIndex[peer] = peerProgress.nextIndex;
+    matchIndex[peer] = peerProgress.matchIndex;
   }
   return {
     ...before,

@@ -2,7 +2,7 @@ import { note, persist, reply, setTimer, type Effect, type NodeId } from '../../
 import {
   catchUp,
   initialProjection,
-  type CaughtUp,
+  type CatchUpResult,
   type ProjectionState,
   type Projection,
 } from '../../events/projection.ts';
@@ -25,33 +25,33 @@ interface ReaderOptions<View, Row> {
   readonly model: ReadModel<View, Row>;
   /** The node whose changes it reads. */
   readonly sourceNode: NodeId;
-  readonly serves: ShopQuery['kind'];
+  readonly queryKind: ShopQuery['kind'];
 }
 
 export interface ReaderState<View = unknown> {
   /** Stored: the view and its checkpoint. */
-  readonly following: SubscriptionState<View>;
+  readonly subscription: SubscriptionState<View>;
   /** Queries that need a position that the view has not reached yet. */
-  readonly waiting: readonly (RequestOrigin & { readonly atLeast: number })[];
+  readonly waiting: readonly (RequestOrigin & { readonly minPosition: number })[];
 }
 
 /** How long a query can wait for the view to catch up, in milliseconds. */
 const queryTimeoutMs = 150;
-const timeoutTimerPrefix = 'give up on ';
+const timeoutTimerPrefix = 'timeout of ';
 
 /** The read side: a view of the changes of another node, with a checkpoint. */
 export function readModelService<View, Row extends AnyRow>({
   model,
   sourceNode,
-  serves,
+  queryKind,
 }: ReaderOptions<View, Row>): Service<ReaderState<View>, CqrsMessage> {
   type Node = ReaderState<View>;
   const { projection } = model;
 
-  const viewIn = ({ following: { sources } }: Node): ProjectionState<View> => sources[sourceNode]!;
-  const begin = (projected: ProjectionState<View>): Node['following'] => ({
+  const viewOf = ({ subscription: { sources } }: Node): ProjectionState<View> => sources[sourceNode]!;
+  const subscribeFrom = (projected: ProjectionState<View>): Node['subscription'] => ({
     sources: { [sourceNode]: projected },
-    heard: [],
+    connected: [],
   });
 
   /** Responds to the waiting queries whose position the view has reached. */
@@ -59,18 +59,18 @@ export function readModelService<View, Row extends AnyRow>({
     readonly state: Node;
     readonly effects: readonly Effect<never, ShopReply>[];
   } {
-    const { checkpoint, view } = viewIn(node);
-    const ready = node.waiting.filter(({ atLeast }) => atLeast <= checkpoint);
+    const { checkpoint, view } = viewOf(node);
+    const ready = node.waiting.filter(({ minPosition }) => minPosition <= checkpoint);
     return {
       state: { ...node, waiting: node.waiting.filter((each) => !ready.includes(each)) },
-      effects: ready.map((each) => reply(each, { kind: 'answer', lines: model.lines(view) })),
+      effects: ready.map((each) => reply(each, { kind: 'result', lines: model.lines(view) })),
     };
   }
 
   function onQueryTimeout(node: Node, id: string) {
     const query = node.waiting.find((each) => requestId(each) === id);
     if (!query) return { state: node, effects: [] };
-    const reason = `This view has read up to position ${viewIn(node).checkpoint}, but the query needs position ${query.atLeast}. Retry later, or query another view.`;
+    const reason = `This view has read up to position ${viewOf(node).checkpoint}, but the query needs position ${query.minPosition}. Retry later, or query another view.`;
     return {
       state: { ...node, waiting: node.waiting.filter((each) => each !== query) },
       effects: [reply(query, { kind: 'rejected', reason } as const)],
@@ -80,53 +80,53 @@ export function readModelService<View, Row extends AnyRow>({
   return {
     open: (disk) => ({
       state: {
-        following: begin((disk['view'] ?? initialProjection(projection)) as ProjectionState<View>),
+        subscription: subscribeFrom((disk['view'] ?? initialProjection(projection)) as ProjectionState<View>),
         waiting: [],
       },
       effects: [],
     }),
 
-    query(node, { kind, atLeast = 0 }, from) {
-      if (kind !== serves)
+    query(node, { kind, minPosition = 0 }, from) {
+      if (kind !== queryKind)
         return {
           state: node,
           effects: [reply(from, { kind: 'rejected', reason: wrongServiceMessage({ kind }) })],
         };
       const id = requestId(from);
       const others = node.waiting.filter((each) => requestId(each) !== id);
-      const { state, effects } = serve({ ...node, waiting: [...others, { ...from, atLeast }] });
-      const waits = state.waiting.length > others.length;
+      const { state, effects } = serve({ ...node, waiting: [...others, { ...from, minPosition }] });
+      const isWaiting = state.waiting.length > others.length;
       return {
         state,
-        effects: [...effects, ...(waits ? [setTimer(`${timeoutTimerPrefix}${id}`, queryTimeoutMs)] : [])],
+        effects: [...effects, ...(isWaiting ? [setTimer(`${timeoutTimerPrefix}${id}`, queryTimeoutMs)] : [])],
       };
     },
 
     receive(node, received) {
-      if (received.kind !== 'facts' && received.kind !== 'copy') return { state: node, effects: [] };
-      const { following, outcome, confirm } = processChanges(
-        node.following,
+      if (received.kind !== 'events' && received.kind !== 'snapshot') return { state: node, effects: [] };
+      const { subscription, outcome, acks } = processChanges(
+        node.subscription,
         projection,
         sourceNode,
         received,
       );
-      const { state, effects } = serve({ ...node, following });
+      const { state, effects } = serve({ ...node, subscription });
       return {
         state,
         effects: [
-          ...(outcome.kind === 'stuck' ? [note(outcome.reason)] : []),
+          ...(outcome.kind === 'failed' ? [note(outcome.reason)] : []),
           // View and checkpoint are stored in one write. With two writes, a crash between them would count a change
           // twice, or never.
-          ...(viewIn(state) === viewIn(node) ? [] : [persist('view', viewIn(state))]),
-          ...confirm,
+          ...(viewOf(state) === viewOf(node) ? [] : [persist('view', viewOf(state))]),
+          ...acks,
           ...effects,
         ],
       };
     },
 
-    outbox: ({ following }) => pendingSubscribeMessages(following),
+    outbox: ({ subscription }) => pendingSubscribeMessages(subscription),
 
-    fire(node, timer) {
+    onTimer(node, timer) {
       if (timer.startsWith(timeoutTimerPrefix))
         return onQueryTimeout(node, timer.slice(timeoutTimerPrefix.length));
       return { state: node, effects: [] };
@@ -144,22 +144,22 @@ function processChanges<View, Row extends AnyRow>(
   source: NodeId,
   message: EventBatch<RowChanged<AnyRow>> | TableSnapshot,
 ): ProcessedBatch<View, RowChanged<Row>> {
-  if (message.kind === 'facts')
+  if (message.kind === 'events')
     return onEventBatch(state, projection, source, message as EventBatch<RowChanged<Row>>);
   const { rows, position } = message as TableSnapshot<Row>;
   const outcome = projectRows(projection, rows);
   const isNewer = outcome.kind === 'caught-up' && position > state.sources[source]!.checkpoint;
-  const copied = { view: outcome.projected.view, checkpoint: position };
-  const sources = isNewer ? { ...state.sources, [source]: copied } : state.sources;
-  const received = { sources, heard: [...state.heard, source] };
-  return { ...onEventBatch(received, projection, source, { kind: 'facts', events: [] }), outcome };
+  const restored = { view: outcome.projected.view, checkpoint: position };
+  const sources = isNewer ? { ...state.sources, [source]: restored } : state.sources;
+  const received = { sources, connected: [...state.connected, source] };
+  return { ...onEventBatch(received, projection, source, { kind: 'events', events: [] }), outcome };
 }
 
 /** Builds a view from the current rows, instead of from the changes that led to them. */
 const projectRows = <View, Row>(
   projection: Projection<View, RowChanged<Row>>,
   rows: Rows<Row>,
-): CaughtUp<View> =>
+): CatchUpResult<View> =>
   catchUp(
     projection,
     initialProjection(projection),

@@ -22,7 +22,7 @@ type RecordedRowChange<RowType> = RecordedEvent<RowChanged<RowType>>;
 
 /** All rows at a position, for a reader that lacks changes that have been deleted. */
 export interface TableSnapshot<RowType = AnyRow> {
-  readonly kind: 'copy';
+  readonly kind: 'snapshot';
   readonly rows: Rows<RowType>;
   readonly position: number;
 }
@@ -50,17 +50,17 @@ export interface WriteSideState<RowType = AnyRow> {
  * The write side. It handles commands, and sends its changes to the readers through a transactional outbox.
  * It serves no queries.
  */
-export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceCommand>({
+export function writeSide<RowType extends AnyRow, Command extends ServiceCommand>({
   write,
-  toPublicRow: toPublic,
-}: TableWriteRules<RowType, OwnCommand>): Service<WriteSideState<RowType>, CqrsMessage> {
-  function change(
+  toPublicRow,
+}: TableWriteRules<RowType, Command>): Service<WriteSideState<RowType>, CqrsMessage> {
+  function writeRow(
     { tables, followers }: WriteSideState<RowType>,
     key: string,
     row: RowType,
     id: string,
     correlationId: string,
-    done = {},
+    newReplies = {},
   ) {
     const position = tables.position + 1;
     const metadata = { id: `${id}.${position}`, causationId: id, correlationId };
@@ -75,7 +75,7 @@ export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceComm
       rows: { ...tables.rows, [key]: row },
       outbox: [...unacknowledged(tables.outbox, followers), changed],
       position,
-      replies: { ...tables.replies, ...done },
+      replies: { ...tables.replies, ...newReplies },
     };
     return {
       state: { tables: after, followers },
@@ -91,21 +91,21 @@ export function writeSide<RowType extends AnyRow, OwnCommand extends ServiceComm
       },
       effects: [],
     }),
-    rows: ({ tables }) => Object.values(tables.rows).map(toPublic),
+    rows: ({ tables }) => Object.values(tables.rows).map(toPublicRow),
     query: (state, query, from) => ({
       state,
       effects: [reply(from, { kind: 'rejected', reason: wrongServiceMessage(query) })],
     }),
-    replyTo: ({ tables }, id) => tables.replies[id],
+    cachedReply: ({ tables }, id) => tables.replies[id],
     handle(state, command, id) {
-      const written = write(state.tables.rows, command as OwnCommand);
+      const written = write(state.tables.rows, command as Command);
       if (typeof written === 'string')
         return { state, effects: [], reply: { kind: 'rejected', reason: written } };
       const done = { kind: 'done', position: state.tables.position + 1 } as const;
-      return { ...change(state, written.key, written.row, id, id, { [id]: done }), reply: done };
+      return { ...writeRow(state, written.key, written.row, id, id, { [id]: done }), reply: done };
     },
     receive(state, message, from) {
-      if (message.kind === 'follow' || message.kind === 'taken') {
+      if (message.kind === 'subscribe' || message.kind === 'ack') {
         const { followers, effects } = recordFollowerPosition(
           state.followers,
           from,
@@ -127,8 +127,8 @@ function unacknowledged<RowType>(
   outbox: readonly RecordedRowChange<RowType>[],
   followers: FollowerPositions,
 ): readonly RecordedRowChange<RowType>[] {
-  const taken = Math.min(...Object.values(followers).map((after) => after ?? 0));
-  return outbox.filter(({ position }) => position > taken);
+  const minAcked = Math.min(...Object.values(followers).map((after) => after ?? 0));
+  return outbox.filter(({ position }) => position > minAcked);
 }
 
 /** The changes that a follower lacks, or all rows if some of these changes have been deleted. */
@@ -137,11 +137,11 @@ const feedOf = <RowType extends AnyRow>({
   outbox,
   position,
 }: WriteSideTables<RowType>): Feed<EventBatch<RowChanged<AnyRow>> | TableSnapshot> => ({
-  last: position,
+  lastPosition: position,
   messageAfter(after) {
     const first = outbox[0]?.position ?? position + 1;
     return after + 1 < first
-      ? { kind: 'copy', rows, position }
-      : { kind: 'facts', events: outbox.filter((change) => change.position > after) };
+      ? { kind: 'snapshot', rows, position }
+      : { kind: 'events', events: outbox.filter((change) => change.position > after) };
   },
 });

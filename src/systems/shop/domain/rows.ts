@@ -7,7 +7,7 @@ type PublicOrderRow = ShopOrderRecord & { readonly shipped: boolean };
 /** The key by which other services query a row: `user ana`, `order 7`. */
 export type RowKey = `user ${string}` | `order ${number}`;
 
-export type RowOf<About extends RowKey> = About extends `user ${string}` ? ShopUserRecord : PublicOrderRow;
+export type RowOf<Key extends RowKey> = Key extends `user ${string}` ? ShopUserRecord : PublicOrderRow;
 
 export function rowKeyOf(row: ShopRow): RowKey {
   return 'address' in row ? `user ${row.user}` : `order ${row.order}`;

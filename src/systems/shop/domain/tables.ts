@@ -15,9 +15,9 @@ import type { UserCommand } from './users.ts';
  * The rules of a table, for shops whose owners store rows. The old values of a row are lost, and so is the reason for a
  * change.
  */
-export interface TableWriteRules<RowType, Own extends ServiceCommand> {
+export interface TableWriteRules<RowType, Command extends ServiceCommand> {
   /** The row to write, or the reason why the command is rejected. */
-  write(rows: Rows<RowType>, command: Own): { readonly key: string; readonly row: RowType } | string;
+  write(rows: Rows<RowType>, command: Command): { readonly key: string; readonly row: RowType } | string;
   /** The row with the progress that shipping reports; undefined if it is not new. */
   applyProgress?(row: RowType, progress: FulfillmentProgress): RowType | undefined;
   /** The row as other services see it. */
@@ -55,7 +55,7 @@ export const userTable: TableWriteRules<UserRow, UserCommand> = {
   toPublicRow: (row) => row,
 };
 
-const steps = ['placed', 'paid', 'shipping', 'shipped'];
+const statusOrder = ['placed', 'paid', 'shipping', 'shipped'];
 
 export const orderTable = (
   release: Release,
@@ -77,7 +77,7 @@ export const orderTable = (
   },
   /** A stale report that arrives after a newer one changes nothing. */
   applyProgress(row, progress) {
-    return steps.indexOf(progress.status) > steps.indexOf(row.status)
+    return statusOrder.indexOf(progress.status) > statusOrder.indexOf(row.status)
       ? { ...row, status: progress.status }
       : undefined;
   },

@@ -21,8 +21,8 @@ export const elections: readonly PlantedBug[] = [
     name: 'counts positions of members that have not joined its term',
     seed: 140,
     replace: [
-      inModule<typeof Positions>('consensus/positions.ts', ({ membersAt, quorumPosition }) => ({
-        membersAt: (state, position) => membersAt(withAllJoined(state), position),
+      inModule<typeof Positions>('consensus/positions.ts', ({ countMembersAt, quorumPosition }) => ({
+        countMembersAt: (state, position) => countMembersAt(withAllJoined(state), position),
         quorumPosition: (context) => quorumPosition({ ...context, state: withAllJoined(context.state) }),
       })),
     ],
@@ -31,10 +31,10 @@ export const elections: readonly PlantedBug[] = [
     name: 'leads a term that it has not stored',
     seed: 1,
     replace: [
-      inModule<typeof StepContexts>('consensus/step-context.ts', ({ recordInRecordingLog, updateState }) => ({
-        recordInRecordingLog(context, ...entries) {
+      inModule<typeof StepContexts>('consensus/step-context.ts', ({ appendToRecordingLog, updateState }) => ({
+        appendToRecordingLog(context, ...entries) {
           if (context.state.role !== 'leader' || entries[0]?.type !== 'TERM')
-            recordInRecordingLog(context, ...entries);
+            appendToRecordingLog(context, ...entries);
           else updateState(context, { recordingLog: [...context.state.recordingLog, ...entries] });
         },
       })),

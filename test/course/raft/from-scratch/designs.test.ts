@@ -233,7 +233,7 @@ describe('a report', () => {
     const report = reportFailedCase(() => RaftServer, shrunk, String);
     const { checkResult, trace } = runSolution(exercise, { RaftServer }, report.scenario);
     expect(report.message, 'The link shows the same failure').toContain(
-      checkResult.kind === 'broken' && checkResult.sentence,
+      checkResult.kind === 'violated' && checkResult.message,
     );
     const { steps = [], keySteps = [] } = historyOfFailure(report.steps, report.message);
     const inView = keySteps.map((at) => steps[at]).join('\n');

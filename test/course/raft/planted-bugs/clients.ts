@@ -28,8 +28,8 @@ export const clientBugs: readonly PlantedBug[] = [
     name: 'applies everything twice',
     seed: 5,
     rules: {
-      takeOnce: (machine, before, entry, maxSessions) => {
-        const taken = standardRules.takeOnce(machine, before, entry, maxSessions);
+      applyOnce: (machine, before, entry, maxSessions) => {
+        const taken = standardRules.applyOnce(machine, before, entry, maxSessions);
         if (!taken.isNew) return taken;
         return { ...taken, machine: machine.apply(taken.machine, entry.command).state };
       },
@@ -39,10 +39,10 @@ export const clientBugs: readonly PlantedBug[] = [
     name: 'answers a client’s next request with its last answer',
     seed: 13,
     rules: {
-      takeOnce: (machine, before, entry, maxSessions) => {
+      applyOnce: (machine, before, entry, maxSessions) => {
         const known = before.sessions.find(({ client }) => client === entry.client);
         const same = known && known.request < entry.request && known.request % 2 === entry.request % 2;
-        return standardRules.takeOnce(
+        return standardRules.applyOnce(
           machine,
           before,
           same ? { ...entry, request: known.request } : entry,
@@ -55,7 +55,7 @@ export const clientBugs: readonly PlantedBug[] = [
     name: 'remembers one client fewer than there are',
     seed: 16,
     rules: {
-      takeOnce: (machine, before, entry) => standardRules.takeOnce(machine, before, entry, 1),
+      applyOnce: (machine, before, entry) => standardRules.applyOnce(machine, before, entry, 1),
     },
   },
   { ...tideTable.bug, seed: 245 },
@@ -76,11 +76,11 @@ export const clientBugs: readonly PlantedBug[] = [
       isReadReady: (read, round, lastApplied) => round >= read.round - 1 && lastApplied >= read.index,
     },
   },
-  { name: 'echoes the round of a message from an earlier term', seed: 110, around: echoesEveryRound },
+  { name: 'echoes the round of a message from an earlier term', seed: 110, wrap: echoesEveryRound },
   {
     name: 'answers reads as a follower',
     seed: 7,
-    around: respondsImmediately((command, role) => command.startsWith('get') && role === 'follower'),
+    wrap: respondsImmediately((command, role) => command.startsWith('get') && role === 'follower'),
   },
   { ...ticketOffice.bug, seed: 5 },
 ];

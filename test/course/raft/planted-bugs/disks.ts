@@ -60,7 +60,7 @@ export const persistenceBugs: readonly PlantedBug[] = [
   {
     name: 'treats a torn record as an entry',
     seed: 504,
-    around: mapServerInputs((input) =>
+    wrap: mapServerInputs((input) =>
       input.kind === 'start' ? { ...input, disk: withTornRecordsAsEntries(input.disk) } : input,
     ),
   },

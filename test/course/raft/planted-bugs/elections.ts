@@ -58,7 +58,7 @@ export const electionBugs: readonly PlantedBug[] = [
   {
     name: 'counts a pre-vote as a vote',
     seed: 42,
-    around: mapServerInputs((input, { currentTerm: term, role }) =>
+    wrap: mapServerInputs((input, { currentTerm: term, role }) =>
       input.kind === 'message' && input.message.kind === 'PreVoteReply' && role.kind === 'candidate'
         ? { ...input, message: { ...input.message, kind: 'RequestVoteReply', term } }
         : input,

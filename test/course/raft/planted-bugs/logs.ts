@@ -1,4 +1,7 @@
-import { restartFromMatchIndex, stored } from '../../../../src/systems/raft/hunts/replication-helpers.ts';
+import {
+  restartFromMatchIndex,
+  appendSuccess,
+} from '../../../../src/systems/raft/hunts/replication-helpers.ts';
 import { crane } from '../../../../src/systems/raft/hunts/crane.ts';
 import { harbourMaster } from '../../../../src/systems/raft/hunts/harbour-master.ts';
 import { warehouse } from '../../../../src/systems/raft/hunts/warehouse.ts';
@@ -10,7 +13,7 @@ import type { PlantedBug } from './types.ts';
 
 /** Whether `prevLogIndex` lies between the snapshot and the end of the log. */
 const hasPreviousIndex = <Command>(log: Log<Command>, { prevLogIndex }: AppendEntries<Command>): boolean =>
-  prevLogIndex >= log.after.index && prevLogIndex <= lastIndex(log);
+  prevLogIndex >= log.base.index && prevLogIndex <= lastIndex(log);
 
 export const followerBugs: readonly PlantedBug[] = [
   {
@@ -29,7 +32,7 @@ export const followerBugs: readonly PlantedBug[] = [
     rules: {
       appendEntries: (log, request) =>
         hasPreviousIndex(log, request) &&
-        request.prevLogIndex > log.after.index + 1 &&
+        request.prevLogIndex > log.base.index + 1 &&
         termAt(log, request.prevLogIndex - 1)! <= request.prevLogTerm
           ? standardRules.appendEntries(log, { ...request, prevLogTerm: termAt(log, request.prevLogIndex)! })
           : standardRules.appendEntries(log, request),
@@ -42,7 +45,7 @@ export const followerBugs: readonly PlantedBug[] = [
       appendEntries: (log, request) => {
         const appended = standardRules.appendEntries(log, request);
         if (!appended.success || !hasPreviousIndex(log, request)) return appended;
-        return stored(replaceEntriesAfter(log, request.prevLogIndex, request.entries), request);
+        return appendSuccess(replaceEntriesAfter(log, request.prevLogIndex, request.entries), request);
       },
     },
   },
@@ -55,7 +58,7 @@ export const followerBugs: readonly PlantedBug[] = [
         const appended = standardRules.appendEntries(log, request);
         if (!appended.success || !hasPreviousIndex(log, request)) return appended;
         const known = lastIndex(log) - request.prevLogIndex;
-        return stored(replaceEntriesAfter(log, lastIndex(log), request.entries.slice(known)), request);
+        return appendSuccess(replaceEntriesAfter(log, lastIndex(log), request.entries.slice(known)), request);
       },
     },
   },

@@ -11,8 +11,8 @@ export const membershipBugs: readonly PlantedBug[] = [
     name: 'changes the members before it has committed anything in its term (the bug of 2015)',
     scenario: 'one-change-at-a-time',
     rules: {
-      refuseChange: (log, commitIndex) =>
-        standardRules.refuseChange(log, commitIndex, termAt(log, commitIndex)!),
+      validateChange: (log, commitIndex) =>
+        standardRules.validateChange(log, commitIndex, termAt(log, commitIndex)!),
     },
   },
   {
@@ -31,7 +31,7 @@ export const membershipBugs: readonly PlantedBug[] = [
   {
     name: 'omits the members from a snapshot',
     seed: 25,
-    around: mapServerInputs((input, { initialMembers: members }) => {
+    wrap: mapServerInputs((input, { initialMembers: members }) => {
       if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
       return { ...input, message: { ...input.message, snapshot: { ...input.message.snapshot, members } } };
     }),

@@ -1,4 +1,4 @@
-import { pilotBoat, snapshotArrives } from '../../../../src/systems/raft/hunts/pilot-boat.ts';
+import { pilotBoat, mapSnapshot } from '../../../../src/systems/raft/hunts/pilot-boat.ts';
 import { mapServerInputs } from '../../../../src/systems/raft/hunts/inject-bug.ts';
 import { discardUpTo, lastIndex } from '../../../../src/systems/raft/log.ts';
 import { standardRules } from '../../../../src/systems/raft/rules.ts';
@@ -10,13 +10,13 @@ export const snapshotBugs: readonly PlantedBug[] = [
     scenario: 'kept-tail',
     rules: {
       installSnapshot: (log, commitIndex, last) =>
-        standardRules.installSnapshot(log, commitIndex, last) && { after: last, entries: [] },
+        standardRules.installSnapshot(log, commitIndex, last) && { base: last, entries: [] },
     },
   },
   {
     name: 'returns to any snapshot that arrives',
     seed: 41,
-    rules: { installSnapshot: (_log, _commitIndex, last) => ({ after: last, entries: [] }) },
+    rules: { installSnapshot: (_log, _commitIndex, last) => ({ base: last, entries: [] }) },
   },
   {
     name: 'keeps the entries after a snapshot, whatever their terms',
@@ -24,7 +24,7 @@ export const snapshotBugs: readonly PlantedBug[] = [
     rules: {
       installSnapshot: (log, commitIndex, last) => {
         if (last.index <= commitIndex) return null;
-        return last.index <= lastIndex(log) ? discardUpTo(log, last) : { after: last, entries: [] };
+        return last.index <= lastIndex(log) ? discardUpTo(log, last) : { base: last, entries: [] };
       },
     },
   },
@@ -32,12 +32,12 @@ export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'omits the state machine from a snapshot',
     seed: 4,
-    around: snapshotArrives((snapshot) => ({ ...snapshot, machine: {} })),
+    wrap: mapSnapshot((snapshot) => ({ ...snapshot, machine: {} })),
   },
   {
     name: 'believes that a snapshot contains one entry more than it does',
     seed: 2,
-    around: snapshotArrives((snapshot) => ({
+    wrap: mapSnapshot((snapshot) => ({
       ...snapshot,
       last: { ...snapshot.last, index: snapshot.last.index + 1 },
     })),
@@ -45,7 +45,7 @@ export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'gives every snapshot the term in which it arrives',
     seed: 2,
-    around: mapServerInputs((input) => {
+    wrap: mapServerInputs((input) => {
       if (input.kind !== 'message' || input.message.kind !== 'InstallSnapshot') return input;
       const { snapshot, term } = input.message;
       const last = { ...snapshot.last, term };
@@ -55,7 +55,7 @@ export const snapshotBugs: readonly PlantedBug[] = [
   {
     name: 'forgets the sessions in its snapshot when it restarts',
     seed: 13,
-    around: mapServerInputs((input) => {
+    wrap: mapServerInputs((input) => {
       const [first, ...rest] = ((input.kind === 'start' && input.disk['log']) || []) as {
         readonly kind: string;
         readonly snapshot: object;

@@ -3,7 +3,7 @@ import { assert, it } from 'vitest';
 import {
   bufferOf,
   bytesOf,
-  createSolo,
+  createSingleMember,
   ExpandableArrayBuffer,
   type Cluster,
   type ClusteredService,
@@ -14,16 +14,16 @@ import { AuctionHouse } from '#exercise/aeron-cluster/auction-timers';
 
 const extension = 300;
 
-/** A service whose `scheduleTimer` returns false `refusals` times before each success. */
-function createService(refusals: number): ClusteredService {
+/** A service whose `scheduleTimer` returns false `rejections` times before each success. */
+function createService(rejections: number): ClusteredService {
   const service: ClusteredService = new AuctionHouse();
   const { onStart } = service;
   let refused = 0;
   service.onStart = (cluster, image) => {
     const scheduleTimer: Cluster['scheduleTimer'] = (id, deadline) => {
-      if (refused === 0 && refusals > 0)
-        recordFault(`\`scheduleTimer\` returns false for the next ${refusals} calls`);
-      if (refused++ < refusals) return false;
+      if (refused === 0 && rejections > 0)
+        recordFault(`\`scheduleTimer\` returns false for the next ${rejections} calls`);
+      if (refused++ < rejections) return false;
       refused = 0;
       return cluster.scheduleTimer(id, deadline);
     };
@@ -37,13 +37,13 @@ function createService(refusals: number): ClusteredService {
 }
 
 /** One member, whose log the test writes. Every response and announcement is checked against the task's rules. */
-function createMember({ refusals = 0, clockAheadMs = 0, isLeader = true, isQuiet = false } = {}) {
-  const member = createSolo({
-    service: () => createService(refusals),
-    describe: (bytes) => protocol.decode(bufferOf(bytes), bytes.length / 2).words,
+function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQuiet = false } = {}) {
+  const member = createSingleMember({
+    service: () => createService(rejections),
+    describe: (bytes) => protocol.decode(bufferOf(bytes), bytes.length / 2).text,
     clockAheadMs,
   });
-  if (!isLeader) member.become('FOLLOWER');
+  if (!isLeader) member.changeRole('FOLLOWER');
   const auctions = new Map<number, { name: string; price: number; deadline: number; isAnnounced: boolean }>();
   const record = (step: string) => isQuiet || recordStep(step);
   let now = 0;
@@ -67,7 +67,7 @@ function createMember({ refusals = 0, clockAheadMs = 0, isLeader = true, isQuiet
 
   /** @returns the responses */
   function apply(event: LogEvent): string[] {
-    const messages = member.take(event, now)['session 1 receives'] ?? [];
+    const messages = member.apply(event, now)['session 1 receives'] ?? [];
     messages.filter((words) => words.startsWith('auction')).forEach(checkAnnouncement);
     return messages.filter((words) => !words.startsWith('auction'));
   }
@@ -97,9 +97,9 @@ function createMember({ refusals = 0, clockAheadMs = 0, isLeader = true, isQuiet
     if (isValid) auctions.set(id, { name, price, deadline: now + extension, isAnnounced: false });
 
     const request = new ExpandableArrayBuffer();
-    const says = `${name} ${price} in ${id}`;
-    const bytes = bytesOf(request, 0, protocol.encode(says, 1, request));
-    const responses = apply({ kind: 'SessionMessage', clusterSessionId: 1, payload: { bytes, says } });
+    const text = `${name} ${price} in ${id}`;
+    const bytes = bytesOf(request, 0, protocol.encode(text, 1, request));
+    const responses = apply({ kind: 'SessionMessage', clusterSessionId: 1, payload: { bytes, text } });
     if (!isLeader) return;
     assert(responses.length === 1, `${name} bid once and got ${responses.length} responses.`);
     record(`Response: ${responses[0]}`);
@@ -138,7 +138,7 @@ function createMember({ refusals = 0, clockAheadMs = 0, isLeader = true, isQuiet
     becomeLeader(): void {
       record('The member becomes the leader');
       isLeader = true;
-      member.become('LEADER');
+      member.changeRole('LEADER');
     },
     /** Lets the last deadline pass, with a margin. */
     checkAllAreSold(): void {
@@ -292,11 +292,11 @@ it(
     },
   },
   () => {
-    const single = createMember({ refusals: longHistory });
+    const single = createMember({ rejections: longHistory });
     single.bid(1_000, 'Ana', 90);
     single.checkAllAreSold();
     clearHistory();
-    const house = createMember({ refusals: longHistory });
+    const house = createMember({ rejections: longHistory });
     house.bidJustBeforeTheTimer();
     house.checkAllAreSold();
   },

@@ -1,10 +1,10 @@
-import { keptUnless, together, type Trace } from '#course/sim';
+import { toCheckResult, combineResults, type Trace } from '#course/sim';
 import { AuctionHouse, EXTENSION_MS } from '#solution/aeron-cluster/auction-timers';
 import { auctionHouseProtocol as protocol } from '#systems/aeron/services/auction-house-protocol';
 import type { ExerciseSystem } from '#systems/harness/exercise-system';
 import { memberFaults, clusteredServiceSystem } from '#systems/harness/aeron-cluster/service';
 import { compareWithLeader, describeService } from '#systems/harness/aeron-cluster/description';
-import { appliedIn, timerCalls, type AeronStep } from '#systems/aeron/description';
+import { appliedEntries, timerCalls, type AeronStep } from '#systems/aeron/description';
 import { earlierSteps, wrong, type Caption } from '../../../../src/sim/trace/description.ts';
 
 export const system: ExerciseSystem = {
@@ -26,12 +26,13 @@ until 9s`,
   build(own, onFallback) {
     const cluster = clusteredServiceSystem(
       own,
-      { name: 'AuctionHouse', Reference: AuctionHouse, protocol, refusals: 1 },
+      { name: 'AuctionHouse', Reference: AuctionHouse, protocol, rejections: 1 },
       onFallback,
     );
     return {
       ...cluster,
-      inTheEnd: (trace, world) => together([cluster.inTheEnd!(trace, world), keptUnless(missingSale(trace))]),
+      finalCheck: (trace, world) =>
+        combineResults([cluster.finalCheck!(trace, world), toCheckResult(missingSale(trace))]),
     };
   },
 };
@@ -48,22 +49,22 @@ function checkTimerExists(step: AeronStep): Caption {
 }
 
 const egressOf = ({ sent }: AeronStep): readonly string[] =>
-  sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.says : []));
+  sent.flatMap((message) => (message.kind === 'SessionEgress' ? message.payload.text : []));
 
 function checkSaleIsDue(step: AeronStep): Caption {
-  const event = appliedIn(step).find((entry) => entry.kind === 'TimerEvent');
+  const event = appliedEntries(step).find((entry) => entry.kind === 'TimerEvent');
   const auction = /auction (\d+) is sold/.exec(egressOf(step).join())?.[1];
   if (!event || !auction) return '';
   const [bid] = earlierSteps(step)
     .filter((each) => egressOf(each).join() === 'accepted')
-    .flatMap((each) => appliedIn(each).filter((entry) => entry.kind === 'SessionMessage'))
-    .filter(({ payload }) => payload.says.endsWith(` in ${auction}`));
+    .flatMap((each) => appliedEntries(each).filter((entry) => entry.kind === 'SessionMessage'))
+    .filter(({ payload }) => payload.text.endsWith(` in ${auction}`));
   return (
     bid &&
     event.timestamp < bid.timestamp + EXTENSION_MS &&
     wrong(
       'sold early',
-      `It sells at the timer event of ${event.timestamp} ms, although it accepted “${bid.payload.says}”, logged at ${bid.timestamp} ms, which must move the deadline to ${bid.timestamp + EXTENSION_MS} ms.`,
+      `It sells at the timer event of ${event.timestamp} ms, although it accepted “${bid.payload.text}”, logged at ${bid.timestamp} ms, which must move the deadline to ${bid.timestamp + EXTENSION_MS} ms.`,
     )
   );
 }

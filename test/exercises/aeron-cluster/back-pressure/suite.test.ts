@@ -70,7 +70,7 @@ function createMember(initialRole: Role = 'LEADER') {
         if (role !== 'LEADER') return MOCKED_OFFER;
         if (idles - idlesBefore < forIdles) return error;
         const response = bidProtocol.decode(bufferOf(bytesOf(buffer, offset, length).padEnd(48, '0')), 24);
-        if (response.correlationId === correlationId) responses.push(response.words);
+        if (response.correlationId === correlationId) responses.push(response.text);
         return 96 * correlationId;
       },
     };

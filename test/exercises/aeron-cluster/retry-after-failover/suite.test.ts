@@ -485,7 +485,7 @@ const application: Application = {
   protocol: {
     // The solution encodes the requests.
     encode: () => 0,
-    decode: (buffer) => ({ correlationId: buffer.getLong(0), words: verdictOf(buffer.getLong(8) === 1) }),
+    decode: (buffer) => ({ correlationId: buffer.getLong(0), text: verdictOf(buffer.getLong(8) === 1) }),
   },
 };
 
@@ -509,7 +509,7 @@ function clusterWithSolution(onTick: (client: BiddingClient, now: number) => voi
       const sends: Effect<ClusterMessage, string>[] = [];
       offer = (buffer, offset, length) => {
         if (clusterSessionId === null) return NOT_CONNECTED;
-        const payload = { bytes: bytesOf(buffer, offset, length), says: `bid ${buffer.getLong(offset + 8)}` };
+        const payload = { bytes: bytesOf(buffer, offset, length), text: `bid ${buffer.getLong(offset + 8)}` };
         const message = { kind: 'SessionMessage', clusterSessionId, leadershipTermId, payload } as const;
         return sends.push(send(members[leaderMemberId]!, message));
       };
@@ -568,7 +568,7 @@ dependentTest(
       const script = [`seed ${seed}`, 'latency 1ms to 20ms', ...faults, 'until 12s'].join('\n');
       const { failure, error } = runScenario(system, parseScenario(script, system));
       const again = rerunSeedHint('aeron-cluster/retry-after-failover', seed);
-      if (failure) failWithCause(`${failure.sentence}\n${again}`, error);
+      if (failure) failWithCause(`${failure.message}\n${again}`, error);
       for (const [price, own] of results) {
         assert(own.length === 1, `Ana got ${own.length} results for her €${price}.\n${again}`);
         assert(own[0], `Ana was the only bidder, but was told that her €${price} was rejected.\n${again}`);

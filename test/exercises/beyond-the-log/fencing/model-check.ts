@@ -34,7 +34,7 @@ const description: SystemDescription<Leader | Database, Message> = {
       };
     return {
       text: `${message.kind === 'read' ? 'read' : `write €${message.euros}`}, token ${message.token}`,
-      drawn: 'always',
+      visibility: 'always',
     };
   },
   state: (state, _, { price = oldPrice, token = 0 }) => ({
@@ -81,10 +81,10 @@ const description: SystemDescription<Leader | Database, Message> = {
 };
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'a leader change',
+  subject: 'a leader change',
   description,
-  within: 'two leaders, one crash, one duplicated message',
-  worlds(own, onFallback) {
+  bounds: 'two leaders, one crash, one duplicated message',
+  models(own, onFallback) {
     const Own = own['PriceDatabase'] as typeof PriceDatabase | undefined;
     const { PriceDatabase: handle } = withReferenceFallback(
       { PriceDatabase: Own && replayWith(Own) },
@@ -99,7 +99,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
       },
       canCrashMidStep: true,
       faults: { crashes: { database: 1 }, copies: 1 },
-      broken: (at) => findViolation(at, correctedPrice),
+      violation: (at) => findViolation(at, correctedPrice),
     });
     return [world(oldPrice, 'write'), world(oldPrice, 'read'), world(110, 'write'), world(110, 'read')];
   },

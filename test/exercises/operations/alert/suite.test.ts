@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import {
   metricRuns,
-  describeMoment,
+  describePhase,
   describeSample,
   type MetricRun,
   type MetricRunName,
@@ -33,8 +33,8 @@ function watch(name: MetricRunName): void {
 
 /** Evaluates the alert after every second of a recording, until it fires. */
 function watchRun(run: MetricRun): void {
-  const { samples, incidentFrom } = run;
-  const latest = incidentFrom === null ? samples.length : incidentFrom + inTime;
+  const { samples, incidentStart } = run;
+  const latest = incidentStart === null ? samples.length : incidentStart + inTime;
   const metricsAt = (seconds: readonly number[]) =>
     seconds
       .filter((second) => second >= 1)
@@ -42,14 +42,14 @@ function watchRun(run: MetricRun): void {
       .join('\n');
   for (let second = 1; second <= latest; second += 1) {
     if (!shouldPage(samples.slice(0, second))) continue;
-    if (incidentFrom !== null && second >= incidentFrom) return;
+    if (incidentStart !== null && second >= incidentStart) return;
     expect.fail(
-      `Your alert woke the on-call engineer for nothing at ${second} s, when ${describeMoment(run, second)}.\n${metricsAt([-4, -3, -2, -1, 0].map((offset) => second + offset))}`,
+      `Your alert woke the on-call engineer for nothing at ${second} s, when ${describePhase(run, second)}.\n${metricsAt([-4, -3, -2, -1, 0].map((offset) => second + offset))}`,
     );
   }
-  if (incidentFrom !== null)
+  if (incidentStart !== null)
     expect.fail(
-      `Nobody had been paged by ${latest} s, although from ${incidentFrom} s on, ${describeMoment(run, incidentFrom)}.\n${metricsAt([-5, 5, 10, 20, 29, 30].map((offset) => incidentFrom + offset))}`,
+      `Nobody had been paged by ${latest} s, although from ${incidentStart} s on, ${describePhase(run, incidentStart)}.\n${metricsAt([-5, 5, 10, 20, 29, 30].map((offset) => incidentStart + offset))}`,
     );
 }
 
@@ -106,7 +106,7 @@ it(
       ],
     },
   },
-  () => watch('cut-off'),
+  () => watch('partitioned'),
 );
 
 it(
@@ -120,5 +120,5 @@ it(
       ],
     },
   },
-  () => watch('no-room'),
+  () => watch('disk-full'),
 );

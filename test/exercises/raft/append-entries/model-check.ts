@@ -23,9 +23,9 @@ import { system } from './system.ts';
 const members = ['n1', 'n2', 'n3', 'n4', 'n5'];
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'AppendEntries from two leaders to one follower',
-  within: 'one new entry, one heartbeat from each leader',
-  worlds(own, onFallback) {
+  subject: 'AppendEntries from two leaders to one follower',
+  bounds: 'one new entry, one heartbeat from each leader',
+  models(own, onFallback) {
     const node = (program: KeyValueRaftProgram, initial: InitialServerState, ...peers: readonly string[]) =>
       withMessageFilter(withRequestMessages(withInitialState(program, initial), members), (_, to) =>
         peers.includes(to),
@@ -39,12 +39,12 @@ export const modelCheckSpec: ExerciseModelCheck = {
       return {
         nodes: {
           n2: node(system.build(own, onFallback).program('n2') as KeyValueRaftProgram, follower, 'n1', 'n3'),
-          n3: node(raftServerWithRules({}, perMessage), { ...leader, leads: { n4: 99 } }, 'n2'),
+          n3: node(raftServerWithRules({}, perMessage), { ...leader, leaderMatchIndex: { n4: 99 } }, 'n2'),
           Ana: requestSenderProgram('n3', 'set y 5'),
         },
         faults: { timeouts: { 'n3 heartbeat': 1 }, copies: 1 },
-        past: commitHistory,
-        broken: (at) =>
+        history: commitHistory,
+        violation: (at) =>
           committedEntryViolation(at) ??
           findLostAcknowledgedEntry(at, 'n3', 'n2') ??
           findUnreplicatedEntry(at, 'n3', 'n2') ??
@@ -62,7 +62,11 @@ export const modelCheckSpec: ExerciseModelCheck = {
         ...two,
         nodes: {
           ...two.nodes,
-          n1: node(raftServerWithRules({}, 1), { terms: [1, 2, 2], commitIndex: 1, leads: {} }, 'n2'),
+          n1: node(
+            raftServerWithRules({}, 1),
+            { terms: [1, 2, 2], commitIndex: 1, leaderMatchIndex: {} },
+            'n2',
+          ),
         },
         faults: { timeouts: { 'n1 heartbeat': 1, 'n3 heartbeat': 1 } },
       },

@@ -61,19 +61,19 @@ const description: typeof raftDescription = {
 const diskDiffers = (server: string) => `${server} has persistent state that isn’t on its disk.`;
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'two elections',
+  subject: 'two elections',
   description,
-  within: 'three servers, one crash of the voter, also in the middle of a step',
-  worlds(own, onFallback) {
+  bounds: 'three servers, one crash of the voter, also in the middle of a step',
+  models(own, onFallback) {
     const program = persisting(withReferenceFallback(own, reference, onFallback, { canMutate: true }));
     const voting = withMessageFilter(program, ({ kind }) => kind.startsWith('RequestVote'));
     const elections = (crashes: Readonly<Record<string, number>>): ModelInstance => ({
       nodes: { n1: voting, n2: voting, n3: voting },
       canCrashMidStep: true,
       faults: { timeouts: { 'n1 election': 1, 'n3 election': 1 }, crashes },
-      past: electionHistory,
-      broken: (at) => electionRuleViolation(at) ?? wrongStep(at),
-      damage: electionSafetyViolation,
+      history: electionHistory,
+      violation: (at) => electionRuleViolation(at) ?? wrongStep(at),
+      consequence: electionSafetyViolation,
     });
     const only = (to: string, each: KeyValueRaftProgram) =>
       withMessageFilter(withRequestMessages(each, servers), (_, other) => other === to);
@@ -97,13 +97,16 @@ export const modelCheckSpec: ExerciseModelCheck = {
               program,
             ),
           ),
-          n3: only('n2', withInitialState(raftServerWithRules({}, 1), { terms: [1, 3, 3], leads: {} })),
+          n3: only(
+            'n2',
+            withInitialState(raftServerWithRules({}, 1), { terms: [1, 3, 3], leaderMatchIndex: {} }),
+          ),
           Ana: requestSenderProgram('n3', 'set y 5'),
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n3 heartbeat': 1 }, crashes: { n2: 1 } },
-        broken: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2') ?? wrongStep(at),
-        damage: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2'),
+        violation: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2') ?? wrongStep(at),
+        consequence: (at) => findLostAcknowledgedEntry(at, 'n3', 'n2'),
       },
       {
         nodes: {
@@ -114,8 +117,8 @@ export const modelCheckSpec: ExerciseModelCheck = {
         },
         canCrashMidStep: true,
         faults: { timeouts: { 'n1 election': 1, 'n1 heartbeat': 1 }, crashes: { n1: 1 } },
-        broken: wrongStep,
-        damage: unknownEntry,
+        violation: wrongStep,
+        consequence: unknownEntry,
       },
     ];
   },

@@ -212,7 +212,7 @@ it(
       system,
       parseScenario('at 400ms client c1 sends "Ben" to n1\nuntil 500ms', system),
     );
-    assert(!failure, failure?.sentence ?? '');
+    assert(!failure, failure?.message ?? '');
     assert(
       trace.events.some(
         (event) => event.kind === 'return' && JSON.stringify(event.reply).includes('Ana and Ben'),

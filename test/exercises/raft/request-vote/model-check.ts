@@ -35,9 +35,9 @@ const logs: readonly (readonly [Terms, Terms])[] = [
 ];
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'two elections',
-  within: 'three servers, one duplicated message or one crash of the voter',
-  worlds(own, onFallback) {
+  subject: 'two elections',
+  bounds: 'three servers, one duplicated message or one crash of the voter',
+  models(own, onFallback) {
     const { program } = system.build(own, onFallback);
     const world = (candidate: Terms, voters: Terms, rest: Partial<ModelInstance>): ModelInstance => ({
       nodes: Object.fromEntries(
@@ -52,21 +52,21 @@ export const modelCheckSpec: ExerciseModelCheck = {
           ),
         ]),
       ),
-      past: electionHistory,
-      damage: electionSafetyViolation,
-      broken: electionRuleViolation,
+      history: electionHistory,
+      consequence: electionSafetyViolation,
+      violation: electionRuleViolation,
       ...rest,
     });
     const oneCandidate = (candidate: Terms, voters: Terms) =>
       world(candidate, voters, {
         faults: { timeouts: { 'n1 election': 2 } },
-        broken: (at) =>
+        violation: (at) =>
           electionRuleViolation(at) ??
           wrongLog(at, candidate, voters) ??
           wrongWinner(at, canWin(candidate, voters)),
       });
     const twoCandidates = (faults: ModelInstance['faults']) =>
-      world([1], [1], { faults, broken: (at) => electionRuleViolation(at) ?? findLeaderlessTerm(at) });
+      world([1], [1], { faults, violation: (at) => electionRuleViolation(at) ?? findLeaderlessTerm(at) });
     const both = { 'n1 election': 1, 'n3 election': 1 };
     return [
       ...logs.flatMap(([one, other]) => [oneCandidate(one, other), oneCandidate(other, one)]),
@@ -85,7 +85,7 @@ const canWin = (candidate: Terms, voters: Terms): boolean =>
 function wrongWinner(at: GlobalState, canWin: boolean): string | null {
   const isElected = latestTermAndWinner(at)[1] === 'n1';
   if (isElected && !canWin) return 'n1 is the leader, but lacks the others’ last entry.';
-  return canWin && !isElected && at.packets.length === 0 && at.left.timeouts['n1 election']! < 2
+  return canWin && !isElected && at.packets.length === 0 && at.faultBudget.timeouts['n1 election']! < 2
     ? 'n1 has every reply and an up-to-date log, but it isn’t the leader.'
     : null;
 }

@@ -28,7 +28,7 @@ const empty: Logs = { n1: [], n2: [], n3: [] };
 const behind: Logs = { n1: [1], n2: [1], n3: [] };
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'two elections',
+  subject: 'two elections',
   description: {
     ...raftDescription,
     legend: '“votes” is the set in which a candidate counts its votes.',
@@ -38,8 +38,8 @@ export const modelCheckSpec: ExerciseModelCheck = {
       text: role.kind === 'follower' ? '' : `votes: ${votes.join(', ') || 'none'}`,
     }),
   },
-  within: 'three or four servers, and one duplicated message',
-  worlds(own, onFallback) {
+  bounds: 'three or four servers, and one duplicated message',
+  models(own, onFallback) {
     const electing = withReferenceFallback(own, reference, onFallback, { canMutate: true });
     const world = (
       logs: Logs,
@@ -58,9 +58,9 @@ export const modelCheckSpec: ExerciseModelCheck = {
           ]),
         ),
         faults: { copies, timeouts: { 'n1 election': elections[0], 'n3 election': elections[1] } },
-        past: electionHistory,
-        broken: (at: GlobalState) => electionRuleViolation(at) ?? end(at),
-        damage: electionSafetyViolation,
+        history: electionHistory,
+        violation: (at: GlobalState) => electionRuleViolation(at) ?? end(at),
+        consequence: electionSafetyViolation,
       };
     };
     const apart = ['n1', 'n3'];

@@ -22,21 +22,21 @@ const records: readonly PaymentRecord[] = [
 ];
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'six log records',
-  within: 'two partitions, four reads, one crash, one duplicated message',
-  worlds(own, onFallback) {
-    const { program, always, inTheEnd } = system.build(own, onFallback);
+  subject: 'six log records',
+  bounds: 'two partitions, four reads, one crash, one duplicated message',
+  models(own, onFallback) {
+    const { program, invariant, finalCheck } = system.build(own, onFallback);
     return [
       {
         nodes: { log: { ...program('log'), init: () => records }, consumer: program('consumer') },
         canCrashMidStep: true,
         faults: { timeouts: { 'consumer fetch': 3 }, crashes: { consumer: 1 }, copies: 1 },
-        broken(at) {
+        violation(at) {
           const world = globalStateAsWorld(at);
           const { offsets } = at.nodes['consumer']!.state as ConsumerState;
           const hasReadAll = records.every(({ partition, offset }) => offset < offsets[partition]!);
-          const end = hasReadAll ? inTheEnd!({} as never, world) : undefined;
-          return always!(world) ?? (end?.kind === 'broken' ? end.sentence : null);
+          const end = hasReadAll ? finalCheck!({} as never, world) : undefined;
+          return invariant!(world) ?? (end?.kind === 'violated' ? end.message : null);
         },
       },
     ];

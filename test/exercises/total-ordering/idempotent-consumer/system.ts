@@ -5,7 +5,7 @@ import {
   findWrongPayment,
   type PaymentStorage,
 } from '#course/ordering';
-import { keptUnless, persist, reply, send, setTimer, type Program, type World } from '#course/sim';
+import { toCheckResult, persist, reply, send, setTimer, type Program, type World } from '#course/sim';
 import { withReferenceFallback } from '#systems/harness/reference-fallback';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import {
@@ -118,7 +118,7 @@ const description: SystemDescription<Log | ConsumerState, Message, Payment> = {
   response: () => ({ text: 'stored' }),
   message: (message) =>
     message.kind === 'fetch'
-      ? { text: 'fetch', drawn: 'never' }
+      ? { text: 'fetch', visibility: 'never' }
       : { text: message.records.map(recordLabel).join(', ') },
   state(state, _, { storage = emptyPaymentStorage }) {
     if (!('commits' in state)) return { cells: state.map((record) => ({ label: recordLabel(record) })) };
@@ -240,13 +240,13 @@ at 1s restart consumer`,
     return {
       nodes: ['log', 'consumer'],
       program: (node) => (node === 'log' ? log : consumer) as Program<unknown, unknown>,
-      clients: { retryAfter: 100, insists: true, tries: 40 },
+      clients: { retryAfter: 100, retriesSameNode: true, maxAttempts: 40 },
       readCommand(text) {
         const [account = '', cents] = text.split(' ');
         return { account, cents: Number(cents) };
       },
-      always: (world) => wrongPayment(world, false),
-      inTheEnd: (_, world) => keptUnless(wrongPayment(world, true)),
+      invariant: (world) => wrongPayment(world, false),
+      finalCheck: (_, world) => toCheckResult(wrongPayment(world, true)),
     };
   },
 };

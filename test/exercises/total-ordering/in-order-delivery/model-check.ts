@@ -4,9 +4,9 @@ import { learnerSequencedSystem } from '#systems/harness/total-ordering/sequence
 import { findUnappliedRequest, sequencerModel } from '#systems/harness/total-ordering/sequencer-model';
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'three sequenced messages',
-  within: 'one replica, two duplicated messages',
-  worlds(own, buffer) {
+  subject: 'three sequenced messages',
+  bounds: 'one replica, two duplicated messages',
+  models(own, buffer) {
     const system = learnerSequencedSystem(own, { buffer }, ['r1']);
     // Nothing is lost here, and a retransmission would hide a buffer that drops early messages.
     const program = (node: string) => withMessageFilter(system.program(node), () => node !== 'r1');
@@ -17,8 +17,8 @@ export const modelCheckSpec: ExerciseModelCheck = {
         {
           requestCounts,
           faults: { copies: 2 },
-          broken: (at) =>
-            system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', requestCounts),
+          violation: (at) =>
+            system.invariant!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', requestCounts),
         },
       ),
     ];

@@ -1,6 +1,6 @@
 import { CommitTracker } from '#solution/total-ordering/quorum-commit';
-import { oneOrder, quorumSolution, quorumSystem } from '#course/ordering';
-import { keptUnless, together } from '#course/sim';
+import { totalOrderCheck, quorumSolution, quorumSystem } from '#course/ordering';
+import { toCheckResult, combineResults } from '#course/sim';
 import type { ExerciseSystem, LearnerExports } from '#systems/harness/exercise-system';
 import { findUnansweredRequest } from '#systems/harness/liveness';
 import { createReplayer, type MethodCall } from '#systems/harness/total-ordering/replay-calls';
@@ -61,8 +61,9 @@ until 4s`,
   ],
   build(own, onFallback) {
     return {
-      ...quorumSystem(members, { counting: countingWith(own, onFallback) }),
-      inTheEnd: (trace) => together([keptUnless(findUnansweredRequest(trace)), oneOrder(members)(trace)]),
+      ...quorumSystem(members, { solution: countingWith(own, onFallback) }),
+      finalCheck: (trace) =>
+        combineResults([toCheckResult(findUnansweredRequest(trace)), totalOrderCheck(members)(trace)]),
     };
   },
 };

@@ -8,9 +8,9 @@ import {
 } from '#systems/harness/total-ordering/sequencer-model';
 
 export const modelCheckSpec: ExerciseModelCheck = {
-  of: 'three requests',
-  within: 'two clients, one replica, and either two duplicated messages or one duplicate and a crash',
-  worlds(own, sequencer) {
+  subject: 'three requests',
+  bounds: 'two clients, one replica, and either two duplicated messages or one duplicate and a crash',
+  models(own, sequencer) {
     const system = learnerSequencedSystem(own, { sequencer }, ['r1']);
     const asks = { Ana: 2, Bob: 1 };
     const one = { Ana: 1 };
@@ -18,7 +18,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
       sequencerModel(system, {
         requestCounts: asks,
         faults: { copies: 2 },
-        broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
+        violation: (at) => system.invariant!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', asks),
       }),
       sequencerModel(system, {
         requestCounts: asks,
@@ -29,10 +29,10 @@ export const modelCheckSpec: ExerciseModelCheck = {
         journal: [1, 2],
         requestCounts: one,
         faults: { copies: 1 },
-        broken: (at) => system.always!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
+        violation: (at) => system.invariant!(globalStateAsWorld(at)) ?? findUnappliedRequest(at, 'r1', one),
       }),
       // The first entry was deleted from the log.
-      sequencerModel(system, { journal: [2, 3], requestCounts: one, broken: findDuplicateSequenceNumber }),
+      sequencerModel(system, { journal: [2, 3], requestCounts: one, violation: findDuplicateSequenceNumber }),
     ];
   },
 };

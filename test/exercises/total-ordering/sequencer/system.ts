@@ -3,7 +3,7 @@ import { sequencerWorkload, learnerSequencedSystem } from '#systems/harness/tota
 import { sequencerDescription } from '#systems/ordering/sequenced/description';
 
 export const system: ExerciseSystem = {
-  also: ['total-ordering/in-order-delivery'],
+  otherExercises: ['total-ordering/in-order-delivery'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
   description: sequencerDescription,
   scenario: `seed 16${sequencerWorkload}`,
