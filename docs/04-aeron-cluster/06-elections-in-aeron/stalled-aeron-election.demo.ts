@@ -1,8 +1,10 @@
-import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
+import { eventsFrom } from '../../../src/figures/lanes/bands.ts';
+import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
+import type { ConsensusMessage } from '../../../src/systems/aeron/messages.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import { defaultTimings } from '../../../src/systems/aeron/timings.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -44,7 +46,7 @@ export default {
         answer: 'Incident B: Member 1 starts term after term and never wins',
         reason:
           'That’s how basic Raft behaves. An Aeron member first checks who would vote for it, and doesn’t start a term if it can’t reach a majority.',
-        on: 'Term, Incident B',
+        on: 'Member 1, Incident B',
       },
       {
         id: 'incident-a',
@@ -52,7 +54,7 @@ export default {
         reason:
           'A member starts a term only when it knows that a majority could vote for it, and Member 1 has received nothing from Member 0.',
         isRight: true,
-        on: 'Term, Incident A',
+        on: 'Member 1, Incident A',
       },
       {
         id: 'you-cannot-tell-both-are-without-a-leader',
@@ -62,6 +64,7 @@ export default {
     ],
   },
   choice: { at: decideAt, actions: ['Repair the link', 'Raise the timeout'] },
+  legend: { message: 'vote request' },
   precomputed,
   play({ at: action, isFixed }) {
     // BEGIN DISPLAYED CODE
@@ -91,18 +94,14 @@ export default {
       const repairsLink = isFixed ? statuses.at(-1)!.words.endsWith(' 0') : action === 0;
       if (repairsLink) world.do({ kind: 'heal-all' });
       else timings.electionTimeout = 400;
-      const hasLeader = () =>
-        ['m0', 'm1'].some((name) => (world.state(name) as AeronMemberState).role === 'leader');
-      let electedAt = Infinity;
-      for (let at = decideAt; at < lastCheckAt && !hasLeader(); at += 10) {
-        world.run({ until: at });
-        if (hasLeader()) electedAt = at;
-      }
       const last = checkStatus(lastCheckAt);
-      const isBroken = !hasLeader();
+      const isBroken = ['m0', 'm1'].every(
+        (name) => (world.state(name) as AeronMemberState).role !== 'leader',
+      );
       if (!isBroken) last.words = 'done';
+      world.run({ until: time[1] });
       return {
-        ...{ name, description, isBroken, electedAt, seen: [...statuses, last] },
+        ...{ name, description, isBroken, trace: world.trace(), seen: [...statuses, last] },
         action: repairsLink ? 'link repair' : 'longer timeout',
         outcome: isBroken ? 'Still no leader.' : 'A leader is elected.',
       };
@@ -125,27 +124,28 @@ export default {
               why: 'If candidateTermId stays at 0, Member 1 can’t reach a majority, so you repair the link. If it keeps rising, ballots are timing out, so you raise the election timeout.',
             }),
       draw: () =>
-        stackScenarios(
-          isFixed ? undefined : decideAt,
-          [incidentA, incidentB],
-          ({ seen, action, electedAt }) => ({
-            messages: [],
+        stackScenarios(isFixed ? undefined : decideAt, [incidentA, incidentB], ({ seen, action, trace }) => {
+          const { lanes, messages } = lanesFromTrace(trace, {
+            names: { m0: 'Member 0', m1: 'Member 1' },
+            time,
+            cellsOfState(state) {
+              const { role, electionState } = state as AeronMemberState;
+              return role === 'leader' || electionState === 'CLOSED'
+                ? { words: role, tone: role }
+                : 'no leader';
+            },
+            labelMessage: (message) =>
+              (message as ConsensusMessage).kind === 'RequestVote' ? '' : undefined,
+          });
+          const terms = eventsFrom(
+            time,
+            seen.map(({ at, term }) => [at, `term ${term}`]),
+          );
+          return {
+            messages,
             lanes: [
-              {
-                name: 'Ballots',
-                moments: [{ at: decideAt, words: action }],
-                bands: bandsFrom(time, [
-                  [time[0], seen[1]!.term === 0 ? 'no ballot starts' : 'ballot after ballot times out'],
-                  [electedAt, { words: 'won', tone: 'good' }],
-                ]),
-              },
-              {
-                name: 'Term',
-                bands: eventsFrom(
-                  time,
-                  seen.map(({ at, term }) => [at, `term ${term}`]),
-                ),
-              },
+              { ...lanes[0]!, moments: [{ at: decideAt, words: action }] },
+              { ...lanes[1]!, bands: terms },
               {
                 name: 'Status',
                 bands: eventsFrom(
@@ -154,8 +154,8 @@ export default {
                 ),
               },
             ],
-          }),
-        ),
+          };
+        }),
     };
   },
 } satisfies Demo;

@@ -95,7 +95,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             {...{ demo, picture, width }}
             now={openQuestion?.at ?? now}
             highlight={openQuestion && highlight}
-            hidesDescription={prediction !== undefined && !isOver}
+            hidesAnswer={prediction !== undefined && !isOver}
             handle={{ at, isPulsing: !isMoved, onMove: isOver ? (at) => change({ at }) : undefined }}
           />
           {!openQuestion && (

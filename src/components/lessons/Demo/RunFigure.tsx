@@ -27,8 +27,8 @@ interface RunFigureProps<Picture = Lanes | Sequence> {
   readonly now: Time;
   /** The name of a lane to highlight. */
   readonly highlight?: string | undefined;
-  /** Whether to hide what really happens in each of the two scenarios, because it would answer the prediction. */
-  readonly hidesDescription?: boolean;
+  /** Whether to hide the explanations, messages and cut links of two compared scenarios, which would answer the prediction. */
+  readonly hidesAnswer?: boolean;
   readonly handle: Pick<ComponentProps<typeof FaultSlider>, 'at' | 'isPulsing' | 'onMove'>;
 }
 
@@ -70,6 +70,12 @@ function RunSequence({ demo, picture, heading, width, now, handle }: RunFigurePr
   );
 }
 
+const withoutNetwork = (picture: Lanes): Lanes => ({
+  ...picture,
+  lanes: picture.lanes.map((lane) => ({ ...lane, cuts: [] })),
+  messages: [],
+});
+
 function RunLanes({
   demo,
   picture,
@@ -77,16 +83,17 @@ function RunLanes({
   width,
   now,
   highlight,
-  hidesDescription,
+  hidesAnswer,
   handle,
 }: RunFigureProps<Lanes>) {
   const { fault, time, timeOf = timeFormatter(time), legend } = demo;
   const { branches } = picture;
+  const shown = branches && hidesAnswer ? withoutNetwork(picture) : picture;
   const visibleTime = visibleTimeRange(time, Math.max(now, fault?.start ?? now));
   return (
     <>
       {heading}
-      {splitComparedScenarios(picture).map((part, index) => {
+      {splitComparedScenarios(shown).map((part, index) => {
         const layout = layOutLanes(part, visibleTime, width, picture.lanes);
         const scenario = branches?.both[index];
         return (
@@ -94,7 +101,7 @@ function RunLanes({
             {scenario && (
               <p className={styles.scenario}>
                 <span>
-                  <b>{scenario.name}</b> {!hidesDescription && scenario.description}
+                  <b>{scenario.name}</b> {!hidesAnswer && scenario.description}
                 </span>{' '}
                 {now >= time[1] && <b data-fails={scenario.isBroken}>{scenario.outcome}</b>}
               </p>
@@ -121,7 +128,7 @@ function RunLanes({
           </Fragment>
         );
       })}
-      <LanesLegend {...{ picture, now, legend }} />
+      <LanesLegend picture={shown} {...{ now, legend }} />
     </>
   );
 }
