@@ -1,39 +1,35 @@
 /** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { getTests } from '@vitest/runner/utils';
-import { afterEach, expect, inject, it, type TestContext, type TestOptions } from 'vitest';
+import { expect, inject, it, type TestContext, type TestOptions } from 'vitest';
 import type { RecordedStep } from './fold-history.ts';
 import { clearHistory, recordStep } from './test-history.ts';
 import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
 import { unfinished } from './unfinished.ts';
 
-export { copyWithClasses, deepCopy } from './deep-values.ts';
+export { copyWithClasses } from './deep-values.ts';
 export { failWithCause } from './fail-with-cause.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
 export type { RecordedStep };
 export { withServerSettings, type ServerSettings } from './server-settings.ts';
 export { clearHistory, nameLastStep, recordCalls, recordFault, recordStep } from './test-history.ts';
 
-/** Makes the current test “to do” if an earlier one is, and skips it if an earlier one failed. */
-function skipAfter(errors: readonly { message: string }[], skip: TestContext['skip'], note: string): void {
+/**
+ * Skips the current test if an earlier one in the file failed, because it would add no information, and makes it “to do”
+ * if an earlier one is.
+ *
+ * @param reason shown for a skipped test
+ */
+export function requireEarlierTests({ task, skip }: TestContext, reason: string): void {
+  const errors = getTests(task.file).flatMap(({ result }) => {
+    // In plain Vitest, a test that's still to do is skipped, and has only its note.
+    const { note = '' } = (result ?? {}) as { note?: string };
+    return result?.errors ?? (note.startsWith('To do: ') ? [{ message: note }] : []);
+  });
   for (const { message } of errors) {
     const [, todo] = /To do: (.*)/.exec(message) ?? [];
     if (todo !== undefined) unfinished(todo);
   }
-  skip(errors.length > 0, note);
-}
-
-/**
- * Makes tests depend on the earlier ones of the current `describe` block or file. They're skipped if an earlier test
- * failed, because they'd add no information, and they're “to do” if an earlier test is. Call this while tests are being
- * collected.
- *
- * @param note the reason shown for a skipped test
- * @returns a function to call at the start of each dependent test
- */
-export function requireEarlierTests(note: string): (context: Pick<TestContext, 'skip'>) => void {
-  const errors: { message: string }[] = [];
-  afterEach(({ task }) => void errors.push(...(task.result?.errors ?? [])));
-  return ({ skip }) => skipAfter(errors, skip, note);
+  skip(errors.length > 0, reason);
 }
 
 type TestBody = (context: TestContext) => unknown;
@@ -48,12 +44,7 @@ export function dependentTest(
 ): void {
   const [options, test] = definition.length === 1 ? [{}, definition[0]] : definition;
   it(name, options, async (context) => {
-    const errors = getTests(context.task.file).flatMap(({ result }) => {
-      // In plain Vitest, a test that's still to do is skipped, and has only its note.
-      const { note = '' } = (result ?? {}) as { note?: string };
-      return result?.errors ?? (note.startsWith('To do: ') ? [{ message: note }] : []);
-    });
-    skipAfter(errors, context.skip, 'The earlier tests have to pass first.');
+    requireEarlierTests(context, 'The earlier tests have to pass first.');
     await test(context);
   });
 }
