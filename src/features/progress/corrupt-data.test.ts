@@ -65,7 +65,7 @@ function show(storage: KeyValueStorage): void {
       for (const text of Object.values(files)) text.split('\n');
     }
   }
-  const verdict = progress.readVerdict(id);
+  const verdict = progress.readGraded(id)?.verdict;
   if (!verdict) return;
   verdictSentence(verdict, 2);
   const failures = [verdict, ...verdict.tests].flatMap(({ failure }) => failure ?? []);

@@ -104,7 +104,7 @@ describe('the progress store', () => {
     for (const key of storage.keys())
       if (/second|solved/.test(storage.getItem(key)!)) storage.setItem(key, '{"torn');
     const again = open(storage);
-    expect([again.readPrediction('c/l', 'q'), again.readVerdict(id)?.outcome]).toEqual([
+    expect([again.readPrediction('c/l', 'q'), again.readGraded(id)?.verdict?.outcome]).toEqual([
       'first',
       'in-progress',
     ]);
@@ -240,7 +240,7 @@ describe('export and import', () => {
     expect(again.readFiles(subject, stub)).toEqual(files('from the laptop'));
     expect(again.readFiles('example:c/l#example.ts', {})).toEqual({});
     expect(again.readFiles('example:c/l#example.ts', { '/example.ts': 'a' })).toEqual({ '/example.ts': 'b' });
-    expect([again.readVerdict(id)?.passed, again.readPrediction('c/l', 'q')]).toEqual([1, 'yes']);
+    expect([again.readGraded(id)?.verdict?.passed, again.readPrediction('c/l', 'q')]).toEqual([1, 'yes']);
   });
 
   it('shows the newer edit and keeps the other, whichever side it is on', () => {
@@ -313,7 +313,7 @@ describe('export and import', () => {
       }
       crashed.push(left < 0);
       const seen = open(storage);
-      const imported = seen.readVerdict(id) !== undefined;
+      const imported = seen.readGraded(id)?.verdict !== undefined;
       expect(seen.readFiles(subject, stub)).toEqual(files(imported ? 'from the laptop' : 'from the desk'));
       expect(seen.readPrediction('c/l', 'q')).toBe(imported ? 'yes' : undefined);
       const nextDay = open(storage, { now: 1_440 * minute });
@@ -426,5 +426,5 @@ it('keeps a test’s own words through an export and an import', () => {
     verdictFromTests('raft/request-vote', [{ name: 'a', state: 'failed', failure }]),
   );
   here.importProgress(JSON.stringify(there.exportProgress()));
-  expect(here.readVerdict('raft/request-vote')?.tests[0]?.failure).toEqual(failure);
+  expect(here.readGraded('raft/request-vote')?.verdict?.tests[0]?.failure).toEqual(failure);
 });

@@ -1,4 +1,4 @@
-import type { ExerciseId, ExerciseOutcome, Verdict } from '../../grading/verdict/verdict.ts';
+import type { ExerciseId, ExerciseOutcome } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
 import { coreModulePath } from '../course/core-module-constants.ts';
 import { originalLessonName } from '../course/renamed-lessons.ts';
@@ -57,7 +57,6 @@ export function createProgressReader(store: VersionedStore) {
     },
 
     readGraded: graded,
-    readVerdict: (exercise: ExerciseId): Verdict | undefined => graded(exercise)?.verdict,
 
     /** The ID of the answer that the learner chose. */
     readPrediction: (lesson: string, id: string): string | undefined =>

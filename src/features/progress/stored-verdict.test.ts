@@ -33,7 +33,7 @@ describe('a solved exercise stays solved', () => {
     progress.check('right', 'one', solved);
     progress.check('wrong', 'one', failed);
     expect(progress.readGraded(id)).toMatchObject({ suite: 'one', solvedBefore: 'other-code' });
-    expect(progress.readVerdict(id)?.outcome).toBe('failed');
+    expect(progress.readGraded(id)?.verdict?.outcome).toBe('failed');
     expect(progress.onMap()).toBe('solved');
   });
 
@@ -75,5 +75,5 @@ it('doesn’t store type warnings', () => {
     ...solved,
     typeWarnings: [{ line: 1, column: 1, message: 'Wrong type.' }],
   });
-  expect(progress.readVerdict(id)).toEqual(solved);
+  expect(progress.readGraded(id)?.verdict).toEqual(solved);
 });

@@ -10,9 +10,8 @@ import { readText } from '../../lib/node/read-text.ts';
  *
  * @param sources paths relative to the root, or specifiers such as `#course/raft`. A module includes its
  * transitive imports, and a folder includes every file in it.
- * @param more other inputs that the cached result depends on
  */
-export function hashSources(sources: readonly string[], ...more: readonly string[]): string {
+export function hashSources(sources: readonly string[]): string {
   const hash = createHash('sha256');
   const add = (text: string) => hash.update(String(text.length)).update('\0').update(text);
   for (const path of [
@@ -21,7 +20,7 @@ export function hashSources(sources: readonly string[], ...more: readonly string
     add(path);
     add(digestOf(path));
   }
-  for (const text of [process.version, digestOf('package-lock.json'), ...more]) add(text);
+  for (const text of [process.version, digestOf('package-lock.json')]) add(text);
   return hash.digest('hex').slice(0, 24);
 }
 

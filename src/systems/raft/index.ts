@@ -12,7 +12,6 @@
 export { raftServer, type RaftServer } from './step.ts';
 export { standardRules, type TermAndVote, type Rules } from './rules.ts';
 export type { Effects } from './step-context.ts';
-export type { Voter } from './election.ts';
 export type { AppendEntriesResult } from './append-entries.ts';
 export { restore, diskWrites, type RaftDiskRecord } from './disk.ts';
 export { entryAt, lastIndex, termAt } from './log.ts';
@@ -22,17 +21,12 @@ export type {
   AppendEntriesReply,
   VoteRequest,
   Entry,
-  InstallSnapshot,
-  Leader,
   Log,
   LogIndex,
   Message,
-  Position,
   Reply,
   Server,
-  Sessions,
   RaftSnapshot,
-  Term,
 } from './types.ts';
 export { isRead, keyValueStore, readCommand, type KeyValueCommand, type KeyValues } from './key-value.ts';
 export {
