@@ -43,7 +43,7 @@ export function corePartMinutes(): number[] {
   );
 }
 
-/** A range, such as `16 to 19 hours`. Reviewers' estimates for a newcomer were up to a quarter above the sum of ours. */
+/** A range, such as `16 to 19 hours`. A newcomer can need up to a quarter more than the sum of the estimates. */
 export function describeHours(minutes: number): string {
   const least = Math.ceil(minutes / 60);
   return `${least} to ${Math.max(least + 1, Math.round((1.25 * minutes) / 60))} hours`;
