@@ -29,13 +29,15 @@ import {
   type AboutFile,
   type FrontMatter,
 } from './metadata.ts';
-import { parseTests } from './parse-tests.ts';
+import { parseSource, parseTests } from './parse-tests.ts';
 import { readPatchedSolutions, type PatchedSolution } from './patch-format.ts';
 import { readCached, writeCached } from '../lib/node/cache-file.ts';
 import { ContentError } from '../lib/node/content-error.ts';
 import { numberPrefix, withoutPageFileName } from '../lib/text/page-file-names.ts';
 import { readText } from '../lib/node/read-text.ts';
 import { repoRoot } from '../lib/node/repo-root.ts';
+import { scanTags } from '../lib/text/scan-tags.ts';
+import { importsOf } from '../grading/compiler/ast.ts';
 
 /**
  * The absolute paths of an exercise's files. `answer` is the learner's file, and the others are in the
@@ -85,11 +87,7 @@ export function lessonsOfExercises(root: string): ReadonlyMap<ExerciseId, string
 
 /** The IDs in a page's `<Exercise>` tags. A tag in code or in a comment doesn't count. */
 export const exercisesInPage = (page: string): ExerciseId[] =>
-  [
-    ...page.matchAll(
-      /```[\s\S]*?```|`[^`\n]*`|\{\/\*[\s\S]*?\*\/\}|<!--[\s\S]*?-->|<Exercise\s[^>]*?\bid\s*=\s*["']([^"']+)/g,
-    ),
-  ].flatMap(([, id]) => id ?? []);
+  scanTags(page, 'Exercise').flatMap(({ attributes }) => attributes['id'] ?? []);
 
 /** Cached per root directory, because `npm test` looks up the lesson of every stub. */
 const lessonCache = new Map<string, ReadonlyMap<ExerciseId, string>>();
@@ -202,24 +200,31 @@ function firstParagraphOfTask(solution: string): string {
 }
 
 /** The code that a cached list of tests depends on. */
+type SuiteOutline = { readonly tests: readonly DeclaredTest[]; readonly imports: readonly string[] };
+
 const testParserFiles = ['src/catalogue/parse-tests.ts', 'src/grading/verdict/test-meta.ts'];
 
 /**
- * Lists an exercise's tests with their hints and requirements, without running the suite. The result is cached,
+ * Lists a suite's tests and the modules that it imports at run time, without running it. The result is cached,
  * because every command reads all suites, and parsing them takes about half a second.
  */
-export function readTests(exercise: ExerciseId, root: string): readonly DeclaredTest[] {
+export function readSuiteOutline(exercise: ExerciseId, root: string): SuiteOutline {
   const source = readText(exerciseFilePaths(exercise, root).suite);
   const hash = createHash('sha256').update(source);
   for (const file of testParserFiles) hash.update(readText(`${repoRoot}/${file}`));
   const key = hash.digest('hex');
   const path = `${repoRoot}/.lockstep/built/tests/${exercise}.json`;
-  const cached = JSON.parse(readCached(path) ?? 'null') as { key: string; tests: DeclaredTest[] } | null;
-  if (cached?.key === key) return cached.tests;
-  const tests = parseTests(source, `test/exercises/${exercise}/suite.test.ts`);
-  writeCached(path, JSON.stringify({ key, tests }));
-  return tests;
+  const cached = JSON.parse(readCached(path) ?? 'null') as { key: string; outline: SuiteOutline } | null;
+  if (cached?.key === key) return cached.outline;
+  const file = `test/exercises/${exercise}/suite.test.ts`;
+  const parsed = parseSource(source, file);
+  const imports = importsOf(parsed.program).map(({ from }) => from);
+  const outline = { tests: parseTests(source, file, parsed), imports };
+  writeCached(path, JSON.stringify({ key, outline }));
+  return outline;
 }
+
+export const readTests = (exercise: ExerciseId, root: string) => readSuiteOutline(exercise, root).tests;
 
 /** The hints by full test name. It has every test, in the suite's order: one without a hint has an empty list. */
 export const readHints = (exercise: ExerciseId, root: string): Readonly<Record<string, Hint>> =>

@@ -15,11 +15,12 @@ import {
   lessonsOfExercises,
   readReferenceSolution,
   readStub,
-  readTests,
+  readSuiteOutline,
   transitiveExerciseDependencies,
 } from './catalogue.ts';
 import { parseSource } from './parse-tests.ts';
 import { readBuggySolutions, readVariants } from './solution-patches.ts';
+import { importsOf } from '../grading/compiler/ast.ts';
 
 /**
  * A message for each folder in `test/exercises` that can't be graded. It names the file, and says what to do.
@@ -59,12 +60,13 @@ export function checkExercise(id: ExerciseId, root: string): void {
   checkSuite(id, root);
   const file = `test/exercises/${id}/${referenceSolutionFile(id)}`;
   const solution = readReferenceSolution(id, root);
-  if (!isScenarioExercise(id)) parseSource(solution, file);
+  const imports = isScenarioExercise(id) ? [] : importsOf(parseSource(solution, file).program);
   if (!solution.includes('BEGIN SOLUTION'))
     throw new ContentError(
       `${file} leaves nothing to do. Put the learner’s part between the lines “// BEGIN SOLUTION: what to do” and “// END SOLUTION”.`,
     );
-  const unlisted = findOtherImport(solution, allowedModules(allowedImportsOf(id, root)[id]!));
+  const allowed = allowedModules(allowedImportsOf(id, root)[id]!);
+  const unlisted = imports.find(({ from }) => !allowed.includes(from))?.from;
   if (unlisted !== undefined)
     throw new ContentError(
       `${file} can’t import '${unlisted}'. Copy that code into the file, or list a course module under "imports" or an exercise under "dependencies" in about.json.`,
@@ -80,19 +82,14 @@ function checkSuite(id: ExerciseId, root: string): void {
     throw new ContentError(`test/exercises/${id}/suite.test.ts ${problem}`);
   };
   if (!existsSync(suite)) fail('is missing. Write the exercise’s tests there, or delete its folder.');
-  if (readTests(id, root).length === 0) fail('has no tests. Add one with `it`.');
+  const { tests, imports } = readSuiteOutline(id, root);
+  if (tests.length === 0) fail('has no tests. Add one with `it`.');
   if (!readText(suite).replaceAll('"', "'").includes(`'#exercise/${id}'`))
     fail(`doesn’t test the learner’s code. Import it from '#exercise/${id}'.`);
   const available = ['vitest', '#suite', `#exercise/${id}`, ...allowedModules(courseModules)];
-  const other = findOtherImport(readText(suite), available);
+  const other = imports.find((specifier) => !available.includes(specifier));
   if (other !== undefined)
     fail(
       `can’t import '${other}', because it runs in a sandbox. Copy that code into the file, or use vitest, #suite or a #course module.`,
     );
 }
-
-/** The first module that a file imports at run time, and that isn't allowed. Parsing every suite would slow each command. */
-const findOtherImport = (source: string, allowed: readonly string[]): string | undefined =>
-  [...source.matchAll(/^import (?!type\b)(?:[^;]*?\bfrom *)??['"]([^'"]+)/gm)]
-    .map(([, specifier]) => specifier!)
-    .find((specifier) => !allowed.includes(specifier));

@@ -21,8 +21,8 @@ const example = "{ meta: { requirement: 1, hint: 'A sentence.' } }";
  *
  * @throws ContentError with the file, the line and the test, if a name or `meta` is invalid or isn't a literal
  */
-export function parseTests(source: string, path: string): readonly DeclaredTest[] {
-  const { code, program } = parseSource(source, path);
+export function parseTests(source: string, path: string, parsed = parseSource(source, path)): DeclaredTest[] {
+  const { code, program } = parsed;
   const tests: DeclaredTest[] = [];
   visitBlock(program.body, undefined);
   return tests;

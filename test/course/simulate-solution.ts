@@ -10,6 +10,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { buildSystem } from '../../src/systems/harness/index.ts';
 import { compile, wrapModule } from '../../src/grading/compiler/compile.ts';
 import { parseScenario, runScenario } from '../../src/sim/index.ts';
+import { importsOf } from '../../src/grading/compiler/ast.ts';
 
 /**
  * Compiles and evaluates a solution in this process, without a sandbox, and returns its exports. Imports of
@@ -17,17 +18,17 @@ import { parseScenario, runScenario } from '../../src/sim/index.ts';
  */
 export async function evaluateSolution(text: string): Promise<LearnerExports> {
   const modules: Record<string, unknown> = {};
-  for (const [, name, part] of text.matchAll(/'(#exercise\/([\w-]+\/[\w-]+))'/g))
-    modules[name!] ??= await evaluateSolution(readReferenceSolution(part!, repoRoot));
-  for (const [name, path] of Object.entries(packageJson.imports as unknown as Record<string, string>))
-    if (text.includes(`'${name}'`))
-      modules[name] = await import(/* @vite-ignore */ pathToFileURL(`${repoRoot}/${path}`).href);
+  const compiled = compile(text, '/answer.ts', { guarded: false });
+  const paths: Record<string, unknown> = packageJson.imports;
+  for (const { from } of importsOf(compiled.program))
+    if (from.startsWith('#exercise/'))
+      modules[from] ??= await evaluateSolution(
+        readReferenceSolution(from.slice('#exercise/'.length), repoRoot),
+      );
+    else if (from in paths)
+      modules[from] = await import(/* @vite-ignore */ pathToFileURL(`${repoRoot}/${paths[from]}`).href);
   const exports: LearnerExports = {};
-  const path = '/answer.ts';
-  globalThis.eval(wrapModule(compile(text, path, { guarded: false }), path))(
-    (name: string) => modules[name],
-    exports,
-  );
+  globalThis.eval(wrapModule(compiled, '/answer.ts'))((name: string) => modules[name], exports);
   return exports;
 }
 

@@ -18,6 +18,7 @@ import { readText } from '../../lib/node/read-text.ts';
 import { numberPrefix } from '../../lib/text/page-file-names.ts';
 import { lessonPath } from '../course/catalogue-types-and-paths.ts';
 import { replaceFilesAtomically } from './replace-files-atomically.ts';
+import { parseInPlace, rangeOf, textOf } from '../../lib/node/parse-markdown.ts';
 
 // Without the quotes, YAML wouldn't read a title such as Null as text.
 const lessonTemplate = (name: string) => `---
@@ -125,7 +126,12 @@ export function createExercise(fullName: string, root: string, lessonName?: stri
 
 /** Adds the tag before a lesson's closing sections, or else at its end. */
 function withExerciseTag(page: string, id: ExerciseId): string {
-  const end = /^(## In your own system|<Recap>|<Sources>)$/m.exec(page)?.index ?? page.length;
+  const closing = parseInPlace(page).children!.find((node) =>
+    node.depth === 2
+      ? textOf(node) === 'In your own system'
+      : node.name === 'Recap' || node.name === 'Sources',
+  );
+  const end = closing ? rangeOf(closing)[0] : page.length;
   const parts = [page.slice(0, end).trimEnd(), `<Exercise id="${id}" />`, page.slice(end).trimEnd()];
   return `${parts.filter(Boolean).join('\n\n')}\n`;
 }

@@ -4,6 +4,7 @@ import { lessonFiles } from '../../catalogue/catalogue.ts';
 import { parsePageFields, type FrontMatter } from '../../catalogue/metadata.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
+import { scanTags } from '../../lib/text/scan-tags.ts';
 
 export interface LessonExample {
   readonly lesson: string;
@@ -28,15 +29,8 @@ export function readExamples(lessons: readonly string[] = lessonFiles(repoRoot))
   return lessons.flatMap((lesson) => {
     const text = readText(`${repoRoot}/${lesson}`);
     const { task } = parsePageFields(text, lesson);
-    return [
-      ...text
-        .replace(/```[\s\S]*?```|`<[^`\n]*`|<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g, '')
-        .matchAll(/<LiveExample\s([\s\S]*?)\/>/g),
-    ].map(([, attributes]) => {
-      const attribute = (name: string) => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes!)?.[1] ?? '';
-      const names = attribute('files')
-        .split(/[\s,]+/)
-        .filter(Boolean);
+    return scanTags(text, 'LiveExample').map(({ attributes: { title = '', files = '' } }) => {
+      const names = files.split(/[\s,]+/).filter(Boolean);
       const directory = `${repoRoot}/${dirname(lesson)}`;
       for (const name of names) {
         if (!existsSync(`${directory}/${name}`))
@@ -44,7 +38,7 @@ export function readExamples(lessons: readonly string[] = lessonFiles(repoRoot))
       }
       return {
         lesson,
-        title: attribute('title'),
+        title,
         files: Object.fromEntries(names.map((name) => [`/${name}`, readText(`${directory}/${name}`)])),
         sources: names.map((name) => `${dirname(lesson)}/${name}`),
         entry: `/${names[0]}`,

@@ -31,7 +31,8 @@ function languageDeclarations(): Record<string, string> {
     if (files[LIBRARY_ROOT + name] !== undefined) return;
     const text = readText(`${folder}/${name}`).replace(/^\/\*![\s\S]*?\*\/\s*/, '');
     files[LIBRARY_ROOT + name] = text;
-    for (const [, lib] of text.matchAll(/^\/\/\/ <reference lib="([^"]+)"/gm)) add(`lib.${lib}.d.ts`);
+    for (const { fileName } of ts.preProcessFile(text, false).libReferenceDirectives)
+      add(`lib.${fileName}.d.ts`);
   };
   add('lib.es2023.d.ts');
   return files;
@@ -72,9 +73,10 @@ function courseDeclarations(): DeclarationLibrary {
   // Many course types come from reference solutions. Their declarations reveal no more than the stubs do. The
   // task comment is dropped.
   for (const text of files.values())
-    for (const [, specifier, exercise] of text.matchAll(/["'](#solution\/([^"']+))["']/g)) {
-      const path = `${LIBRARY_ROOT}test/exercises/${exercise}/solution.d.ts`;
-      modules[specifier!] = path;
+    for (const { fileName: specifier } of ts.preProcessFile(text).importedFiles) {
+      if (!specifier.startsWith('#solution/')) continue;
+      const path = `${LIBRARY_ROOT}test/exercises/${specifier.slice('#solution/'.length)}/solution.d.ts`;
+      modules[specifier] = path;
       files.set(path, emitted[path]!.replace(/^\/\*\*.*?\*\/\n/s, ''));
     }
   return { files: Object.fromEntries(files), modules };

@@ -5,7 +5,10 @@ describe('compileProgram', () => {
   const account = 'export interface Account { id: string }\nexport const open = 1;\n';
 
   it('names an import that does not exist before anything runs', () => {
-    const files = { '/a.ts': "\nimport { close } from './account.ts';\nclose();\n", '/account.ts': account };
+    const files = {
+      '/a.ts': "// See './account.ts'.\nimport { close } from './account.ts';\nclose();\n",
+      '/account.ts': account,
+    };
     expect(() => compileProgram(files, '/a.ts')).toThrow(
       expect.objectContaining({
         line: 2,

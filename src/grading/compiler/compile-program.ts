@@ -1,6 +1,13 @@
-import type { Program } from 'acorn';
+import { getLineInfo, type Program } from 'acorn';
 import { courseModules } from './course-modules.ts';
-import { compile, CompileError, wrapModule, type CompileOptions } from './compile.ts';
+import {
+  compile,
+  CompileError,
+  parseModule,
+  stripTypes,
+  wrapModule,
+  type CompileOptions,
+} from './compile.ts';
 import { resolveRelative } from './resolve-import.ts';
 import { exportedNames, importOrExportName, importedNames, importsOf } from './ast.ts';
 
@@ -113,7 +120,7 @@ function unresolvedImportError(specifier: string, path: string, source: string):
 }
 
 export function lineOfImport(specifier: string, source: string): number | undefined {
-  const lines = source.split('\n');
-  const index = lines.findIndex((line) => line.includes(`'${specifier}'`) || line.includes(`"${specifier}"`));
-  return index < 0 ? undefined : index + 1;
+  const code = stripTypes(source, '');
+  const found = importsOf(parseModule(code, '')).find(({ from }) => from === specifier);
+  return found && getLineInfo(code, found.offset).line;
 }

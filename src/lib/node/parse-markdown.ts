@@ -1,6 +1,7 @@
 /** Parses a page with Docusaurus's syntax. The parser loads on first use, because most commands never need it. */
 import { createRequire } from 'node:module';
 import type * as DocusaurusUtils from '@docusaurus/utils';
+import type { Program } from 'acorn';
 
 const load = createRequire(import.meta.url);
 const docusaurus = () => load('@docusaurus/utils') as typeof DocusaurusUtils;
@@ -13,9 +14,10 @@ export interface MarkdownNode {
   readonly depth?: number;
   readonly name?: string | null;
   readonly lang?: string | null;
+  readonly meta?: string | null;
   readonly url?: string;
   readonly attributes?: unknown;
-  readonly position?: { readonly start: { readonly line: number } };
+  readonly position?: Readonly<Record<'start' | 'end', { readonly line: number; readonly offset?: number }>>;
 }
 
 /** How Docusaurus compiles a file. @param setting the page's `mdx.format`, or else the site's `markdown.format` */
@@ -25,6 +27,13 @@ export const formatOf = (file: string, setting = 'detect'): string =>
 /** @throws Error with a `line`, if the page isn't valid MDX */
 export function parseMarkdown(page: string, format?: string): MarkdownNode {
   const { admonitionTitleToDirectiveLabel, escapeMarkdownHeadingIds, unwrapMdxCodeBlocks } = docusaurus();
+  return parse(
+    admonitionTitleToDirectiveLabel(escapeMarkdownHeadingIds(unwrapMdxCodeBlocks(page)), ['[a-z]+']),
+    format,
+  );
+}
+
+function parse(page: string, format?: string): MarkdownNode {
   const plugins = [
     'remark-parse',
     ...(format === 'md' ? [] : ['remark-mdx']),
@@ -33,11 +42,47 @@ export function parseMarkdown(page: string, format?: string): MarkdownNode {
     'remark-gfm',
     '@slorber/remark-comment',
   ].map((name) => load(name).default);
-  return load('unified')
-    .unified()
-    .use(plugins)
-    .parse(admonitionTitleToDirectiveLabel(escapeMarkdownHeadingIds(unwrapMdxCodeBlocks(page)), ['[a-z]+']));
+  return load('unified').unified().use(plugins).parse(page);
 }
+
+/**
+ * Parses a page without rewriting it first, so that `rangeOf` gives offsets in `page`. Invalid MDX is read as plain
+ * Markdown, which has no elements: Docusaurus reports the error when it compiles that page.
+ */
+export function parseInPlace(page: string): MarkdownNode {
+  try {
+    // A heading's `{#id}` isn't valid MDX, and escaping it would shift the offsets.
+    return parse(page.replace(/^(#+ .*)\{#/gm, '$1(#'));
+  } catch {
+    return parse(page, 'md');
+  }
+}
+
+export const rangeOf = ({ position }: MarkdownNode) =>
+  [position!.start.offset!, position!.end.offset!] as const;
+
+/** A page's JSX elements with this name, in document order. */
+export const findElements = (page: string, name: string): MarkdownNode[] =>
+  page.includes(`<${name}`) ? nodesIn(parseInPlace(page)).filter((node) => node.name === name) : [];
+
+/** Replaces each JSX element with this name with the Markdown that `expand` returns, if any. */
+export const replaceElements = (
+  page: string,
+  name: string,
+  expand: (node: MarkdownNode) => string | undefined,
+): string =>
+  findElements(page, name).reduceRight((text, node) => {
+    const [start, end] = rangeOf(node);
+    return text.slice(0, start) + (expand(node) ?? text.slice(start, end)) + text.slice(end);
+  }, page);
+
+/** A page's imports, each with the first name that it declares. Those that plugins add have no position, and don't count. */
+export const importsInPage = (tree: MarkdownNode): { from: string; name: string | undefined }[] =>
+  tree
+    .children!.filter(({ type, position }) => type === 'mdxjsEsm' && position)
+    .flatMap((node) => (node as { data?: { estree?: Program } }).data?.estree?.body ?? [])
+    .filter((statement) => statement.type === 'ImportDeclaration')
+    .map(({ source, specifiers }) => ({ from: String(source.value), name: specifiers[0]?.local.name }));
 
 /** A node and everything in it, in document order. */
 export const nodesIn = (node: MarkdownNode): MarkdownNode[] => [

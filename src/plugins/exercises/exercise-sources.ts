@@ -45,6 +45,7 @@ import { sectionNumberOf } from '../navigation/sidebar.ts';
 import { minutesOfExercise } from '../navigation/reading-time.ts';
 import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
 import { extractMarkedLines } from '../figures/extract-marked-lines.ts';
+import { scanTags } from '../../lib/text/scan-tags.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
 export function readExerciseCard(id: ExerciseId): ExerciseCardData {
@@ -135,8 +136,9 @@ export function readExercisePageData(): readonly ExercisePageData[] {
 
 /** Whether a lesson has more than its sources after an exercise. */
 export function continuesAfter(page: string, id: ExerciseId): boolean {
-  const [, after = ''] = page.split(new RegExp(`<Exercise\\s+id=["']${id}["']\\s*/>`));
-  return !/^\s*(<Sources>|$)/.test(after);
+  const tag = scanTags(page, 'Exercise').find(({ attributes }) => attributes['id'] === id);
+  const after = tag ? page.slice(tag.end).trim() : '';
+  return after !== '' && !after.startsWith('<Sources>');
 }
 
 function suiteFingerprint(id: ExerciseId): string {

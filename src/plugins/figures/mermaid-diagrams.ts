@@ -7,6 +7,7 @@ import { slugify } from '../../lib/text/slugify.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { isDevServer } from '../bundler/lazy-assets.ts';
 import { authoredFiles } from '../markdown/authored-files.ts';
+import { nodesIn, parseInPlace } from '../../lib/node/parse-markdown.ts';
 
 /** A Mermaid code block in a lesson, and the location of its rendered SVG. */
 export interface MermaidDiagram {
@@ -35,16 +36,15 @@ export function parseMermaidTitleAndAlt(meta: string): { title: string; alt: str
 
 /** The Mermaid code blocks of these pages that can be prerendered: those with a title and alt text. */
 export const readMermaidDiagrams = (pages: readonly string[]): MermaidDiagram[] =>
-  pages.flatMap((lesson) =>
-    [...readText(`${repoRoot}/${lesson}`).matchAll(/^```mermaid(.*)\n([\s\S]*?)^```/gm)].flatMap(
-      ([, meta, source]) => {
-        const { title, alt } = parseMermaidTitleAndAlt(meta!);
-        if (!title || !alt) return [];
-        const file = `${dirname(lesson)}/figures/${slugify(title)}.svg`;
-        return { title, alt, source: source!.trim(), file, hash: hashMermaidSource(source!) };
-      },
-    ),
-  );
+  pages.flatMap((lesson) => {
+    const text = readText(`${repoRoot}/${lesson}`);
+    return (text.includes('mermaid') ? nodesIn(parseInPlace(text)) : []).flatMap(({ lang, meta, value }) => {
+      const { title, alt } = parseMermaidTitleAndAlt(meta ?? '');
+      if (lang !== 'mermaid' || !title || !alt) return [];
+      const file = `${dirname(lesson)}/figures/${slugify(title)}.svg`;
+      return { title, alt, source: value!.trim(), file, hash: hashMermaidSource(value!) };
+    });
+  });
 
 /** Whether the browser may have to render a diagram. If not, Mermaid stays out of the build and the offline cache. */
 export const needsMermaidTheme = (): boolean =>

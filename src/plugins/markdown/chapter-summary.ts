@@ -4,6 +4,7 @@ import { readText } from '../../lib/node/read-text.ts';
 import { escapeMarkup } from '../../lib/text/escape-markup.ts';
 import { omitDisabledLines } from '../navigation/disabled-pages.ts';
 import { readLessonFiles } from './glossary.ts';
+import { findElements, rangeOf, replaceElements } from '../../lib/node/parse-markdown.ts';
 
 /**
  * Replaces `<ChapterSummary />` on a chapter's page with the recaps of its lessons, as Markdown.
@@ -11,16 +12,15 @@ import { readLessonFiles } from './glossary.ts';
  * @param path the page's file, such as `docs/03-raft/index.mdx`
  */
 export function expandChapterSummaryTag(text: string, path: string): string {
-  return text.replace('<ChapterSummary />', () => {
+  return replaceElements(text, 'ChapterSummary', () => {
     const recaps = readLessonFiles()
       .filter(({ file }) => file.startsWith(`docs/${basename(dirname(path))}/`))
       .flatMap(({ file, title }) => {
-        const recap = /<Recap>([\s\S]*?)<\/Recap>/.exec(
-          omitDisabledLines(readText(`${repoRoot}/${file}`)),
-        )?.[1];
-        return recap
-          ? [`### [${escapeMarkup(title)}](./${encodeURI(file.split('/').slice(2).join('/'))})`, recap.trim()]
-          : [];
+        const lesson = omitDisabledLines(readText(`${repoRoot}/${file}`));
+        const recap = findElements(lesson, 'Recap')[0]?.children?.flatMap(rangeOf);
+        if (!recap?.length) return [];
+        const link = `[${escapeMarkup(title)}](./${encodeURI(file.split('/').slice(2).join('/'))})`;
+        return [`### ${link}`, lesson.slice(recap[0], recap.at(-1)).trim()];
       });
     return [
       '## Chapter summary',

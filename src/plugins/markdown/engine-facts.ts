@@ -1,4 +1,5 @@
 import { facts, type Fact } from '../../../docs/engines/facts.ts';
+import { attributeOf, replaceElements } from '../../lib/node/parse-markdown.ts';
 
 /**
  * Expands tags with the sourced facts in docs/engines/facts.ts. `<Facts about="topic | another topic" />`
@@ -7,13 +8,18 @@ import { facts, type Fact } from '../../../docs/engines/facts.ts';
  *
  * @throws Error if a fact is missing
  */
-export const expandFactTags = (text: string): string =>
-  text
-    .replace(/<Facts about="(.+?)" \/>/g, (_, topics: string) => tableOf(topics.split(' | ')))
-    .replace(/<Fact engine="(.+?)" about="(.+?)" \/>/g, (_, engine: string, about: string) => {
-      const fact = factOf(engine, about);
-      return `[${fact.text}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
-    });
+export function expandFactTags(text: string): string {
+  const withTables = replaceElements(text, 'Facts', (tag) => {
+    const topics = attributeOf(tag, 'about')?.split(' | ');
+    return topics && tableOf(topics);
+  });
+  return replaceElements(withTables, 'Fact', (tag) => {
+    const [engine, about] = [attributeOf(tag, 'engine'), attributeOf(tag, 'about')];
+    if (!engine || !about) return undefined; // An owner's component with the same name.
+    const fact = factOf(engine, about);
+    return `[${fact.text}](${fact.source.url} "${engine}: ${versionOf(fact)}")`;
+  });
+}
 
 function tableOf(topics: readonly string[]): string {
   const engines = Object.keys(facts[topics[0]!] ?? {});

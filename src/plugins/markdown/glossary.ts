@@ -4,6 +4,7 @@ import { enabledLessonFiles, isInDisabledChapter } from '../../catalogue/course-
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { escapeMarkup } from '../../lib/text/escape-markup.ts';
 import { lessonPath } from '../../features/course/catalogue-types-and-paths.ts';
+import { replaceElements } from '../../lib/node/parse-markdown.ts';
 
 /** The terms that the enabled chapters teach. */
 export const enabledTerms = glossary.filter(({ lesson }) => !isInDisabledChapter(lesson));
@@ -59,7 +60,7 @@ export const readLessonFiles = (): readonly LessonFile[] =>
 
 /** Replaces `<Glossary />` with the glossary's entries, as Markdown. On another page, the tag is the owner's. */
 export const expandGlossaryTag = (text: string, path: string): string =>
-  /docs[\\/]glossary[\\/]/.test(path) ? text.replace('<Glossary />', glossaryText) : text;
+  /docs[\\/]glossary[\\/]/.test(path) ? replaceElements(text, 'Glossary', glossaryText) : text;
 
 /** The entries in alphabetical order, with a heading for each letter and each term. */
 function glossaryText(): string {

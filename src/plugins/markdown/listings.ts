@@ -2,9 +2,7 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, extname, relative, resolve } from 'node:path';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-
-const listingOrCodeBlock =
-  /^( *)(<Listing\s(?:"[^"]*"|[^">])*\/>)$|^ *(?:(?:[-*]|\d+\.) )?(`{3,}|~{3,})[^`\n]*\n[\s\S]*?^ *\3/gm;
+import { scanTags } from '../../lib/text/scan-tags.ts';
 
 /**
  * Replaces each `<Listing file="…" from="…" to="…" />` with a code fence that quotes the file, so that a lesson
@@ -15,11 +13,10 @@ const listingOrCodeBlock =
  * @throws Error with the page and the tag, if the file or the lines can't be found
  */
 export const expandListingTags = (text: string, page: string): string =>
-  text.replace(listingOrCodeBlock, (match, indent: string, tag: string | undefined) => {
-    if (tag === undefined) return match;
-    const [file, from, to] = ['file', 'from', 'to'].map(
-      (name) => new RegExp(`\\s${name}="([^"]+)"`).exec(tag)?.[1],
-    );
+  scanTags(text, 'Listing').reduceRight((expanded, { start, end, attributes: { file, from, to } }) => {
+    const tag = text.slice(start, end);
+    const indent = text.slice(text.lastIndexOf('\n', start) + 1, start);
+    if (indent.trim() || !tag.endsWith('/>')) return expanded;
     const pagePath = resolve(repoRoot, page);
     try {
       if (file === undefined) throw new Error('Give it file="…".');
@@ -28,16 +25,12 @@ export const expandListingTags = (text: string, page: string): string =>
       if (!existsSync(path)) throw new Error(`${file} doesn’t exist. Write its path relative to the page.`);
       const code = from === undefined ? readText(path).trimEnd() : extractListing(readText(path), from, to);
       const fence = `\`\`\`${extname(file).slice(1)} title="${basename(file)}"\n${code}\n\`\`\``;
-      return fence.replace(/^/gm, indent);
+      return expanded.slice(0, start) + fence.replaceAll('\n', `\n${indent}`) + expanded.slice(end);
     } catch (error) {
-      throw new Error(
-        `${relative(repoRoot, pagePath).replaceAll('\\', '/')}: ${tag}: ${(error as Error).message}`,
-        {
-          cause: error,
-        },
-      );
+      const where = relative(repoRoot, pagePath).replaceAll('\\', '/');
+      throw new Error(`${where}: ${tag}: ${(error as Error).message}`, { cause: error });
     }
-  });
+  }, text);
 
 /**
  * Some lines of a source file, without their common indent.

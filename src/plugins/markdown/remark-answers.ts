@@ -1,3 +1,5 @@
+import { parse, type AnyNode } from 'acorn';
+import { transform } from 'sucrase';
 import type { Node, Parent } from 'unist';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
@@ -29,7 +31,10 @@ export default function remarkAnswers() {
     for (const [index, node] of (tree.children as Element[]).entries()) {
       if (own.includes(node.name)) continue;
       if (node.name === 'Predict') predictionId = attribute(node, 'id');
-      if (node.name === 'Demo') predictionId = predictionOf(String(attribute(node, 'name')));
+      if (node.name === 'Demo') {
+        const path = figureFile('demo', String(attribute(node, 'name')));
+        predictionId = predictionIdOf(readText(`${repoRoot}/${path}`), path);
+      }
       if (node.name === 'Answer' && attribute(node, 'answers') === undefined) {
         if (predictionId === undefined)
           file.fail(
@@ -60,12 +65,25 @@ const attribute = ({ attributes }: Element, name: string) =>
   attributes?.find((each) => each.name === name)?.value;
 
 /** The ID under which a demo stores the reader's choice. Read from its source, because Docusaurus can't load a demo. */
-function predictionOf(demo: string): string | undefined {
-  const source = readText(`${repoRoot}/${figureFile('demo', demo)}`);
-  return (
-    /^ {2}prediction: \{\s*id: '([^']+)'/m.exec(source)?.[1] ??
-    (/^ {2}choice: /m.test(source) ? 'fork' : undefined)
-  );
+export function predictionIdOf(source: string, path: string): string | undefined {
+  // The learner's compiler rejects import attributes, which demos use.
+  const { code } = transform(source, { transforms: ['typescript'], filePath: path });
+  const { body } = parse(code, { ecmaVersion: 'latest', sourceType: 'module' });
+  const variables = body
+    .map((node) => (node.type === 'ExportNamedDeclaration' ? node.declaration : node))
+    .flatMap((node) => (node?.type === 'VariableDeclaration' ? node.declarations : []));
+  const nameOf = (node: AnyNode) =>
+    node.type === 'Identifier' ? node.name : node.type === 'Literal' && node.value;
+  const resolve = (node?: AnyNode) =>
+    (node?.type === 'Identifier' && variables.find(({ id }) => nameOf(id) === node.name)?.init) || node;
+  function property(object: AnyNode | undefined, name: string): AnyNode | undefined {
+    if (object?.type !== 'ObjectExpression') return undefined;
+    const properties = object.properties.filter((node) => node.type === 'Property');
+    return resolve(properties.find(({ key }) => nameOf(key) === name)?.value);
+  }
+  const demo = resolve(body.find((node) => node.type === 'ExportDefaultDeclaration')?.declaration);
+  const id = property(property(demo, 'prediction'), 'id');
+  return id?.type === 'Literal' ? String(id.value) : property(demo, 'choice') && 'fork';
 }
 
 function hideUntilAnswered(tree: Parent, answer: Element, id: unknown): void {

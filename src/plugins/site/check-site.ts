@@ -1,7 +1,7 @@
 /** Finds what would break the site's pages, with Docusaurus's own compiler and link checker, but without bundling. */
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { resolve } from 'node:path';
+import { extname, resolve } from 'node:path';
 import type { Options } from '@docusaurus/mdx-loader';
 import type { DocMetadata, LoadedContent } from '@docusaurus/plugin-content-docs';
 import type { Props } from '@docusaurus/types';
@@ -9,7 +9,7 @@ import { enabledExerciseIds, enabledLessonFiles } from '../../catalogue/course-s
 import { findBrokenExercises } from '../../catalogue/exercise-problems.ts';
 import { exerciseAnchor, exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { describeCauses } from '../../lib/node/content-error.ts';
-import { attributeOf, nodesIn, type MarkdownNode } from '../../lib/node/parse-markdown.ts';
+import { attributeOf, importsInPage, nodesIn, type MarkdownNode } from '../../lib/node/parse-markdown.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readContent } from '../exercises/exercise-pages.ts';
@@ -111,11 +111,9 @@ async function compilePages(problems: string[]): Promise<void> {
       await checkDiagram(file, node.position?.start.line, node.value ?? attributeOf(node, 'value'));
     for (const { line, message } of findRenderProblems(tree, components))
       problems.push(`${file}:${line}: ${message}`);
-    for (const { type, value = '' } of nodes)
-      if (type === 'mdxjsEsm')
-        for (const [, path] of value.matchAll(/^import .*['"](\.[^'"]*\.\w+)['"]/gm))
-          if (!existsSync(resolve(filePath, '..', path!)))
-            problems.push(`${file}: it imports ${path}, which doesn’t exist.`);
+    for (const { from } of importsInPage(tree))
+      if (from.startsWith('.') && /^\.\w+$/.test(extname(from)) && !existsSync(resolve(filePath, '..', from)))
+        problems.push(`${file}: it imports ${from}, which doesn’t exist.`);
     for (const partial of importedPartials(tree, file).values()) nodes.push(...(await compile(partial, {})));
     return nodes;
   }
