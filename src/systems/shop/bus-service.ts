@@ -170,7 +170,7 @@ export function busService(
     const isNewer = copy && copy.version > (tables.copies[rowKey]?.version ?? 0);
     const after = isNewer ? { ...tables, copies: { ...tables.copies, [rowKey]: copy } } : tables;
     if (tables.processedIds.includes(id) || (type !== 'OrderPaid' && type !== 'OrderShipped')) return after;
-    const marked = { ...after, marked: [...tables.processedIds, id] };
+    const marked = { ...after, processedIds: [...tables.processedIds, id] };
     const order = Number(rowKey.slice('order '.length));
     if (onOrderPaid) return { ...marked, tasks: [...tables.tasks, { id, order, fetchedRows: {} }] };
     const row = table?.applyProgress?.(tables.rows[order]!, { status: 'shipped' });
