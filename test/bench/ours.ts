@@ -1,7 +1,6 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { build, type BuildOptions, type Plugin } from 'esbuild';
-import { coreReviewPath } from '../../src/features/course/core-module-constants.ts';
 import { buildTypecheckWorker } from '../../src/plugins/editor/typecheck-worker.ts';
 import { buildInlineBootstrapScripts, buildSandboxScript } from '../../src/plugins/editor/sandbox-bundles.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
@@ -135,7 +134,8 @@ const docusaurus: Readonly<Record<string, string>> = {
     export const useLocation = () => location;
     export const useHistory = () => globalThis.history;`,
   globalData: `
-    const data = { chapters: [], coreSteps: [{ path: '${coreReviewPath}', title: 'Review' }] };
+    import { corePages } from './src/features/course/course-path.ts';
+    const data = { chapters: [], coreSteps: corePages.map((path) => ({ path, title: path })) };
     export default { 'lockstep-exercises': { default: data } };`,
   client: `
     const docs = { versions: [{ docs: [] }] };
@@ -183,7 +183,7 @@ async function generated(): Promise<Plugin> {
         const module = docusaurus[path.split('/').at(-1)!];
         return module === undefined
           ? { errors: [{ text: `${path}: test/bench/ours.ts has no replacement for this module.` }] }
-          : { contents: module, loader: 'js' };
+          : { contents: module, loader: 'js', resolveDir: repoRoot };
       });
     },
   };
