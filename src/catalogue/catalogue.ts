@@ -199,9 +199,9 @@ function firstParagraphOfTask(solution: string): string {
   return paragraph!.replace(/\s+/g, ' ');
 }
 
-/** The code that a cached list of tests depends on. */
 type SuiteOutline = { readonly tests: readonly DeclaredTest[]; readonly imports: readonly string[] };
 
+/** The code that a cached list of tests depends on. */
 const testParserFiles = ['src/catalogue/parse-tests.ts', 'src/grading/verdict/test-meta.ts'];
 
 /**

@@ -42,3 +42,8 @@ it('a part of a line is shown only with all of its chapters', () => {
   expect(omitDisabledLines(text, () => false)).toBe('One. Two. Three.');
   expect(omitDisabledLines(text, (needed) => needed === 'events')).toBe('One. Three.');
 });
+
+it('reads <Needs> with either kind of quotes, and leaves it alone in code', () => {
+  const code = '```mdx\n<Needs chapter="raft">Two.</Needs>\n```\n';
+  expect(omitDisabledLines(`<Needs chapter='raft'>One.</Needs>\n${code}`, () => true)).toBe(`\n${code}`);
+});

@@ -10,6 +10,7 @@ import { isOptionalPage } from '../../features/course/course-path.ts';
 import { pageUrl, chapterFolders, exerciseIds, lessonFiles } from '../../catalogue/catalogue.ts';
 import { isInDisabledChapter } from '../../catalogue/course-settings.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
+import { scanTags } from '../../lib/text/scan-tags.ts';
 
 const hasFinalReview = coreReviewCards.length > 0;
 
@@ -37,10 +38,13 @@ function isDisabledPart(needed: string): boolean {
  * `core:` before the URL of a chapter, lesson or exercise requires it to be on the core path.
  */
 export const omitDisabledLines = (mdx: string, isMissing = isDisabledPart): string =>
-  mdx
-    .replace(/(?<!`)<Needs chapter="([^"]+)">([\s\S]*?)<\/Needs>/g, (_, needed: string, text: string) =>
-      needed.split(' ').some(isMissing) ? '' : text,
-    )
+  scanTags(mdx, 'Needs')
+    .reduceRight((text, { start, end, attributes: { chapter } }) => {
+      const close = text.indexOf('</Needs>', end);
+      if (!chapter || close < 0) return text;
+      const content = chapter.split(' ').some(isMissing) ? '' : text.slice(end, close);
+      return text.slice(0, start) + content + text.slice(close + '</Needs>'.length);
+    }, mdx)
     .replace(/^## .* \{\/\* needs: ([\w:/-]+) \*\/\}\n(?:(?!## ).*\n)*/gm, (section, needed: string) =>
       isMissing(needed) ? '' : section,
     )
