@@ -5,7 +5,6 @@ export interface ShopUserRecord {
   readonly user: string;
   readonly address: string;
   readonly country: Country;
-  readonly deleted: boolean;
 }
 
 export interface ShopOrderRecord {

@@ -32,7 +32,6 @@ interface RowCopy {
 const topicByCommand = {
   'create-user': 'UserCreated',
   'move-user': 'UserMoved',
-  'delete-user': 'UserDeleted',
   'place-order': 'OrderPlaced',
   'pay-order': 'OrderPaid',
 } as const satisfies Record<ServiceCommand['kind'], string>;

@@ -9,8 +9,6 @@ export type ShopCommand =
     }
   /** `move ana to Bonn` */
   | { readonly kind: 'move-user'; readonly user: string; readonly address: string }
-  /** `delete ana by herself` or `delete ana by an administrator`: the same change, with two causes */
-  | { readonly kind: 'delete-user'; readonly user: string; readonly by: DeletedBy }
   /** `order 7: lamp for 100.00 by ana` */
   | {
       readonly kind: 'place-order';
@@ -35,7 +33,6 @@ export type ShopRequest = ShopCommand | ShopQuery;
 
 export const countries = ['DE', 'FR'] as const;
 export type Country = (typeof countries)[number];
-export type DeletedBy = 'herself' | 'an administrator';
 
 export type ShopReply =
   /**

@@ -13,7 +13,6 @@ describe('The request texts of a scenario', () => {
       user: 'ana',
       address: 'Bad Homburg',
     });
-    expect(parseShopRequest('delete ana by an administrator')).toMatchObject({ by: 'an administrator' });
     expect(parseShopRequest('order 7: desk lamp for 100.05 by ana')).toEqual({
       kind: 'place-order',
       order: 7,
@@ -26,17 +25,13 @@ describe('The request texts of a scenario', () => {
   });
 
   it.each([
-    ['dance', '“dance” is not a request. Requests begin with create, move, delete, order, pay, list.'],
+    ['dance', '“dance” is not a request. Requests begin with create, move, order, pay, list.'],
     ['creat ana in Berlin, DE', '“creat” is not a request. Write: create ana in Berlin, DE'],
     ['create ana', '“create ana” is not a valid create request. Write: create ana in Berlin, DE'],
     ['create ana in Rome, IT', 'The shop does not deliver to IT, only to DE and FR.'],
     [
       'create ana in Rome, constructor',
       '“create ana in Rome, constructor” is not a valid create request. Write: create ana in Berlin, DE',
-    ],
-    [
-      'delete ana by magic',
-      '“delete ana by magic” is not a valid delete request. Write: delete ana by herself',
     ],
     [
       'order 7: lamp for 100 by ana',
@@ -49,7 +44,7 @@ describe('The request texts of a scenario', () => {
     ['pay all', '“pay all” is not a valid pay request. Write: pay 7'],
     ['pay 0', '“pay 0” is not a valid pay request. Write: pay 7'],
     ['list orders', '“list orders” is not a valid list request. Write: list users'],
-    ['', '“” is not a request. Requests begin with create, move, delete, order, pay, list.'],
+    ['', '“” is not a request. Requests begin with create, move, order, pay, list.'],
   ])('are rejected with a message that says what to write: %s', (words, message) => {
     expect(() => parseShopRequest(words)).toThrow(new Error(message));
   });

@@ -1,6 +1,6 @@
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { parseCents } from './domain/money.ts';
-import { countries, type Country, type DeletedBy, type ShopQuery, type ShopRequest } from './protocol.ts';
+import { countries, type Country, type ShopQuery, type ShopRequest } from './protocol.ts';
 
 /** How a scenario writes a kind of request. */
 interface SyntaxRule {
@@ -24,11 +24,6 @@ const rules: readonly SyntaxRule[] = [
     kind: 'move-user',
     user: user!,
     address: address!,
-  })),
-  rule(`delete ${name} by (herself|an administrator)`, 'delete ana by herself', (user, by) => ({
-    kind: 'delete-user',
-    user: user!,
-    by: by as DeletedBy,
   })),
   rule(
     `order ${number}: ([\\w -]+?) for (\\d{1,7}\\.\\d\\d) by ${name}`,

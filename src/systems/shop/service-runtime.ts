@@ -48,11 +48,6 @@ export interface Service<State, Message = never> {
    * contains it.
    */
   outbox?(state: State): readonly UnacknowledgedMessage<Message | RowQuery>[];
-  /**
-   * Manual work, which takes time. Each job is a timer, and the runtime calls `onTimer` when the job is
-   * finished.
-   */
-  jobs?(state: State): readonly string[];
   onTimer?(state: State, timer: string): ServiceStep<State, Message>;
 }
 
@@ -106,7 +101,6 @@ interface WaitingOrder extends RequestOrigin {
 }
 
 const retryIntervalMs = 120;
-const jobDurationMs = 40;
 const retryTimer = 'retry';
 
 export function serviceProgram<State, Message extends { readonly kind: string }>(
@@ -116,16 +110,14 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
   type NodeState = ServiceNodeState<State>;
   type Effects = readonly Effect<Message | RowQuery | RowResponse, ShopReply>[];
 
-  const jobsOf = ({ state }: NodeState) => service.jobs?.(state) ?? [];
   const outboxOf = ({ state, waiting }: NodeState) => [
     ...waiting.map((each) => rowQueryMessage(requestId(each), `user ${each.command.user}`, requestId(each))),
     ...(service.outbox?.(state) ?? []),
   ];
 
-  /** Completes a step: sends new outbox messages, and starts new jobs. */
+  /** Completes a step: sends the outbox's new messages. */
   function completeStep(before: NodeState | null, node: NodeState, writes: Effects, replies: Effects = []) {
     const [sent, pending] = [before ? outboxOf(before) : [], outboxOf(node)];
-    const [startedJobs, jobs] = [before ? jobsOf(before) : [], jobsOf(node)];
     const [hadPending, hasPending] = [sent.length > 0, pending.length > 0];
     return {
       state: node,
@@ -135,7 +127,6 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
         ...replies,
         ...(hasPending && !hadPending ? [setTimer(retryTimer, retryIntervalMs)] : []),
         ...(hadPending && !hasPending ? [cancelTimer(retryTimer)] : []),
-        ...jobs.filter((job) => !startedJobs.includes(job)).map((job) => setTimer(job, jobDurationMs)),
       ],
     };
   }

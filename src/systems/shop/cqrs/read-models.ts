@@ -9,27 +9,16 @@ export interface ReadModel<View, Row> {
   lines(view: View): readonly string[];
 }
 
-type ByKey<Entry> = Readonly<Record<string, Entry>>;
-
-/** Stores each entry under its key, so that a repeated row appears only once. */
-const keyedProjection = <Row, Entry>(
-  entryOf: (row: Row) => Entry | undefined,
-): Projection<ByKey<Entry>, RowChanged<Row>> => ({
-  initialView: () => ({}),
-  project(view, { stream, event }) {
-    const entry = entryOf(event.data);
-    if (entry !== undefined) return { ...view, [stream]: entry };
-    return Object.fromEntries(Object.entries(view).filter(([key]) => key !== stream));
-  },
-});
-
 /** The addresses of the users, by key. */
-export type UserAddresses = ByKey<UserAddress>;
+export type UserAddresses = Readonly<Record<string, UserAddress>>;
 type UserAddress = Pick<UserRow, 'user' | 'address' | 'country'>;
 
 const addressOf = ({ user, address, country }: UserRow): UserAddress => ({ user, address, country });
 
 export const userListReadModel: ReadModel<UserAddresses, UserRow> = {
-  projection: keyedProjection((row) => (row.deleted ? undefined : addressOf(row))),
+  projection: {
+    initialView: () => ({}),
+    project: (view, { stream, event }) => ({ ...view, [stream]: addressOf(event.data) }),
+  },
   lines: (view) => Object.values(view).map(formatUser),
 };

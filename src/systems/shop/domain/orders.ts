@@ -4,12 +4,10 @@ import type { Country, ShopCommand } from '../protocol.ts';
 /** A customer, as the users service knows them. */
 export type Customer =
   | { readonly kind: 'unknown' }
-  | { readonly kind: 'active' | 'deleted'; readonly address: string; readonly country: Country };
+  | { readonly kind: 'active'; readonly address: string; readonly country: Country };
 
 export const customerFromUserRow = (row: ShopUserRecord | null | undefined): Customer =>
-  row
-    ? { kind: row.deleted ? 'deleted' : 'active', address: row.address, country: row.country }
-    : { kind: 'unknown' };
+  row ? { kind: 'active', address: row.address, country: row.country } : { kind: 'unknown' };
 
 export type OrderCommand =
   /** The command contains the customer, because a table's rules can't query another service. */

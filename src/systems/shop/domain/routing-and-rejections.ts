@@ -5,7 +5,6 @@ import type { ShopQuery, ShopRequest } from '../protocol.ts';
 export const ownerByRequestKind: Readonly<Record<ShopRequest['kind'], NodeId>> = {
   'create-user': 'users',
   'move-user': 'users',
-  'delete-user': 'users',
   'list-users': 'users',
   'place-order': 'orders',
   'pay-order': 'orders',
@@ -16,7 +15,6 @@ export const isQuery = (request: ShopRequest): request is ShopQuery => request.k
 /** The rejection message for a request that was sent to the wrong service. */
 export const wrongServiceMessage = ({ kind }: Pick<ShopRequest, 'kind'>): string =>
   `This service does not handle ${kind}. Send the request to the service that owns the data.`;
-/** The name of a deleted user stays taken. */
 export const nameTakenMessage = (user: string): string => `The name ${user} is taken.`;
 export const noSuchUserMessage = (user: string): string => `There is no user ${user}.`;
 export const orderExistsMessage = (order: number): string => `Order ${order} already exists.`;

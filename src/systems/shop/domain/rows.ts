@@ -15,7 +15,7 @@ export function rowKeyOf(row: ShopRow): RowKey {
 
 /** The result of `list users`. */
 export const queryResultLines = (rows: readonly ShopRow[]): readonly string[] =>
-  rows.flatMap((row) => ('address' in row && !row.deleted ? [formatUser(row)] : []));
+  rows.flatMap((row) => ('address' in row ? [formatUser(row)] : []));
 
 export const formatUser = ({
   user,

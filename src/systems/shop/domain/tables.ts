@@ -46,10 +46,9 @@ export const userTable: TableWriteRules<UserRow, UserCommand> = {
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
     if (command.kind === 'create-user') {
       const { address, country } = command;
-      return before ? nameTakenMessage(key) : { key, row: { user: key, address, country, deleted: false } };
+      return before ? nameTakenMessage(key) : { key, row: { user: key, address, country } };
     }
-    if (before === undefined || before.deleted) return noSuchUserMessage(key);
-    if (command.kind === 'delete-user') return { key, row: { ...before, deleted: true } };
+    if (before === undefined) return noSuchUserMessage(key);
     return { key, row: { ...before, address: command.address } };
   },
   toPublicRow: (row) => row,

@@ -1,6 +1,3 @@
 import type { ShopCommand } from '../protocol.ts';
 
-export type UserCommand = Extract<
-  ShopCommand,
-  { readonly kind: 'create-user' | 'move-user' | 'delete-user' }
->;
+export type UserCommand = Extract<ShopCommand, { readonly kind: 'create-user' | 'move-user' }>;
