@@ -105,7 +105,8 @@ export function accountService(sourcing: SourcingStrategy<object>, rulesAfterRes
       const { log, replies, rules, waiting } = state;
       if (input.kind === 'start') {
         const stored = (input.disk['log'] ?? []) as readonly AccountLogEntry[];
-        const next = { ...state, log: stored, rules: input.clock > 0 ? rulesAfterRestart : rules };
+        const isRestart = input.clock > 0;
+        const next = { ...state, log: stored, rules: isRestart ? rulesAfterRestart : rules };
         return { state: next, effects: applyNext(next) };
       }
       if (input.kind === 'timer' && input.timer === 'logged') return { state, effects: applyNext(state) };

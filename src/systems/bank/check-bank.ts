@@ -88,8 +88,9 @@ function* shrinkWithFaults(
     if (script.length === scenario.script.length) continue;
     yield;
     const { failure, world } = runScenario(system, { ...scenario, script });
-    if (failure && (failure.source === 'error') === (property === 'execution'))
-      scenario = truncateAt(world.now, { ...scenario, script });
+    // The system checks only `property`, but a thrown error ends any run, and counts as `execution`.
+    const violated = failure && violatedPropertyIn(system, world, failure);
+    if (violated === property) scenario = truncateAt(world.now, { ...scenario, script });
   }
   return yield* shrinkInSteps(system, scenario, shrinkBudget);
 }

@@ -160,11 +160,8 @@ function checkRequest(
     ({ parsed, output }) =>
       parsed?.kind === 'request' && parsed.request.key === request.key && output === 'done',
   );
-  if (
-    name !== undefined &&
-    original &&
-    findBalanceMismatch(step.expected, referenceResult.state) === undefined
-  )
+  const shouldMoveMoney = findBalanceMismatch(step.expected, referenceResult.state) !== undefined;
+  if (name !== undefined && original && !shouldMoveMoney)
     return {
       property: 'idempotency',
       message: `The bank executed request ${request.key}, ${describeRequest(request)}, twice: it didn’t recognize the retry on day ${before.today}.`,

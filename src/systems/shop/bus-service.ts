@@ -147,7 +147,7 @@ export function busService(
     for (const task of changed.tasks) {
       if (!parcels.some(({ order }) => order === task.order)) {
         const effect = runTask(tables, task);
-        if (typeof effect === 'string') continue;
+        if (typeof effect === 'string') continue; // The key of a missing row.
         effects.push(effect);
         parcels = [...parcels, effect.record as Parcel];
       }

@@ -76,13 +76,13 @@ export function recordFollowerPosition<Message>(
     };
   const { after } = message;
   const updated = { ...followers, [follower]: after };
-  // The service runtime sends whatever is new in the outbox.
-  const isInOutbox = after < lastPosition && (previous === null || previous === lastPosition);
+  // The runtime sends what's new in the outbox. A follower that was already behind has an old entry there.
+  const isNewInOutbox = after < lastPosition && (previous === null || previous === lastPosition);
   return {
     followers: updated,
     effects: [
       ...(Object.hasOwn(followers, follower) ? [] : [persist('followers', Object.keys(updated))]),
-      ...(isInOutbox ? [] : [send(follower, messageAfter(after))]),
+      ...(isNewInOutbox ? [] : [send(follower, messageAfter(after))]),
     ],
   };
 }

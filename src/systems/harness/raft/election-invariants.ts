@@ -60,9 +60,10 @@ function recordServer(
       ? `${leader} and ${name} are both leaders of term ${term}.`
       : null;
   const violation = before.violation ?? splitBrain ?? findViolation(name, state, lastTerm, after, servers);
-  return violation === before.violation && (splitBrain === null || before.splitBrain !== null)
+  const firstSplitBrain = before.splitBrain ?? splitBrain;
+  return violation === before.violation && firstSplitBrain === before.splitBrain
     ? after
-    : { ...after, violation, splitBrain: before.splitBrain ?? splitBrain };
+    : { ...after, violation, splitBrain: firstSplitBrain };
 }
 
 function findViolation(
@@ -72,6 +73,7 @@ function findViolation(
   { votes, leaders }: ElectionHistory,
   servers: readonly NodeId[],
 ): string | null {
+  // Negated, so that a term that isn't a number fails too.
   if (!(term >= lastTerm)) return `${name}’s term decreased from ${lastTerm} to ${term}.`;
   const termVotes = votes[term] ?? {};
   const vote = termVotes[name] ?? null;
