@@ -82,7 +82,7 @@ const exercise: ExercisePageData = {
   blanks: [],
   rules: [],
   hasSystem: false,
-  hasOrders: false,
+  hasModelCheck: false,
   lessonContinues: false,
   dependencies: [],
   tests: 20,

@@ -79,7 +79,7 @@ describe('a solution from before its suite got stricter', () => {
     expect(failed).toEqual([requirement]);
 
     const same = (words: string) => words;
-    const paint = { good: same, bad: same, doing: same, quiet: same, strong: same };
+    const paint = { good: same, bad: same, pending: same, quiet: same, strong: same };
     const shown = markSolved(verdict);
     const help = loadRevealedHints(disk, shown, readHints(id, course), true);
     const row = { verdict: shown, total: verdict.total, help };

@@ -48,7 +48,7 @@ it.each([
   expect(output).not.toMatch(/failed|new requirement/i);
   expect([result.code, record()]).toEqual([1, before]);
 
-  const style = { good: String, bad: String, doing: String, quiet: String, strong: String };
+  const style = { good: String, bad: String, pending: String, quiet: String, strong: String };
   expect(formatFirstProblem(result.verdicts[0]!, style, 80)).toEqual([expect.stringContaining(reason)]);
 });
 

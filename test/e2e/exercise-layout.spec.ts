@@ -33,7 +33,7 @@ test.describe('at 1280 × 720', () => {
 
   async function expectFailureInView(page: Page, id: string) {
     await submit(page, readBuggySolutions(id, repoRoot)[0]!.text);
-    await expect(testResult(page)).toHaveAttribute('data-mood', 'broken');
+    await expect(testResult(page)).toHaveAttribute('data-feedback', 'failed');
     await expect(async () => {
       const [requirement, pane] = [await boxOf(page.locator('[data-told]')), await boxOf(taskPane(page))];
       expect(requirement.y).toBeGreaterThanOrEqual(pane.y - 1);
@@ -106,7 +106,7 @@ test.describe('at 1280 × 720', () => {
       ({ name }) => name === 'forgets-for-whom-it-voted',
     )!;
     await replaceCode(await openExercise(page, id), text);
-    await expect(testResult(page)).toHaveAttribute('data-mood', 'broken');
+    await expect(testResult(page)).toHaveAttribute('data-feedback', 'failed');
     expect(await page.evaluate(clippedParts)).toEqual([]);
     await checkButton(page).click();
     for (const closer of ['Hide the simulation', 'Task']) {

@@ -160,7 +160,7 @@ const diagram: Diagram = {
           text: entryText(message.entry),
           retryReason: `The standby hasn’t acknowledged #${message.entry.sequence}, so the sequencer sends it again.`,
         };
-      case 'copied':
+      case 'copy-ack':
         return { kind: 'reply', text: `ack #${message.last}` };
       case 'resend':
         return { kind: 'reply', text: 'resend', isIdle: from === 'standby' };

@@ -58,7 +58,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   const { status, title, detail, test, failure, explanation, blank } = runFeedback ?? feedback;
   const isStale = runFeedback ? run?.drawn?.isStale : props.isStale;
   const pane = useRef<HTMLElement>(null);
-  const isSolved = feedback.status === 'holds';
+  const isSolved = feedback.status === 'solved';
   const content = useFitPaneToContent(isSolved);
   const showsViolation = showsRun && run?.drawn?.violation !== undefined;
   useLayoutEffect(() => {
@@ -70,7 +70,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
       ref={pane}
       id={props.id}
       className={styles.stage}
-      data-mood={status}
+      data-feedback={status}
       data-old={isStale || undefined}
       aria-label="Test result"
       data-column-start

@@ -1,6 +1,10 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { huntNamed, runHunt } from '../../systems/raft/hunts/index.ts';
-import { eventsUntilViolation, runUntilTwoLeaders, type HuntRuns } from '../../systems/raft/hunts/judge.ts';
+import {
+  eventsUntilViolation,
+  runUntilTwoLeaders,
+  type HuntRuns,
+} from '../../systems/raft/hunts/run-hunt.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import type { ExerciseFeedback, RunFeedback } from '../../features/exercise/feedback.ts';
 import { playheadAfterEvents, playheadAt } from '../../figures/playhead.ts';
@@ -42,7 +46,7 @@ function headlineOf(result: ReturnType<typeof runHunt>): ExerciseFeedback {
     const [title, ...others] = `${line === undefined ? '' : `Line ${line}: `}${message}`.split(
       /\n|(?<=\.) (?=[A-Z])/,
     );
-    return { status: 'broken', title: title!, detail: others.join(' ') };
+    return { status: 'failed', title: title!, detail: others.join(' ') };
   }
   const { checkResult } = result.buggy;
   // In a bug hunt a violation is the goal, so it isn't shown as a failure.

@@ -43,7 +43,7 @@ export interface ExercisePageData extends ExerciseCardData {
   /** Whether the solution can run in a simulated system: see src/systems/harness. */
   readonly hasSystem: boolean;
   /** Whether the model checker runs on the solution. */
-  readonly hasOrders: boolean;
+  readonly hasModelCheck: boolean;
   /** Whether the page shows the simulation only when the learner injects faults. */
   readonly runsOnRequest?: boolean;
   /** The name of the live diagram in the lesson that can run the solution. */

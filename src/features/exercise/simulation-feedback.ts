@@ -45,7 +45,7 @@ export function simulationFeedback(
     return {
       isPrimary: true,
       headline: {
-        status: 'broken',
+        status: 'failed',
         title: 'This code violates a guarantee. Can you fix it?',
         detail: message,
       },
@@ -59,7 +59,7 @@ export function simulationFeedback(
   const isOfferedWithFailure = isRequested || showsCause(run.trace, description);
   return {
     ...(run.checkResult.kind === 'violated' && { violation: { cause, isOfferedWithFailure } }),
-    ...(isRequested && { headline: { status: 'broken', title: message } }),
+    ...(isRequested && { headline: { status: 'failed', title: message } }),
   };
 }
 
@@ -99,7 +99,7 @@ export const modelCheckFeedback = ({
   bounds,
   stateCount,
 }: ModelCheckCoverage): ExerciseFeedback => ({
-  status: 'holds',
+  status: 'solved',
   title: 'Your code passes in every order of events.',
   detail: `The model checker explored ${count(stateCount)} states, covering ${subject}. Bounds: ${bounds}.`,
 });

@@ -3,7 +3,7 @@ import { formatScoreboard, type TerminalStyle } from './format-scoreboard.ts';
 import { verdictFromTests, markSolved, type TestVerdict } from '../verdict/verdict.ts';
 
 const plain = (text: string) => text;
-const style: TerminalStyle = { good: plain, bad: plain, doing: plain, quiet: plain, strong: plain };
+const style: TerminalStyle = { good: plain, bad: plain, pending: plain, quiet: plain, strong: plain };
 const row = (id: string, tests: TestVerdict[]) => ({
   verdict: verdictFromTests(`state-machines/${id}`, tests),
   total: tests.length,

@@ -48,7 +48,7 @@ export interface RevealedHints {
   readonly unavailableReason?: string;
 }
 
-type Tone = 'good' | 'bad' | 'doing' | 'quiet' | 'strong';
+type Tone = 'good' | 'bad' | 'pending' | 'quiet' | 'strong';
 
 /** Functions that style terminal text. Use identity functions for no colors. */
 export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => string>> {
@@ -60,7 +60,7 @@ export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => s
 
 export const outcomeStyles: Record<ExerciseOutcome, { mark: string; label: string; tone: Tone }> = {
   'not-started': { mark: '○', label: 'not started', tone: 'quiet' },
-  'in-progress': { mark: '◐', label: 'in progress', tone: 'doing' },
+  'in-progress': { mark: '◐', label: 'in progress', tone: 'pending' },
   solved: { mark: '●', label: 'solved', tone: 'good' },
   failed: { mark: '✗', label: 'failed', tone: 'bad' },
 };
@@ -183,7 +183,7 @@ function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalS
     ...(failure ? [`        ${describeError(failure)}`] : []),
     ...open.flatMap(({ name, failure }) => {
       const { headline, summary } = explainFailure(name, failure!);
-      return [`      ${style.doing('!')} ${headline}`, `        ${summary}`];
+      return [`      ${style.pending('!')} ${headline}`, `        ${summary}`];
     }),
     ...(open.length > 0 ? [`      For a hint: npm test -- ${exercise} --hint`] : []),
   ];
@@ -191,7 +191,7 @@ function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalS
 
 function formatHints({ hints = [], unavailableReason }: RevealedHints, style: TerminalStyle): string[] {
   const lines = hints.flatMap(({ test, texts }) => [
-    `      ${style.doing('?')} ${test}`,
+    `      ${style.pending('?')} ${test}`,
     ...texts.map((hint) => `        hint: ${hint}`),
     '',
   ]);
@@ -203,7 +203,7 @@ const formatScenarioCommands = (
   style: TerminalStyle,
 ): string[] => [
   style.quiet('  You can use these commands in a scenario:'),
-  ...commands.map(([line, meaning]) => `    ${style.doing(`\`${line}\``)}: ${style.quiet(meaning)}`),
+  ...commands.map(([line, meaning]) => `    ${style.pending(`\`${line}\``)}: ${style.quiet(meaning)}`),
   '',
 ];
 
@@ -299,7 +299,7 @@ export function formatTypeWarnings(
   const path = `exercises/${learnerSolutionPath(exercise)}`;
   return [
     ...shown.flatMap(({ line, column, message }) => [
-      `${style.doing('type warning')}: ${message}`,
+      `${style.pending('type warning')}: ${message}`,
       ...(line === undefined ? [] : [style.quiet(`  ${path}:${line}:${column}`)]),
     ]),
     ...(more > 0 ? [style.quiet(`… and ${more} more. To list them: npm test -- ${exercise} --full`)] : []),

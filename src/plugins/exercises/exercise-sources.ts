@@ -119,7 +119,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       stub,
       blanks: findStubBlanks(readBlankStub(id, repoRoot)),
       hasSystem: existsSync(exerciseFilePaths(id, repoRoot).system),
-      hasOrders: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
+      hasModelCheck: existsSync(exerciseFilePaths(id, repoRoot).modelCheck),
       ...(runsOnRequest && { runsOnRequest }),
       ...(example !== undefined && { example }),
       diagram,

@@ -6,20 +6,20 @@ export function parseCommand(text: string): BankCommand | null {
   const [, setting, number] = /^(day|fee rule) (\d+)$/.exec(text) ?? [];
   if (setting === 'day') return { kind: 'day', day: Number(number) };
   if (setting) return { kind: 'fee-rule', rule: Number(number) };
-  const [, key, day, words = ''] = /^(\S+) on day (\d+): (.+)$/.exec(text) ?? [];
-  const command = parseLedgerCommand(words);
+  const [, key, day, commandText = ''] = /^(\S+) on day (\d+): (.+)$/.exec(text) ?? [];
+  const command = parseLedgerCommand(commandText);
   return command && { kind: 'request', request: { key: key!, day: Number(day), command } };
 }
 
 /** Parses `open Ana`, `withdraw 5.00 from Ana`, `Ana pays 40.00 to Ben` and so on. */
-function parseLedgerCommand(words: string): Command | null {
+function parseLedgerCommand(commandText: string): Command | null {
   // In the audit trail, this name stands for the money outside the bank.
-  if (words.split(' ').includes(CASH)) return null;
-  const [, verb, name] = /^(open|close) (\S+)$/.exec(words) ?? [];
+  if (commandText.split(' ').includes(CASH)) return null;
+  const [, verb, name] = /^(open|close) (\S+)$/.exec(commandText) ?? [];
   if (name) return { kind: verb as 'open' | 'close', account: name };
-  const [, kind, sum, account] = /^(deposit|withdraw) (\d+\.\d\d) (?:to|from) (\S+)$/.exec(words) ?? [];
+  const [, kind, sum, account] = /^(deposit|withdraw) (\d+\.\d\d) (?:to|from) (\S+)$/.exec(commandText) ?? [];
   if (account) return { kind: kind as 'deposit' | 'withdraw', account, cents: parseCents(sum!) };
-  const [, from, amount, to] = /^(\S+) pays (\d+\.\d\d) to (\S+)$/.exec(words) ?? [];
+  const [, from, amount, to] = /^(\S+) pays (\d+\.\d\d) to (\S+)$/.exec(commandText) ?? [];
   return to ? { kind: 'transfer', from: from!, to, cents: parseCents(amount!) } : null;
 }
 

@@ -117,11 +117,11 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
     isScenarioExercise(current.id) && !isSolved
       ? [
           'You can use these commands in a scenario:',
-          ...options.scenarioCommands.map(([example, meaning]) => `  ${paint.doing(example)}: ${meaning}`),
+          ...options.scenarioCommands.map(([example, meaning]) => `  ${paint.pending(example)}: ${meaning}`),
         ]
       : [],
     ...(help.hints ?? []).map(({ test, texts }) => [
-      `${paint.doing('Hint')} for “${test}”`,
+      `${paint.pending('Hint')} for “${test}”`,
       ...texts.map((hint) => `  ${hint}`),
     ]),
     formatTypeWarnings(verdict, paint),

@@ -45,7 +45,7 @@ export const sequencerDescription: SystemDescription<
           text: `resend #${message.from}${message.to > message.from ? ` to #${message.to}` : ''}`,
           visibility: 'always',
         };
-      case 'copied':
+      case 'copy-ack':
         return { text: `ack #${message.last}`, isReply: true };
     }
   },
@@ -61,15 +61,15 @@ export const sequencerDescription: SystemDescription<
     );
     return { cells: cellsOf(state.applied), text: waiting && `received ${waiting}` };
   },
-  caption(step, who) {
+  caption(step, subject) {
     const { before, after } = step;
-    if ('applied' in after) return explainReplica(step as Step<Replica>, who);
-    if ('sequencer' in before) return explainSequencer(step as Step<SequencerState>, who);
+    if ('applied' in after) return explainReplica(step as Step<Replica>, subject);
+    if ('sequencer' in before) return explainSequencer(step as Step<SequencerState>, subject);
     const { length } = (before as StandbyState).entries;
     if ('sequencer' in after)
-      return `${who.name} is promoted. Its log ${length > 0 ? `ends at #${length}` : 'is empty'}, so it continues with #${after.sequencer.nextSequence}.`;
+      return `${subject.name} is promoted. Its log ${length > 0 ? `ends at #${length}` : 'is empty'}, so it continues with #${after.sequencer.nextSequence}.`;
     const stored = formatSequences(after.entries.slice(length).map(({ sequence }) => sequence));
-    return stored && `${who.name} stores a copy of ${stored}.`;
+    return stored && `${subject.name} stores a copy of ${stored}.`;
   },
 };
 
@@ -134,9 +134,9 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
       ];
 }
 
-function explainReplica(step: Step<Replica>, who: Subject): Caption {
+function explainReplica(step: Step<Replica>, subject: Subject): Caption {
   const { input, before, after, sent } = step;
-  const { name, it, verb } = who;
+  const { name, it, verb } = subject;
   const message = input.kind === 'message' ? input.message : undefined;
   const entry = message?.kind === 'entry' ? message.entry : undefined;
   // A timer repeats every request. A message reveals only the numbers above the highest known one.
@@ -145,13 +145,13 @@ function explainReplica(step: Step<Replica>, who: Subject): Caption {
     { length: Math.min(after.receiver.highest - first + 1, 100) },
     (_, index) => first + index,
   ).filter((number) => !after.received.some(({ sequence }) => sequence === number));
-  const opening = entry
+  const prefix = entry
     ? verb('It', 'They')
     : message
       ? `The heartbeat shows that ${name}`
       : `When the retry timer fires, ${name} still`;
-  const gapText = `${opening} ${verb('lacks')} ${formatSequences(missing)}`;
-  const delivery = entry && explainDelivery(step, who, entry);
+  const gapText = `${prefix} ${verb('lacks')} ${formatSequences(missing)}`;
+  const delivery = entry && explainDelivery(step, subject, entry);
   // A wrong delivery can end the run before the request arrives, and then it has no arrow.
   const isCorrect = sentencesOf(delivery).every((each) => typeof each === 'string');
   const requestsResend = missing.length > 0 && sent.some(({ kind }) => kind === 'resend');

@@ -10,4 +10,4 @@ export type SequencerMessage =
   /** To the standby: store this entry. */
   | { readonly kind: 'copy'; readonly entry: Entry }
   /** From the standby: it has every entry up to this sequence number. */
-  | { readonly kind: 'copied'; readonly last: number };
+  | { readonly kind: 'copy-ack'; readonly last: number };

@@ -105,7 +105,7 @@ export function sequencer(
           return { state, effects: input.timer === 'heartbeat' ? sendHeartbeats(state) : [] };
         case 'message': {
           const { from, message } = input;
-          if (message.kind === 'copied')
+          if (message.kind === 'copy-ack')
             return release(state, { ...state, ackedUpTo: Math.max(state.ackedUpTo, message.last) });
           if (message.kind !== 'resend') return { state, effects: [] };
           const missing = state.sequencer.entries.filter(

@@ -57,7 +57,7 @@ export function standby(
         state: { receiver, entries: [...state.entries, ...delivered] },
         effects: [
           ...delivered.map((entry) => append('journal', entry)),
-          send(from, { kind: 'copied', last: receiver.next - 1 }),
+          send(from, { kind: 'copy-ack', last: receiver.next - 1 }),
           ...effects.filter((effect) => effect.kind === 'resend').map((range) => send(from, range)),
         ],
       };

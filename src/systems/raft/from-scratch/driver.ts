@@ -3,7 +3,7 @@ import { ClusterTestError, createClusterTest } from '../cluster-tests/cluster-te
 import { serversExcept } from '../cluster-tests/helpers.ts';
 import { countRpcs } from '../cluster-tests/rpc-counts.ts';
 import { observe } from '../server-view.ts';
-import type { HostedSystem } from './judge.ts';
+import type { HostedSystem } from './system.ts';
 import type { HostedState } from './program.ts';
 import { timeoutMs } from './stall.ts';
 

@@ -12,7 +12,7 @@ import { ClusterTestError } from '../cluster-tests/cluster-test.ts';
 import type { Reply } from '../types.ts';
 import { formatCall, formatData, formatResult } from './format.ts';
 import type { ServerClass } from './host.ts';
-import { hostedSystem, type HostedSystem } from './judge.ts';
+import { hostedSystem, type HostedSystem } from './system.ts';
 import type { HostedState, ServerProcess } from './program.ts';
 import type { FailedCase } from './run-case.ts';
 import { findRepetitions } from './stall.ts';

@@ -7,7 +7,7 @@ import { serverIdsForCount } from '../variant.ts';
 import { hostedCases } from './cases.ts';
 import { createDriver, Violation, type Driver } from './driver.ts';
 import type { ServerClass } from './host.ts';
-import { hostedSystem, withoutSnapshots, type HostedSystem } from './judge.ts';
+import { hostedSystem, withoutSnapshots, type HostedSystem } from './system.ts';
 
 export interface FailedCase {
   readonly error: Error;

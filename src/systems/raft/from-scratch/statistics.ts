@@ -3,7 +3,7 @@ import { startScenario } from '../../../sim/index.ts';
 import { loadAndFailOver, steadyLoad } from './cases.ts';
 import { createDriver } from './driver.ts';
 import type { ServerClass } from './host.ts';
-import { hostedSystem } from './judge.ts';
+import { hostedSystem } from './system.ts';
 
 const runs = 9;
 const { rounds, clients } = steadyLoad;

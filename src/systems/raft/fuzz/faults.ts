@@ -84,14 +84,14 @@ export function leaderFaults(
   servers: readonly NodeId[],
   changesMembers: boolean,
 ): ScriptLine[] {
-  const lasting = random.pick([30, 60, 120, 250]);
+  const duration = random.pick([30, 60, 120, 250]);
   const lines: ScriptLine[] = [];
   const addRequest = (at: Time, client: NodeId, to: NodeId, command: string) =>
     lines.push(scriptLine(at, { kind: 'request', client, to, command }));
   for (
     let at = randomBetween(random, 10, 50);
     at < faultsEndMs;
-    at += randomBetween(random, lasting >> 1, 2 * lasting)
+    at += randomBetween(random, duration >> 1, 2 * duration)
   ) {
     const left = servers.filter(() => random.chance(0.5));
     const right = servers.filter((server) => !left.includes(server));
@@ -107,7 +107,7 @@ export function leaderFaults(
         candidate,
         randomMembershipChange(random, servers),
       );
-    addRequest(at + lasting, random.pick(['r1', 'r2']), random.pick(servers), 'get x');
+    addRequest(at + duration, random.pick(['r1', 'r2']), random.pick(servers), 'get x');
   }
   return lines;
 }

@@ -3,6 +3,6 @@
  * violates a guarantee, and a correct cluster doesn't. The fuzzer must find the same bugs
  * (`test/course/raft/planted-bugs`).
  */
-export { isSolved, runHunt, createHuntTests } from './judge.ts';
+export { isSolved, runHunt, createHuntTests } from './run-hunt.ts';
 export type { Hunt } from './hunt.ts';
 export { huntNamed, hunts, huntSystemName } from './hunts.ts';

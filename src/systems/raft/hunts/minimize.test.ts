@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { runToCompletion } from '../../../sim/index.ts';
 import { huntNamed } from './hunts.ts';
-import { isSolved, runHunt } from './judge.ts';
+import { isSolved, runHunt } from './run-hunt.ts';
 import { minimizeSolution, describeMinimization } from './minimize.ts';
 
 const lighthouse = huntNamed('lighthouse');

@@ -1,7 +1,7 @@
 import { printScenario, type Script, type Steps } from '../../../sim/index.ts';
 import { ddmin } from '../../../sim/shrink/ddmin.ts';
 import type { Hunt } from './hunt.ts';
-import { isSolved, runHunt } from './judge.ts';
+import { isSolved, runHunt } from './run-hunt.ts';
 import { parseHuntScenario } from './parse-scenario.ts';
 
 /** How much a correct solution can be shortened. */

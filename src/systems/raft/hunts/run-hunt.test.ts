@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { standardRules } from '../index.ts';
 import type { Hunt } from './hunt.ts';
 import { huntNamed } from './hunts.ts';
-import { createHuntTests } from './judge.ts';
+import { createHuntTests } from './run-hunt.ts';
 
 /** The first problem with a solution, with the link to the lab shortened. */
 function problemOf(text: string, hunt: Hunt = huntNamed('lighthouse')) {

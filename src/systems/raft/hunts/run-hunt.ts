@@ -156,8 +156,8 @@ export const eventsUntilViolation = ({ run, checkResult }: HuntRun): number =>
 function labLinkLine(huntRun: HuntRun): string {
   const { scenario, run, checkResult } = huntRun;
   const event = eventsUntilViolation(huntRun);
-  const moment = checkResult.kind === 'violated' && { event, time: run.trace.events[event - 1]!.at };
-  return `\nOpen in the cluster lab: ${labPath}${labHash({ scenario: printScenario(scenario), ...moment })}`;
+  const playhead = checkResult.kind === 'violated' && { event, time: run.trace.events[event - 1]!.at };
+  return `\nOpen in the cluster lab: ${labPath}${labHash({ scenario: printScenario(scenario), ...playhead })}`;
 }
 
 /** The tests that grade a solution to a hunt, in order. */
