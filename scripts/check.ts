@@ -15,7 +15,7 @@ const flags = parseOptions({
 });
 
 // This imports docs/course.json as it is, so it has to load after `#settings` has reported any mistake in that file.
-const { isUnadapted } = await import('../test/course/house-style.ts');
+const { isStockCourse } = await import('../test/course/house-style.ts');
 
 /** A failure and how to fix it, or undefined if the check passed. */
 type CheckFailure = string | undefined;
@@ -28,7 +28,7 @@ if (fresh) {
 }
 
 /** Format and lint are house style, so they leave out the content once a company has added its own. */
-const skipped = isUnadapted ? [] : ['docs/**', 'exercises/**', 'test/exercises/**'];
+const skipped = isStockCourse ? [] : ['docs/**', 'exercises/**', 'test/exercises/**'];
 
 /** Runs one check at a time. The course tests run concurrently, so together they use two cores. */
 async function runStaticChecks(): Promise<CheckFailure[]> {

@@ -4,7 +4,7 @@ import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { corePartMinutes } from '../../src/plugins/navigation/course-time-estimates.ts';
 import { coreExercises, coreLessons, coreSubjects } from '../../src/features/course/core-module.ts';
-import { isRenamed, isUnadapted } from './house-style.ts';
+import { isRenamed, isStockCourse } from './house-style.ts';
 
 it.each([
   'Deterministic state machines',
@@ -22,7 +22,7 @@ it.each([
   expect(coreSubjects.find(({ title }) => title === subject)?.exercises.length).toBeGreaterThan(0);
 });
 
-it.runIf(isUnadapted)('has parts of about half a day', () => {
+it.runIf(isStockCourse)('has parts of about half a day', () => {
   const minutesPerHalfDay = 4 * 60;
   for (const minutes of corePartMinutes()) {
     expect(minutes).toBeGreaterThan(0.6 * minutesPerHalfDay);
@@ -31,7 +31,7 @@ it.runIf(isUnadapted)('has parts of about half a day', () => {
 });
 
 // The wallet's is longer, because it compares two designs.
-it.runIf(isUnadapted).each(coreExercises.filter((id) => id !== 'events/wallet-service'))(
+it.runIf(isStockCourse).each(coreExercises.filter((id) => id !== 'events/wallet-service'))(
   'has a debrief of three to five sentences for %s',
   (id) => {
     const sentences = readText(`${repoRoot}/test/exercises/${id}/debrief.md`).match(/[.?]\s/g);

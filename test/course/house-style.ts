@@ -38,4 +38,4 @@ export const otherContent = [
 ];
 
 /** Whether a test can rely on the course's exact content, such as which page a search finds first. */
-export const isUnadapted = otherContent.length === 0;
+export const isStockCourse = otherContent.length === 0;

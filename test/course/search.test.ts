@@ -3,7 +3,7 @@ import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessonFiles } from '../../src/plugins/markdown/glossary.ts';
 import { readSearchEntries } from '../../src/plugins/search/search-index.ts';
 import { createSearch } from '../../src/features/search/search.ts';
-import { isUnadapted, ownPages } from './house-style.ts';
+import { isStockCourse, ownPages } from './house-style.ts';
 import searches from './searches.json' with { type: 'json' };
 
 const lessons = readLessonFiles().filter(
@@ -25,7 +25,7 @@ describe('the terms of the lessons', () => {
  * `searches.json` maps realistic queries to the lessons that answer them. They were chosen without looking at
  * the search results. A glossary entry for a term from one of those lessons also counts as correct.
  */
-describe.runIf(isUnadapted)('a search', () => {
+describe.runIf(isStockCourse)('a search', () => {
   const { add, find } = createSearch();
   beforeAll(() => add(readSearchEntries()));
 

@@ -9,7 +9,7 @@ import { parseSettings, type CourseSettings } from '../../src/catalogue/parse-se
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import defaults from './default-settings.json' with { type: 'json' };
-import { isRenamed, isUnadapted } from './house-style.ts';
+import { isRenamed, isStockCourse } from './house-style.ts';
 
 const folder = mkdtempSync(`${tmpdir()}/lockstep-settings-`);
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -142,7 +142,7 @@ it.each([
 });
 
 // A company's content can depend on a chapter that these tests disable, or be named like one.
-describe.runIf(isUnadapted)('with disabled chapters, the command line', { tags: 'sampled' }, () => {
+describe.runIf(isStockCourse)('with disabled chapters, the command line', { tags: 'sampled' }, () => {
   it.each([
     ['--import tsx scripts/grade.ts --json', 'raft/request-vote', disabledName],
     ['node_modules/vitest/vitest.mjs list --filesOnly', 'raft/request-vote', disabledName],
@@ -165,7 +165,7 @@ function loadSettings(file: string): void {
   vi.resetModules();
 }
 
-describe.runIf(isUnadapted)('with disabled chapters, the site', () => {
+describe.runIf(isStockCourse)('with disabled chapters, the site', () => {
   async function compilePage(text: string, file: string): Promise<string> {
     const { remarkDisabledLinks } = await import('../../src/plugins/navigation/disabled-pages.ts');
     const value = text.replace(/^---\n[\s\S]*?\n---\n/, '');
@@ -273,7 +273,7 @@ it.each([
   expect((await import('../../src/features/course/core-results.ts')).finalExercise).toBe(final);
 });
 
-it.runIf(isUnadapted)('the overview and the results page follow the core path', async () => {
+it.runIf(isStockCourse)('the overview and the results page follow the core path', async () => {
   loadSettings(save('claims', { title: 'Ours', corePath: pathOf(account, election, lesson('raft/safety')) }));
   const { preprocessMarkdown } = await import('../../src/plugins/index.ts');
   const read = (page: string, edit = (text: string) => text) => {

@@ -4,7 +4,7 @@ import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { modelCheckSpecs, systems } from '../../src/systems/harness/registry.generated.ts';
-import { isUnadapted } from '../course/house-style.ts';
+import { isStockCourse } from '../course/house-style.ts';
 import { boxOf, openExercise, solve, submit } from './support/actions.ts';
 import { expect, rendered, smoke, test } from './support/fixtures.ts';
 import {
@@ -71,7 +71,7 @@ const bugsBySimulation = {
 const project = 'raft/from-scratch';
 
 test('every simulation is tested here', () => {
-  test.skip(!isUnadapted, 'The course has other exercises.');
+  test.skip(!isStockCourse, 'The course has other exercises.');
   const ids = [...systems, ...modelCheckSpecs].map(({ exercise }) => exercise);
   expect(new Set([...Object.keys(bugsBySimulation), project])).toEqual(new Set(ids));
 });

@@ -47,7 +47,7 @@ export interface LoopGuard {
 const CHECK_EVERY = 16;
 
 /** Up to this many iterations, a loop isn't charged for the suite's callbacks. An endless loop of such calls must end too. */
-const MAX_EXCUSED_ITERATIONS = 2_000;
+const FEW_ITERATIONS = 2_000;
 
 export const HEARTBEAT_MS = 200;
 
@@ -136,7 +136,7 @@ export function createLoopGuard(
     if (latest.time - since.time <= limitMs) return false;
     sendHeartbeat(latest.time);
     const count = latest.iterations - since.iterations;
-    const excused = count <= MAX_EXCUSED_ITERATIONS ? latest.suiteTime - since.suiteTime : 0;
+    const excused = count <= FEW_ITERATIONS ? latest.suiteTime - since.suiteTime : 0;
     // On a busy machine, wall-clock time passes while the thread isn't scheduled.
     const used = Math.min(latest.time - since.time, latest.cpuTime - since.cpuTime);
     return used - excused > (count < maxIterations ? slowLimitMs : limitMs);

@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { isUnadapted } from '../../../test/course/house-style.ts';
+import { isStockCourse } from '../../../test/course/house-style.ts';
 import { describeHours, readCourseHours } from './course-time-estimates.ts';
 
 it('gives each chapter a duration, which add up to that of the course', () => {
   const { chapters, course } = readCourseHours();
-  if (isUnadapted) expect(chapters['raft']).toBeGreaterThan(chapters['state-machines']!);
+  if (isStockCourse) expect(chapters['raft']).toBeGreaterThan(chapters['state-machines']!);
   expect(Math.min(...Object.values(chapters))).toBeGreaterThanOrEqual(1);
   expect(Object.values(chapters).reduce((sum, hours) => sum + hours)).toBe(course);
 });

@@ -27,7 +27,7 @@ describe('a crash within a step', () => {
     const crash = world.trace().events.find((event) => event.kind === 'crash');
     return {
       done: crash?.effects?.done,
-      of: crash?.effects?.total,
+      total: crash?.effects?.total,
       heard,
       disk: world.state('a')[0],
     };

@@ -35,7 +35,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
   const answer = prediction?.answers.find(({ id }) => id === chosen);
   const correct = prediction?.answers.find(({ isRight }) => isRight);
   const [input, setInput] = useState(() => initialInput(demo));
-  const [isMoved, setMoved] = useState(false);
+  const [hasChangedInput, setMoved] = useState(false);
   const [isReplay, setReplay] = useState(false);
   const [highlight, setHighlight] = useState<string>();
   /** The open question. The run is paused at its time. */
@@ -43,7 +43,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
     ? chosen === undefined
       ? prediction
       : undefined
-    : isMoved
+    : hasChangedInput
       ? undefined
       : choice;
   const { now, isPlaying, play, stop } = usePlayback(time);
@@ -96,7 +96,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             now={openQuestion?.at ?? now}
             highlight={openQuestion && highlight}
             hidesAnswer={prediction !== undefined && !isOver}
-            handle={{ at, isPulsing: !isMoved, onMove: isOver ? (at) => change({ at }) : undefined }}
+            handle={{ at, isPulsing: !hasChangedInput, onMove: isOver ? (at) => change({ at }) : undefined }}
           />
           {!openQuestion && (
             <p className={styles.why} data-waits={isPlaying || undefined}>
@@ -123,7 +123,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
         {prediction && correct && !openQuestion && (
           <p ref={verdict} tabIndex={-1} className={styles.verdict} data-right={answer && answer === correct}>
             <small>
-              {prediction.question} {isMoved && fault && '(This was about the first run.)'}
+              {prediction.question} {hasChangedInput && fault && '(This was about the first run.)'}
             </small>{' '}
             {answer && <b>{answer === correct ? '✓ Correct.' : '✗ Not quite.'}</b>} The answer is:{' '}
             <em>{withFinalPeriod(correct.answer)}</em>{' '}
@@ -151,7 +151,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
           />
         )}
         {/* First the reader tries to avoid the failure by hand. */}
-        {isOver && (isMoved || !fault) && (
+        {isOver && (hasChangedInput || !fault) && (
           <div className={styles.below}>
             {precomputed.code !== '' && <DemoCode {...{ precomputed, isFixed }} onToggleFix={toggleFix} />}
             {demo.seedVariation !== undefined && (

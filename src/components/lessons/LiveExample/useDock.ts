@@ -1,20 +1,20 @@
 import { useEffect, useRef } from 'react';
-import { linesInLastPx } from '../../editor/code/StaticCode.tsx';
+import { linesCoveredBy } from '../../editor/code/StaticCode.tsx';
 
 /** The least height with room for both code and output, as in LiveExample.module.css. */
 const minWindowHeightPx = 320;
 /** How far the "On this page" button reaches up from the bottom of the window. */
-const cornerPx = 60;
+const tocButtonPx = 60;
 
 /**
  * Gives the style sheets what they can't measure about the dock, the sticky element with Run and the output: how many
  * lines of code it covers, whether it's at the bottom of the window, and how high an on-screen keyboard is. It writes to
  * the DOM, so that scrolling renders nothing.
  *
- * @param spareLines how many lines taller the editor is than its code
+ * @param blankLines how many lines taller the editor is than its code
  * @returns a ref for the dock, which must directly follow the code
  */
-export function useDock(isActive: boolean, spareLines: number) {
+export function useDock(isActive: boolean, blankLines: number) {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!isActive) return;
@@ -36,10 +36,10 @@ export function useDock(isActive: boolean, spareLines: number) {
       code
         .querySelector<HTMLElement>('.cm-panels-bottom')
         ?.style.setProperty('translate', `0 ${-coveredPx}px`);
-      const lines = linesInLastPx(coveredPx) - spareLines;
+      const lines = linesCoveredBy(coveredPx) - blankLines;
       if (lines > 0) dock.dataset['more'] = `↓ ${lines} more ${lines === 1 ? 'line' : 'lines'} of code`;
       else delete dock.dataset['more'];
-      dock.toggleAttribute('data-in-corner', top < innerHeight && bottom > innerHeight - cornerPx);
+      dock.toggleAttribute('data-in-corner', top < innerHeight && bottom > innerHeight - tocButtonPx);
     }
     const listeners = new AbortController();
     for (const target of [window, viewport])
@@ -52,6 +52,6 @@ export function useDock(isActive: boolean, spareLines: number) {
       listeners.abort();
       observer.disconnect();
     };
-  }, [isActive, spareLines]);
+  }, [isActive, blankLines]);
   return ref;
 }
