@@ -135,6 +135,8 @@ test('a solved hunt opens at the response that its headline names', async ({ pag
   const id = 'hunts/ticket-office';
   await openExercise(page, id);
   await solve(page, `${readReferenceSolution(id, repoRoot).replace(/^until .*/m, '')}\nuntil 2s`);
+  await expect(page.getByText('Which line contains the bug?')).toBeVisible();
+  await expect(verdict(page)).toHaveText(/^Solved/);
   const [, respondedAt] = / to (\d+) ms\) returned/.exec(await testResultHeading(page).innerText())!;
   await expect(timeField(page)).toHaveValue(respondedAt!);
 });

@@ -25,7 +25,7 @@ export const taskPane = (page: Page) => page.locator('[data-scrolls-apart]');
 export const checkButton = (page: Page) => page.getByRole('button', { name: /^Check/ });
 export const continueReading = (page: Page) => page.getByRole('link', { name: 'Continue reading' });
 export const results = (page: Page) => page.getByRole('region', { name: 'Results' });
-export const verdict = (page: Page) => workspace(page).getByRole('status').first();
+export const verdict = (page: Page) => workspace(page).locator('footer').getByRole('status').first();
 /** The pane that explains one test or run. */
 export const testResult = (page: Page) => page.getByRole('region', { name: 'Test result' });
 export const testResultHeading = (page: Page) => testResult(page).getByRole('heading').first();
