@@ -62,7 +62,10 @@ export function createModuleLoader(
       if (found) return path === program.entry ? toEntry(found, specifier) : found;
       throw new Error(`'${specifier}' is imported at run time. Move the import to the top of ${path}.`);
     };
+    // Loading doesn't yield to the event loop, so the watchdog would take many slow modules for one that is blocked.
+    guard.progress();
     const run = evaluateScript(body, path) as Body;
+    guard.progress();
     reloaders.set(path, await evaluateModule((target) => run(require, target, guard), exports));
   }
 

@@ -48,6 +48,19 @@ async function longestSilence(solution: string, test: string): Promise<number> {
   return Math.max(...[...heartbeats, clock].slice(1).map((time, index) => time - heartbeats[index]!));
 }
 
+it('sends a heartbeat between modules that are slow to load', async () => {
+  const heartbeats: number[] = [];
+  const guard = createLoopGuard(timeLimitsMs.loop, { heartbeat: () => void heartbeats.push(clock) });
+  const slowModule = (dependency = '#suite') => ({
+    body: "(require) => require('#suite').work()",
+    imports: { '#suite': '#suite', dependency },
+  });
+  const modules = { '/a.js': slowModule('/b.js'), '/b.js': slowModule('/c.js'), '/c.js': slowModule() };
+  const work = () => void (clock += 2_000);
+  await createModuleLoader({ entry: '/a.js', modules }, { '#suite': () => ({ work }) }, guard).load('/a.js');
+  expect(heartbeats).toEqual([2_000, 4_000]);
+});
+
 const loop = 'for (let i = 0; i < 40; i++);';
 const repeat = (call: string) => `for (let i = 0; i < 1000; i++) { work(10); ${call}; }`;
 
