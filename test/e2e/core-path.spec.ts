@@ -114,6 +114,17 @@ test('the primary buttons lead from the home page through the core module to its
   await expect(page.locator('.pagination-nav__link--next')).toBeVisible();
 });
 
+test('the overview opens with its primary button in view', async ({ page }) => {
+  for (const viewport of [
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(viewport);
+    await open(page, 'core-module/');
+    await expect(page.getByRole('link', { name: /^Begin/ })).toBeInViewport({ ratio: 0.99 });
+  }
+});
+
 test('a lesson shows the core path before hydration, and hydration doesn’t move it', async ({ page }) => {
   const release = await holdRequests(page, '**/assets/js/**');
   await page.goto('core-module/', { waitUntil: 'domcontentloaded' });

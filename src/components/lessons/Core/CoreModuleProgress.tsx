@@ -22,6 +22,7 @@ export function CoreProgress() {
   const step = useSuggestedCoreStep();
   return (
     <section className={styles.core} aria-label="Your progress in the core module">
+      <ContinueLink step={step} onClick={() => choosePath('core')} />
       <p>
         <b>The core module takes {hours.core}.</b> It has {formatCount(coreLessons.length, 'lesson')}
         {coreReviewCards.length > 0
@@ -44,7 +45,6 @@ export function CoreProgress() {
         })}
       </ol>
       <ChapterProgressBar chapter={{ id: 'core-module', title: 'Core module', exercises }} />
-      <ContinueLink step={step} onClick={() => choosePath('core')} />
     </section>
   );
 }
