@@ -1,7 +1,6 @@
 /** Finds an author's mistakes in the exercises, so that a command can report them and continue with the others. */
 import { existsSync } from 'node:fs';
 import { ContentError } from '../lib/node/content-error.ts';
-import { readText } from '../lib/node/read-text.ts';
 import { courseModules } from '../grading/compiler/course-modules.ts';
 import { isScenarioExercise, referenceSolutionFile } from '../grading/verdict/solution-paths.ts';
 import { allowedModules } from '../grading/verdict/static-checks.ts';
@@ -84,8 +83,8 @@ function checkSuite(id: ExerciseId, root: string): void {
   if (!existsSync(suite)) fail('is missing. Write the exercise’s tests there, or delete its folder.');
   const { tests, imports } = readSuiteOutline(id, root);
   if (tests.length === 0) fail('has no tests. Add one with `it`.');
-  if (!readText(suite).replaceAll('"', "'").includes(`'#exercise/${id}'`))
-    fail(`doesn’t test the learner’s code. Import it from '#exercise/${id}'.`);
+  if (!imports.includes(`#exercise/${id}`))
+    fail(`doesn’t test the learner’s code. Import it from '#exercise/${id}', and use it in a test.`);
   const available = ['vitest', '#suite', `#exercise/${id}`, ...allowedModules(courseModules)];
   const other = imports.find((specifier) => !available.includes(specifier));
   if (other !== undefined)

@@ -229,6 +229,11 @@ describe('a mistake in an exercise', () => {
     ['suite.test.ts', null, 'is missing'],
     ['suite.test.ts', '', 'has no tests'],
     ['suite.test.ts', "it('a', { meta: { hint: 1 } }, () => {});", 'Write `hint` as a string'],
+    [
+      'suite.test.ts',
+      "// import '#exercise/raft/bad';\nit('a', () => {});",
+      'doesn’t test the learner’s code',
+    ],
     ['suite.test.ts', "import './solution.ts';\nit('a', () => {});", "Import it from '#exercise/raft/bad'"],
     [
       'suite.test.ts',
