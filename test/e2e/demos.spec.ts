@@ -1,4 +1,4 @@
-import type { Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { importDemos } from '../course/figure-definitions.ts';
 import { faultHandlePositions } from '../../src/figures/demos/failing-seeds.ts';
 import { lessonFiles } from '../../src/catalogue/catalogue.ts';
@@ -46,11 +46,7 @@ test('on a phone, the handle and the outcome stay on screen above a long sequenc
   const { name, path } = embedded.find(({ name }) => name === 'commit-from-earlier-term')!;
   const { title, fault } = demos[name]!;
   await page.setViewportSize({ width: 390, height: 700 });
-  await page.goto(`./${path}`);
-  await hydrate(page);
-  const region = page.getByRole('region', { name: title, exact: true });
-  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
-  const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+  const view = await openDemo(page, path, title);
   await view.getByRole('listitem').last().scrollIntoViewIfNeeded();
   await expect(view.getByText(title, { exact: true })).not.toBeInViewport();
   const handle = view.getByRole('slider', { name: fault!.label });
@@ -59,14 +55,23 @@ test('on a phone, the handle and the outcome stay on screen above a long sequenc
   await expect(view.getByText('Ana’s booking survives.', { exact: true })).toBeInViewport();
 });
 
+test('compared scenarios hide their messages until the prediction is answered', async ({ page }) => {
+  const { name, path } = embedded.find(({ name }) => name === 'stalled-aeron-election')!;
+  const { title, prediction, choice, legend } = demos[name]!;
+  const view = await openDemo(page, path, title);
+  const messages = view.getByText(legend!.message!, { exact: true });
+  const answer = button(view, prediction!.answers[0]!.answer);
+  await expect(answer).toBeVisible();
+  await expect(messages).toHaveCount(0);
+  await answer.click();
+  await button(view, choice!.actions[0]).click();
+  await expect(messages.first()).toBeVisible();
+});
+
 test('the fix is shown on a run that failed without it', async ({ page }) => {
   const { name, path } = embedded.find(({ name }) => name === 'clock-read-during-replay')!;
   const { title, fault } = demos[name]!;
-  await page.goto(`./${path}`);
-  await hydrate(page);
-  const region = page.getByRole('region', { name: title, exact: true });
-  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
-  const view = page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+  const view = await openDemo(page, path, title);
   const handle = view.getByRole('slider', { name: fault!.label });
   for (const [key, outcome, at] of [
     ['Home', 'Ben keeps his seat', fault!.start],
@@ -80,6 +85,15 @@ test('the fix is shown on a run that failed without it', async ({ page }) => {
     await button(view, 'Remove the fix').click();
   }
 });
+
+/** Scrolls to a demo, which loads it, and returns its interactive version. */
+async function openDemo(page: Page, path: string, title: string): Promise<Locator> {
+  await page.goto(`./${path}`);
+  await hydrate(page);
+  const region = page.getByRole('region', { name: title, exact: true });
+  await page.locator('[data-scene]', { has: region }).scrollIntoViewIfNeeded();
+  return page.locator('[data-scene]:not(:has([data-still]))').locator(region);
+}
 
 /** Answers the prediction, moves the handle and applies the fix. The figure must stay in place throughout. */
 async function playDemo(page: Page, name: string, path: string, width: number): Promise<void> {
