@@ -54,7 +54,7 @@ export async function runJavaStarterLab(
       detached: !isWindows,
       shell: isWindows,
     });
-    processes.guard(child);
+    processes.supervise(child);
     for (const input of [child.stdout, child.stderr]) {
       let isMuted = false;
       createInterface({ input }).on('line', (raw) => {

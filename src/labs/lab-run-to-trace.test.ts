@@ -35,7 +35,7 @@ const run: LabRunHistory = {
     { kind: 'kill', servers: [2], at: killed },
     { kind: 'lead', server: 3, at: killed + 3_100 },
     { kind: 'start', servers: [2], at: startedAt + 3_700 },
-    { kind: 'level', servers: [2], at: startedAt + 3_800 },
+    { kind: 'caught-up', servers: [2], at: startedAt + 3_800 },
   ],
 };
 

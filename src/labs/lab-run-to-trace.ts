@@ -153,7 +153,7 @@ function eventGroupsOf(event: ServerEvent, at: number): readonly EventGroup[] {
         return { at, events: [{ kind: 'crash', node, at, effects: null, lost: [] }] };
       case 'start':
         return start(node, at, 'follower');
-      case 'level':
+      case 'caught-up':
         return { at, events: [{ kind: 'note', node, at, text: 'has rejoined' }] };
     }
   });

@@ -15,7 +15,7 @@ export interface ServerLaunchSpec {
 export interface ProcessSupervisor {
   server(command: ServerLaunchSpec): ServerProcess;
   /** Registers a process that was spawned elsewhere, so that it also exits with the lab. */
-  guard(child: ChildProcess): void;
+  supervise(child: ChildProcess): void;
   /** Kills all the processes, and deletes the run's folder. */
   end(): Promise<void>;
 }
@@ -76,13 +76,13 @@ export function startProcessSupervisor(
   notify({ folder });
   watchdog.unref();
   input.unref();
-  const guard = (child: ChildProcess) => {
+  const supervise = (child: ChildProcess) => {
     if (child.pid === undefined) return;
     notify({ started: child.pid });
     child.once('exit', () => notify({ exited: child.pid }));
   };
   return {
-    guard,
+    supervise,
     async end() {
       if (!input.writable) return;
       const exited = new Promise((resolve) => watchdog.once('exit', resolve));
@@ -95,7 +95,7 @@ export function startProcessSupervisor(
       return {
         start() {
           const started = (child = launch(command));
-          guard(started);
+          supervise(started);
           started.once('error', ({ message }) => onEnd(command, message));
           started.once('exit', (code, signal) => {
             if (child === started) onEnd(command, signal ?? `exit code ${code}`);

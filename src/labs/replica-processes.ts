@@ -27,7 +27,7 @@ export async function startReplicas(
       // Detached, so that Ctrl+C reaches only the lab, which then stops its replicas.
       detached: process.platform !== 'win32',
     });
-    processes.guard(child);
+    processes.supervise(child);
     child.on('message', (message: ReplicaMessage) => {
       if (message.kind === 'failed') onFail(`Replica ${replica} cannot continue. ${message.error}`);
     });

@@ -1,5 +1,5 @@
 import type { LogEngine } from './engine-interface.ts';
-import { preciseUnixTimeMs, pause } from './wait.ts';
+import { preciseUnixTimeMs, sleep } from './wait.ts';
 
 /** A command that the engine acknowledged. `sent` and `at` are fractional Unix milliseconds. */
 export interface AcknowledgedCommand {
@@ -35,7 +35,7 @@ export function createRetryingClient(
           throw new Error(`No server has acknowledged command ${id} for ${retryTimeoutMs / 1000} seconds.`, {
             cause: error,
           });
-        await pause(50);
+        await sleep(50);
       }
     }
     acknowledged.push({ id, command, sent, at: preciseUnixTimeMs() });

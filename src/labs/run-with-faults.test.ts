@@ -41,7 +41,7 @@ it('kills the leader halfway through, and restarts it', async () => {
   const { acknowledged, serverEvents, verdict } = await runInMemory({});
   expect(acknowledged).toHaveLength(400);
   expect(verdict).toEqual(noViolations);
-  expect(serverEvents.map(({ kind }) => kind)).toEqual(['lead', 'kill', 'lead', 'start', 'level']);
+  expect(serverEvents.map(({ kind }) => kind)).toEqual(['lead', 'kill', 'lead', 'start', 'caught-up']);
   const killed = serverEvents[1]!.at;
   const before = acknowledged.filter(({ at }) => at < killed).length;
   expect(before).toBeGreaterThanOrEqual(200);

@@ -2,7 +2,7 @@ import { createRetryingClient, type AcknowledgedCommand } from './retrying-clien
 import { serverNumbers, type LogEngine } from './engine-interface.ts';
 import type { ReplicaHistory } from './replica.ts';
 import type { KillTarget } from './report.ts';
-import { preciseUnixTimeMs, pause, pollUntil } from './wait.ts';
+import { preciseUnixTimeMs, sleep, pollUntil } from './wait.ts';
 import { formatList } from '../lib/text/format-list.ts';
 
 export interface FaultPlan {
@@ -19,11 +19,15 @@ export interface ReplicaHistoryReader {
 }
 
 /**
- * A kill, a restart (`start`), a finished catch-up (`level`) or a new leader. `at` is in fractional Unix
+ * A kill, a restart (`start`), a finished catch-up or a new leader. `at` is in fractional Unix
  * milliseconds.
  */
 export type ServerEvent =
-  | { readonly kind: 'kill' | 'start' | 'level'; readonly servers: readonly number[]; readonly at: number }
+  | {
+      readonly kind: 'kill' | 'start' | 'caught-up';
+      readonly servers: readonly number[];
+      readonly at: number;
+    }
   | { readonly kind: 'lead'; readonly server: number; readonly at: number };
 
 export interface LabRunHistory {
@@ -83,7 +87,7 @@ export async function runWithFaults(
       ]);
     record({ kind: 'start', servers: victims, at: preciseUnixTimeMs() });
     await Promise.all(victims.map(engine.start));
-    record({ kind: 'level', servers: victims, at: preciseUnixTimeMs() });
+    record({ kind: 'caught-up', servers: victims, at: preciseUnixTimeMs() });
     // Servers can agree with each other and still have lost data, which only the final check shows.
     print(`Restarted ${formatServers(victims)}.`);
     if (victims.length > 1) record({ kind: 'lead', server: await leader(), at: preciseUnixTimeMs() });
@@ -102,9 +106,9 @@ export async function runWithFaults(
 
   async function watchOutage(victims: readonly number[]): Promise<void> {
     // Acknowledgments that were already in flight can still arrive.
-    await pause(100);
+    await sleep(100);
     const before = client.acknowledged.length;
-    await pause(outageMs);
+    await sleep(outageMs);
     const count = client.acknowledged.length - before;
     const left = serverNumbers.length - victims.length;
     print(

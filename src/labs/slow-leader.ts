@@ -8,7 +8,7 @@ import { startProcessSupervisor, describeServerExit } from './process-supervisor
 import { prerequisitePath, setpriv, strace } from './prerequisites.ts';
 import { serverFolder, serverName, createServerGroup } from './server-group.ts';
 import { createRunEnvironment } from './run-environment.ts';
-import { pause, pollUntil } from './wait.ts';
+import { sleep, pollUntil } from './wait.ts';
 
 /** An acknowledged write: the server that it was sent to, and its latency in milliseconds. */
 interface Write {
@@ -80,7 +80,7 @@ async function runExperiment(
   const printLatencies = async (shouldContinue: (elapsed: number) => boolean) => {
     const all: Write[] = [];
     for (let elapsed = 0; shouldContinue(elapsed); elapsed += 1) {
-      await pause(1000);
+      await sleep(1000);
       const acknowledged = writes.take();
       all.push(...acknowledged);
       print(

@@ -1,4 +1,4 @@
-import { setTimeout as pause } from 'node:timers/promises';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 const timeoutMs = 180_000;
 const intervalMs = 50;
@@ -22,12 +22,12 @@ export async function pollUntil<Value>(
     } catch (error) {
       cause = error;
     }
-    await pause(intervalMs);
+    await sleep(intervalMs);
   }
   throw new Error(`The lab timed out after ${timeoutMs / 1000} seconds waiting for ${what}.`, { cause });
 }
 
-export { pause };
+export { sleep };
 
 /** Fractional Unix milliseconds, comparable across processes. */
 export const preciseUnixTimeMs = (): number => performance.timeOrigin + performance.now();

@@ -159,7 +159,7 @@ async function generated(): Promise<Plugin> {
     reference: '',
     stub: '',
     others: [],
-    dependencies: {},
+    stubs: {},
     hints: {},
   };
   return {

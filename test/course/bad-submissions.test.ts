@@ -20,7 +20,7 @@ it.concurrent.each(badSubmissions)(
     expect(verdict.outcome).toBe(input.outcome);
     expect(failure?.kind).toBe(input.kind);
     if (input.message)
-      expect(failure!.testMessage ?? (failure!.message || explainFailure('', failure!).summary)).toMatch(
+      expect(failure!.testMessage ?? (failure!.message || explainFailure('', failure!).detail)).toMatch(
         input.message,
       );
     if (input.kind === 'wrong') expect(failure?.line).toBeUndefined();

@@ -42,7 +42,7 @@ export class PostgresServer {
       ...this.#options,
       detached: true,
     });
-    this.#supervisor.guard((this.#process = server));
+    this.#supervisor.supervise((this.#process = server));
     let log = '';
     await new Promise<void>((resolve, reject) => {
       server.stderr.on('data', (text) => /ready to accept/.test((log += text)) && resolve());

@@ -25,7 +25,7 @@ export function useImportableFiles(
     if (!isEnabled) return;
     // If this fails, the check loads it again and reports the problem.
     loadExercise(id).then(
-      ({ dependencies, references = {} }) => setCourseFiles({ stubs: dependencies, references }),
+      ({ stubs, references = {} }) => setCourseFiles({ stubs, references }),
       () => {},
     );
   }, [id, isEnabled]);

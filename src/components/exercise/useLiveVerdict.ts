@@ -31,7 +31,7 @@ export function useLiveVerdict(
     let isCanceled = false;
     const run = async () => {
       const files = await loadExercise(id);
-      const dependencies = await savedDependencies(files.dependencies);
+      const dependencies = await savedDependencies(files.stubs);
       if (isCanceled) return;
       const { verdict, stop } = gradeWithDependencies(
         { exercise: id, solution: textToGrade },

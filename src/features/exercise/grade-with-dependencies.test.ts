@@ -5,15 +5,15 @@ import { gradeWithDependencies } from './grade-with-dependencies.ts';
 import type { LazyExerciseData } from './load-exercise.ts';
 
 const bank = "import { book } from '#exercise/bank/book';";
-const filesOf = (dependencies: LazyExerciseData['dependencies']): LazyExerciseData => ({
+const filesOf = (stubs: LazyExerciseData['stubs']): LazyExerciseData => ({
   suite: { requiredExports: [], mayImport: {}, modules: {}, fieldNames: [] },
   solution: { code: '', changed: [] },
   reference: '',
   stub: '',
   others: [],
   hints: {},
-  dependencies,
-  references: dependencies,
+  stubs,
+  references: stubs,
 });
 
 /** A fake grader with a cache. Every solution passes unless it contains "wrong". */

@@ -54,16 +54,14 @@ export function gradeWithDependencies(
  */
 export function resolveDependenciesInBrowser(
   answer: string,
-  { dependencies: stubs, references = {} }: LazyExerciseData,
+  { stubs, references = {} }: LazyExerciseData,
   own: DependencySources,
   grader: BrowserGrader,
   sequence = new GradingSequence(),
 ): Promise<ResolvedDependencies> {
   const findProblem = async (dependency: ExerciseId, solution: string): Promise<string | undefined> => {
     const files = await grader.load(dependency);
-    const dependencies = Object.fromEntries(
-      Object.keys(files.dependencies).map((each) => [each, own[each] ?? '']),
-    );
+    const dependencies = Object.fromEntries(Object.keys(files.stubs).map((each) => [each, own[each] ?? '']));
     const name = `dependency:${dependency}`;
     const key = `${hash32(JSON.stringify([solution, dependencies, files.suite]))} `;
     const cached = grader.cache.readPlain(name);

@@ -14,7 +14,7 @@ export interface LazyExerciseData {
   /** The bug in a bug hunt's cluster. */
   readonly bug?: HuntBug;
   /** The stubs of the exercises that this one can import, directly or indirectly, by ID. */
-  readonly dependencies: DependencySources;
+  readonly stubs: DependencySources;
   /** Their reference solutions, if the exercise falls back to them: see `chooseDependencySources`. */
   readonly references?: DependencySources;
   /** The whole reference solution. */

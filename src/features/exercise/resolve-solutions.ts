@@ -19,7 +19,7 @@ import { savedDependencies, savedSolutionWithImports } from './saved-solutions.t
 export async function solutionsAsGraded(exercise: ExerciseId): Promise<SolutionSources> {
   const files = await loadExercise(exercise);
   const { [exercise]: text = '', ...own } = await savedDependencies({
-    ...files.dependencies,
+    ...files.stubs,
     [exercise]: files.stub,
   });
   const { dependencies } = await resolveDependenciesInBrowser(text, files, own, createBrowserGrader());
@@ -39,9 +39,9 @@ async function savedSourcesAsWritten(
   const references: Record<ExerciseId, string> = {};
   for (const exercise of exercises) {
     const files = await loadExercise(exercise);
-    Object.assign(stubs, files.dependencies, { [exercise]: files.stub });
+    Object.assign(stubs, files.stubs, { [exercise]: files.stub });
     references[exercise] = files.reference;
-    for (const id of Object.keys(files.dependencies))
+    for (const id of Object.keys(files.stubs))
       references[id] = files.references?.[id] ?? (await loadExercise(id)).reference;
   }
   for (const id of Object.keys(edited)) delete stubs[id];

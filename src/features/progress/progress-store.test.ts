@@ -408,7 +408,7 @@ it('stores the call of the first failed test, and the explanations of all', () =
   });
   const { tests } = compactVerdict(verdictFromTests('raft/request-vote', ['a', 'b'].map(failed)));
   expect(tests.map(({ failure }) => failure?.calls?.length)).toEqual([1, undefined]);
-  expect(tests.map(({ failure }) => explainFailure('a test', failure!).headline)).toEqual(
+  expect(tests.map(({ failure }) => explainFailure('a test', failure!).title)).toEqual(
     Array(2).fill('`step` threw RangeError: too far.'),
   );
 });

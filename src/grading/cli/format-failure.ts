@@ -27,13 +27,13 @@ const noStyle = { bad: (text: string) => text, quiet: (text: string) => text };
 export function formatTestFailure(test: string, failure: Failure, format: FailureFormat): string[] {
   const { columns, style = noStyle, isFull = false } = format;
   const explanation = explainFailure(test, failure);
-  const { headline, summary, notes, history, calls, differences, moreDifferences } = explanation;
+  const { title, detail, notes, history, calls, differences, moreDifferences } = explanation;
   const linesOf = (texts: readonly string[]) => texts.flatMap((text) => text.split('\n')).filter(Boolean);
   const location = formatLocation(failure, format);
   const blocks = [
     ...(location.length === 0
-      ? [linesOf([summary, ...notes])]
-      : [linesOf([summary]), location, linesOf(notes)]),
+      ? [linesOf([detail, ...notes])]
+      : [linesOf([detail]), location, linesOf(notes)]),
     history.length === 0
       ? []
       : [...(notes.at(-1)?.endsWith(':') ? [] : ['What happened:']), ...formatHistory(explanation, isFull)],
@@ -48,7 +48,7 @@ export function formatTestFailure(test: string, failure: Failure, format: Failur
     .flatMap((lines, at) => (at === 0 ? lines : ['', ...lines]));
   // The trace comes first, so that it doesn't push the explanation off the screen.
   const trace = failure.trace ? ['Every event of the failed run:', ...failure.trace, ''] : [];
-  return [...trace, `${style.bad('✗')} ${headline}`, ...body.map((line) => line && `  ${line}`)];
+  return [...trace, `${style.bad('✗')} ${title}`, ...body.map((line) => line && `  ${line}`)];
 }
 
 /** A failure of the whole file, such as a syntax error, as lines of text. */

@@ -182,8 +182,8 @@ function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalS
     '      This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
     ...(failure ? [`        ${describeError(failure)}`] : []),
     ...open.flatMap(({ name, failure }) => {
-      const { headline, summary } = explainFailure(name, failure!);
-      return [`      ${style.pending('!')} ${headline}`, `        ${summary}`];
+      const { title, detail } = explainFailure(name, failure!);
+      return [`      ${style.pending('!')} ${title}`, `        ${detail}`];
     }),
     ...(open.length > 0 ? [`      For a hint: npm test -- ${exercise} --hint`] : []),
   ];

@@ -208,7 +208,7 @@ function instrument(program: Program, options: CompileOptions, lineOf: (offset: 
   /** @param statement the node, or its outermost label, which must stay directly in front of a loop */
   const visit = (node: AnyNode, inFunction: boolean, statement = node): void => {
     if (options.reportsProgress && loopTypes.test(node.type))
-      prependToBody(edits, node.body as AnyNode, '__lockstep.progress();');
+      prependToBody(edits, node.body as AnyNode, '__lockstep.reportProgress();');
     if (options.guarded !== false && loopTypes.test(node.type)) {
       const line = options.isDependency ? unreportedLineNumber : lineOf(node.start);
       edits.push(

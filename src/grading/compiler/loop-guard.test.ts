@@ -35,14 +35,14 @@ describe('the guard', () => {
   });
 
   it('allows more time to a loop with few iterations, because the machine may be slow', () => {
-    const guard = createLoopGuard(20, { slowLimitMs: 100 });
+    const guard = createLoopGuard(20, { fewIterationsLimitMs: 100 });
     const spin = startLoop(guard, 7);
     expect(() => spin(100)).not.toThrow();
     expect(() => spin(1)).toThrow(EndlessLoopError);
   });
 
   it('allows no extra time to a loop with more iterations than any correct one', () => {
-    const guard = createLoopGuard(20, { slowLimitMs: 100, maxIterations: 5_000 });
+    const guard = createLoopGuard(20, { fewIterationsLimitMs: 100, maxIterations: 5_000 });
     const spin = startLoop(guard, 7);
     expect(() => spin(22, 250)).toThrow(EndlessLoopError);
     expect(clock).toBeLessThan(25);
@@ -64,7 +64,10 @@ describe('the guard', () => {
   });
 
   it('measures the longer limit in CPU time too', () => {
-    const spin = startLoop(createLoopGuard(20, { slowLimitMs: 100, cpuTimeMs: () => clock / 10 }), 7);
+    const spin = startLoop(
+      createLoopGuard(20, { fewIterationsLimitMs: 100, cpuTimeMs: () => clock / 10 }),
+      7,
+    );
     expect(() => spin(1_000)).not.toThrow();
     expect(() => spin(10)).toThrow(EndlessLoopError);
   });
@@ -101,7 +104,7 @@ describe('the guard', () => {
     const spin = startLoop(guard, 7);
     expect(() => spin(21)).toThrow();
     expect(() => guard.loop(9, guard.start())).toThrow(/line 7/);
-    guard.begin();
+    guard.reset();
     expect(() => guard.loop(9, guard.start())).not.toThrow();
   });
 
@@ -142,9 +145,9 @@ describe('the guard', () => {
     const callSuite = (times: number) => {
       for (let call = 0; call < times; call++) {
         guard.loop(3, start);
-        guard.progress();
+        guard.reportProgress();
         clock += 50;
-        guard.progress();
+        guard.reportProgress();
       }
     };
     expect(() => callSuite(1_200)).not.toThrow();
@@ -156,7 +159,7 @@ describe('the guard', () => {
     const guard = createLoopGuard(100, { heartbeat });
     for (let call = 0; call < 100; call++) startLoop(guard, 1)(10);
     expect(heartbeat).not.toHaveBeenCalled();
-    for (let ms = 0; ms < 1_000; ms++, clock++) guard.progress();
+    for (let ms = 0; ms < 1_000; ms++, clock++) guard.reportProgress();
     expect(heartbeat).toHaveBeenCalledTimes(5);
   });
 

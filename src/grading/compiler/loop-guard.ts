@@ -31,12 +31,12 @@ export interface LoopGuard {
   /** Records where a value was thrown, unless it's an Error, which has its own stack trace. */
   threw<Value>(value: Value): Value;
   /** Reports that the suite or the grader is running: in each iteration of its loops, and before it calls the solution. */
-  progress(): void;
-  /** How often `progress` has been called. */
+  reportProgress(): void;
+  /** How often `reportProgress` has been called. */
   readonly progressCount: number;
   /** Resets all state for a new test. */
-  begin(): void;
-  /** The line of the loop that ran over the limit since `begin`. */
+  reset(): void;
+  /** The line of the loop that ran over the limit since `reset`. */
   readonly endlessLine: number | undefined;
   /** Where a value that is not an Error was last thrown. */
   stackOf(thrown: unknown): string | undefined;
@@ -56,9 +56,9 @@ interface GuardOptions {
    * A longer limit in milliseconds for a loop with few iterations, which can be a correct one on a slow
    * machine.
    */
-  readonly slowLimitMs?: number;
+  readonly fewIterationsLimitMs?: number;
   /**
-   * The number of iterations that no correct loop reaches. Beyond it, `slowLimitMs` doesn't
+   * The number of iterations that no correct loop reaches. Beyond it, `fewIterationsLimitMs` doesn't
    * apply.
    */
   readonly maxIterations?: number;
@@ -90,7 +90,7 @@ function withoutPauses(clock: () => number): () => number {
 export function createLoopGuard(
   limitMs: number,
   {
-    slowLimitMs = limitMs,
+    fewIterationsLimitMs = limitMs,
     maxIterations = 50_000_000,
     cpuTimeMs,
     ignoresPauses = false,
@@ -114,7 +114,7 @@ export function createLoopGuard(
   let nextStart: LoopStart = {};
   let endlessLine: number | undefined;
   const throwStacks = new WeakMap<object, string | undefined>();
-  let last: { readonly value: unknown; readonly stack: string | undefined } | undefined;
+  let lastThrownPrimitive: { readonly value: unknown; readonly stack: string | undefined } | undefined;
 
   function read(): Reading {
     const time = now();
@@ -139,7 +139,7 @@ export function createLoopGuard(
     const excused = count <= FEW_ITERATIONS ? latest.suiteTime - since.suiteTime : 0;
     // On a busy machine, wall-clock time passes while the thread isn't scheduled.
     const used = Math.min(latest.time - since.time, latest.cpuTime - since.cpuTime);
-    return used - excused > (count < maxIterations ? slowLimitMs : limitMs);
+    return used - excused > (count < maxIterations ? fewIterationsLimitMs : limitMs);
   }
 
   const beginTurn = () => void (turnStart = read());
@@ -168,14 +168,16 @@ export function createLoopGuard(
       if (isError(value)) return value;
       const { stack } = new Error();
       if (isObject(value)) throwStacks.set(value, stack);
-      else last = { value, stack };
+      else lastThrownPrimitive = { value, stack };
       return value;
     },
     stackOf(value) {
       if (isObject(value)) return throwStacks.get(value);
-      return last && Object.is(last.value, value) ? last.stack : undefined;
+      return lastThrownPrimitive && Object.is(lastThrownPrimitive.value, value)
+        ? lastThrownPrimitive.stack
+        : undefined;
     },
-    progress() {
+    reportProgress() {
       const time = now();
       if (iterations === iterationsAtProgress) suiteTime += time - progressAt;
       progressCount++;
@@ -185,7 +187,7 @@ export function createLoopGuard(
       iterationsUntilReading = 1;
       sendHeartbeat(time);
     },
-    begin() {
+    reset() {
       beginTurn();
       iterationsUntilReading = 1;
       endlessLine = undefined;

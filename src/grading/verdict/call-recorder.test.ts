@@ -7,7 +7,7 @@ import {
 } from './serialize-value.ts';
 import { createCallRecorder, parseParameterNames } from './call-recorder.ts';
 
-const guard = { progress() {} };
+const guard = { reportProgress() {} };
 
 describe('an exported value', () => {
   it('keeps its name, length and behavior, and is the same each time it is read', async () => {
@@ -74,7 +74,7 @@ describe('the last call', () => {
     const { recorder, half } = record({ half: (n: number) => n / 2 });
     for (let n = 0; n < 1_000; n++) half(n);
     expect(recorder.last).toBeUndefined();
-    recorder.begin();
+    recorder.reset();
     half(4);
     expect(recorder.last?.result).toBe(2);
   });

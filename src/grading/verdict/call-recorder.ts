@@ -21,7 +21,7 @@ const maxRecordedCalls = 200;
  * @param toPlain converts each result before the suite receives it
  */
 export function createCallRecorder(
-  guard: Pick<LoopGuard, 'progress'>,
+  guard: Pick<LoopGuard, 'reportProgress'>,
   toPlain = (result: unknown) => result,
 ) {
   const proxies = new WeakMap<object, unknown>();
@@ -45,7 +45,7 @@ export function createCallRecorder(
         if (isInSolution) return convert(Reflect.apply(target, self, args));
         isInSolution = true;
         try {
-          guard.progress();
+          guard.reportProgress();
           last = ++callCount <= maxRecordedCalls ? { name, given: copyArguments(args) } : undefined;
           const result = convert(Reflect.apply(target, self, args));
           last &&= { ...last, result: truncatedCopy(result) };
@@ -113,7 +113,7 @@ export function createCallRecorder(
       ),
 
     /** Starts a new test. */
-    begin() {
+    reset() {
       last = reportedLine = undefined;
       callCount = 0;
       isInSolution = false;

@@ -16,12 +16,12 @@ function explain(message: string, result: Partial<RawTestResult> = {}, name = 'A
 }
 
 describe('a test’s own message', () => {
-  it('is the headline, and its further lines follow the recorded steps', () => {
+  it('is the title, and its further lines follow the recorded steps', () => {
     expect(
       explain('Bob was charged twice.\nThe process restarts.', { steps: ['charge(Bob)'] }),
     ).toMatchObject({
-      headline: 'Bob was charged twice.',
-      summary: 'Test: An entry is committed.',
+      title: 'Bob was charged twice.',
+      detail: 'Test: An entry is committed.',
       history: ['charge(Bob)', 'The process restarts.'],
     });
   });
@@ -30,7 +30,7 @@ describe('a test’s own message', () => {
     '“%s” isn’t replaced by the compared values',
     (own) => {
       expect(explain(`${own}: expected 2 to be 1 // Object.is equality`, observed)).toMatchObject({
-        headline: own.replace(/\.?$/, '.'),
+        title: own.replace(/\.?$/, '.'),
         calls: [{ name: 'commit' }],
         differences: [{ at: 'result', expected: '1', received: '2' }],
       });
@@ -40,7 +40,7 @@ describe('a test’s own message', () => {
   it('follows the exception that the test caught', () => {
     const cause = { name: 'TypeError', message: 'no total', stack: 'at /exercises/a/b.answer.js:4:1' };
     expect(explain('Ana’s order can’t be loaded.', { cause })).toMatchObject({
-      headline: 'Line 4 threw TypeError: no total.',
+      title: 'Line 4 threw TypeError: no total.',
       notes: ['Ana’s order can’t be loaded.'],
       line: 4,
     });
@@ -66,8 +66,8 @@ describe('a test’s own message', () => {
 describe('a test without a message', () => {
   it('leads with its name and the first difference, and marks no line', () => {
     expect(explain('expected 2 to be 1', observed)).toMatchObject({
-      headline: 'Failed: An entry is committed.',
-      summary: 'Expected the result of `commit` to be `1`, but received `2`.',
+      title: 'Failed: An entry is committed.',
+      detail: 'Expected the result of `commit` to be `1`, but received `2`.',
       line: undefined,
     });
   });
@@ -80,26 +80,26 @@ describe('a test without a message', () => {
     const received = `{ kind: 'send', to: '${'n'.repeat(300)}' }`;
     const compared = { differences: [{ at: 'effects[0]', received }], omittedCount: 0 };
     expect(explain('expected [] to deeply equal []', { compared })).toMatchObject({
-      summary: "Expected no `effects[0]`, but received an object of kind `'send'`.",
+      detail: "Expected no `effects[0]`, but received an object of kind `'send'`.",
       differences: [{ received }],
     });
   });
 
   it('doesn’t capitalize an identifier at the start of its name', () => {
     const failure = { kind: 'wrong', name: 'AssertionError', message: '' } as const;
-    expect(explainFailure('commitIndex › never decreases', failure).headline).toBe(
+    expect(explainFailure('commitIndex › never decreases', failure).title).toBe(
       'Failed: commitIndex never decreases.',
     );
   });
 
   it('says what was thrown', () => {
-    expect(explain('too far', {}, 'RangeError').headline).toBe('The test stopped with RangeError: too far.');
+    expect(explain('too far', {}, 'RangeError').title).toBe('The test stopped with RangeError: too far.');
   });
 
   it('names the imported exercise that threw, and marks the line that called it', () => {
     const stack = 'at /exercises/raft/commit.dependency.js:9:1\nat /exercises/raft/node.answer.js:4:1';
     expect(explain('', { cause: { name: 'Error', message: 'no', stack } })).toMatchObject({
-      headline: 'Line 9 of `raft/commit` threw Error: no.',
+      title: 'Line 9 of `raft/commit` threw Error: no.',
       line: 4,
     });
   });

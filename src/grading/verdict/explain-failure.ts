@@ -10,16 +10,16 @@ import type { Failure, ValueDifference } from './verdict.ts';
  */
 export interface FailureExplanation {
   /** The exception, or else the test's hand-written message, or else its name. */
-  readonly headline: string;
+  readonly title: string;
   /** The test's name below a message. Below a name, what went wrong, because a name alone can point at the wrong rule. */
-  readonly summary: string;
+  readonly detail: string;
   /** The assertion's label and other remarks, one paragraph each. */
   readonly notes: readonly string[];
   /** What happened in the test, step by step. */
   readonly history: readonly string[];
   /** How many of those steps the test recorded. The rest are lines of its message. */
   readonly recordedCount: number;
-  /** The indexes in `history` of the faults, and of the steps that the headline names. */
+  /** The indexes in `history` of the faults, and of the steps that the title names. */
   readonly keySteps: readonly number[];
   /** The test's last call to the solution. */
   readonly calls: readonly PrintedCall[];
@@ -30,8 +30,8 @@ export interface FailureExplanation {
   readonly link?: { readonly label: string; readonly to: string };
 }
 
-/** A longer message continues below the headline. */
-const maxHeadlineLength = 140;
+/** A longer message continues below the title. */
+const maxTitleLength = 140;
 
 /** A longer value appears only in the table. */
 const maxValueLength = 60;
@@ -42,11 +42,8 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
   const [first, ...otherLines] = message.lines;
   const test = testSentence(testName);
   const exception =
-    failure.kind === 'threw' ? describeException(failure).split(/\n+/).flatMap(splitHeadline) : [];
-  const [headline, ...rest] = [
-    ...exception,
-    ...(first === undefined ? [] : splitHeadline(asSentence(first))),
-  ];
+    failure.kind === 'threw' ? describeException(failure).split(/\n+/).flatMap(splitTitle) : [];
+  const [title, ...rest] = [...exception, ...(first === undefined ? [] : splitTitle(asSentence(first)))];
   const remarks = failure.message === '' || failure.kind === 'threw' ? [] : [failure.message];
   const findings = [
     ...remarks,
@@ -56,14 +53,14 @@ export function explainFailure(testName: string, failure: Failure): FailureExpla
   const introduction = otherLines.splice(0, otherLines.findIndex((line) => line.endsWith(':')) + 1);
   const link = message.link ?? labeled.link;
   return {
-    headline: headline ?? `Failed: ${asSentence(test)}`,
-    summary: headline === undefined ? findings.join(' ') : `Test: ${asSentence(test)}`,
+    title: title ?? `Failed: ${asSentence(test)}`,
+    detail: title === undefined ? findings.join(' ') : `Test: ${asSentence(test)}`,
     notes: [
       ...rest,
       ...labeled.lines.map((line, index) =>
         index === 0 ? `Failed check: “${line.replace(/\.$/, '')}”.` : line,
       ),
-      ...(headline === undefined ? [] : remarks),
+      ...(title === undefined ? [] : remarks),
       ...message.commands,
       ...labeled.commands,
       ...introduction,
@@ -105,9 +102,9 @@ function splitText(message = '') {
   return { lines, commands, link };
 }
 
-function splitHeadline(line: string): readonly string[] {
+function splitTitle(line: string): readonly string[] {
   const [, sentence, rest] = /^(.{20,}?[.!?]”?) ([A-Z“`].*)$/.exec(line) ?? [];
-  return line.length <= maxHeadlineLength || sentence === undefined ? [line] : [sentence, rest!];
+  return line.length <= maxTitleLength || sentence === undefined ? [line] : [sentence, rest!];
 }
 
 /** What the grader has to say about a failure, with the name of an error that was thrown. */

@@ -34,7 +34,7 @@ it('keeps every fault and the end, even in a history that is too long to store',
   expect(historyOfFailure(steps, '').steps!.length).toBeLessThan(600);
 });
 
-it('keeps the steps that the headline names', () => {
+it('keeps the steps that the title names', () => {
   const steps = stepsUpTo(200).map((step, at) => ({ ...step, names: [`order ${at + 1}`] }));
   expect(shownOf(steps, 'Order 71’s parcel is lost.\nSo is order 90.', 0)).toEqual([
     'step 71',

@@ -21,9 +21,9 @@ export function historyOfFailure(
   message: string,
 ): Pick<Failure, 'steps' | 'keySteps'> {
   if (recorded.length === 0) return {};
-  const headline = wordsOf(message.split('\n', 1)[0]!);
+  const title = wordsOf(message.split('\n', 1)[0]!);
   const marked = recorded.filter(({ isKey }) => isKey);
-  const named = recorded.filter(({ names }) => names?.some((name) => headline.includes(wordsOf(name))));
+  const named = recorded.filter(({ names }) => names?.some((name) => title.includes(wordsOf(name))));
   const key = new Set([
     ...firstAndLast(withoutRepetitions(marked), limits.key),
     ...firstAndLast(named, limits.named),

@@ -104,8 +104,8 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
       uncaught = lateTimer = undefined;
       found = {};
       this.#catchCrash(() => {
-        guard.begin();
-        recorder.begin();
+        guard.reset();
+        recorder.reset();
         super.onBeforeTryTask(test);
       });
     }

@@ -47,7 +47,7 @@ export default class ExerciseRunner extends TestRunner {
   override async importFile(...args: Parameters<TestRunner['importFile']>) {
     Object.assign(globalThis, { __lockstep_runner: this });
     this.#hasLooped = false;
-    this.#guard.begin();
+    this.#guard.reset();
     const debugPort = process.env['LOCKSTEP_DEBUG'];
     if (debugPort) waitForDebugger(Number(debugPort));
     await super.importFile(...args);
@@ -103,8 +103,8 @@ export default class ExerciseRunner extends TestRunner {
       test.context.skip('To do: fix the bug. The tests run once you change the file.');
     if (this.#hasLooped) test.context.skip('An earlier test did not finish.');
     takeUnfinished();
-    this.#guard.begin();
-    this.#recorder.begin();
+    this.#guard.reset();
+    this.#recorder.reset();
     try {
       await TestRunner.getTestFn(test)();
     } catch (error) {

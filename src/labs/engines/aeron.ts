@@ -15,7 +15,7 @@ import {
 } from '../engine-interface.ts';
 import { aeronJar, jdk, prerequisitePath } from '../prerequisites.ts';
 import { serverFolder, createServerGroup } from '../server-group.ts';
-import { preciseUnixTimeMs, pause, pollUntil } from '../wait.ts';
+import { preciseUnixTimeMs, sleep, pollUntil } from '../wait.ts';
 
 const sources = ['Member.java', 'Client.java'].map((name) =>
   fileURLToPath(new URL(`aeron/${name}`, import.meta.url)),
@@ -67,11 +67,11 @@ export const open: OpenEngine = (environment, processes) => {
             stdio: ['pipe', 'pipe', openSync(`${environment.folder}/client.log`, 'a')],
           },
         );
-        processes.guard(client);
+        processes.supervise(client);
         createInterface({ input: client.stdout! }).on('line', onClientLine);
         await pollUntil('a leader', () => leader);
       } else {
-        await pause(Math.max(0, killedAt.get(server)! + restartDelayMs - preciseUnixTimeMs()));
+        await sleep(Math.max(0, killedAt.get(server)! + restartDelayMs - preciseUnixTimeMs()));
         rmSync(positionFile(environment, server), { force: true });
         running.start(server);
         await pollUntil(

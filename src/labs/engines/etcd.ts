@@ -15,7 +15,7 @@ import {
 } from '../engine-interface.ts';
 import { etcdServer, prerequisitePath } from '../prerequisites.ts';
 import { serverFolder, serverName, createServerGroup } from '../server-group.ts';
-import { pause, pollUntil } from '../wait.ts';
+import { sleep, pollUntil } from '../wait.ts';
 
 const prefix = 'command/';
 const commandRange = { key: base64(prefix), range_end: base64('command0') }; // 0 is the character after /
@@ -126,7 +126,7 @@ export const subscribe: SubscribeToLog = async (environment, replica, onEntry) =
     void (async () => {
       for (let server = replica; ; server = nextServer(server)) {
         await watch(server, onSubscribed).catch(() => {});
-        await pause(100);
+        await sleep(100);
       }
     })();
   });

@@ -7,7 +7,7 @@ import type { RaftServers } from '../raft-server/servers.ts';
 import type { KillTarget } from '../report.ts';
 import { formatServers, serversToKill } from '../run-with-faults.ts';
 import { serverName } from '../server-group.ts';
-import { pause } from '../wait.ts';
+import { sleep } from '../wait.ts';
 import { describeServers, startServers } from './cluster.ts';
 import { snapshotEvery } from './sandbox-handlers.ts';
 
@@ -87,7 +87,7 @@ export async function runCheckedLoad(
       const before = performance.now();
       const found = await find();
       if (found) return found;
-      await pause(20);
+      await sleep(20);
       // A long gap means that the machine was suspended or overloaded, which isn't the servers' fault.
       idleMs = progress() === last ? idleMs + Math.min(performance.now() - before, 200) : 0;
       last = progress();
@@ -192,7 +192,7 @@ export async function runCheckedLoad(
         async () => {
           pending ??= marker
             .submit(`set marker ${mark}`, { timeoutMs: Infinity })
-            .then(() => pause(500))
+            .then(() => sleep(500))
             .then(() => (pending = undefined));
           const found = (await cluster.statuses()).find((status) => status.server === server)?.store;
           // With this bound, a server that applies only the wrong entries can't keep the lab waiting.

@@ -164,7 +164,7 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
     reference: solution,
     stub: readStub(id, course),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),
-    dependencies: readDependencySources(id, course, readStub),
+    stubs: readDependencySources(id, course, readStub),
     ...(fallsBackToReference && { references: readDependencySources(id, course) }),
     hints: readHints(id, course),
   };

@@ -66,7 +66,7 @@ it.each([
   const solution = readReferenceSolution(exercise, repoRoot);
   const line = solution.split(place)[0]!.split('\n').length;
   const text = solution.replace(place, `if (${condition}) throw new RangeError('planted'); $&`);
-  const { headline, history } = await firstFailure(exercise, text, 1);
-  expect(headline).toBe(`Line ${line} threw RangeError: planted.`);
+  const { title, history } = await firstFailure(exercise, text, 1);
+  expect(title).toBe(`Line ${line} threw RangeError: planted.`);
   expect(history.at(-1)).toMatch(/^At the end, /);
 });

@@ -32,7 +32,7 @@ export function Demo({ name }: { readonly name: string }) {
           width={Math.min(maxWidth, container.current!.clientWidth) - 2}
         />
       ) : (
-        <ServerRenderedFigure figure={{ demo: name }} className={styles.late} />
+        <ServerRenderedFigure figure={{ demo: name }} className={styles.placeholder} />
       )}
     </div>
   );

@@ -99,7 +99,7 @@ export function DemoView({ demo, lesson, width: assumedWidth = 758 }: DemoProps)
             handle={{ at, isPulsing: !hasChangedInput, onMove: isOver ? (at) => change({ at }) : undefined }}
           />
           {!openQuestion && (
-            <p className={styles.why} data-waits={isPlaying || undefined}>
+            <p className={styles.why} data-unrevealed={isPlaying || undefined}>
               {sentence} <b>{outcome.next}</b>
             </p>
           )}

@@ -39,7 +39,7 @@ export function useDock(isActive: boolean, blankLines: number) {
       const lines = linesCoveredBy(coveredPx) - blankLines;
       if (lines > 0) dock.dataset['more'] = `↓ ${lines} more ${lines === 1 ? 'line' : 'lines'} of code`;
       else delete dock.dataset['more'];
-      dock.toggleAttribute('data-in-corner', top < innerHeight && bottom > innerHeight - tocButtonPx);
+      dock.toggleAttribute('data-under-toc-button', top < innerHeight && bottom > innerHeight - tocButtonPx);
     }
     const listeners = new AbortController();
     for (const target of [window, viewport])

@@ -21,7 +21,7 @@ export function Puzzle({ name }: { readonly name: string }) {
       {loaded ? (
         <loaded.PuzzleView puzzle={loaded.puzzle} />
       ) : (
-        <ServerRenderedFigure figure={{ puzzle: name }} className={styles.late} />
+        <ServerRenderedFigure figure={{ puzzle: name }} className={styles.placeholder} />
       )}
     </div>
   );

@@ -118,7 +118,7 @@ function PlacementGrid({ servers, isRevealed, onPick }: PlacementGridProps) {
     onPick({ ...servers, A: clamp(servers.A + right!), B: clamp(servers.B + down!) });
   };
   return (
-    <div className={styles.placements} data-waits={!isRevealed || undefined}>
+    <div className={styles.placements} data-unrevealed={!isRevealed || undefined}>
       <b>All placements</b>
       <span>Columns: servers in A. Rows: in B.</span>
       <div

@@ -26,7 +26,7 @@ export function Scene({ name }: SceneProps) {
       {loaded ? (
         <loaded.SceneView scene={loaded.scene} />
       ) : (
-        <ServerRenderedFigure figure={{ scene: name }} className={styles.late} />
+        <ServerRenderedFigure figure={{ scene: name }} className={styles.placeholder} />
       )}
     </div>
   );

@@ -42,7 +42,7 @@ export const grade: GradeJob = async (
   const endOutput = captureTestOutput(
     isFull,
     (lines) => send({ type: 'test-event', entry: { type: 'printed', lines } }),
-    guard.progress,
+    guard.reportProgress,
   );
   const Runner = createGradingRunner({
     guard,

@@ -63,9 +63,9 @@ export function createModuleLoader(
       throw new Error(`'${specifier}' is imported at run time. Move the import to the top of ${path}.`);
     };
     // Loading doesn't yield to the event loop, so the watchdog would take many slow modules for one that is blocked.
-    guard.progress();
+    guard.reportProgress();
     const run = evaluateScript(body, path) as Body;
-    guard.progress();
+    guard.reportProgress();
     reloaders.set(path, await evaluateModule((target) => run(require, target, guard), exports));
   }
 

@@ -55,7 +55,7 @@ export async function serveJob(
   // A built-in may throw deep inside its own calls: ten frames, V8’s default, would not include the program’s line.
   Error.stackTraceLimit = 50;
   const guard = createLoopGuard(timeLimitsMs.loop, {
-    slowLimitMs: timeLimitsMs.slowLoop,
+    fewIterationsLimitMs: timeLimitsMs.slowLoop,
     cpuTimeMs,
     ignoresPauses: job.isDebugging,
     heartbeat: () => send({ type: 'heartbeat' }),

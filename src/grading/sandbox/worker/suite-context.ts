@@ -19,7 +19,7 @@ export function createSuiteContext(guard: LoopGuard, { learnerCode, fieldNames }
       reportLine: recorder.reportLine,
       recordStep: recorder.note,
       nameLastStep: recorder.nameLastStep,
-      reportProgress: guard.progress,
+      reportProgress: guard.reportProgress,
       clearSteps: recorder.clearSteps,
     },
   };

@@ -27,7 +27,10 @@ async function longestSilence(solution: string, test: string): Promise<number> {
   const exercise = 'fixture/time';
   const heartbeats = [0];
   const heartbeat = () => void heartbeats.push(clock);
-  const guard = createLoopGuard(timeLimitsMs.loop, { slowLimitMs: timeLimitsMs.slowLoop, heartbeat });
+  const guard = createLoopGuard(timeLimitsMs.loop, {
+    fewIterationsLimitMs: timeLimitsMs.slowLoop,
+    heartbeat,
+  });
   const recorder = createCallRecorder(guard);
   const suite = `import * as solution from '#exercise/${exercise}'; import { work, simulate } from '#suite'; ${test}`;
   const compiled = compileSuite(exercise, { suite }, {});
