@@ -40,7 +40,7 @@ export type DiagramRunResult = DiagramSolutionRun | { readonly problem: string }
 /**
  * Runs a case of a live diagram with the learner's code in the sandbox.
  *
- * @param answers undefined if the learner hasn't started the exercise
+ * @param solutions undefined if the learner hasn't started the exercise
  * @returns a function that stops the run, after which `onResult` isn't called
  */
 export function runSolutionInDiagram(

@@ -94,7 +94,7 @@ const withImportsOnly = (exercise: ExerciseId, solutions: SolutionSources): Solu
 interface SearchCallbacks {
   readonly onCounterexample: (request: SimulationRequest) => void;
   /** @param coverage defined if the exercise has a model check and it completed */
-  readonly onPass: (report: ModelCheckCoverage | undefined) => void;
+  readonly onPass: (coverage: ModelCheckCoverage | undefined) => void;
 }
 
 /**

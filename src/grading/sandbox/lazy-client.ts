@@ -6,7 +6,7 @@ import type { RunEvent, RunHandle, RunRequest } from './runner-types.ts';
 let client: typeof Client | undefined;
 const load = async () => (client ??= await import(/* webpackChunkName: "lockstep-client" */ './client.ts'));
 
-/** Like the client's `run`. The first call loads the client, and later runs start immediately. */
+/** Like the client's `runProgram`. The first call loads the client, and later runs start immediately. */
 export function runProgram(request: RunRequest, onEvent: (event: RunEvent) => void): RunHandle {
   if (client) return client.runProgram(request, onEvent);
   let started: RunHandle | undefined;

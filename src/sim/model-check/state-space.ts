@@ -9,7 +9,7 @@ import type {
 } from './global-state.ts';
 
 /**
- * A transition system: an initial state, the enabled actions (`moves`), their successors (`after`) and an
+ * A transition system: an initial state, the enabled actions, their successors (`after`) and an
  * invariant (`violation`).
  */
 export interface StateSpace<State = GlobalState, Action = ModelAction> {

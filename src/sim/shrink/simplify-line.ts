@@ -2,7 +2,7 @@ import type { Intervention, ScriptLine } from '../intervention.ts';
 import type { Latency } from '../latency.ts';
 import type { Time } from '../time.ts';
 
-/** Simpler versions of a script line, the simplest first. None is earlier than `above`, the time of the line above. */
+/** Simpler versions of a script line, the simplest first. None is earlier than the line above, at `previousTime`. */
 export function simplerScriptLineCandidates(line: ScriptLine, previousTime: Time): ScriptLine[] {
   return [
     ...simplerInterventions(line.intervention).map((intervention) => ({ ...line, intervention })),

@@ -173,7 +173,7 @@ export function createWorld<State, Message, Command = unknown, Reply = unknown>(
         }
         return undefined;
       });
-      // Thrown outside `guarded`, because the run can continue with a larger budget.
+      // Thrown outside `recordingErrors`, because the run can continue with a larger budget.
       if (stop === budgetExceeded) throw budgetExceededError(budget, shared.now, shared.queue.peek(), until);
       if (stop === undefined && until !== undefined && shared.now < until) shared.now = until;
       return stop;

@@ -48,7 +48,7 @@ export const broadcast = (context: MemberStepContext, message: ClusterMessage): 
   for (const id of otherMemberIds(context)) sendToMember(context, id, message);
 };
 
-/** Sets a timer. `after` is in milliseconds: a fixed delay, or a range to sample from. */
+/** Sets a timer. `delay` is in milliseconds: a fixed delay, or a range to sample from. */
 export const startTimer = (context: MemberStepContext, timer: string, delay: Duration): void => {
   context.effects.push(setTimer(timer, delay));
 };

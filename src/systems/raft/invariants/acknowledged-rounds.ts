@@ -3,7 +3,7 @@ import type { Leader } from '../types.ts';
 
 /**
  * A leader never holds an acknowledgment for a round that it hasn't started. With one, it would confirm later reads
- * without contacting that member. Unlike the other invariants, this one reads the leader's role, which `Observed` omits.
+ * without contacting that member. Unlike the other invariants, this one reads the leader's role.
  */
 export const onlyStartedRoundsAcknowledged = {
   name: 'Only started rounds are acknowledged',
