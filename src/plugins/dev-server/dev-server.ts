@@ -51,8 +51,9 @@ export default function devServerPlugin(): Plugin {
       ],
       // Generating source maps would slow down every start.
       devtool: 'eval',
-      // Docusaurus puts all styles into one file, which an open page wouldn't reload for a lazily compiled module.
-      optimization: { splitChunks: { cacheGroups: { styles: false } } },
+      // Each lazy compilation would regroup the shared chunks. An open page discards the modules of a removed chunk and
+      // evaluates them again, which gives it two copies of a React context or a store.
+      optimization: { splitChunks: false },
       module: {
         rules: [
           // The route registry calls `require.resolveWeak` for every page, which would compile them all.
