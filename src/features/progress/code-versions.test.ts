@@ -36,6 +36,20 @@ describe('a history', () => {
     ).toEqual(['con', 'cons']);
   });
 
+  const task = Array.from({ length: 60 }, (_, line) => `// Line ${line} of the task.\n`).join('');
+  const code = Array.from({ length: 12 }, (_, line) => `const value${line} = compute(${line});\n`).join('');
+  it.each([
+    ['keeps', 'two letters', task + code, 'ab'],
+    ['keeps', 'other code of the same length', code, code.toUpperCase()],
+    ['keeps', 'its task without the code', task + code, `${task}x`],
+    ['merges', 'changes at both ends', `a\n${task}b\n`, `c\n${task}d\n`],
+    ['merges', 'an indented copy', code, code.replaceAll('const', '  const')],
+  ])('%s a text that’s replaced with %s', (outcome, _, before, after) => {
+    expect(texts(compactHistory([version(before, 0), version(after, 10)]))).toEqual(
+      outcome === 'keeps' ? [before, after] : [after],
+    );
+  });
+
   it('keeps a checked text among them', () => {
     const checked: VersionMark = { label: 'checked', passed: 3, total: 12 };
     expect(texts(compactHistory([version('a', 0), version('b', 10, checked), version('c', 20)]))).toEqual([

@@ -36,7 +36,7 @@ export type CodeVersion = VersionMark & {
 
 /** How a version relates to the exercise's file in one clone of the course. */
 export interface FileRecord {
-  /** `DevServerInfo.place`. */
+  /** `LocalServerInfo.place`. */
   readonly clone: string;
   /**
    * Present until the text has reached the file. `replaces` has the fingerprints of the texts that it may overwrite:
@@ -85,9 +85,9 @@ const rank: Readonly<Record<CodeVersion['label'], number>> = {
 };
 
 /**
- * Log compaction: the same history, but shorter. Edits without a pause between them become one version, and so do
- * equal texts. If too many are left, the least useful are dropped, oldest first. The result depends only on the set
- * of versions, so two tabs or two machines with the same versions keep the same ones.
+ * Log compaction: the same history, but shorter. Equal texts become one version, and so do edits without a pause
+ * between them, unless one replaces most of the text. If too many are left, the least useful are dropped, oldest first.
+ * The result depends only on the set of versions, so two tabs or two machines with the same versions keep the same ones.
  *
  * @returns the remaining versions, oldest first; the last one is what the editor shows
  */
@@ -162,18 +162,37 @@ export function combineVersions(earlier: CodeVersion, later: CodeVersion): CodeV
 }
 
 function coalesce(versions: readonly CodeVersion[]): CodeVersion[] {
-  return versions.filter((version, index) => {
+  const kept: CodeVersion[] = [];
+  for (const [index, version] of [...versions.entries()].reverse()) {
     const next = versions[index + 1];
-    return !(
+    const isMerged =
       next &&
       !isProtected(version) &&
       version.label === 'edited' &&
       next.label === 'edited' &&
       version.session !== undefined &&
       version.session === next.session &&
-      next.at - version.at < newVersionPauseMs
-    );
-  });
+      next.at - version.at < newVersionPauseMs &&
+      Object.entries(version.files).every(([path, text]) => !isMostlyReplaced(text, kept[0]!.files[path]));
+    if (!isMerged) kept.unshift(version);
+  }
+  return kept;
+}
+
+/** In characters. Most of a file can be its task, so losing this much counts even if it's less than half. */
+const maxMergedLoss = 200;
+
+function isMostlyReplaced(before: string, after = ''): boolean {
+  // Two upper bounds on the characters that are gone: those between the first and the last change, and those of the
+  // lines that no longer occur.
+  let [start, end] = [0, before.length];
+  while (start < end && before[start] === after[start]) start++;
+  const growth = after.length - before.length;
+  while (end > start && end + growth > start && before[end - 1] === after[end + growth - 1]) end--;
+  const linesAfter = new Set(after.split('\n').map((line) => line.trim()));
+  const linesGone = before.split('\n').filter((line) => !linesAfter.has(line.trim()));
+  const lost = Math.min(end - start, linesGone.join('').length);
+  return lost > Math.min(before.length / 2, maxMergedLoss);
 }
 
 /** Versions are immutable, and the same ones are compared at every save. */
