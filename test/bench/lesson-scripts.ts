@@ -61,9 +61,8 @@ export async function lessonScripts(browser: Browser, { ours, bare }: Sites) {
 }
 
 /**
- * The compressed size of what a page loads before the first interaction, by file extension. That includes its own
- * bundles, which it fetches ahead (src/plugins/site/page-template.ts), but not those of linked pages, nor what is cached for
- * reading offline.
+ * The compressed size of what a page loads before the first interaction, by file extension. That leaves out what it
+ * prefetches for linked pages, and what is cached for reading offline.
  */
 export async function loadedBy(
   browser: Browser,
@@ -72,20 +71,13 @@ export async function loadedBy(
 ): Promise<Readonly<Record<string, number>>> {
   const server = await serveCounted(folder, basePath);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  const answer = await page.goto(server.origin + path, { waitUntil: 'networkidle' });
-  // On a busy machine, the network can be idle before a lesson starts to prefetch its bundles.
-  await page.waitForFunction(() =>
-    [...document.querySelectorAll<HTMLLinkElement>('link[data-bundle]')].every(
-      ({ href }) => performance.getEntriesByName(href).length > 0,
-    ),
-  );
-  const html = await answer!.text();
+  await page.goto(server.origin + path, { waitUntil: 'networkidle' });
   await page.close();
   server.close();
   const bytes: Record<string, number> = {};
   for (const { path, gzip, ahead } of server.takeRequests()) {
     const ending = /\.(\w+)$/.exec(path)?.[1] ?? 'html';
-    if (!ahead || html.includes(path)) bytes[ending] = (bytes[ending] ?? 0) + gzip;
+    if (!ahead) bytes[ending] = (bytes[ending] ?? 0) + gzip;
   }
   if (!bytes['js']) throw new Error(`${path} loaded no JavaScript. Check that the page exists in ${folder}.`);
   return bytes;

@@ -23,8 +23,8 @@ export function installChunkLoadRecovery(): void {
     isChecking = true;
     const response = await fetch(location.href, { cache: 'no-store' }).catch(() => undefined);
     const html = await response?.text();
-    const isOutdated = [...document.querySelectorAll('[data-bundle]')].some(
-      (bundle) => html?.includes(bundle.getAttribute('href')!) === false,
+    const isOutdated = [...document.querySelectorAll('script[defer][src*="/assets/js/"]')].some(
+      (bundle) => html?.includes(bundle.getAttribute('src')!) === false,
     );
     // After one reload, ask first, to rule out a reload loop.
     if (isOutdated && response!.ok && typed.size === 0 && !wasPageReloaded()) return location.reload();

@@ -3,7 +3,7 @@ import { onFirstInteraction, watchForFirstInteraction } from './first-interactio
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** Simulates a prerendered lesson. `hydrate` is called on the first interaction. */
+/** Simulates a prerendered lesson. `load` is called on the first interaction. */
 function openLesson(hash = '') {
   const page = new EventTarget();
   for (const method of ['addEventListener', 'removeEventListener', 'dispatchEvent'] as const)
@@ -12,31 +12,33 @@ function openLesson(hash = '') {
   vi.stubGlobal('document', {
     documentElement: { dataset: {} },
     getElementById: () => ({ hasChildNodes: () => true }),
-    querySelector: () => null,
   });
-  const hydrate = vi.fn<() => void>();
+  const load = vi.fn<() => void>();
   watchForFirstInteraction();
-  onFirstInteraction(hydrate);
+  onFirstInteraction(load);
   const fire = (type: string, fields = {}) => page.dispatchEvent(Object.assign(new Event(type), fields));
-  return { hydrate, fire };
+  return { load, fire };
 }
 
-it.each(['pointerdown', 'keydown', 'scroll', 'input', 'click'])('%s hydrates a lesson, once', (type) => {
-  const { hydrate, fire } = openLesson();
-  expect(hydrate).not.toHaveBeenCalled();
-  fire(type);
-  fire(type);
-  expect(hydrate).toHaveBeenCalledOnce();
-});
+it.each(['pointerdown', 'keydown', 'scroll', 'input', 'click'])(
+  '%s loads a lesson’s editors, once',
+  (type) => {
+    const { load, fire } = openLesson();
+    expect(load).not.toHaveBeenCalled();
+    fire(type);
+    fire(type);
+    expect(load).toHaveBeenCalledOnce();
+  },
+);
 
-it('pointermove hydrates a lesson only if the pointer has moved', () => {
-  const { hydrate, fire } = openLesson();
+it('pointermove loads a lesson’s editors only if the pointer has moved', () => {
+  const { load, fire } = openLesson();
   fire('pointermove', { movementX: 0, movementY: 0 });
-  expect(hydrate).not.toHaveBeenCalled();
+  expect(load).not.toHaveBeenCalled();
   fire('pointermove', { movementX: 0, movementY: 1 });
-  expect(hydrate).toHaveBeenCalledOnce();
+  expect(load).toHaveBeenCalledOnce();
 });
 
-it('a link to an anchor hydrates a lesson immediately', () => {
-  expect(openLesson('#recap').hydrate).toHaveBeenCalledOnce();
+it('a link to an anchor loads a lesson’s editors immediately', () => {
+  expect(openLesson('#recap').load).toHaveBeenCalledOnce();
 });

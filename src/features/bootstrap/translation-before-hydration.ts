@@ -1,11 +1,9 @@
 /**
  * Handles a browser translation that happens before hydration. React would find text that differs from the
  * server's, and render the whole page again in English. So this records the translator's mutations and undoes
- * them right before hydration.
- *
- * @returns a function that reapplies the translation
+ * them right before hydration, and reapplies them afterward.
  */
-export function suspendTranslationForHydration(): () => void {
+export function suspendTranslationForHydration(): void {
   const changes: MutationRecord[] = [];
   const observer = new MutationObserver((more) => void changes.push(...more));
   observer.observe(document.getElementById('__docusaurus')!, {
@@ -24,7 +22,13 @@ export function suspendTranslationForHydration(): () => void {
       redoSteps = changes.reverse().map(undo).reverse();
     },
   });
-  return () => redoSteps.forEach((change) => change());
+  const page = document.documentElement;
+  const hydration = new MutationObserver(() => {
+    if (page.dataset['hasHydrated'] !== 'true') return;
+    hydration.disconnect();
+    for (const redo of redoSteps) redo();
+  });
+  hydration.observe(page, { attributeFilter: ['data-has-hydrated'] });
 }
 
 /** React updates the text in these elements later, so they must keep their original nodes. */
