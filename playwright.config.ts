@@ -5,7 +5,7 @@ import { findChromium, findHeadlessShell, launchOptions } from './test/e2e/suppo
 const needFullBrowser = /(content-security-policy|offline|persistence|phone|type-checking)\.spec\.ts$/;
 
 /**
- * Tests the built site in the system's Chromium. Run `npm run build` first, with the same LOCKSTEP_BASE_URL.
+ * Tests the build that `npm start` serves, in the system's Chromium. It's built first if the course has changed.
  *
  * - `npm run test:e2e` runs all tests.
  * - `npm run test:e2e -- --grep @smoke` runs the tests that `.ci/run` runs.
@@ -25,8 +25,11 @@ export default defineConfig({
   webServer: {
     command: 'node --import tsx test/e2e/support/server.ts',
     // Playwright stores each named group in an environment variable.
-    wait: { stdout: /Serving (?<lockstep_site>\S+) and (?<lockstep_site_with_types>\S+)\s/ },
-    timeout: 120_000,
+    wait: {
+      stdout:
+        /Built (?<lockstep_build>.+)\nServing (?<lockstep_site>\S+) and (?<lockstep_site_with_types>\S+)\s/,
+    },
+    timeout: 900_000,
   },
   use: {
     baseURL: process.env['LOCKSTEP_SITE'],

@@ -12,7 +12,7 @@ import { ContentError } from '../src/lib/node/content-error.ts';
 import { describeFsError } from '../src/lib/node/fs-error.ts';
 import { terminalWidth, printWarning } from '../src/lib/node/terminal.ts';
 import { readText } from '../src/lib/node/read-text.ts';
-import { restoreNpmOptions, type RestorableOption } from './npm-options.js';
+import { restoreNpmOptions, type RestorableOption } from './npm-options.ts';
 
 /**
  * Prints the help and exits for `--help`. Otherwise returns the result of `parse`. If that throws, prints the

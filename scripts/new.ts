@@ -33,7 +33,7 @@ const { kind, name, lesson } = parseCommandLine(command, () => {
 });
 
 if (kind === 'lesson') {
-  printLine(`Created ${createLesson(name, repoRoot)}. To see it: npm start`);
+  printLine(`Created ${createLesson(name, repoRoot)}. To see it: npm run dev`);
 } else {
   const { id, created, changed } = createExercise(name, repoRoot, lesson);
   for (const path of created) printLine(`Created ${path}`);

@@ -1,5 +1,5 @@
-// Stands at the address of the service worker wherever a build has not put a real one: `npm start`, and a site that has
-// given up reading offline. It removes what an earlier worker has kept, and itself.
+// `npm start` and `npm run dev` serve this in place of the service worker. It removes an earlier worker's caches, and
+// then itself.
 addEventListener('install', () => skipWaiting());
 addEventListener('message', () => skipWaiting());
 addEventListener('activate', (event) => {

@@ -47,7 +47,6 @@ jobs:
           node-version: 24
           cache: npm
       - run: npm ci
-      - run: npm run build
       - run: npm run test:e2e
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -3,6 +3,7 @@ import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { isProcessRunning } from '../lib/node/process-running.ts';
 import { serverNumbers, type RunEnvironment } from './engine-interface.ts';
 
 const portsPerRun = 30;
@@ -67,24 +68,15 @@ async function isFree(port: number): Promise<boolean> {
  */
 function cleanUpAbandonedRun(folder: string, name: string): void {
   const [, lab] = /^run-(\d+)$/.exec(name) ?? [];
-  if (lab === undefined || isRunning(Number(lab))) return;
+  if (lab === undefined || isProcessRunning(Number(lab))) return;
   const run = `${folder}/${name}`;
   for (const server of serverNumbers.map((each) => `${run}/n${each}`)) {
     if (!existsSync(`${server}/server.pid`)) continue;
     const pid = Number(readFileSync(`${server}/server.pid`, 'utf8'));
     // The PID might have been reused. Only a server from that run has this working directory.
-    if (isRunning(pid) && workingFolder(pid) === server) process.kill(pid, 'SIGKILL');
+    if (isProcessRunning(pid) && workingFolder(pid) === server) process.kill(pid, 'SIGKILL');
   }
   rmSync(run, { recursive: true, force: true, maxRetries: 20, retryDelay: 100 });
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return true;
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM';
-  }
 }
 
 /** A process's working directory, or undefined where that isn't available, as on Windows. */

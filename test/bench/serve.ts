@@ -1,13 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
-import { buildFolder } from '../e2e/support/paths.ts';
-
-/** The folder of the built site. @throws if the site isn't built */
-export function builtSite(): string {
-  if (!existsSync(`${buildFolder}/index.html`)) throw new Error('There is no build yet. Run: npm run build');
-  return buildFolder;
-}
 
 const sizes = new Map<string, number>();
 

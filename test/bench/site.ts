@@ -1,7 +1,7 @@
 /**
  * `npm run maintain -- bench site`: how much a lesson loads on a phone, and how fast the search answers. Lighthouse mobile,
  * headless Chromium, against a build served with gzip on the loopback interface; medians.
- * `npm run maintain -- bench site 9` makes nine runs. Run `npm run build` first, with the same LOCKSTEP_BASE_URL.
+ * `npm run maintain -- bench site 9` makes nine runs.
  */
 import { readFileSync, statSync } from 'node:fs';
 import { hydrate } from '../e2e/support/actions.ts';
@@ -15,11 +15,12 @@ import { buildBareSite, lessonScripts, lessonWith, loadedBy } from './lesson-scr
 import { lighthouse, lost, slowdownTo, type Report } from './lighthouse/run.ts';
 import { compare, median, typeUntil } from './measure.ts';
 import { returningLearnerProfile } from './returning-learner.ts';
-import { builtSite, gzipSize } from './serve.ts';
+import { builtSite } from '../e2e/support/built-site.ts';
+import { gzipSize } from './serve.ts';
 import { checkRatio, checkTarget } from './targets.ts';
 
 const RUNS = Number(process.argv[2] ?? 5);
-const sites = { ours: builtSite(), bare: buildBareSite() };
+const sites = { ours: await builtSite(), bare: buildBareSite() };
 const served = await serveFolder(sites.ours, { base: basePath, gzip: true });
 const bare = await serveFolder(sites.bare, { base: basePath, gzip: true });
 /** This lesson has a figure, a live example and an exercise. */
@@ -35,18 +36,13 @@ console.log(`Lighthouse mobile, median of ${RUNS}, ${lesson}, a phone ${slowdown
 const reports: Report[] = [];
 const scoreOf = ({ categories }: Report, category: string) => Math.round(categories[category]!.score * 100);
 const urls = { ours: served.origin + lesson, baseline: bare.origin + basePath };
-// Only a first visit defers hydration, so the other figures are those of a returning learner.
+// The usual reader has stored progress, which the page has to read and show.
 const profile = await returningLearnerProfile(served.origin);
-const firstVisits: Report[] = [];
 const speed = await compare(RUNS, async (side) => {
   const report = await lighthouse(urls[side], chromium, slowdown, side === 'ours' ? profile : undefined);
-  if (side === 'ours') {
-    reports.push(report);
-    firstVisits.push(await lighthouse(urls.ours, chromium, slowdown));
-  }
+  if (side === 'ours') reports.push(report);
   return scoreOf(report, 'performance');
 });
-say('performance, first visit', `${median(firstVisits.map((report) => scoreOf(report, 'performance')))}`);
 for (const category of ['performance', 'accessibility', 'best-practices']) {
   const score = median(reports.map((report) => scoreOf(report, category)));
   if (category === 'performance')

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { restoreNpmOptions } from '../../scripts/npm-options.js';
+import { restoreNpmOptions } from '../../scripts/npm-options.ts';
 import { labCliSpec } from '../../src/labs/options.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 

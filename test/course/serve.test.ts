@@ -15,7 +15,7 @@ import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
-import { redirectToLocalhost } from '../../src/plugins/dev-server/canonical-origin.ts';
+import { redirectToLocalhost } from '../../src/plugins/file-sync/canonical-origin.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));
 const build = join(home, 'build');

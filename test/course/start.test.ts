@@ -1,95 +1,186 @@
-import { spawn, spawnSync } from 'node:child_process';
+/** `npm start` with a stand-in for the build. test/e2e/start.spec.ts serves a real one. */
 import { once } from 'node:events';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
-import { transformSync } from 'esbuild';
-import { expect, it, onTestFinished } from 'vitest';
-import { readText } from '../../src/lib/node/read-text.ts';
-import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { existsSync, mkdirSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { dirname } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { copyCourse, freePort, script, type CourseCopy } from '../course-copy.ts';
 
-/** A folder with a stand-in for Docusaurus, which prints its arguments and then runs `code`. */
-function createSite(code: string) {
-  const cwd = mkdtempSync(join(tmpdir(), 'lockstep-start-'));
-  onTestFinished(() => rmSync(cwd, { recursive: true }));
-  const bin = join(cwd, 'node_modules/@docusaurus/core/bin');
-  mkdirSync(bin, { recursive: true });
-  writeFileSync(
-    join(bin, 'docusaurus.mjs'),
-    `import { writeFileSync, writeSync } from 'node:fs'; writeSync(1, process.argv.slice(2).join(' ') + '\\n'); ${code}`,
-  );
-  return cwd;
+/** Builds one page from static/version.txt. While the file `hold` exists, it stops halfway. */
+const standIn = `
+import fs from 'node:fs';
+if (process.argv[1].endsWith('docusaurus.mjs')) {
+  const [site, version] = [process.argv.at(-1), fs.readFileSync('static/version.txt', 'utf8')];
+  fs.mkdirSync(site, { recursive: true });
+  fs.writeFileSync(site + '/index.html', '<title>' + version + '</title>');
+  fs.writeFileSync(site + '/sw.js', 'the real worker');
+  fs.writeFileSync('building-' + process.pid, '');
+  while (fs.existsSync('hold')) await new Promise((resolve) => setTimeout(resolve, 20));
+  if (version === 'broken') fs.writeSync(2, 'Broken link in lesson 1\\n');
+  // Like Docusaurus after SIGINT, this exits with 0 without the message.
+  else if (version !== 'interrupted') fs.writeSync(1, '[SUCCESS] Generated static files\\n');
+  process.exit(version === 'broken' ? 1 : 0);
+}`;
+
+let course: CourseCopy;
+const pathOf = (path: string) => `${course.root}/${path}`;
+function write(path: string, text = ''): void {
+  mkdirSync(dirname(pathOf(path)), { recursive: true });
+  writeFileSync(pathOf(path), text);
+}
+const setVersion = (version: string) => write('static/version.txt', version);
+const buildsStarted = () => readdirSync(course.root).filter((name) => name.startsWith('building-'));
+const waitForBuilds = (count: number) =>
+  vi.waitUntil(() => buildsStarted().length === count, { timeout: 600_000 });
+
+beforeAll(async () => {
+  course = await copyCourse();
+  write('stand-in.mjs', standIn);
+});
+afterAll(() => course.remove());
+beforeEach(() => {
+  for (const path of ['.lockstep/start', 'hold', ...buildsStarted()])
+    rmSync(pathOf(path), { recursive: true, force: true });
+  setVersion('first');
+});
+
+function run(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
+  const command = course.run(script('start', '--no-open', ...args), {
+    NODE_OPTIONS: `--import=${pathToFileURL(pathOf('stand-in.mjs'))}`,
+    LOCKSTEP_BASE_URL: '/',
+    ...env,
+  });
+  onTestFinished(async () => void (await command.stop()));
+  return command;
 }
 
-function start(code: string) {
-  const cwd = createSite(code);
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    [`${repoRoot}/scripts/start.js`, '--port', '4000'],
-    { cwd, encoding: 'utf8', env: { ...process.env, LOCKSTEP_SETTINGS: 'settings.json' } },
-  );
-  return { status, starts: stdout.trim().split('\n'), stderr };
+async function start() {
+  const port = await freePort();
+  const command = run(['--port', `${port}`]);
+  const get = (path = '') => fetch(`http://127.0.0.1:${port}/${path}`);
+  return {
+    ...command,
+    get,
+    async version() {
+      await command.printed('npm run dev');
+      return /<title>(.*)</.exec(await (await get()).text())?.[1];
+    },
+  };
 }
 
-it('starts the dev server again after a native crash, without opening another tab', () => {
-  expect(start(`if (!process.argv.includes('--no-open')) process.abort();`)).toMatchObject({
-    status: 0,
-    starts: ['start --port 4000', 'start --port 4000 --no-open'],
-    stderr: expect.stringContaining('The dev server crashed, and is starting again.'),
+/** Starts the course, reads its page, and stops it. */
+async function visit() {
+  const server = await start();
+  return { version: await server.version(), output: (await server.stop()).output };
+}
+
+it('builds only when the course has changed, and deletes the old build', async () => {
+  expect((await visit()).output).toMatch(
+    /only when the course changes.*http:\/\/localhost:\d+\/ .*npm run dev/,
+  );
+
+  write('exercises/state-machines/bank-account.ts', 'garbage');
+  for (const path of ['docs/.DS_Store', 'docs/index.mdx~', 'src/labs/node_modules/a.js']) write(path);
+  write('docs/04-aeron-cluster/07-your-first-java-service/_project/target/A.class');
+  utimesSync(pathOf('static/version.txt'), 1, 1);
+  expect((await visit()).output).not.toContain('Building');
+
+  setVersion('second');
+  expect((await visit()).version).toBe('second');
+  expect(buildsStarted()).toHaveLength(2);
+  expect(readdirSync(pathOf('.lockstep/start')).filter((name) => !name.includes('.'))).toHaveLength(1);
+});
+
+it('tells an early browser to wait, and serves pages with the token and without a service worker', async () => {
+  write('hold');
+  const server = await start();
+  await server.printed('Step ');
+  const early = await server.get('progress/');
+  const [, token] = /(<meta name="lockstep-disk".*?>).*Building the course/s.exec(await early.text())!;
+  expect(early.status).toBe(503);
+  rmSync(pathOf('hold'));
+  await server.version();
+  const page = await server.get();
+  expect(await page.text()).toContain(token);
+  expect(page.headers.get('cross-origin-resource-policy')).toBe('same-origin');
+  expect(await (await server.get('sw.js')).text()).toContain('unregister');
+});
+
+describe('an incomplete build', () => {
+  it('isn’t served after npm start was killed', async () => {
+    write('hold');
+    const server = await start();
+    await waitForBuilds(1);
+    await server.stop('SIGKILL');
+    rmSync(pathOf('hold'));
+    expect((await visit()).output).toContain('Building');
+    expect(readdirSync(pathOf('.lockstep/start')).filter((name) => name.startsWith('draft'))).toEqual([]);
+  });
+
+  it.each(['interrupted', 'broken'])('ends npm start if there is no other: %s', async (version) => {
+    setVersion(version);
+    expect(await (await start()).finished).toEqual({ code: 2, output: expect.stringContaining('failed') });
+  });
+
+  it('shows its error, and leaves the last good build in its place until it’s corrected', async () => {
+    await visit();
+    setVersion('broken');
+    for (let again = 0; again < 2; again++)
+      expect(await visit()).toEqual({
+        version: 'first',
+        output: expect.stringMatching(/Broken link in lesson 1.*as it was last built/),
+      });
+    setVersion('corrected');
+    expect((await visit()).version).toBe('corrected');
   });
 });
 
-it('gives up on a server that always crashes', () => {
-  const { status, starts, stderr } = start('process.abort();');
-  expect([status, starts.length]).toEqual([1, 6]);
-  expect(stderr).toContain('keeps crashing');
+it('builds again after an edit during the build, even if that’s undone', async () => {
+  write('hold');
+  const server = await start();
+  await waitForBuilds(1);
+  setVersion('second');
+  rmSync(pathOf('hold'));
+  await server.version();
+  setVersion('first');
+  expect((await visit()).output).toContain('Building');
 });
 
-it('starts the dev server again when the settings change', () => {
-  const code = `if (!process.argv.includes('--no-open')) setInterval(() => writeFileSync('settings.json', ''), 50);`;
-  expect(start(code).starts).toEqual(['start --port 4000', 'start --port 4000 --no-open']);
+it('keeps the builds of several starts apart', async () => {
+  write('hold');
+  const servers = [await start(), await start()];
+  await waitForBuilds(2);
+  rmSync(pathOf('hold'));
+  for (const server of servers) expect(await server.version()).toBe('first');
+  setVersion('second');
+  expect((await visit()).version).toBe('second');
+  for (const server of servers) expect(await server.version()).toBe('first');
 });
 
-it('passes on an error that no edit can correct, such as a wrong option', () => {
-  expect(start('process.exit(1);')).toEqual({ status: 1, starts: ['start --port 4000'], stderr: '' });
-});
-
-it.skipIf(process.platform === 'win32')('stops the server when it is stopped itself', () => {
-  const code = `process.on('SIGTERM', () => process.exit(7)); setInterval(() => {}, 1000); process.kill(process.ppid);`;
-  expect(start(code)).toMatchObject({ status: 7, starts: ['start --port 4000'] });
-});
-
-it('shows a mistake at the first start, and starts again once it’s corrected', async () => {
-  const cwd = createSite(
-    `${transformSync(readText(`${repoRoot}/src/plugins/dev-server/exit-code.ts`), { loader: 'ts' }).code}
-    markLaterErrorsAsCorrectable();
-    process.exit((await import('node:fs')).existsSync('docs/corrected.md') ? 0 : 1);`,
-  );
-  mkdirSync(join(cwd, 'docs'));
-  const child = spawn(process.execPath, [`${repoRoot}/scripts/start.js`], { cwd });
-  child.stderr.on('data', (message) => {
-    if (String(message).includes('Correct the mistake')) writeFileSync(join(cwd, 'docs/corrected.md'), '');
-  });
-  // No tab is open yet, so the second start has no --no-open.
-  expect(await Promise.all([text(child.stdout), once(child, 'exit')])).toEqual(['start\nstart\n', [0, null]]);
-});
+it.for(['127.0.0.1', '::1'])(
+  'reports a port that’s in use on %s, before it builds',
+  async (host, { skip }) => {
+    const port = await freePort();
+    const other = createServer((socket) => socket.destroy()).listen(port, host);
+    onTestFinished(() => void other.close());
+    await once(other, 'listening').catch(() => skip('This machine has no such address.'));
+    expect(await run(['--port', `${port}`]).finished).toEqual({
+      code: 2,
+      output: `Port ${port} is in use. Choose another: npm start -- --port 3001 `,
+    });
+  },
+);
 
 it.each([
-  ['--port', 'abc'],
-  ['--port=99999'],
-  ['-p', '0'],
-  ['-p30x'],
-  ['--port', '-1'],
-  ['--port'],
-  ['--no-open'],
-])('rejects an invalid port before it starts the server: %s', (...args) => {
-  const env = { ...process.env, PORT: args[0] === '--no-open' ? 'http' : '4000' };
-  expect(
-    spawnSync(process.execPath, [`${repoRoot}/scripts/start.js`, ...args], {
-      cwd: createSite(''),
-      encoding: 'utf8',
-      env,
-    }),
-  ).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining('from 1 to 65535') });
+  ['--port abc', 'from 1 to 65535, not “abc”'],
+  ['-p 99999', 'from 1 to 65535'],
+  ['--port', '--port needs a value'],
+  ['4123', 'npm start -- --port 3001'],
+  ['--host 0.0.0.0', 'The options are: --port, --no-open'],
+  ['', 'The environment variable PORT'],
+])('rejects a bad argument: %s', async (args, message) => {
+  const { finished } = run(args.split(' ').filter(Boolean), { PORT: 'http' });
+  expect(await finished).toEqual({ code: 2, output: expect.stringContaining(message) });
+  expect(existsSync(pathOf('.lockstep/start')) && readdirSync(pathOf('.lockstep/start')).length).toBeFalsy();
 });

@@ -1,14 +1,16 @@
 /** Checks that apply to every page: errors, layout shift, overflow, accessibility and lazy loading. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
+import { coreExercises } from '../../src/features/course/core-module.ts';
 import { movedPageRedirects } from '../../src/features/course/renamed-lessons.ts';
 import { isRenamed, ownPages } from '../course/house-style.ts';
 import { axeViolations, horizontalOverflow, setTheme, touchProblems } from './support/accessibility.ts';
-import { recordRequests, waitForIdle } from './support/actions.ts';
+import { downloadFrom, open, recordRequests, solve, waitForIdle } from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
 import { layoutShifts, recordLayoutShifts } from './support/layout-shift.ts';
-import { buildFolder, filesIn, lessonPath } from './support/paths.ts';
-import { lessonFiles, pageFields } from '../../src/catalogue/catalogue.ts';
+import { button } from './support/locators.ts';
+import { buildFolder, exercisePath, filesIn, lessonPath } from './support/paths.ts';
+import { lessonFiles, pageFields, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 
 const files = filesIn(buildFolder);
@@ -208,15 +210,18 @@ test('every lesson’s HTML has its text, highlighted code and figures', smoke, 
   expect(withFigures).toBeGreaterThan(paths.length * 0.9);
 });
 
-test('the build contains neither the file sync client nor its token', smoke, () => {
-  const offenders = files
-    .filter((file) => /\.(html|js)$/.test(file))
-    .filter(
-      (file) =>
-        file.includes('lockstep-disk') ||
-        /__lockstep\/|x-lockstep-token|meta name="?lockstep-disk/.test(
-          readFileSync(`${buildFolder}/${file}`, 'utf8'),
-        ),
-    );
-  expect(offenders).toEqual([]);
+test('a hosted site has no token, and makes no request to sync', smoke, async ({ page }) => {
+  const withToken = files.filter(
+    (file) =>
+      file.endsWith('.html') &&
+      /meta name="?lockstep-disk/.test(readFileSync(`${buildFolder}/${file}`, 'utf8')),
+  );
+  expect(withToken).toEqual([]);
+  const requests = recordRequests(page, /__lockstep|lockstep-(disk|pull)/);
+  await open(page, 'core-module/');
+  await page.goto(exercisePath(coreExercises[0]!));
+  await solve(page, readReferenceSolution(coreExercises[0]!, repoRoot));
+  await open(page, 'progress/');
+  await downloadFrom(page, () => button(page, 'Export progress').click());
+  expect(requests).toEqual([]);
 });

@@ -1,6 +1,6 @@
 /** What `npm test`, watch mode and `npm run progress` say about the core path. */
 import { pageUrl, lessonFiles } from '../../catalogue/catalogue.ts';
-import { devServerUrl } from '../../grading/cli/dev-server-registration.ts';
+import { localServerUrl } from '../../grading/cli/local-server-registration.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../course/catalogue-types-and-paths.ts';
 import { coreExercises } from '../course/core-module.ts';
@@ -11,7 +11,7 @@ import { closingLessons, describeCorePosition, lessonsLeadingTo } from '../cours
 export const switchToFullCourse = 'To follow the full course instead: npm test -- --all';
 export const finalReviewStep = (): string =>
   coreReviewCards.length > 0
-    ? `Finish the module with its final review: run npm start, and open ${devServerUrl()}${coreReviewPath}`
+    ? `Finish the module with its final review: run npm start, and open ${localServerUrl()}${coreReviewPath}`
     : 'For your summary and a file to send, run: npm run progress -- export';
 
 /** Such as `Core module: Part 2 of 4, exercise 5 of 18`. */

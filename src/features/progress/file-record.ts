@@ -19,7 +19,7 @@ export const stubFingerprint = 'stub';
  * The record for the version of an exercise that the page stores after `previous`. A changed text is an unsent edit,
  * which may replace only the text that the learner started from.
  *
- * @param clone the clone that serves the page, or undefined on a built site
+ * @param clone the clone that serves the page, or undefined on a hosted site
  */
 export function nextFileRecord(
   clone: string | undefined,

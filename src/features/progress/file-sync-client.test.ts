@@ -8,7 +8,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createFileSyncHandler } from '../../plugins/file-sync/handler.ts';
 import { createFileClient, type ExerciseFileClient, type LabReportClient } from './file-sync-client.ts';
 import { contentFingerprint } from './file-record.ts';
-import { findDevServer, type DevServerInfo } from './dev-server-info.ts';
+import { findLocalServer, type LocalServerInfo } from './local-server-info.ts';
 
 /** Tests the client together with the server, over a real connection. */
 const id = 'a/b';
@@ -18,9 +18,9 @@ let port = 0;
 let disk: ExerciseFileClient & LabReportClient;
 /** Requests whose responses haven't finished. */
 let openRequests: number;
-const devServer: DevServerInfo = { token: 'token', place: 'here', base: '/' };
+const localServer: LocalServerInfo = { token: 'token', place: 'here', base: '/' };
 /** What the page finds when it looks for the server's data again. */
-let renewed: DevServerInfo | undefined;
+let renewed: LocalServerInfo | undefined;
 
 async function start(token = 'token') {
   const handle = createFileSyncHandler({
@@ -55,7 +55,7 @@ beforeEach(async () => {
   await start();
   const origin = `http://127.0.0.1:${port}`;
   renewed = undefined;
-  disk = createFileClient(devServer, {
+  disk = createFileClient(localServer, {
     // The headers that a browser adds to a page's requests.
     sendRequest: (path, init) =>
       fetch(origin + String(path), { ...init, headers: { ...(init?.headers as object), origin } }),
@@ -87,9 +87,9 @@ function watch() {
 }
 
 it('reads, writes, and reads back what it wrote', async () => {
-  expect(await disk.read(id)).toBe('old\n');
+  expect((await disk.read(id)).code).toBe('old\n');
   expect(await disk.write(id, 'new\n', 'old\n')).toBe(true);
-  expect(await disk.read(id)).toBe('new\n');
+  expect((await disk.read(id)).code).toBe('new\n');
 });
 
 it('does not overwrite a text that the page has not seen', async () => {
@@ -101,7 +101,7 @@ it('does not overwrite a text that the page has not seen', async () => {
 it('writes a text that is too large to outlive the page', async () => {
   const large = `// ${'ä'.repeat(50_000)}\n`;
   expect(await disk.write(id, large, 'old\n')).toBe(true);
-  expect(await disk.read(id)).toBe(large);
+  expect((await disk.read(id)).code).toBe(large);
 });
 
 it('writes for the last time over any text that it has seen or sent, and over no other', async () => {
@@ -112,7 +112,7 @@ it('writes for the last time over any text that it has seen or sent, and over no
   rmSync(`${folder}/a/b.ts`);
   expect(await disk.writeLast(id, 'late\n', seen)).toBe(false);
   expect(await disk.writeLast(id, 'late\n', [...seen, contentFingerprint(undefined)])).toBe(true);
-  expect(await disk.read(id)).toBe('late\n');
+  expect((await disk.read(id)).code).toBe('late\n');
 });
 
 it('fails with the server’s message, or with its own when there is no server', async () => {
@@ -120,7 +120,7 @@ it('fails with the server’s message, or with its own when there is no server',
     'There is no such exercise. Use an ID of the form chapter/name.',
   );
   await stop();
-  await expect(disk.read(id)).rejects.toThrow(/^The dev server isn’t responding/);
+  await expect(disk.read(id)).rejects.toThrow(/^The server isn’t responding/);
   await start('of the next npm start');
   await expect(disk.read(id)).rejects.toThrow(/Reload the page/);
 });
@@ -128,7 +128,7 @@ it('fails with the server’s message, or with its own when there is no server',
 it('continues after the next npm start, whose token it finds, but not with the files of another clone', async () => {
   await stop();
   await start('of the next npm start');
-  renewed = { ...devServer, token: 'of the next npm start', place: 'another clone' };
+  renewed = { ...localServer, token: 'of the next npm start', place: 'another clone' };
   await expect(disk.write(id, 'mine\n', 'old\n')).rejects.toThrow(/Reload the page/);
   renewed = { ...renewed, place: 'here' };
   await disk.write(id, 'mine\n', 'old\n');
@@ -164,7 +164,7 @@ describe('a watcher', () => {
     ];
     for (const header of headers) {
       let requests = 0;
-      const remote = createFileClient(devServer, {
+      const remote = createFileClient(localServer, {
         sendRequest: (path, init) => {
           requests++;
           return requestWithHeaders(String(path), {
@@ -189,11 +189,11 @@ describe('a watcher', () => {
   });
 });
 
-describe('the data for the dev server', () => {
-  const open = (meta: object | null) => findDevServer({ querySelector: () => meta } as unknown as Document);
+describe('the data for the server', () => {
+  const open = (meta: object | null) => findLocalServer({ querySelector: () => meta } as unknown as Document);
   const meta = { content: 'token', dataset: { place: 'here', base: '/lockstep/' } };
 
-  it('is found in the dev server’s HTML', () => {
+  it('is found in the server’s HTML', () => {
     expect(open(meta)).toEqual({ token: 'token', place: 'here', base: '/lockstep/' });
   });
 

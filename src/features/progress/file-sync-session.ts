@@ -1,14 +1,14 @@
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
-import { findDevServer, type DevServerInfo } from './dev-server-info.ts';
+import { findLocalServer, type LocalServerInfo } from './local-server-info.ts';
 import { createFileClient } from './file-sync-client.ts';
 import { pullFile, startFileSync, type FileSyncState } from './file-sync.ts';
 import { sharedVersionedStore } from './read-progress.ts';
 
 let client: ReturnType<typeof createFileClient> | undefined;
 
-/** Undefined on a production build. */
+/** Undefined on a hosted site. */
 export function sharedFileClient() {
-  const server = findDevServer();
+  const server = findLocalServer();
   return server && (client ??= createFileClient(server));
 }
 
@@ -17,7 +17,7 @@ export function sharedFileClient() {
  * behind a proxy, the browser's copy stays, as it does on the exercise's page.
  */
 export async function pullFiles(ids: readonly ExerciseId[]): Promise<void> {
-  const server = findDevServer();
+  const server = findLocalServer();
   const disk = sharedFileClient();
   if (!server || !disk) return;
   const options = { disk, store: sharedVersionedStore(), clone: server.place };
@@ -26,7 +26,7 @@ export async function pullFiles(ids: readonly ExerciseId[]): Promise<void> {
 
 /** Sends the unsent edits of these exercises. One that fails is sent when its exercise's page opens. */
 export async function pushFiles(ids: readonly ExerciseId[]): Promise<void> {
-  const server = findDevServer();
+  const server = findLocalServer();
   const client = sharedFileClient();
   if (!server || !client) return;
   // A subscription would take one of the browser's six connections for each exercise.
@@ -46,7 +46,7 @@ export async function pushFiles(ids: readonly ExerciseId[]): Promise<void> {
  * connections per host.
  */
 export async function runFileSyncSession(
-  server: DevServerInfo,
+  server: LocalServerInfo,
   exercise: { readonly id: ExerciseId; readonly stub: string },
   onState: (state: FileSyncState) => void,
   signal: AbortSignal,

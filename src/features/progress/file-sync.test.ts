@@ -12,7 +12,7 @@ import { contentFingerprint } from './file-record.ts';
 const stub = { '/b.ts': 'stub' };
 
 /** A page with an editor, and a file, connected by a slow, unreliable network. */
-function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() } = {}) {
+function setUp({ file = 'stub' as string | undefined, storage = memoryStorage(), modifiedAt = 0 } = {}) {
   const listeners = new Set<() => void>();
   const world = {
     file,
@@ -37,7 +37,7 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
       world.file = text;
       if (world.up) listeners.forEach((listener) => listener());
     },
-    /** Starts or stops the dev server. */
+    /** Starts or stops the server. */
     serve(up: boolean) {
       world.up = up;
       listeners.forEach((listener) => listener());
@@ -87,7 +87,7 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage() 
       clone: 'here',
       onState: (state) => world.states.push(state),
       disk: {
-        read: () => travel(() => world.file),
+        read: () => travel(() => ({ code: world.file, modifiedAt })),
         write: (_id, text, before) => travel(() => replace(text, (now) => now === before), 3),
         writeLast: (_id, text, seen) =>
           travel(() => replace(text, (now) => seen.includes(contentFingerprint(now))), 1, true),
@@ -233,7 +233,7 @@ it('saves without another edit once another program closes the file, and warns u
   expect([world.file, world.state()]).toEqual(['mine', 'saved']);
 });
 
-describe('while the dev server is down', () => {
+describe('while the server is down', () => {
   /** The learner typed while the server was down, and reloaded the page. */
   async function typedOffline() {
     const world = setUp();
@@ -353,6 +353,49 @@ describe('any sequence of edits, outages and reloads', () => {
   });
 });
 
+describe('code that was written without file sync', () => {
+  const writeHosted = (storage: ReturnType<typeof memoryStorage>, text: string) =>
+    createProgressStore(createVersionedStore(storage)).save(
+      'exercise:a/b',
+      stub,
+      { '/b.ts': text },
+      { label: 'edited' },
+    );
+  async function openWith(storage: ReturnType<typeof memoryStorage>, file: string, modifiedAt = 0) {
+    const world = setUp({ file, storage, modifiedAt });
+    await world.wait(5_000);
+    world.close();
+    await world.wait(5_000);
+    return [world.page(), world.file];
+  }
+
+  it('is written to the untouched stub, once', async () => {
+    const storage = memoryStorage();
+    writeHosted(storage, 'hosted');
+    expect(await openWith(storage, 'stub')).toEqual(['hosted', 'hosted']);
+    expect(await openWith(storage, 'stub')).toEqual(['stub', 'stub']);
+  });
+
+  it.each([
+    ['an edited file', 'edited', 0],
+    ['a stub that was reset or cloned later', 'stub', 1_000],
+  ])('loses to %s', async (_, file, delay) => {
+    const storage = memoryStorage();
+    writeHosted(storage, 'hosted');
+    expect(await openWith(storage, file, Date.now() + delay)).toEqual([file, file]);
+  });
+
+  it('loses to the stub if it continues code from a file, or has been seen in one', async () => {
+    const [continued, seen] = [memoryStorage(), memoryStorage()];
+    await openWith(continued, 'in a file');
+    writeHosted(continued, 'in a file, and continued');
+    writeHosted(seen, 'copied');
+    await openWith(seen, 'copied');
+    for (const storage of [continued, seen])
+      expect(await openWith(storage, 'stub')).toEqual(['stub', 'stub']);
+  });
+});
+
 describe('pulling a file without its exercise page', () => {
   function setUpPull() {
     const store = createVersionedStore(memoryStorage());
@@ -365,7 +408,7 @@ describe('pulling a file without its exercise page', () => {
           stub: 'stub',
           store,
           clone: 'here',
-          disk: { readWithTime: async () => ({ code: read(), modifiedAt: 1_000 }) },
+          disk: { read: async () => ({ code: read(), modifiedAt: 1_000 }) },
         }),
       type: (text: string) => progress.save('exercise:a/b', stub, { '/b.ts': text }, { label: 'edited' }),
       history: () => progress.history('exercise:a/b').map(({ files }) => files['/b.ts']),

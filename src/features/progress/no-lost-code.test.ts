@@ -20,7 +20,7 @@ const nameOf = (text: string) => text.split('\n', 1)[0]!;
 /** Long enough for everything to be saved, and for the next edit to be a new version. */
 const pause = () => vi.advanceTimersByTimeAsync(60_000);
 
-/** A browser with one page, on a built site or served by one of two clones, and a model of what must survive. */
+/** A browser with one page, on a hosted site or served by one of two clones, and a model of what must survive. */
 function setUp(kB: number, hasFiles: boolean) {
   const storage = storageWithQuota(quota);
   const files = { A: stub, B: stub };
@@ -28,7 +28,7 @@ function setUp(kB: number, hasFiles: boolean) {
   let isUp = true;
   let onFileChange = () => {};
   let count = 0;
-  const newText = (origin: string) => `${origin} ${++count}\n${'x'.repeat(kB * 1000)}`;
+  const newText = (origin: string, filler = 'x') => `${origin} ${++count}\n${filler.repeat(kB * 1000)}`;
 
   const protectedTexts = new Set<string>();
   /** By clone, the edit that was made while its server was down. */
@@ -57,7 +57,7 @@ function setUp(kB: number, hasFiles: boolean) {
           clone,
           onState() {},
           disk: {
-            read: async () => reachFile(),
+            read: async () => ({ code: reachFile() }),
             write: (_id, text, before) => write(text, [contentFingerprint(before)]),
             writeLast: (_id, text, seen) => write(text, seen),
             subscribe(_id, listener) {
@@ -105,6 +105,11 @@ function setUp(kB: number, hasFiles: boolean) {
     if (!isWarned()) protectedTexts.add(text);
   }
 
+  /** Full storage evicts routine versions. */
+  function expectInHistory(text: string) {
+    if (!storage.keys().includes('filler')) expect(namesIn()).toContain(nameOf(text));
+  }
+
   async function reopen(next: typeof clone) {
     const [before, wasWarned, isSwitch] = [shown(), isWarned(), next !== clone];
     page.draft.close();
@@ -131,6 +136,25 @@ function setUp(kB: number, hasFiles: boolean) {
       const text = newText('typed');
       page.draft.type(path, text);
       await expectEdit(text);
+    },
+    /** Within one burst of typing, a text is replaced by a short one, or by another of the same size. */
+    async overwrite(amount: number) {
+      const [first, second] = [newText('typed'), amount % 2 ? newText('pasted', 'y') : `short ${++count}`];
+      page.draft.type(path, first);
+      await vi.advanceTimersByTimeAsync(5_000);
+      page.draft.type(path, second);
+      await expectEdit(second);
+      expectInHistory(first);
+    },
+    async overwriteFile(amount: number) {
+      if (!hasFiles || !isUp) return;
+      const [first, second] = [newText('saved'), amount % 2 ? newText('pasted', 'y') : `short ${++count}`];
+      for (const text of [first, second]) {
+        files[clone] = text;
+        onFileChange();
+        await vi.advanceTimersByTimeAsync(5_000);
+      }
+      expectInHistory(first);
     },
     check: () => page.draft.mark(page.draft.files(), Date.now(), checked),
     async work(times: number) {
@@ -216,13 +240,14 @@ afterEach(() => void vi.useRealTimers());
 
 const action = fc.constantFrom(
   ...(['type', 'type', 'check', 'work', 'reset', 'restore', 'import', 'reload'] as const),
+  ...(['overwrite', 'overwriteFile'] as const),
   ...(['editFile', 'switchClones', 'toggleServer', 'fillStorage', 'freeStorage', 'makeRoom'] as const),
 );
 const scripts = fc.array(fc.tuple(action, fc.nat(25)), { maxLength: 25, size: 'max' });
 
 describe.each([3, 10, 30])('with solutions of %i kB', (kB) => {
   it.each([
-    ['on a built site', false],
+    ['on a hosted site', false],
     ['under npm start', true],
   ])('%s, the latest text and every protected version survive any sequence', async (_, hasFiles) => {
     await fc.assert(

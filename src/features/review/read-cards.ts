@@ -14,7 +14,7 @@ import chosen from './chosen.json' with { type: 'json' };
 
 /** The exercises in lesson order, except optional ones and bug hunts, which have no code to review. */
 const exercisesOf = (root: string) =>
-  readCatalogue(root, findBrokenExercises(root))
+  readCatalogue(root, findBrokenExercises(root, { thorough: true }))
     .flatMap((chapter) => chapter.exercises)
     .filter(({ id, lesson, isOptional }) => lesson !== undefined && !isOptional && !isScenarioExercise(id));
 

@@ -13,7 +13,7 @@ import {
 } from '../verdict/format-verdict.ts';
 import { formatPassCount } from '../verdict/format-pass-count.ts';
 import { formatFileFailure, formatTestFailure, type FailureFormat } from './format-failure.ts';
-import { defaultDevServerUrl } from '../verdict/dev-server-url.ts';
+import { defaultLocalServerUrl } from '../verdict/local-server-url.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';
 
 export interface ScoreboardChapter {
@@ -54,7 +54,7 @@ type Tone = 'good' | 'bad' | 'pending' | 'quiet' | 'strong';
 export interface TerminalStyle extends Readonly<Record<Tone, (text: string) => string>> {
   /** Formats a hyperlink. Returns undefined if the terminal doesn't support them. */
   readonly link?: (text: string, url: string) => string | undefined;
-  /** The dev server's URL, if it isn't the default. */
+  /** The URL of `npm start`, if it isn't the default. */
   readonly site?: string;
 }
 
@@ -329,7 +329,7 @@ function formatConsoleOutput(
 /** Prints a failure's link. It comes last, because the URL can take many lines. */
 function formatLink(link: FailureExplanation['link'], style: TerminalStyle): string[] {
   if (!link) return [];
-  const url = `${style.site ?? defaultDevServerUrl}${link.to}`;
+  const url = `${style.site ?? defaultLocalServerUrl}${link.to}`;
   const short = style.link?.(link.label, url);
   return short === undefined
     ? [`  ${link.label} (needs npm start):`, `  ${url}`]

@@ -9,7 +9,7 @@ export type CliOptions = Readonly<
     Option & {
       readonly about: string;
       /** A placeholder for its value, such as `number`. */ readonly placeholder?: string;
-      /** Matches its value, unless that's a whole number. See scripts/npm-options.js. */
+      /** Matches its value, unless that's a whole number. See scripts/npm-options.ts. */
       readonly pattern?: RegExp;
     }
   >
@@ -35,7 +35,7 @@ export function parseCliArguments<const Declared extends CliOptions>(
     return parseArgs({ args: [...args], allowPositionals: true, options });
   } catch (error) {
     const [what = ''] = (error as Error).message.split(/\.\s/);
-    const [, missingValue] = /^Option '--([\w-]+).*(?:missing|ambiguous)$/.exec(what) ?? [];
+    const [, missingValue] = /^Option '(?:-\w, )?--([\w-]+).*(?:missing|ambiguous)$/.exec(what) ?? [];
     if (missingValue !== undefined)
       throw new Error(
         `--${missingValue} needs a value. For example: --${missingValue} ${options[missingValue]!.placeholder}`,

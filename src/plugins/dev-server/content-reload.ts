@@ -1,9 +1,11 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import type { LoadContext, Plugin } from '@docusaurus/types';
+import { settingsFile } from '../../catalogue/course-settings.ts';
 import { ContentError, describeCauses } from '../../lib/node/content-error.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { isDevServer, sourceTransformLoaderRule } from '../bundler/lazy-assets.ts';
 
@@ -45,7 +47,7 @@ export function createReloadQueue<Site>(
 }
 
 /**
- * Makes `npm start` follow every change to the content. A page includes examples, listings, exercises and links to
+ * Makes `npm run dev` follow every change to the content. A page includes examples, listings, exercises and links to
  * other pages, so those that have been opened compile again after each reload. A failed reload is shown in the browser.
  */
 export default function contentReloadPlugin({ generatedFilesDir }: LoadContext): Plugin {
@@ -54,12 +56,14 @@ export default function contentReloadPlugin({ generatedFilesDir }: LoadContext):
   const folder = join(generatedFilesDir, 'lockstep-reload-status');
   const statusFile = join(folder, 'last.reload');
   const writeStatus = (errors: string[]) => writeFileSync(statusFile, [randomUUID(), ...errors].join('\n'));
+  const readSettings = () => readText(resolve(repoRoot, settingsFile));
   const core = createRequire(import.meta.url)('@docusaurus/core/lib/server/site.js');
   // This module is evaluated again when docusaurus.config.ts changes.
   if (!core.areReloadsQueued) {
     const queued = createReloadQueue(writeStatus);
     Object.assign(core, {
       areReloadsQueued: true,
+      settingsAtStart: readSettings(),
       reloadSite: queued(core.reloadSite),
       reloadSitePlugin: queued(core.reloadSitePlugin),
     });
@@ -73,6 +77,12 @@ export default function contentReloadPlugin({ generatedFilesDir }: LoadContext):
   }
   return {
     name,
+    loadContent() {
+      if (readSettings() !== core.settingsAtStart)
+        throw new ContentError(
+          `${settingsFile} has changed. To apply it, stop npm run dev and start it again.`,
+        );
+    },
     getPathsToWatch: () => [`${repoRoot}/docs/**/*`],
     getClientModules: () => [statusFile],
     configureWebpack: () => ({

@@ -1,5 +1,4 @@
 import type { Plugin } from '@docusaurus/types';
-import { repoRoot } from '../../lib/node/repo-root.ts';
 import {
   isDevServer,
   prependMiddleware,
@@ -12,7 +11,7 @@ interface LazyCompiler {
 }
 
 /**
- * Matches all modules except those of the home page, which `npm start` opens: compiling them lazily would only add
+ * Matches all modules except those of the home page, which `npm run dev` opens: compiling them lazily would only add
  * round trips. Keep this a regular expression. With a function, which receives Rspack's native module objects, the dev
  * server once aborted with an invalid memory allocation.
  */
@@ -20,8 +19,8 @@ const notHomePage =
   /^(?!.*[\\/](src[\\/]pages[\\/]index\.tsx|docusaurus\.config\.mjs|docusaurus-plugin-content-pages[\\/]default[\\/]__plugin\.json)$)/;
 
 /**
- * Makes `npm start` show its first page sooner (test/bench/start.ts measures it). Rspack compiles a page or an
- * `import()` only when the browser requests it, and skips the work that only a published site needs.
+ * Makes `npm run dev` compile a page or an `import()` only when the browser requests it. A save compiles every
+ * compiled page again (content-reload.ts), so it would otherwise take four times as long.
  */
 export default function devServerPlugin(): Plugin {
   const name = 'lockstep-dev-server';
@@ -34,7 +33,6 @@ export default function devServerPlugin(): Plugin {
   };
   return {
     name,
-    getClientModules: () => [`${repoRoot}/src/theme/warmUpExercise.ts`],
     // Current browsers don't need prefixes or polyfills, and the project has no PostCSS configuration to search for.
     configurePostCss: (options) => Object.assign(options, { plugins: [], config: false }),
     configureWebpack: (config) => ({

@@ -37,7 +37,7 @@ const listed = new Map<FigureKind, ReadonlyMap<string, string>>();
 /** @throws Error that lists the known names, if no lesson has this definition */
 export function figureFile(kind: FigureKind, name: string): string {
   const known = listed.get(kind)?.get(name);
-  // Under `npm start`, an author can add, move or delete a definition at any time.
+  // Under `npm run dev`, an author can add, move or delete a definition at any time.
   if (known !== undefined && existsSync(`${repoRoot}/${known}`)) return known;
   const paths = figureFiles(kind);
   listed.set(kind, paths);

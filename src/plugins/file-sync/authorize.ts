@@ -1,10 +1,10 @@
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { devServerTokenHeader } from '../../features/progress/file-sync-client.ts';
+import { localServerTokenHeader } from '../../features/progress/file-sync-client.ts';
 import { HttpError } from './http-error.ts';
 
 /**
- * Rejects DNS rebinding: an attacker points a host name at 127.0.0.1, the browser treats the dev server as
+ * Rejects DNS rebinding: an attacker points a host name at 127.0.0.1, the browser treats the server as
  * part of that site, and the site's scripts can read the token. A remote workspace's proxy has a host name
  * too, but uses HTTPS. We can tell them apart because browsers send `Sec-Fetch-Site` only to secure origins,
  * and scripts can't set it.
@@ -16,7 +16,7 @@ export function rejectDnsRebinding({ headers, socket }: IncomingMessage): void {
   if (site !== undefined || isIpAddress(host) || isLocalhost(host)) return;
   throw new HttpError(
     403,
-    `The dev server doesn’t accept the host name "${host}". Open http://localhost:${socket.localPort}, or use https.`,
+    `This server doesn’t accept the host name "${host}". Open http://localhost:${socket.localPort}, or use https.`,
   );
 }
 
@@ -32,7 +32,7 @@ export function isSameOriginWebSocket({ headers }: Pick<IncomingMessage, 'header
 }
 
 /**
- * Accepts only requests from the course's own page on this machine. Each check prevents an attack on a dev server:
+ * Accepts only requests from the course's own page on this machine. Each check prevents an attack on a local server:
  * another machine in the network; a proxy that makes the port public; DNS rebinding; another site in the same browser;
  * another program that has not read the page.
  *
@@ -63,11 +63,11 @@ export function authorizeFileSyncRequest({ socket, headers, method }: IncomingMe
     // Browsers send `Origin` with every request that can write.
     (method !== 'GET' && origin === undefined);
   if (isCrossOrigin)
-    throw new HttpError(403, 'Only pages served by this dev server can access the exercise files.');
-  if (!sameToken(headers[devServerTokenHeader], token)) {
+    throw new HttpError(403, 'Only pages served by this server can access the exercise files.');
+  if (!sameToken(headers[localServerTokenHeader], token)) {
     throw new HttpError(
       401,
-      'The dev server has restarted since this page loaded. Reload the page. Your code is safe.',
+      'The server has restarted since this page loaded. Reload the page. Your code is safe.',
     );
   }
 }

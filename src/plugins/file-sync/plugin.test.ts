@@ -20,7 +20,7 @@ describe('the endpoint', () => {
 
   it('has a new token at every start', () => {
     const tags = () => JSON.stringify(plugin('start').injectHtmlTags!({ content: undefined }));
-    const token = /"content":"([\w-]{32})"/;
+    const token = /content=\\"([\w-]{32})/;
     expect(token.exec(tags())![1]).not.toBe(token.exec(tags())![1]);
   });
 

@@ -1,10 +1,9 @@
 /** Steps that several tests or benchmarks share. */
-import { createServer, type AddressInfo } from 'node:net';
 import { expect, type Download, type Locator, type Page } from '@playwright/test';
 import { button, checkButton, codeEditor, verdict, workspace } from './locators.ts';
 import { exercisePath } from './paths.ts';
 
-/** Waits until React has hydrated the page. A lesson defers that until the first input, so this sends a key event. */
+/** Waits until React has hydrated the page. It sends a key event, because editors and figures wait for the first input. */
 export async function hydrate(page: Page): Promise<void> {
   await page.evaluate(() => dispatchEvent(new KeyboardEvent('keydown')));
   await page.locator('html[data-has-hydrated="true"]').waitFor({ state: 'attached' });
@@ -124,16 +123,6 @@ export const store = (page: Page, items: Readonly<Record<string, string>>) =>
 /** Puts these items into localStorage before any script of the next page runs. */
 export const storeBeforeLoad = (page: Page, items: Readonly<Record<string, string>>) =>
   page.addInitScript((items) => void (window === top && Object.assign(localStorage, items)), items);
-
-/** A TCP port for a child process that can't choose its own. */
-export function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const server = createServer().listen(0, '127.0.0.1', () => {
-      const { port } = server.address() as AddressInfo;
-      server.close(() => resolve(port));
-    });
-  });
-}
 
 /**
  * Collects the errors that a page logs from now on, including those that React recovers from. It ignores the two files

@@ -3,7 +3,8 @@ import * as catalogue from '../../../src/features/course/catalogue-types-and-pat
 import { repoRoot } from '../../../src/lib/node/repo-root.ts';
 import { pageUrl } from '../../../src/catalogue/catalogue.ts';
 
-export const buildFolder = `${repoRoot}/build`;
+/** Set by the `webServer` of playwright.config.ts. */
+export const buildFolder = process.env['LOCKSTEP_BUILD']!;
 export const basePath = process.env['LOCKSTEP_BASE_URL'] ?? '/';
 
 /** The URL of a lesson, relative to the base path. @param file the lesson's MDX file, relative to the repository */

@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect } from '@playwright/test';
-import { freePort } from './actions.ts';
+import { freePort } from '../../course-copy.ts';
 
 /** The subset of Playwright's `Page` that the parity tests use. */
 export interface ScriptablePage {

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Draft, DraftState, DraftNotice } from '../../../features/progress/editor-draft.ts';
 import type { SaveStatus } from '../../../features/progress/history-eviction.ts';
-import { findDevServer } from '../../../features/progress/dev-server-info.ts';
+import { findLocalServer } from '../../../features/progress/local-server-info.ts';
 import { FilesDiff } from './FilesDiff.tsx';
 import { StorageActions } from './StorageActions.tsx';
 import { Button } from '../../ui/Button.tsx';
@@ -33,7 +33,7 @@ const storageProblems: Record<Exclude<SaveStatus, 'saved'>, string> = {
 };
 
 const unsavedWorkWarning = () =>
-  `Your latest changes will be lost when you close this tab${findDevServer() ? ', unless they’re saved to a file in exercises/' : ''}.`;
+  `Your latest changes will be lost when you close this tab${findLocalServer() ? ', unless they’re saved to a file in exercises/' : ''}.`;
 
 export function StorageWarning({ saved }: { saved: SaveStatus }) {
   if (saved === 'saved') return null;

@@ -1,28 +1,28 @@
-// @ts-check
 /**
  * With some versions of npm, PowerShell drops the `--` in `npm test -- raft-node --seed 7`. npm then takes the option for
  * itself, and the script gets `raft-node 7` and `npm_config_seed=true`.
- *
- * This is JavaScript because start.js imports it.
  */
 
-/**
- * @typedef {object} RestorableOption
- * @property {'boolean' | 'string'} type
- * @property {string} [placeholder] The value's placeholder. Square brackets mean that the value is optional.
- * @property {RegExp} [pattern] Tells the value from the command's other arguments. The default matches a whole number.
- */
+export interface RestorableOption {
+  readonly type: 'boolean' | 'string';
+  /** The value's placeholder. Square brackets mean that the value is optional. */
+  readonly placeholder?: string;
+  /** Tells the value from the command's other arguments. The default matches a whole number. */
+  readonly pattern?: RegExp;
+}
 
 /**
  * Returns the arguments with the options that npm took for itself, and removes those from `env`, so that child
  * processes don't inherit them.
  *
- * @param {Readonly<Record<string, RestorableOption>>} options
- * @param {readonly string[]} args
  * @throws Error that says what to type, if it's unclear which argument is an option's value
  */
-export function restoreNpmOptions(options, args, env = process.env) {
-  const restored = [];
+export function restoreNpmOptions(
+  options: Readonly<Record<string, RestorableOption>>,
+  args: readonly string[],
+  env = process.env,
+): string[] {
+  const restored: string[] = [];
   const rest = [...args];
   for (const [name, { type, placeholder, pattern = /^\d+$/ }] of Object.entries(options)) {
     const flag = name.length === 1 ? `-${name}` : `--${name}`;

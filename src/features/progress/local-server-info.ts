@@ -1,0 +1,28 @@
+/** What a page needs to reach the exercise files under `npm start` or `npm run dev`. That server puts it into the HTML. */
+export interface LocalServerInfo {
+  readonly token: string;
+  /** Identifies the exercises folder, to distinguish it from a second clone served at the same URL. */
+  readonly place: string;
+  /** The site's base path, with a slash at both ends. */
+  readonly base: string;
+}
+
+export const localServerMetaName = 'lockstep-disk';
+
+/** Reads the local server's data from the page. Undefined on a hosted site, and while pages are prerendered. */
+export function findLocalServer(
+  page: Document | undefined = globalThis.document,
+): LocalServerInfo | undefined {
+  const { content, dataset } =
+    page?.querySelector<HTMLMetaElement>(`meta[name="${localServerMetaName}"]`) ?? {};
+  if (!content) return undefined;
+  return { token: content, place: dataset?.['place'] ?? '', base: dataset?.['base'] ?? '/' };
+}
+
+/** Fetches the data again, because the server may have restarted since the page loaded. */
+export async function refetchLocalServerInfo({
+  base,
+}: LocalServerInfo): Promise<LocalServerInfo | undefined> {
+  const html = await fetch(base).then((response) => response.text());
+  return findLocalServer(new DOMParser().parseFromString(html, 'text/html'));
+}

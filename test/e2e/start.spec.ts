@@ -1,0 +1,154 @@
+/** A learner's sittings under `npm start`, and an author's under `npm run dev`. */
+import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { serveFolder } from '../../scripts/serve-folder.ts';
+import { readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
+import { coreExercises } from '../../src/features/course/core-module.ts';
+import { readText } from '../../src/lib/node/read-text.ts';
+import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { script } from '../course-copy.ts';
+import {
+  flushTimers,
+  hydrate,
+  loadEditor,
+  open,
+  recordConsoleErrors,
+  replaceCode,
+  solve,
+} from './support/actions.ts';
+import { test as base, expect, rendered, smoke } from './support/fixtures.ts';
+import { createLocalCourse, type LocalCourse } from './support/local-course.ts';
+import { consoleOutput, continueReading, liveExample, workspace } from './support/locators.ts';
+import { basePath, buildFolder, exercisePath } from './support/paths.ts';
+
+const test = base.extend<{ course: LocalCourse }>({
+  // oxlint-disable-next-line no-empty-pattern -- Playwright requires a destructuring pattern here.
+  course: async ({}, use) => {
+    const course = await createLocalCourse();
+    await use(course);
+    await course.remove();
+  },
+});
+
+const id = coreExercises[0]!;
+const solution = readReferenceSolution(id, repoRoot);
+const fileIn = ({ root }: LocalCourse) => readText(`${root}/exercises/${id}.ts`);
+
+test('the first lesson and exercise work, and a tab outlives the server', smoke, async ({ page, course }) => {
+  await course.start();
+  await page.clock.install();
+  const errors = recordConsoleErrors(page);
+  await open(page, `${course.url}core-module/`);
+  await page
+    .getByRole('link', { name: /^Begin/ })
+    .first()
+    .click();
+  const example = liveExample(page);
+  await expect(page).not.toHaveURL(/core-module/);
+  const lesson = page.url();
+  await replaceCode(await loadEditor(example), "console.log('Edited:', 6 * 7);");
+  await expect(consoleOutput(example)).toContainText('Edited: 42');
+
+  await page.goto('about:blank');
+  await open(page, `${lesson}#recap`);
+  await expect(page.locator('#recap')).toBeInViewport();
+  await page.getByRole('link', { name: 'Start the exercise' }).first().click();
+  await page.getByRole('button', { name: 'Lesson', exact: true }).click();
+  await expect(
+    page.frameLocator('[title="Lesson"]').getByRole('region', { name: /^Exercise: / }),
+  ).toBeInViewport();
+  await flushTimers(page);
+  expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([]);
+  expect(errors.filter((error) => !error.includes('Blocked script execution'))).toEqual([]);
+
+  await course.stop();
+  await course.start();
+  await solve(page, solution);
+  await expect.poll(() => fileIn(course)).toBe(solution);
+  await continueReading(page).click();
+  await expect(page.getByRole('region', { name: /^Exercise: / })).toContainText(/solved/i, rendered);
+});
+
+test('code from npm run serve is written to an untouched stub, but not after a reset', async ({
+  page,
+  course,
+}) => {
+  const exercise = course.url + exercisePath(id);
+  const served = await serveFolder(buildFolder, {
+    base: basePath,
+    port: course.port,
+    excludedFiles: ['sw.js'],
+  });
+  await page.goto(exercise);
+  await solve(page, solution);
+  await page.goto('about:blank');
+  served.close();
+
+  await course.start();
+  await open(page, exercise);
+  await expect.poll(() => fileIn(course)).toBe(solution);
+  await expect(workspace(page)).toContainText('Saved to', rendered);
+
+  await page.goto('about:blank');
+  await course.run(script('reset', id)).finished;
+  await open(page, exercise);
+  await expect(workspace(page)).toContainText('had different code', rendered);
+  expect(fileIn(course)).toBe(readStub(id, repoRoot));
+});
+
+test('a browser that arrives during a build continues by itself, whatever is in exercises/', async ({
+  page,
+  course,
+}) => {
+  appendFileSync(`${course.root}/docs/guide/index.mdx`, '\nThis sentence is new.\n');
+  rmSync(`${course.root}/exercises/${id}.ts`);
+  mkdirSync(`${course.root}/exercises/${id}.ts`);
+  const server = course.run(script('start', '--no-open', '--port', `${course.port}`));
+  try {
+    await server.printed('Building');
+    await page.goto(`${course.url}guide/#updating-the-course`);
+    await expect(page.getByRole('status')).toContainText('will continue by itself');
+    await server.printed('Ctrl+C');
+    await expect(page.getByText('This sentence is new.')).toBeAttached();
+    await hydrate(page);
+    await expect(page.locator('#updating-the-course')).toBeInViewport();
+  } finally {
+    await server.stop();
+  }
+});
+
+test('npm run dev shows a saved lesson, syncs files, and asks for a restart after new settings', async ({
+  page,
+  course,
+}) => {
+  const docusaurus = 'node_modules/@docusaurus/core/bin/docusaurus.mjs';
+  const server = course.run([docusaurus, 'start', '--no-open', '--port', `${course.port}`]);
+  try {
+    await server.printed('compiled');
+    // A removed chunk gives the open page two copies of a React context, which crashes it only with unlucky timing.
+    const removedChunksByUpdate: string[][] = [];
+    await page.route('**/*.hot-update.json', async (route) => {
+      const response = await route.fetch();
+      if (response.ok()) removedChunksByUpdate.push(((await response.json()) as { r: string[] }).r);
+      await route.fulfill({ response });
+    });
+    await page.goto(`${course.url}core-module/`);
+    await expect(page.getByRole('link', { name: /^Begin/ })).toBeVisible();
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+    expect(removedChunksByUpdate).not.toHaveLength(0);
+    expect(removedChunksByUpdate.flat()).toEqual([]);
+
+    appendFileSync(`${course.root}/docs/core-module/index.mdx`, '\nThis sentence is new.\n');
+    await expect(page.getByText('This sentence is new.')).toBeAttached();
+
+    await page.goto(course.url + exercisePath(id));
+    await replaceCode(await loadEditor(workspace(page)), '// typed\n');
+    await expect.poll(() => fileIn(course)).toBe('// typed\n');
+
+    const settings = `${course.root}/docs/course.json`;
+    writeFileSync(settings, JSON.stringify({ ...JSON.parse(readText(settings)), title: 'Another title' }));
+    await page.goto('about:blank');
+    await server.printed('stop npm run dev and start it again');
+  } finally {
+    await server.stop();
+  }
+});
