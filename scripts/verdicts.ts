@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
-import { readReferenceSolution, readDependencySources } from '../src/catalogue/catalogue.ts';
+import { readReferenceSolution, readDependencySources, readTests } from '../src/catalogue/catalogue.ts';
 import { readBuggySolutions, readVariants } from '../src/catalogue/solution-patches.ts';
 import { findExercises } from '../src/grading/cli/match-exercise-names.ts';
 import { gradeSubmissions } from '../src/grading/cli/grade.ts';
@@ -41,6 +41,7 @@ const { ids, files } = parseCommandLine(command, () => {
 
 for (const exercise of ids) {
   const dependencies = readDependencySources(exercise, repoRoot);
+  const tests = readTests(exercise, repoRoot);
   const answers: readonly { name: string; text: string; caughtBy?: string }[] =
     files.length > 0
       ? files.map((name) => ({ name, text: readFileSync(resolveUserPath(name), 'utf8') }))
@@ -64,12 +65,15 @@ for (const exercise of ids) {
     if (verdict.failure) console.log(`  the whole file: ${verdict.failure.message}`);
     if (verdict.interruption) console.log(`  unfinished: ${verdict.interruption}`);
     if (verdict.outcome === 'solved') console.log('  solved');
-    for (const { name, failure, todo } of failed.slice(0, 1))
+    for (const { name, failure, todo } of failed.slice(0, 1)) {
+      const { meta } = tests.find((test) => test.name === name) ?? {};
+      console.log(`  requirement: ${failure?.requirement ?? meta?.requirement ?? 'none'}`);
       console.log(
         failure
           ? formatTestFailure(name, failure, { path: `exercises/${exercise}.ts`, columns: 110 }).join('\n')
           : `○ ${name}: to do: ${todo}`,
       );
+    }
     for (const { name } of failed.slice(1)) console.log(`  also doesn’t pass: ${name}`);
   }
 }

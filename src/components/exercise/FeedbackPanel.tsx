@@ -6,10 +6,10 @@ import {
   type RunViolation,
 } from '../../features/exercise/feedback.ts';
 import type { StubBlank } from '../../features/exercise/stub-blanks.ts';
+import { formatLaterFailures } from '../../grading/verdict/format-verdict.ts';
 import { Button } from '../ui/Button.tsx';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { FailureDetails } from './FailureDetails.tsx';
-import { OtherFailures } from './OtherFailures.tsx';
 import { useFitPaneToContent } from './useFitPaneToContent.ts';
 import { useFoldedRun } from './useFoldedRun.ts';
 import type { ShownHints } from './useHintsAndSolution.ts';
@@ -35,11 +35,8 @@ interface FeedbackPanelProps {
   readonly notice: string | undefined;
   readonly hints: ShownHints;
   readonly printed: readonly string[];
-  /** The names of all failed tests. */
-  readonly failed: readonly string[];
   /** Undefined if no hint can help. */
   readonly onHint: (() => void) | undefined;
-  readonly onSelect: (test: string) => void;
   /** Defined only while a check runs. */
   readonly onStop: (() => void) | undefined;
   readonly onGoToBlank: (blank: StubBlank) => void;
@@ -49,15 +46,23 @@ interface FeedbackPanelProps {
 
 /** The result pane. It shows one failure, or the next step, at a time. */
 export function FeedbackPanel(props: FeedbackPanelProps) {
-  const { feedback, run, violation, summary, notice, printed, failed, children } = props;
-  const { onHint, onSelect, onStop, onGoToBlank } = props;
+  const { feedback, run, violation, summary, notice, printed, children } = props;
+  const { onHint, onStop, onGoToBlank } = props;
   const { isOpen } = useFoldedRun('simulation');
   const isFoldable = props.foldsRun || feedback.failure !== undefined;
   const showsRun = isOpen || !isFoldable;
   const runFeedback = showsRun && !onStop ? feedbackAboveDiagram(feedback, run) : undefined;
-  const { status, title, detail, test, failure, explanation, blank } = runFeedback ?? feedback;
+  const {
+    status,
+    title,
+    detail,
+    test,
+    failure,
+    explanation,
+    blank,
+    laterFailures = 0,
+  } = runFeedback ?? feedback;
   const isStale = runFeedback ? run?.drawn?.isStale : props.isStale;
-  const pane = useRef<HTMLElement>(null);
   const isSolved = feedback.status === 'solved';
   const content = useFitPaneToContent(isSolved);
   const showsViolation = showsRun && run?.drawn?.violation !== undefined;
@@ -67,7 +72,6 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   }, [content, test, isSolved, showsViolation]);
   return (
     <section
-      ref={pane}
       id={props.id}
       className={styles.stage}
       data-feedback={status}
@@ -123,16 +127,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
             </figure>
           )}
           <Hints {...props.hints} {...(runFeedback && { texts: [], isExhausted: false })} />
-          {test !== undefined && (
-            <OtherFailures
-              {...{ failed, test }}
-              onSelect={(test) => {
-                // The button is about to disappear.
-                pane.current?.focus();
-                onSelect(test);
-              }}
-            />
-          )}
+          {laterFailures > 0 && <p className={styles.whole}>{formatLaterFailures(laterFailures)}.</p>}
         </div>
       </div>
       <footer>

@@ -2,7 +2,11 @@ import { useEffect, useId, useMemo, useRef, useState, type RefObject } from 'rea
 import { formatPassCount } from '../../grading/verdict/format-pass-count.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
-import { splitTaskAtRequirements } from '../../features/exercise/task-requirements.ts';
+import {
+  markRequirements,
+  splitTaskAtRequirements,
+  type TestMark,
+} from '../../features/exercise/task-requirements.ts';
 import { formatCount } from '../../lib/text/format-count.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
@@ -23,12 +27,13 @@ interface TaskRequirementsProps {
 export function TaskRequirements({ exercise, names, shownTest, isHunt, results }: TaskRequirementsProps) {
   const { task, rules, tests: total } = exercise;
   const { before, points, after } = useMemo(() => splitTaskAtRequirements(task), [task]);
-  const list = useScrollToFailure(shownTest);
   const tests =
     results.length === total
       ? results
       : Array.from({ length: total }, (_, index) => notRun(names[index] ?? `Test ${index + 1}`));
-  const others = tests.filter((_, index) => !rules.some((numbers) => numbers.includes(index)));
+  const marks = markRequirements(tests, rules, points.length);
+  const others = marks.at(-1)!;
+  const list = useScrollToFailure(shownTest, marks.findIndex(hasFirstFailure));
   return (
     <>
       <div
@@ -40,12 +45,7 @@ export function TaskRequirements({ exercise, names, shownTest, isHunt, results }
       <Legend />
       <ul ref={list} className={styles.points}>
         {points.map((html, index) => (
-          <Requirement
-            key={html}
-            html={html}
-            tests={(rules[index] ?? []).map((number) => tests[number]!)}
-            shownTest={shownTest}
-          />
+          <Requirement key={html} html={html} tests={marks[index]!} shownTest={shownTest} />
         ))}
         {others.length > 0 && (
           <Requirement
@@ -107,7 +107,7 @@ function RequirementsBelow({
 }
 
 /** Scrolls the task pane, and never the page, to the requirement whose failure the result pane shows. */
-function useScrollToFailure(test: string | undefined) {
+function useScrollToFailure(test: string | undefined, position: number) {
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
     const requirement = list.current?.querySelector('[data-told]');
@@ -123,7 +123,7 @@ function useScrollToFailure(test: string | undefined) {
     });
     observer.observe(pane);
     return () => observer.disconnect();
-  }, [test]);
+  }, [test, position]);
   return list;
 }
 
@@ -132,13 +132,13 @@ const Legend = () => (
   <p className={styles.legend} aria-hidden="true">
     <span>One circle per test:</span>
     <span>
-      <i /> to do
-    </span>
-    <span>
       <i data-state="passed" /> passed
     </span>
     <span>
-      <i data-state="failed" /> failed
+      <i /> not passed
+    </span>
+    <span>
+      <i data-state="first-failure" /> first failure
     </span>
   </p>
 );
@@ -147,26 +147,15 @@ const notRun = (name: string): TestVerdict => ({ name, state: 'todo' });
 
 interface RequirementProps extends Pick<TaskRequirementsProps, 'shownTest'> {
   readonly html: string;
-  readonly tests: readonly TestVerdict[];
+  readonly tests: readonly TestMark[];
 }
 
 function Requirement({ html, tests, shownTest }: RequirementProps) {
   const id = useId();
   const [isOpen, setIsOpen] = useState(false);
-  const isShown = tests.some(({ name }) => name === shownTest);
-  const isWrong = ({ state }: TestVerdict) => state === 'failed' || state === 'timed-out';
-  const state = tests.some(isWrong)
-    ? 'failed'
-    : tests.every(({ state }) => state === 'passed')
-      ? 'passed'
-      : 'todo';
+  const isShown = tests.some(({ name, state }) => state === 'first-failure' && name === shownTest);
   return (
-    <li
-      className={styles.point}
-      data-state={state}
-      data-told={isShown || undefined}
-      aria-labelledby={`${id}count ${id}says`}
-    >
+    <li className={styles.point} data-told={isShown || undefined} aria-labelledby={`${id}count ${id}says`}>
       {tests.length > 0 && (
         <button
           id={`${id}count`}
@@ -176,12 +165,9 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
           title="Show the test names"
           onClick={() => setIsOpen(!isOpen)}
         >
-          <VisuallyHidden>{summarizeTests(tests, state)}</VisuallyHidden>
-          {tests.map((test, index) => (
-            <i
-              key={index}
-              data-state={isWrong(test) ? 'failed' : test.state === 'passed' ? 'passed' : undefined}
-            />
+          <VisuallyHidden>{summarizeTests(tests)}</VisuallyHidden>
+          {tests.map(({ state }, index) => (
+            <i key={index} data-state={state} />
           ))}
         </button>
       )}
@@ -197,9 +183,11 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
   );
 }
 
-/** For example, `2 of 3 tests pass`. */
-function summarizeTests(tests: readonly TestVerdict[], state: 'passed' | 'failed' | 'todo'): string {
-  const passed = tests.filter((test) => test.state === 'passed').length;
-  const count = formatPassCount(passed, tests.length);
-  return state === 'todo' ? `${count}, ${tests.length - passed} to do` : count;
+const hasFirstFailure = (tests: readonly TestMark[]) => tests.some(({ state }) => state === 'first-failure');
+
+/** For example, `1 of 3 tests pass, 2 not passed. The first failure is here.` */
+function summarizeTests(tests: readonly TestMark[]): string {
+  const passed = tests.filter(({ state }) => state === 'passed').length;
+  const rest = passed < tests.length ? `, ${tests.length - passed} not passed` : '';
+  return `${formatPassCount(passed, tests.length)}${rest}.${hasFirstFailure(tests) ? ' The first failure is here.' : ''}`;
 }

@@ -4,27 +4,15 @@ import { subscribeToProgress } from '../../features/progress/subscribe-to-progre
 import { progressReader } from '../../features/progress/read-progress.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 
-interface LastVerdict extends StoredVerdict {
-  /** Set if it was graded on this page. A stored verdict has the details of only its first failure. */
-  readonly isComplete?: true;
-}
-
 /**
  * The saved verdict, and whether the code or the suite has changed since.
  *
  * @param code returns the learner's current text
  */
 export function useSavedVerdict({ id, suite }: ExercisePageData, code: () => string) {
-  const [graded, setGraded] = useState<LastVerdict>();
+  const [graded, setGraded] = useState<StoredVerdict>();
   useEffect(() => {
-    const read = () => {
-      const stored = progressReader().readGraded(id);
-      setGraded((last) =>
-        stored && last?.isComplete && last.codeHash === stored.codeHash && last.suite === stored.suite
-          ? { ...stored, verdict: last.verdict, isComplete: true }
-          : stored,
-      );
-    };
+    const read = () => setGraded(progressReader().readGraded(id));
     read();
     return progressReader().subscribe(read);
   }, [id]);

@@ -15,8 +15,6 @@ interface ShortcutTargets {
   readonly onHistory: () => void;
   readonly onCloseRun: () => void;
   readonly onHint: () => void;
-  /** Shows the next or the previous failure. */
-  readonly onFailure: (step: 1 | -1) => void;
   /** A path relative to the site's base URL. */
   readonly lesson: string;
   readonly next?: string;
@@ -52,8 +50,6 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
       results: () => focus('task', results),
       hint: () => latest.current.onHint(),
       history: () => latest.current.onHistory(),
-      'next-failure': () => latest.current.onFailure(1),
-      'previous-failure': () => latest.current.onFailure(-1),
       'next-exercise': () => go(latest.current.next),
       lesson: () => go(latest.current.lesson),
     });

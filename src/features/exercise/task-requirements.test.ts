@@ -1,6 +1,7 @@
 import { micromark } from 'micromark';
 import { expect, it } from 'vitest';
-import { splitTaskAtRequirements, testsByRequirement } from './task-requirements.ts';
+import type { TestVerdict } from '../../grading/verdict/verdict.ts';
+import { markRequirements, splitTaskAtRequirements, testsByRequirement } from './task-requirements.ts';
 
 const pointsOf = (markdown: string) => splitTaskAtRequirements(micromark(markdown)).points;
 
@@ -51,4 +52,31 @@ it('prints it in bold inside the first paragraph of a requirement with several',
 it('finds the tests of each requirement', () => {
   const tests = [1, 3, 1, undefined].map((requirement) => ({ name: 'a test', meta: { requirement } }));
   expect(testsByRequirement(tests)).toEqual([[0, 2], [], [1]]);
+});
+
+/** The marks of four tests: two for requirement 1, one for requirement 2, and one for none. All but the first fail. */
+function marksWith(requirement?: number) {
+  const failure = { kind: 'wrong', name: 'AssertionError', message: '', requirement } as const;
+  const tests: TestVerdict[] = [
+    { name: 'a', state: 'passed' },
+    ...['b', 'c', 'd'].map((name) => ({ name, state: 'failed', failure }) as const),
+  ];
+  return markRequirements(tests, [[0, 1], [2]], 2).map((marks) =>
+    marks.map(({ name, state }) => `${name} ${state}`),
+  );
+}
+
+it.each([undefined, 1, 3])(
+  'marks only the first failure, beside its test’s requirement, if it names %s',
+  (named) => {
+    expect(marksWith(named)).toEqual([['a passed', 'b first-failure'], ['c not-passed'], ['d not-passed']]);
+  },
+);
+
+it('moves the mark to another requirement that the failure names', () => {
+  expect(marksWith(2)).toEqual([
+    ['a passed', 'b not-passed'],
+    ['c not-passed', 'b first-failure'],
+    ['d not-passed'],
+  ]);
 });

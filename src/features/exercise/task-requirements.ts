@@ -1,4 +1,5 @@
 import type { DeclaredTest } from '../../grading/verdict/test-meta.ts';
+import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 
 export interface TaskParts {
   readonly before: string;
@@ -45,3 +46,35 @@ export const testsByRequirement = (tests: readonly DeclaredTest[]): readonly (re
   Array.from({ length: Math.max(0, ...tests.map(({ meta }) => meta.requirement ?? 0)) }, (_, point) =>
     tests.flatMap(({ meta }, index) => (meta.requirement === point + 1 ? [index] : [])),
   );
+
+/** The mark of one test beside a requirement. `not-passed` is for a test that's to do, was skipped, or failed later. */
+export interface TestMark {
+  readonly name: string;
+  readonly state: 'passed' | 'not-passed' | 'first-failure';
+}
+
+/**
+ * The marks beside each requirement, and then those of the tests that name none. Only the first failure stands out,
+ * because one bug also fails the tests of requirements that the code meets. If that failure names another requirement
+ * than its test does, it's added there.
+ *
+ * @param rules the result of `testsByRequirement`
+ * @param count how many requirements the task has
+ */
+export function markRequirements(
+  tests: readonly TestVerdict[],
+  rules: readonly (readonly number[])[],
+  count: number,
+): TestMark[][] {
+  const groups = Array.from({ length: count }, (_, point) => (rules[point] ?? []).map((at) => tests[at]!));
+  const others = tests.filter((test) => !groups.flat().includes(test));
+  const first = tests.find(({ failure }) => failure);
+  const named = groups[(first?.failure?.requirement ?? 0) - 1];
+  if (first && named && !named.includes(first)) named.push(first);
+  return [...groups, others].map((group) =>
+    group.map((test) => {
+      if (test === first && (named ?? group) === group) return { name: test.name, state: 'first-failure' };
+      return { name: test.name, state: test.state === 'passed' ? 'passed' : 'not-passed' };
+    }),
+  );
+}

@@ -184,6 +184,7 @@ const failure = object({
   message: text,
   testMessage: maybe(text),
   label: maybe(text),
+  requirement: maybe(count),
   steps: maybe(shortListOf(text)),
   keySteps: maybe(shortListOf(count)),
   differences: maybe(shortListOf(object({ at: text, expected: maybe(text), received: maybe(text) }))),

@@ -38,7 +38,7 @@ it('dictated text triggers nothing, and typed text nothing after its first ordin
 
 it('deliberate shortcuts still work', () => {
   expect(triggeredBy('e', 0)).toEqual(['editor']);
-  expect(triggeredBy('jjh', 150)).toEqual(['next-failure', 'next-failure', 'hint']);
+  expect(triggeredBy('rhh', 150)).toEqual(['results', 'hint', 'hint']);
   expect(triggeredBy('gp', 0)).toEqual(['progress']);
   expect(triggeredBy('xe', 1_200)).toEqual(['editor']);
   expect(triggeredBy(['x', 'Escape', 'e', 'Control', 'a'], 0)).toEqual(['editor']);

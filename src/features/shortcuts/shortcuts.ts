@@ -10,8 +10,6 @@ export type ShortcutId =
   | 'results'
   | 'hint'
   | 'history'
-  | 'next-failure'
-  | 'previous-failure'
   | 'next-exercise'
   | 'lesson';
 
@@ -42,8 +40,6 @@ export const exerciseShortcuts: readonly KeyboardShortcut[] = [
   { id: 'editor', keys: ['e'], description: 'Go to the editor' },
   { id: 'task', keys: ['t'], description: 'Go to the task' },
   { id: 'results', keys: ['r'], description: 'Go to the test result' },
-  { id: 'next-failure', keys: ['j'], description: 'Show the next failure' },
-  { id: 'previous-failure', keys: ['k'], description: 'Show the previous failure' },
   { id: 'hint', keys: ['h'], description: 'Get a hint' },
   { id: 'history', keys: ['v'], description: 'Open the history' },
   { id: 'next-exercise', keys: ['n'], description: 'Go to the next exercise or lesson' },

@@ -57,6 +57,7 @@ const error = v.object({
 const result = v.object({
   state: v.picklist(['pass', 'fail', 'skip']),
   error: v.optional(error),
+  requirement: v.optional(nonNegativeIntegerSchema),
   compared: v.optional(v.object({ differences, omittedCount: nonNegativeIntegerSchema })),
   trace: v.optional(boundedArraySchema(truncatedStringSchema, 100_000)),
   steps: v.optional(boundedArraySchema(truncatedStringSchema)),

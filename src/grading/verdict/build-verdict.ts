@@ -125,12 +125,13 @@ function testVerdict(name: string, result: RawTestResult, solution: string): Tes
 
 /** Combines what the test says about its failure with what the grader observed. Neither replaces the other. */
 export function failureFromTestResult(error: RawError, result: RawTestResult, solution: string): Failure {
-  const { cause, compared, trace, last, reportedLine } = result;
+  const { cause, compared, requirement, trace, last, reportedLine } = result;
   return {
     ...(error.name === 'AssertionError' && !cause
       ? { ...failureFromAssertion(error, compared), ...sourceLocation(reportedLine, solution) }
       : failureFromError(cause ?? error, solution)),
     ...wordsOfTest(error),
+    ...(requirement !== undefined && { requirement }),
     ...(trace && { trace }),
     ...stepsOf(result),
     ...(last && { calls: [last] }),

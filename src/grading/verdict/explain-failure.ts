@@ -90,7 +90,7 @@ export function historySections(
 }
 
 /** A test's full name, which reads as one sentence. */
-export const testSentence = (testName: string): string =>
+const testSentence = (testName: string): string =>
   capitalize(testName.replace(/^(Milestone \d+:) .+? ›/, '$1').replaceAll(' › ', ' '));
 
 /** Separates the lines of a test's text from its command to repeat a seed and its link. */

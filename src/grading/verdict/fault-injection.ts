@@ -1,7 +1,7 @@
 /** Runs an asynchronous solution against fakes, as a process that can crash after any call. Part of `#suite`. */
 import { inject } from 'vitest';
 import { copyWithClasses } from './deep-values.ts';
-import { failWithCause } from './fail-with-cause.ts';
+import { failRequirement, failWithCause } from './fail-test.ts';
 import type { RecordedStep } from './fold-history.ts';
 import {
   clearHistory,
@@ -80,8 +80,15 @@ interface SolutionProcess<Instance> {
   restart(): void;
 }
 
-/** @param start creates an instance of the solution. Whatever must survive a crash belongs outside it. */
-export function createProcess<Instance>(start: (connect: Connect) => Instance): SolutionProcess<Instance> {
+/**
+ * @param start creates an instance of the solution. Whatever must survive a crash belongs outside it.
+ * @param faultRequirement the task's requirement about crashes or errors. Code that doesn't wait for a write violates
+ * it, although it can work in the test that notices.
+ */
+export function createProcess<Instance>(
+  start: (connect: Connect) => Instance,
+  { faultRequirement }: { readonly faultRequirement?: number } = {},
+): SolutionProcess<Instance> {
   const callCounts = new Map<InjectedFault, number>();
   /** Identifies the current instance. A call from an earlier one has no effect, and never returns. */
   let generation = 0;
@@ -138,6 +145,7 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
     const [outcome] = await Promise.allSettled([(async () => copyWithClasses(await work()))()]);
     if (run.hasEnded) run.lateCall ??= text;
     if (outcome.status === 'rejected') run.errors.push(outcome.reason);
+    else if (outcome.value === undefined) run.writes.add(text);
     if (hit && caller === generation) {
       recordFault('CRASH');
       restart();
@@ -176,6 +184,9 @@ export function createProcess<Instance>(start: (connect: Connect) => Instance): 
       const problem = wasInterrupted ? undefined : findMissingAwait(run);
       if (problem !== undefined) {
         restart();
+        const [call = ''] = run.notAwaited.values();
+        if (outcome.status === 'fulfilled' && run.writes.has(call))
+          failRequirement(faultRequirement, problem);
         failWithCause(problem, outcome.status === 'rejected' ? outcome.reason : undefined);
       }
       // A fake can fail the test, even if the solution catches its error.
@@ -204,6 +215,8 @@ interface Run {
   callsInTransit: number;
   /** Those that it hasn't waited for so far, by number. */
   readonly notAwaited: Map<number, string>;
+  /** The calls that have no result. */
+  readonly writes: Set<string>;
   /** What the fakes threw. */
   readonly errors: unknown[];
   hasFault?: boolean;
@@ -219,6 +232,7 @@ const newRun = (fault?: InjectedFault): Run => ({
   callCount: 0,
   callsInTransit: 0,
   notAwaited: new Map(),
+  writes: new Set(),
   errors: [],
   reportCrash() {},
 });

@@ -79,6 +79,10 @@ export function verdictSentence(verdict: Verdict, total: number): string {
   }
 }
 
+/** Counts the failed tests after the first. Their names are left out, because one bug also fails tests of other rules. */
+export const formatLaterFailures = (count: number): string =>
+  `${count} more ${count === 1 ? 'test fails' : 'tests fail'}`;
+
 const allTests = (total: number): string => (total === 2 ? 'both tests' : `all ${total} tests`);
 
 const fileFailurePhrases: Record<Failure['kind'], string> = {

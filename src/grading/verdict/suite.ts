@@ -7,7 +7,7 @@ import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
 import { unfinished } from './unfinished.ts';
 
 export { copyWithClasses } from './deep-values.ts';
-export { failWithCause } from './fail-with-cause.ts';
+export { assertRequirement, failRequirement, failWithCause } from './fail-test.ts';
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
 export type { RecordedStep };
 export { withServerSettings, type ServerSettings } from './server-settings.ts';

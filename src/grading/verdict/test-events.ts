@@ -21,6 +21,8 @@ export type TestEvent =
 export interface RawTestResult {
   readonly state: 'pass' | 'fail' | 'skip';
   readonly error?: RawError;
+  /** The argument of `failRequirement`. */
+  readonly requirement?: number;
   /** The differences that an expectation found. */
   readonly compared?: Differences;
   /** What the test recorded with `recordStep`, or the steps of a randomized run. */

@@ -61,6 +61,8 @@ export interface Failure {
   readonly testMessage?: string;
   /** The name of the assertion or case that failed, such as `after a restart`. */
   readonly label?: string;
+  /** The violated requirement's position in the task, from 1, if the assertion names it. It overrides the test's own. */
+  readonly requirement?: number;
   /** What the test did before it failed, if it recorded that. */
   readonly steps?: readonly string[];
   /** The indexes in `steps` of the faults, and of the steps that the message names. */

@@ -183,6 +183,7 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
     if (guard.endlessLine !== undefined) return { ...steps, ...(last && { last }) };
     const compared = differencesFromAssertionError(error);
     const isAssertion = error.name === 'AssertionError';
+    const requirement: unknown = Reflect.get(error, 'requirement');
     // The simulator's own error has the stack of its cause.
     const isWrapper = isAssertion || error.name === 'WorldError';
     const own = !isAssertion && isThrownInSolution(error) ? error : undefined;
@@ -196,6 +197,7 @@ export function createGradingRunner({ guard, recorder, load, write }: GradingRun
     return {
       ...steps,
       ...(isAssertion && 'trace' in error && Array.isArray(error.trace) && { trace: error.trace }),
+      ...(isAssertion && typeof requirement === 'number' && { requirement }),
       ...(compared && { compared }),
       ...(reportedLine !== undefined && { reportedLine }),
       ...(exception && exception !== error && { cause: rawError(exception) }),
