@@ -83,7 +83,7 @@ describe('a solution from before its suite got stricter', () => {
     const shown = markSolved(verdict);
     const help = loadRevealedHints(disk, shown, readHints(id, course), true);
     const row = { verdict: shown, total: verdict.total, help };
-    const output = formatScoreboard([{ title: 'Chapter', exercises: [row] }], paint, 1_000);
+    const output = formatScoreboard([{ title: 'Chapter', exercises: [row] }], paint, { columns: 1_000 });
     for (const part of [
       'stays solved',
       '! Failed: Rejects an overdraft.',

@@ -1,6 +1,6 @@
-import { expect, it } from 'vitest';
-import { formatScoreboard, type TerminalStyle } from './format-scoreboard.ts';
-import { verdictFromTests, markSolved, type TestVerdict } from '../verdict/verdict.ts';
+import { describe, expect, it } from 'vitest';
+import { formatScoreboard, type ScoreboardChapter, type TerminalStyle } from './format-scoreboard.ts';
+import { verdictFromTests, markSolved, type Failure, type TestVerdict } from '../verdict/verdict.ts';
 
 const plain = (text: string) => text;
 const style: TerminalStyle = { good: plain, bad: plain, pending: plain, quiet: plain, strong: plain };
@@ -44,20 +44,20 @@ it('shows every exercise with its state, what is to do, what is wrong, and what 
   expect(text).toContain(
     '✗ Failed: Agrees.\n        Expected `reply.term` to be `2`, but received `1`.\n\n        exercises/state-machines/majority-vote.ts:4\n        > 4 | return 1;\n\n        field       expected  received\n        reply.term  2         1\n',
   );
-  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/snapshot-restore.ts');
+  expect(text).toContain('1 of 3 exercises solved. Next: exercises/state-machines/majority-vote.ts');
 });
 
-it('summarizes an untouched chapter in one line, and lists a started one', () => {
+it('summarizes an untouched chapter in one line, and the untouched exercises of a started one', () => {
   const todo: TestVerdict[] = [{ name: 'runs', state: 'todo', todo: 'run' }];
   const chapter = (title: string, ...exercises: ReturnType<typeof row>[]) => ({
     title,
     exercises,
-    collapsesIfUntouched: true,
+    collapsesUntouched: true,
   });
   const text = formatScoreboard(
     [
       chapter('First', row('a', todo), row('b', todo)),
-      chapter('Second', row('c', [{ name: 'runs', state: 'passed' }]), row('d', todo)),
+      chapter('Second', row('c', [{ name: 'runs', state: 'passed' }]), row('d', todo), row('f', todo)),
       chapter('Third', row('e', todo)),
     ],
     style,
@@ -67,11 +67,11 @@ it('summarizes an untouched chapter in one line, and lists a started one', () =>
     '',
     'Second',
     ' ● c solved',
-    ' ○ d not started',
+    ' ○ not started: d, f',
     '',
     'Third 1 exercise, not started',
     '',
-    '1 of 5 exercises solved. Next: exercises/state-machines/a.ts',
+    '1 of 6 exercises solved. Next: exercises/state-machines/a.ts',
   ]);
 });
 
@@ -127,7 +127,7 @@ it('prints the link that a failure carries, whole', () => {
         http://localhost:3000${url}
 `);
   const link = (text: string, url: string) => `[${text}](${url})`;
-  expect(formatScoreboard(chapters, { ...style, link }, 300)).toContain(`${before}
+  expect(formatScoreboard(chapters, { ...style, link }, { columns: 300 })).toContain(`${before}
         [Open in the cluster lab](http://localhost:3000${url}) (needs npm start)
 `);
 });
@@ -143,8 +143,7 @@ it('ends the first failure with a simulated run of the solution', () => {
         See this run in a diagram (needs npm start):
         http://localhost:3000/exercises/x/#simulation=0.7
 
-      1 more test fails:
-      ✗ two
+      1 more test fails (npm test lists every failure with --full)
 `);
 });
 
@@ -189,7 +188,7 @@ it('breaks sentences at the width of the terminal, and cuts code off', () => {
     frame: `> 1 | return ${'x'.repeat(40)};\n    |        ^`,
   } as const;
   const exercises = [row('raft-node', [{ name: 'answers', state: 'failed', failure }])];
-  expect(formatScoreboard([{ title: 'Raft', exercises }], style, 48)).toContain(`
+  expect(formatScoreboard([{ title: 'Raft', exercises }], style, { columns: 48 })).toContain(`
         The follower has to answer with the
           index of its last entry.
 
@@ -213,7 +212,7 @@ it('reports new test failures in a solution that stays solved', () => {
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'The vote was lost.' } as const;
   const { verdict, ...more } = row('raft-node', [{ name: 'votes', state: 'failed', failure }]);
   const exercises = [{ verdict: markSolved(verdict), ...more }];
-  const text = formatScoreboard([{ title: 'Raft', exercises }], style, 200);
+  const text = formatScoreboard([{ title: 'Raft', exercises }], style, { columns: 200 });
   expect(text).toContain('● raft-node                solved\n');
   expect(text).toMatch(
     /so it stays solved\. .* a new requirement:\n +! Failed: Votes\.\n +The vote was lost\./,
@@ -224,7 +223,9 @@ it('reports new test failures in a solution that stays solved', () => {
 it('names the next exercise of the course when these are solved, and praises only at the end', () => {
   const chapters = [{ title: 'Raft', exercises: [row('a', [{ name: 'x', state: 'passed' }])] }];
   expect(
-    formatScoreboard(chapters, style, 80, { id: 'hunts/crane', lesson: 'docs/10-hunts/03-crane/index.mdx' }),
+    formatScoreboard(chapters, style, {
+      following: { id: 'hunts/crane', lesson: 'docs/10-hunts/03-crane/index.mdx' },
+    }),
   ).toMatch(
     /\n1 of 1 exercise solved\. Next: exercises\/hunts\/crane\.scenario \(lesson:\ndocs\/10-hunts\/03-crane\/index\.mdx\)$/,
   );
@@ -239,7 +240,7 @@ it('lists the scenario commands', () => {
   );
 });
 
-it('puts failures first, and combines the other tests into a line for each state and reason', () => {
+it('explains the first failure, counts the others, and combines the other tests into a line for each state and reason', () => {
   const failed = (name: string): TestVerdict => ({
     name,
     state: 'failed',
@@ -257,15 +258,66 @@ it('puts failures first, and combines the other tests into a line for each state
         Test: A.
         and more.
 
-      3 more tests fail:
-      ✗ b
-      ✗ c
-      ✗ d
+      3 more tests fail (npm test lists every failure with --full)
 
       – not run: 2 tests. Steps come first.
       ✓ passed: 2 tests
 
-
 0 of 1 exercise solved. Next: exercises/state-machines/raft-node.ts
 For a hint: npm test -- state-machines/raft-node --hint`);
+});
+
+describe('the end of the output', () => {
+  const failed = (id: string, editedAt: number, more: Partial<Failure> = {}) => ({
+    ...row(id, [
+      {
+        name: 'first',
+        state: 'failed',
+        failure: {
+          kind: 'wrong',
+          name: 'AssertionError',
+          message: '',
+          testMessage: `Ana lost money in ${id}.`,
+          ...more,
+        },
+      },
+      {
+        name: 'second',
+        state: 'failed',
+        failure: { kind: 'threw', name: 'Error', message: 'A later failure' },
+      },
+    ]),
+    editedAt,
+  });
+  const solved = Array.from({ length: 30 }, (_, at) => row(`solved-${at}`, [{ name: 'x', state: 'passed' }]));
+  const print = (...exercises: ScoreboardChapter['exercises']) =>
+    formatScoreboard([{ title: 'State machines', exercises }], style, { notes: ['A note.'] });
+  /** What a terminal of 24 rows and 80 columns shows above its prompt. */
+  const screen = (text: string) =>
+    text
+      .match(/.{1,80}|^$/gm)!
+      .slice(-23)
+      .join('\n');
+
+  it('has the failure of the exercise that was edited last, and then only the footer', () => {
+    const text = print(failed('newer', 2), failed('older', 1), ...solved);
+    expect(text).toMatch(/A note\.[^]*✗ Ana lost money in older\.[^]*✗ Ana lost money in newer\./);
+    expect(screen(text).match(/Ana lost money in newer/g)).toHaveLength(1);
+    expect(text).toMatch(/Next: exercises\/state-machines\/newer\.ts\nFor a hint: .*newer --hint$/);
+  });
+
+  it('has the headline, however long the steps or the link are', () => {
+    for (let length = 0; length < 30; length++) {
+      const steps = Array.from({ length }, (_, at) => `Step ${at}`);
+      const testMessage = `Ana lost money in bank.\nOpen it: /lab/#${'x'.repeat(80 * length + 1)}`;
+      for (const more of [{ steps, keySteps: [...steps.keys()] }, { testMessage }])
+        for (const others of [[], solved])
+          expect(screen(print(failed('bank', 1, more), ...others))).toContain('✗ Ana lost money in bank.');
+    }
+  });
+
+  it('names a later failure only with --full', () => {
+    expect(print(failed('bank', 1))).not.toMatch(/second|later failure/i);
+    expect(print({ ...failed('bank', 1), isFull: true })).toContain('A later failure');
+  });
 });

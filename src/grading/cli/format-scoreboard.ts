@@ -1,3 +1,4 @@
+import { stripVTControlCharacters } from 'node:util';
 import { learnerSolutionPath } from '../verdict/solution-paths.ts';
 import { didSolutionRun } from '../verdict/hint.ts';
 import type { ExerciseId, ExerciseOutcome, TestVerdict, Verdict } from '../verdict/verdict.ts';
@@ -7,6 +8,7 @@ import { escapeControlCharacters } from '../../lib/text/escape-control.ts';
 import { describeError, explainFailure, type FailureExplanation } from '../verdict/explain-failure.ts';
 import {
   failureKindLabels,
+  formatLaterFailures,
   formatMilestone,
   splitTrailingLink,
   testStateGlyphs,
@@ -14,12 +16,14 @@ import {
 import { formatPassCount } from '../verdict/format-pass-count.ts';
 import { formatFileFailure, formatTestFailure, type FailureFormat } from './format-failure.ts';
 import { defaultLocalServerUrl } from '../verdict/local-server-url.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
+import { truncateWithEllipsis } from '../../lib/text/truncate.ts';
 import { wordWrap } from '../../lib/text/word-wrap.ts';
 
 export interface ScoreboardChapter {
   readonly title: string;
-  /** Whether the chapter takes a single line while none of its exercises is started. */
-  readonly collapsesIfUntouched?: boolean;
+  /** Whether the exercises that aren't started share one line. */
+  readonly collapsesUntouched?: boolean;
   /** The scenario commands and their meanings. Present if the learner needs them. */
   readonly scenarioCommands?: readonly (readonly [line: string, meaning: string])[];
   /** Whether its exercises are left out of the total, and never suggested as the next one. */
@@ -30,6 +34,8 @@ export interface ScoreboardChapter {
     readonly total: number;
     /** The path of its lesson, relative to the repository's root. */
     readonly lesson?: string;
+    /** When its file was last saved, in milliseconds since 1970. */
+    readonly editedAt?: number;
     readonly help?: RevealedHints;
     /** Lines about what a solved exercise offers. */
     readonly reward?: readonly string[];
@@ -77,63 +83,133 @@ export function formatStatus(
     : (formatMilestone({ tests }) ?? formatPassCount(passed, total));
 }
 
+export interface ScoreboardOptions {
+  /** The size of the terminal. */
+  readonly columns?: number;
+  readonly rows?: number;
+  /** The next unsolved exercise after these. */
+  readonly following?: NextExercise;
+  /** Lines that end the output. If an exercise fails, they come before the failures instead. */
+  readonly notes?: readonly string[];
+}
+
 /**
- * Formats the output of `npm test`: every exercise with its state, and every failure with its explanation.
- *
- * @param columns the width of the terminal
- * @param following the next unsolved exercise after these
+ * Formats the output of `npm test`: every exercise with its state, then every failure with its explanation, and a
+ * footer. The last failure's headline is always among the last `rows` lines.
  */
 export function formatScoreboard(
   given: readonly ScoreboardChapter[],
   style: TerminalStyle,
-  columns = 80,
-  following?: NextExercise,
+  { columns = 80, rows = 24, following, notes = [] }: ScoreboardOptions = {},
 ): string {
   const chapters = escapeControlCharacters(given);
-  const out: string[] = [''];
-  const all = countedRows(chapters).map(({ verdict }) => verdict);
-  const titleWidth = Math.max(...chapters.map(({ title }) => title.length)) + 1;
-  for (const chapter of chapters) {
-    if (chapter.collapsesIfUntouched && chapter.exercises.every(isUntouched)) {
-      const count = chapter.exercises.length;
-      const summary = `${count} ${count === 1 ? 'exercise' : 'exercises'}, not started`;
-      out.push(`${style.strong(chapter.title.padEnd(titleWidth))} ${style.quiet(summary)}`);
-      continue;
-    }
-    if (out.at(-1) !== '') out.push('');
-    out.push(style.strong(chapter.title));
-    if (chapter.scenarioCommands) out.push(...formatScenarioCommands(chapter.scenarioCommands, style));
-    for (const exercise of chapter.exercises) {
-      const { verdict, total } = exercise;
-      const { mark, tone } = outcomeStyles[verdict.outcome];
-      const name = verdict.exercise.split('/')[1]!.padEnd(24);
-      out.push(`  ${style[tone](mark)} ${name} ${style[tone](formatStatus(verdict, total))}`);
-      for (const line of exercise.reward ?? []) out.push(`      ${line}`);
-      if (exercise.lesson && ['failed', 'in-progress'].includes(verdict.outcome))
-        out.push(style.quiet(`      Lesson: ${exercise.lesson}`));
-      for (const fallback of verdict.fallbacks ?? [])
-        out.push(style.quiet(`      ${formatReferenceFallback(fallback)}`));
-      out.push(...formatInterruption(verdict).map((line) => `      ${line}`));
-      if (verdict.outcome === 'solved') out.push(...newRequirements(verdict, style));
-      if (hasFailureToShow(verdict)) out.push(...formatProblems(exercise, style, columns));
-      else if (verdict.outcome === 'in-progress')
-        out.push(...formatTodos(verdict.tests, style, exercise.isFull));
-      out.push(...formatOtherOutput(exercise, style).map((line) => `      ${line}`));
-      if (exercise.help) out.push(...formatHints(exercise.help, style));
-      out.push(...formatTypeWarnings(verdict, style, exercise.isFull).map((line) => `      ${line}`));
-    }
-    out.push('');
-  }
-  if (out.at(-1) !== '') out.push('');
-  const solved = all.filter(({ outcome }) => outcome === 'solved').length;
-  out.push(
-    `${solved} of ${all.length} ${all.length === 1 ? 'exercise' : 'exercises'} solved. ${formatNextStep(nextOnScoreboard(chapters, following))}`,
-  );
   // An event of a trace stays on one line, so that it can be searched for.
-  return out.join('\n').replace(/^(?! *\d+ms {2}).+/gm, (line) => wordWrap(line, columns));
+  const wrap = (lines: readonly string[]) =>
+    lines.join('\n').replace(/^(?! *\d+ms {2}).+/gm, (line) => wordWrap(line, columns));
+  const failed = failedRows(chapters);
+  const last = failed.at(-1);
+  const footer = formatFooter(chapters, following);
+  if (!last) return wrap([...formatChapters(chapters, style, columns), ...footer, ...notes]);
+
+  const explain = (row: Row) => [...formatRow(row, style, columns), ''];
+  const isAlone = chapters.flatMap(({ exercises }) => exercises).length === 1;
+  const list = formatChapters(chapters, style, columns, isAlone ? [] : failed);
+  // The shell's prompt takes the last row.
+  const isInView = countRows(wrap([...explain(last), ...footer]), columns) < rows;
+  return wrap([
+    ...(notes.length > 0 && isAlone ? ['', ...notes] : []),
+    ...list,
+    ...(notes.length > 0 && !isAlone ? [...notes, ''] : []),
+    ...(isAlone ? [] : [style.strong('Failures'), ...failed.flatMap(explain)]),
+    ...(isInView ? [] : [...repeatHeadline(last.verdict, style), '']),
+    ...footer,
+  ]);
 }
 
 type Row = ScoreboardChapter['exercises'][number];
+
+/** The most recently edited comes last. */
+const failedRows = (chapters: readonly ScoreboardChapter[]): Row[] =>
+  chapters
+    .flatMap(({ exercises }) => exercises.filter(({ verdict }) => hasFailureToShow(verdict)))
+    .toSorted((a, b) => (a.editedAt ?? 0) - (b.editedAt ?? 0));
+
+/** The terminal breaks a line that's too long, such as a URL. */
+const countRows = (text: string, columns: number): number =>
+  stripVTControlCharacters(text)
+    .split('\n')
+    .reduce((count, line) => count + Math.max(1, Math.ceil(line.length / columns)), 0);
+
+/** @param explainedLater the rows that get only their status here */
+function formatChapters(
+  chapters: readonly ScoreboardChapter[],
+  style: TerminalStyle,
+  columns: number,
+  explainedLater: readonly Row[] = [],
+): string[] {
+  const out = [''];
+  const titleWidth = Math.max(...chapters.map(({ title }) => title.length)) + 1;
+  for (const { title, exercises, collapsesUntouched, scenarioCommands } of chapters) {
+    const collapsed = collapsesUntouched ? exercises.filter(isUntouched) : [];
+    const summary = `${formatCount(collapsed.length, 'exercise')}, not started`;
+    if (collapsed.length === exercises.length && titleWidth + summary.length < columns) {
+      out.push(`${style.strong(title.padEnd(titleWidth))} ${style.quiet(summary)}`);
+      continue;
+    }
+    if (out.at(-1) !== '') out.push('');
+    out.push(style.strong(title));
+    if (scenarioCommands) out.push(...formatScenarioCommands(scenarioCommands, style));
+    for (const row of exercises.filter((each) => !collapsed.includes(each)))
+      out.push(
+        ...(explainedLater.includes(row) ? [formatStatusLine(row, style)] : formatRow(row, style, columns)),
+      );
+    if (collapsed.length > 0)
+      out.push(
+        `  ${style.quiet(`○ not started: ${collapsed.map(({ verdict }) => nameOf(verdict)).join(', ')}`)}`,
+      );
+    out.push('');
+  }
+  return out.at(-1) === '' ? out : [...out, ''];
+}
+
+const nameOf = ({ exercise }: Verdict): string => exercise.split('/')[1]!;
+
+function formatStatusLine({ verdict, total }: Row, style: TerminalStyle): string {
+  const { mark, tone } = outcomeStyles[verdict.outcome];
+  return `  ${style[tone](mark)} ${nameOf(verdict).padEnd(24)} ${style[tone](formatStatus(verdict, total))}`;
+}
+
+/** An exercise's status, and everything that there is to say about it. */
+function formatRow(row: Row, style: TerminalStyle, columns: number): string[] {
+  const { verdict, lesson, help, reward = [], isFull } = row;
+  const { outcome, tests, fallbacks = [] } = verdict;
+  const details = [
+    ...reward,
+    ...(lesson && ['failed', 'in-progress'].includes(outcome) ? [style.quiet(`Lesson: ${lesson}`)] : []),
+    ...fallbacks.map((fallback) => style.quiet(formatReferenceFallback(fallback))),
+    ...formatInterruption(verdict),
+    ...(outcome === 'solved' ? newRequirements(verdict, style, isFull) : []),
+    ...(outcome === 'in-progress' ? formatTodos(tests, style, isFull) : []),
+    ...(hasFailureToShow(verdict) ? formatProblems(row, style, columns - 6) : []),
+    ...formatOtherOutput(row, style),
+    ...(help ? formatHints(help, style) : []),
+    ...formatTypeWarnings(verdict, style, isFull),
+  ];
+  return [formatStatusLine(row, style), ...details.map((line) => line && `      ${line}`)];
+}
+
+/** For an explanation that's so long that its beginning has scrolled away. */
+function repeatHeadline(verdict: Verdict, style: TerminalStyle): string[] {
+  const test = verdict.tests.find(({ failure }) => failure);
+  const headline = verdict.failure
+    ? describeError(verdict.failure).split('\n')[0]!
+    : test && explainFailure(test.name, test.failure!).title;
+  if (headline === undefined) return [];
+  return [
+    `The first failure in ${nameOf(verdict)}, which is explained above:`,
+    `  ${style.bad('✗')} ${truncateWithEllipsis(headline, 300)}`,
+  ];
+}
 
 const isUntouched = ({ verdict }: Row) => verdict.outcome === 'not-started';
 
@@ -150,52 +226,71 @@ export interface NextExercise {
 const countedRows = (chapters: readonly ScoreboardChapter[]) =>
   chapters.flatMap(({ exercises, isOptional }) => (isOptional ? [] : exercises));
 
-/** The exercise that the scoreboard's last line names: a started one, or else an untouched one, or else `following`. */
+/**
+ * The exercise that the footer names: the last failure's, or else a started one, an untouched one, or `following`.
+ */
 export function nextOnScoreboard(
   chapters: readonly ScoreboardChapter[],
   following: NextExercise | undefined,
 ): (NextExercise & { readonly verdict?: Verdict }) | undefined {
-  const find = (...outcomes: readonly ExerciseOutcome[]) =>
-    countedRows(chapters).find(({ verdict }) => outcomes.includes(verdict.outcome));
-  const row = find('failed', 'in-progress') ?? find('not-started');
+  const counted = countedRows(chapters);
+  const find = (outcome: ExerciseOutcome) => counted.find(({ verdict }) => verdict.outcome === outcome);
+  const row =
+    failedRows(chapters).findLast((each) => counted.includes(each)) ??
+    find('in-progress') ??
+    find('not-started');
   return row ? { id: row.verdict.exercise, lesson: row.lesson, verdict: row.verdict } : following;
+}
+
+function formatFooter(chapters: readonly ScoreboardChapter[], following: NextExercise | undefined): string[] {
+  const counted = countedRows(chapters);
+  const solved = counted.filter(({ verdict }) => verdict.outcome === 'solved').length;
+  const last = failedRows(chapters).at(-1)?.verdict;
+  return [
+    `${solved} of ${formatCount(counted.length, 'exercise')} solved. ${formatNextStep(nextOnScoreboard(chapters, following))}`,
+    ...(last?.outcome === 'failed' && didSolutionRun(last) ? [formatHintCommand(last)] : []),
+  ];
 }
 
 function formatNextStep(next: ReturnType<typeof nextOnScoreboard>): string {
   if (!next) return 'You have solved all of them. Well done!';
   const { id, lesson, verdict } = next;
   const step = `Next: exercises/${learnerSolutionPath(id)}`;
-  if (!verdict || verdict.outcome === 'not-started') return lesson ? `${step} (lesson: ${lesson})` : step;
-  return verdict.outcome === 'failed' && didSolutionRun(verdict)
-    ? `${step}\nFor a hint: npm test -- ${id} --hint`
-    : step;
+  return lesson && (!verdict || verdict.outcome === 'not-started') ? `${step} (lesson: ${lesson})` : step;
 }
+
+const formatHintCommand = ({ exercise }: Verdict): string => `For a hint: npm test -- ${exercise} --hint`;
 
 const formatInterruption = ({ interruption }: Verdict): string[] =>
   interruption ? [`The check didn’t finish. ${interruption}`] : [];
 
 /** What a stricter suite finds in a solution that keeps its solved mark. Empty if every test passes. */
-function newRequirements({ exercise, failure, tests }: Verdict, style: TerminalStyle): string[] {
-  const { open } = groupTestsForDisplay(tests);
+function newRequirements(verdict: Verdict, style: TerminalStyle, isFull = false): string[] {
+  const { failure } = verdict;
+  const { open } = groupTestsForDisplay(verdict.tests);
   if (!failure && open.length === 0) return [];
   return [
-    '      This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
-    ...(failure ? [`        ${describeError(failure)}`] : []),
-    ...open.flatMap(({ name, failure }) => {
+    'This solution passed an earlier version of the tests, so it stays solved. It doesn’t meet a new requirement:',
+    ...(failure ? [`  ${describeError(failure)}`] : []),
+    ...(isFull ? open : open.slice(0, 1)).flatMap(({ name, failure }) => {
       const { title, detail } = explainFailure(name, failure!);
-      return [`      ${style.pending('!')} ${title}`, `        ${detail}`];
+      return [`${style.pending('!')} ${title}`, `  ${detail}`];
     }),
-    ...(open.length > 0 ? [`      For a hint: npm test -- ${exercise} --hint`] : []),
+    ...(!isFull && open.length > 1 ? [countLaterFailures(open)] : []),
+    ...(open.length > 0 ? [formatHintCommand(verdict)] : []),
   ];
 }
 
+const countLaterFailures = (failed: readonly TestVerdict[]): string =>
+  `${formatLaterFailures(failed.length - 1)} (npm test lists every failure with --full)`;
+
 function formatHints({ hints = [], unavailableReason }: RevealedHints, style: TerminalStyle): string[] {
   const lines = hints.flatMap(({ test, texts }) => [
-    `      ${style.pending('?')} ${test}`,
-    ...texts.map((hint) => `        hint: ${hint}`),
     '',
+    `${style.pending('?')} ${test}`,
+    ...texts.map((hint) => `  hint: ${hint}`),
   ]);
-  return unavailableReason === undefined ? lines : [...lines, `      ${unavailableReason}`, ''];
+  return unavailableReason === undefined ? lines : [...lines, '', unavailableReason];
 }
 
 const formatScenarioCommands = (
@@ -212,27 +307,23 @@ function formatTodos(tests: readonly TestVerdict[], style: TerminalStyle, isFull
   const parts = [...new Set(tests.flatMap((test) => (test.todo === undefined ? [] : [test.todo])))];
   const { printed } = tests.find(({ todo }) => todo !== undefined) ?? {};
   return [
-    ...parts.map((part) => style.quiet(`      to do: ${part}`)),
-    ...formatConsoleOutput(isFull ? [] : printed, style).map((line) => `      ${line}`),
+    ...parts.map((part) => style.quiet(`to do: ${part}`)),
+    ...formatConsoleOutput(isFull ? [] : printed, style),
   ];
 }
 
 /** Failures come first. Tests that passed and those that did not run take one line each. */
 function formatProblems(row: Row, style: TerminalStyle, columns: number): string[] {
   const { folds } = groupTestsForDisplay(row.verdict.tests);
-  const out = formatFailures(row, style, columns - 6).map((line) => line && `      ${line}`);
-  if (folds.length > 0) out.push('');
-  for (const group of folds) {
-    out.push(
-      style.quiet(
-        `      ${testStateGlyphs[group.state]} ${formatTestGroup(group)}${group.reason ? `. ${group.reason}` : ''}`,
-      ),
-    );
-  }
-  return [...out, ''];
+  const counts = folds.map((group) =>
+    style.quiet(
+      `${testStateGlyphs[group.state]} ${formatTestGroup(group)}${group.reason ? `. ${group.reason}` : ''}`,
+    ),
+  );
+  return [...formatFailures(row, style, columns), ...(counts.length > 0 ? ['', ...counts] : [])];
 }
 
-/** Explains the file's failure or the first failed test, and names the other failed tests. */
+/** Explains the file's failure or the first failed test, and counts the other failed tests. */
 function formatFailures(
   { verdict, run, isFull = false }: Pick<Row, 'verdict' | 'run' | 'isFull'>,
   style: TerminalStyle,
@@ -247,7 +338,6 @@ function formatFailures(
     isFull,
   };
   const explained = isFull ? open : open.slice(0, 1);
-  const others = open.slice(explained.length);
   const simulation = splitTrailingLink({ message: `\n${run ?? ''}` }).link;
   return [
     ...(failure ? formatFileFailure(failure, format) : []),
@@ -262,10 +352,7 @@ function formatFailures(
       ...formatLink(explainFailure(name, failure!).link, style),
     ]),
     ...(simulation ? ['', ...formatLink(simulation, style)] : []),
-    ...(others.length > 0
-      ? ['', `${others.length} more ${others.length === 1 ? 'test fails' : 'tests fail'}:`]
-      : []),
-    ...others.map(({ name }) => `${style.bad('✗')} ${name}`),
+    ...(open.length > explained.length ? ['', countLaterFailures(open)] : []),
   ];
 }
 
@@ -282,8 +369,7 @@ export function formatFirstProblem(given: Verdict, style: TerminalStyle, columns
   }
   const lines =
     verdict.outcome === 'solved' ? newRequirements(verdict, style) : formatTodos(verdict.tests, style);
-  // The indentation can follow a color code.
-  return [...notes, ...lines.map((line) => line.replace(/^(\p{Cc}\[\d+m)? {6}/u, '$1'))];
+  return [...notes, ...lines];
 }
 
 const maxTypeWarnings = 3;
