@@ -75,8 +75,8 @@ describeContent(exerciseFolders(repoRoot), (id) => {
     ).toEqual(solutionVerdict.tests.map(({ name }) => name));
   });
 
+  const { length } = splitTaskAtRequirements(renderTaskHtml(readStub(id, repoRoot))).points;
   it('has tests that refer only to requirements that its task lists', () => {
-    const { length } = splitTaskAtRequirements(renderTaskHtml(readStub(id, repoRoot))).points;
     for (const { name, meta } of tests)
       expect(
         meta.requirement ?? 0,
@@ -136,6 +136,9 @@ describeContent(exerciseFolders(repoRoot), (id) => {
       const failed = tests.filter(({ state }) => state !== 'passed' && state !== 'not-run');
       expect(failure?.message).toBeUndefined();
       expect(failed[0]?.name, 'Name the first test that fails after `caught by:`').toBe(bug.caughtBy);
+      expect(failed[0]?.failure?.requirement ?? 0, `The task has ${length} requirements`).toBeLessThanOrEqual(
+        length,
+      );
     },
   );
 
@@ -174,6 +177,25 @@ it('counts the tests after a failure', async () => {
   const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === 'keeps-the-last-cent')!;
   const [graded] = await gradeSubmissions([{ exercise, text, checkTypes: false }]);
   expect(graded!.verdict).toMatchObject({ passed: 7, total: 8 });
+});
+
+it.each([
+  ['total-ordering/in-order-delivery', 'buffers-every-copy', 2],
+  ['total-ordering/quorum-commit', 'starts-before-position-0', 2],
+  ['raft/request-vote', 'records-a-rejected-candidate', 2],
+  ['raft/request-vote', 'keeps-its-vote-across-terms', 4],
+  ['raft/append-entries', 'counts-the-entries-it-was-sent', 3],
+  ['events/ship-paid-order', 'does-not-await-the-insert', 3],
+  ['events/ship-exactly-once', 'does-not-await-the-query', 1],
+  ['events/wallet-service', 'deduplicates-only-before-the-append', 2],
+  ['events/wallet-service', 'updates-without-catching-up', 3],
+  ['events/wallet-service', 'does-not-log-a-rejection', 4],
+])('in %s, the first failure of %s is about requirement %i', async (exercise, bug, requirement) => {
+  const { text } = readBuggySolutions(exercise, repoRoot).find(({ name }) => name === bug)!;
+  const [graded] = await gradeSubmissions([{ exercise, text, checkTypes: false }], repoRoot, { reuse: true });
+  const first = graded!.verdict.tests.find(({ failure }) => failure)!;
+  const { meta } = readTests(exercise, repoRoot).find(({ name }) => name === first.name)!;
+  expect(first.failure!.requirement ?? meta.requirement).toBe(requirement);
 });
 
 it('no solution runs the bug in another exercise’s starter code', () => {

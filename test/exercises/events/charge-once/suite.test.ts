@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   createProcess,
   forEachFault,
@@ -44,6 +45,7 @@ function createShop() {
           },
         }),
       ),
+    { faultRequirement: 3 },
   );
 
   const of = (orders: readonly Order[], name: string) => orders.filter(({ customer }) => customer === name);
@@ -76,13 +78,19 @@ function createShop() {
         );
       }
     },
-    checkCharges() {
+    /** @param requirement the one that a wrong charge violates, if it isn't the test's own */
+    checkCharges(requirement?: number) {
       for (const { customer } of [lamp, chair, table]) {
         const [orders, paid] = [of(log, customer), of(charges, customer)];
         const ordered = orders.length === 0 ? 'has no order in the log' : `ordered ${times(orders.length)}`;
         const charged = paid.length === 0 ? 'never charged' : `charged ${times(paid.length)}`;
-        assert(paid.length === orders.length, `${customer} ${ordered}, but was ${charged}.`);
-        assert(
+        assertRequirement(
+          requirement,
+          paid.length === orders.length,
+          `${customer} ${ordered}, but was ${charged}.`,
+        );
+        assertRequirement(
+          requirement,
           total(paid) === total(orders),
           `${customer} owed ${euros(total(orders))}, but paid ${euros(total(paid))}.`,
         );
@@ -267,6 +275,6 @@ it(
     shop.waitFourMonths();
     await shop.start();
     shop.checkLedger();
-    shop.checkCharges();
+    shop.checkCharges(2);
   },
 );

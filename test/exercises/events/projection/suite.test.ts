@@ -1,5 +1,5 @@
-import { checkTwoInstances, manyCalls, recordCalls, recordStep } from '#suite';
-import { assert, it } from 'vitest';
+import { assertRequirement, checkTwoInstances, manyCalls, recordCalls, recordStep } from '#suite';
+import { it } from 'vitest';
 import { RevenueByCity, type ShopEvent, type UserService } from '#exercise/events/projection';
 
 /** A solution can keep the constructor's parameter or remove it. */
@@ -74,10 +74,11 @@ function createShop() {
       work();
       isRecording = true;
     },
-    check(when: string) {
+    check(when: string, requirement?: number) {
       for (const city of new Set([...revenue.keys(), ...projection.revenue.keys()])) {
         const [earned, shown] = [revenue.get(city) ?? 0, projection.revenue.get(city) ?? 0];
-        assert(
+        assertRequirement(
+          requirement,
           shown === earned,
           `${when}, the dashboard shows ${euros(shown)} for ${city}, where the shop has earned ${euros(earned)}.`,
         );
@@ -217,7 +218,8 @@ it(
       }
     });
     shop.refund(1, 1000);
+    shop.check('After many orders and Ana’s refund');
     shop.pay('Ana', manyCalls, 1500);
-    shop.check('After many orders');
+    shop.check('After many orders and Ana’s next payment', 1);
   },
 );

@@ -37,6 +37,7 @@ function createShop(fault?: InjectedFault) {
           },
         }),
       ),
+    { faultRequirement: 3 },
   );
 
   /** @returns whether the handler finished without throwing */

@@ -1,4 +1,11 @@
-import { createProcess, forEachFault, recordStep, reloadSolution, type InjectedFault } from '#suite';
+import {
+  assertRequirement,
+  createProcess,
+  forEachFault,
+  recordStep,
+  reloadSolution,
+  type InjectedFault,
+} from '#suite';
 import { assert, it } from 'vitest';
 import { OrderShipping, type Order, type OrderEvent, type Shipment } from '#exercise/events/ship-paid-order';
 
@@ -29,6 +36,7 @@ function createShop() {
         store: connect('store', { insertShipment: (shipment: Shipment) => void shipments.push(shipment) }),
         bus: connect('bus', { publish: (event: OrderEvent) => void published.push(event) }),
       }),
+    { faultRequirement: 3 },
   );
 
   return {
@@ -135,7 +143,11 @@ it(
       shipments.length === 0,
       'Ana canceled order 7 and got her money back, but the lamp was shipped anyway.',
     );
-    assert(!isBilled(published), 'Ana was billed for order 7, which she had canceled and never received.');
+    assertRequirement(
+      3,
+      !isBilled(published),
+      'Ana was billed for order 7, which she had canceled and never received.',
+    );
   },
 );
 
@@ -160,7 +172,8 @@ it(
         shipments.length === before.shipments,
         `Order 7 was shipped for an \`${type}\` that arrived after its \`OrderPaid\`.`,
       );
-      assert(
+      assertRequirement(
+        3,
         published.length === before.published,
         `No parcel left for \`${type}\`, but you published \`${published.at(-1)?.type}\` in response to it.`,
       );
@@ -185,7 +198,7 @@ it(
     moveAna('Kiel');
     await deliver('OrderPaid', 9);
     const address = shipments.find(({ orderId }) => orderId === 9)?.address;
-    assert(address !== undefined, 'Ana paid for a second order, but it was never shipped.');
+    assertRequirement(1, address !== undefined, 'Ana paid for a second order, but it was never shipped.');
     assert(address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
   },
 );
@@ -252,7 +265,7 @@ it(
     moveAna('Kiel');
     await deliver('OrderPaid', 9);
     const address = shipments.at(0)?.address;
-    assert(address !== undefined, 'Ana paid for order 9, but it was never shipped.');
+    assertRequirement(1, address !== undefined, 'Ana paid for order 9, but it was never shipped.');
     assert(address === 'Kiel', `Ana has moved to Kiel, but her chair went to ${address}.`);
   },
 );

@@ -2,6 +2,7 @@ import {
   clearHistory,
   copyWithClasses,
   createProcess,
+  failRequirement,
   failWithCause,
   forEachFault,
   manyCalls,
@@ -11,7 +12,7 @@ import {
   type InjectedFault,
   type RecordedStep,
 } from '#suite';
-import { assert, expect, it } from 'vitest';
+import { assert, beforeEach, expect, it } from 'vitest';
 import {
   WalletService,
   type Command,
@@ -73,6 +74,13 @@ function explain(shown: unknown, account: string, orders: Command[][]): string {
 }
 
 /**
+ * Whether the running test is about requirement 1. Those also send retries and queries, which have requirements of
+ * their own. In another test, a wrong result or balance follows from what that test is about, such as a crash.
+ */
+let isAboutResults = false;
+beforeEach(({ task }) => void (isAboutResults = task.meta.requirement === 1));
+
+/**
  * Judges only what clients see, so that any design can pass. It keeps every order of the commands that explains the
  * responses so far, and fails when none is left. A command without a response can take effect at any later time.
  */
@@ -99,9 +107,10 @@ function createChecker() {
 
     checkResponse(command: Command, result: Result) {
       const [name, first] = [nameOf(command), responses.get(command)];
+      if (first !== undefined && textOf(result) === textOf(first)) return;
       if (first !== undefined)
-        return assert(
-          textOf(result) === textOf(first),
+        failRequirement(
+          isAboutResults ? 2 : undefined,
           `${name} got two different results. It was ${textOf(first)}, and then ${textOf(result)}.`,
         );
       responses.set(command, result);
@@ -137,7 +146,8 @@ function createChecker() {
       if (orders.length > 0) return;
       const starts = possible.flatMap(visible);
       const correct = anyOf(starts.map((start) => money(balanceAfter(start, account))));
-      expect.fail(
+      failRequirement(
+        isAboutResults ? 3 : undefined,
         `${account}’s app shows a balance of ${money(shown)}, but it should show ${correct}.${explain(shown, account, starts)}`,
       );
     },
@@ -599,6 +609,12 @@ async function forEachInterleaving(onA: Action, onB: Action) {
   }
 }
 
+const sendConcurrently = (onA: Command, onB: Command[]) =>
+  forEachInterleaving(
+    ({ a }) => a.send(onA),
+    ({ b }) => b.send(...onB),
+  );
+
 const cash = withdraw('k7', 80);
 const groceries = withdraw('k5', 70);
 const rent = withdraw('k9', 150);
@@ -807,25 +823,35 @@ it(
       requirement: 1,
       hint: [
         'Find PAUSES in the list. Is what that instance had read still true when it resumes? See the example “Two claims to one username” in the lesson “Putting it together”.',
-        'A check before `append` can be out of date when the entry is committed. That goes for the balance, and for the `id`.',
+        'A check before `append` can be out of date when the entry is committed.',
         'Either append the command first, and decide when you apply it in log order. Or decide first, use `appendAt`, and start over if that returns false.',
         'If only a query is wrong, look at your writes to the store: the instance that resumes must not repeat or overwrite the other’s.',
       ],
     },
   },
   async () => {
-    for (const [onA, onB] of [
-      [cash, [groceries]],
-      [cash, [cash]],
-      [salary, [salary]],
-      [salary, [cash]],
-      [rent, [salary, rent]],
-      [gift, [cash]],
-    ] as const)
-      await forEachInterleaving(
-        ({ a }) => a.send(onA),
-        ({ b }) => b.send(...onB),
-      );
+    await sendConcurrently(cash, [groceries]);
+    await sendConcurrently(salary, [cash]);
+    await sendConcurrently(gift, [cash]);
+  },
+);
+
+it(
+  'executes a command once if two instances receive it concurrently',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Find PAUSES in the list. Is the command still new when that instance resumes? See the lesson “Idempotent commands”.',
+        'A check of the `id` before `append` can be out of date when the entry is committed, so the log can have a command twice.',
+        'Either skip a known `id` when you apply an entry. Or check first, use `appendAt`, and start over if that returns false.',
+      ],
+    },
+  },
+  async () => {
+    await sendConcurrently(cash, [cash]);
+    await sendConcurrently(salary, [salary]);
+    await sendConcurrently(rent, [salary, rent]);
   },
 );
 

@@ -1,5 +1,5 @@
-import { longHistory, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, longHistory, recordStep } from '#suite';
+import { it } from 'vitest';
 import {
   handleAppendEntries,
   type AppendEntries,
@@ -42,10 +42,7 @@ const describeEntries = (entries: readonly Entry[]) =>
         ', ',
       ) || 'no entries';
 
-/**
- * Delivers requests, and checks each outcome against all rules. It uses `expect.fail`, because the comparison with the
- * reference solution wouldn't let a solution update its argument.
- */
+/** Delivers requests, and checks each outcome against all rules. */
 function deliver(follower: Follower, ...requests: AppendEntries[]): void {
   const describeFollower = () =>
     `${describeEntries(follower.log)}, with \`commitIndex\` ${follower.commitIndex}`;
@@ -68,7 +65,7 @@ function deliver(follower: Follower, ...requests: AppendEntries[]): void {
       findWrongIndex(before, sent, follower, reply);
     if (problem === undefined) continue;
     history.forEach(recordStep);
-    expect.fail(problem);
+    failRequirement(...problem);
   }
 }
 
@@ -77,23 +74,35 @@ type Check = (
   sent: AppendEntries,
   after: Follower,
   reply: ReturnType<typeof handleAppendEntries>,
-) => string | undefined;
+) => [requirement: number, message: string] | undefined;
 
 const findWrongDecision: Check = (before, { term, prevLogIndex, prevLogTerm }, after, reply) => {
   const currentTerm = Math.max(term, before.currentTerm);
   const isConsistent = prevLogIndex === 0 || before.log[prevLogIndex - 1]?.term === prevLogTerm;
   if (reply.success && term < currentTerm)
-    return `The follower accepted a request from the leader of term ${term}, which has been replaced.`;
+    return [5, `The follower accepted a request from the leader of term ${term}, which has been replaced.`];
   if (reply.success && !isConsistent)
-    return `The follower accepted the request, but doesn’t have the leader’s entry ${prevLogIndex}. The two logs hold different payments, and the leader can’t tell.`;
+    return [
+      5,
+      `The follower accepted the request, but doesn’t have the leader’s entry ${prevLogIndex}. The two logs hold different payments, and the leader can’t tell.`,
+    ];
   if (!reply.success && term === currentTerm && isConsistent)
-    return 'The follower rejected a request from the current leader that fits its log. No payment can be confirmed with its help.';
+    return [
+      after.log.length < before.log.length ? 2 : 5,
+      'The follower rejected a request from the current leader that fits its log. No payment can be confirmed with its help.',
+    ];
   if (after.currentTerm !== currentTerm || reply.term !== currentTerm)
-    return `The latest term is ${currentTerm}, but the follower is in term ${after.currentTerm} and replies with term ${reply.term}. The servers can’t tell which leader has been replaced.`;
+    return [
+      5,
+      `The latest term is ${currentTerm}, but the follower is in term ${after.currentTerm} and replies with term ${reply.term}. The servers can’t tell which leader has been replaced.`,
+    ];
   if (term > before.currentTerm && after.votedFor !== null)
-    return `The follower hasn’t voted in term ${term}, but \`votedFor\` is ${after.votedFor}.`;
+    return [5, `The follower hasn’t voted in term ${term}, but \`votedFor\` is ${after.votedFor}.`];
   if (term <= before.currentTerm && after.votedFor !== before.votedFor)
-    return `The follower lost its vote for ${before.votedFor}, so it can vote twice in term ${currentTerm}.`;
+    return [
+      5,
+      `The follower lost its vote for ${before.votedFor}, so it can vote twice in term ${currentTerm}.`,
+    ];
   return undefined;
 };
 
@@ -109,23 +118,38 @@ const findWrongLog: Check = (before, { term, prevLogIndex, entries }, after, { s
   if (wrong >= 0) {
     const [entry, found] = [expected[wrong]!, after.log[wrong]];
     if (!isSame(before.log[wrong], entry))
-      return `The follower acknowledged ${entry.command}’s payment from term ${entry.term}, but has ${found ? describeEntries([found]) : 'nothing'} at its index, ${wrong + 1}.`;
+      return [
+        1,
+        `The follower acknowledged ${entry.command}’s payment from term ${entry.term}, but has ${found ? describeEntries([found]) : 'nothing'} at its index, ${wrong + 1}.`,
+      ];
     return after.log.some((other) => isSame(other, entry))
-      ? `${entry.command}’s payment moved away from index ${wrong + 1}, so this server would apply the payments in a different order.`
-      : `${entry.command}’s payment was destroyed${success ? ', although nothing conflicts with it' : ' by a request that the follower rejected'}. It might already have been confirmed with this follower’s help.`;
+      ? [
+          1,
+          `${entry.command}’s payment moved away from index ${wrong + 1}, so this server would apply the payments in a different order.`,
+        ]
+      : [
+          2,
+          `${entry.command}’s payment was destroyed${success ? ', although nothing conflicts with it' : ' by a request that the follower rejected'}. It might already have been confirmed with this follower’s help.`,
+        ];
   }
   const extra = after.log[expected.length];
   if (!extra) return undefined;
   if (expected.some((entry) => isSame(entry, extra)))
-    return `${extra.command}’s payment is in the log twice.`;
+    return [1, `${extra.command}’s payment is in the log twice.`];
   return success
-    ? `${extra.command}’s payment from term ${extra.term} is in the log after the leader’s entries, although it followed an entry that was replaced.`
-    : `The follower rejected the request, but stored ${extra.command}’s payment.`;
+    ? [
+        2,
+        `${extra.command}’s payment from term ${extra.term} is in the log after the leader’s entries, although it followed an entry that was replaced.`,
+      ]
+    : [5, `The follower rejected the request, but stored ${extra.command}’s payment.`];
 };
 
 const findWrongIndex: Check = (before, sent, { log, commitIndex }, { success, matchIndex }) => {
   if (commitIndex < before.commitIndex)
-    return `\`commitIndex\` fell from ${before.commitIndex} to ${commitIndex}, although ${log[before.commitIndex - 1]!.command}’s payment is final and might have been applied.`;
+    return [
+      4,
+      `\`commitIndex\` fell from ${before.commitIndex} to ${commitIndex}, although ${log[before.commitIndex - 1]!.command}’s payment is final and might have been applied.`,
+    ];
   const last = success ? sent.prevLogIndex + sent.entries.length : 0;
   // Committed entries, and those that this leader created, are known to match as well.
   const known = Math.max(
@@ -136,15 +160,27 @@ const findWrongIndex: Check = (before, sent, { log, commitIndex }, { success, ma
   const nameOf = (index: number) =>
     log[index - 1] ? `${log[index - 1]!.command}’s payment` : 'which it doesn’t have';
   if (success && matchIndex > known)
-    return `The follower acknowledged entry ${known + 1}, ${nameOf(known + 1)}. The leader can have another payment there, and confirm it without a majority.`;
+    return [
+      3,
+      `The follower acknowledged entry ${known + 1}, ${nameOf(known + 1)}. The leader can have another payment there, and confirm it without a majority.`,
+    ];
   if (success && !(matchIndex >= last))
-    return `The logs match up to entry ${last}, but the reply has \`matchIndex\` ${matchIndex}. The leader can’t count this follower for ${last > 0 ? nameOf(last) : 'anything'}.`;
+    return [
+      3,
+      `The logs match up to entry ${last}, but the reply has \`matchIndex\` ${matchIndex}. The leader can’t count this follower for ${last > 0 ? nameOf(last) : 'anything'}.`,
+    ];
   const limit = Math.max(before.commitIndex, Math.min(sent.leaderCommit, known));
   if (commitIndex > limit)
-    return `The follower committed entry ${limit + 1}, ${nameOf(limit + 1)}, ${limit >= sent.leaderCommit ? 'before the leader did' : 'although the leader can have another payment there'}.`;
+    return [
+      4,
+      `The follower committed entry ${limit + 1}, ${nameOf(limit + 1)}, ${limit >= sent.leaderCommit ? 'before the leader did' : 'although the leader can have another payment there'}.`,
+    ];
   const due = Math.max(before.commitIndex, Math.min(sent.leaderCommit, last));
   if (!(commitIndex >= due))
-    return `The follower can’t apply entry ${due}, ${nameOf(due)}: it’s committed and matches the leader’s, but \`commitIndex\` is ${commitIndex}.`;
+    return [
+      4,
+      `The follower can’t apply entry ${due}, ${nameOf(due)}: it’s committed and matches the leader’s, but \`commitIndex\` is ${commitIndex}.`,
+    ];
   return undefined;
 };
 

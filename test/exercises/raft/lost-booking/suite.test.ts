@@ -1,5 +1,5 @@
-import { dependentTest, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { dependentTest, failRequirement, recordStep } from '#suite';
+import { it } from 'vitest';
 import {
   advanceCommitIndex,
   loseBooking,
@@ -119,12 +119,12 @@ function history(state: State): string[] {
   return [...history(previous), `\`${step}\`${added.length > 0 ? ` COMMITS ${added.join(' and ')}` : ''}`];
 }
 
-function fail(state: State, consequence: string): never {
+function fail(state: State, consequence: string, requirement?: number): never {
   const logOf = (server: Server) =>
     state.logs[server].map(({ passenger, term }) => `${passenger} (term ${term})`).join(', ') || 'nothing';
   const logs = servers.map((server) => `${server} has ${logOf(server)}`).join('; ');
   if (state.previous) [...history(state), `Now ${logs}`].forEach(recordStep);
-  return expect.fail(consequence);
+  return failRequirement(requirement, consequence);
 }
 
 function run(script: (cluster: Cluster) => void, rule: CommitRule): State {
@@ -303,6 +303,7 @@ dependentTest(
         fail(
           state,
           `${booking.passenger} is still waiting, although two servers have that booking from the current term.`,
+          3,
         );
     }
   },

@@ -1,4 +1,4 @@
-import { recordStep } from '#suite';
+import { failRequirement, recordStep } from '#suite';
 import { describe, expect, it } from 'vitest';
 import { handleRequestVote, isUpToDate, type RequestVote, type Voter } from '#exercise/raft/request-vote';
 
@@ -35,7 +35,7 @@ function ask(given: Voter, from: string, asked: RequestVote): Voter {
   if (!result?.voter || !result.reply)
     expect.fail(`${from} gets no reply: \`handleRequestVote\` must return \`{ voter, reply }\`.`);
   const { voter: after, reply } = result;
-  function fail(consequence: string): never {
+  function fail(requirement: number | undefined, consequence: string): never {
     recordStep(
       `The voter is in term ${before.currentTerm}, has voted for ${before.votedFor ?? 'nobody'}, and has ${describeEnd(before.log.length, ownTerm)}`,
     );
@@ -44,37 +44,53 @@ function ask(given: Voter, from: string, asked: RequestVote): Voter {
     recordStep(
       `The returned voter has \`currentTerm\` ${after.currentTerm} and \`votedFor\` ${after.votedFor}`,
     );
-    return expect.fail(consequence);
+    return failRequirement(requirement, consequence);
   }
 
   const currentTerm = Math.max(term, before.currentTerm);
   const earlierVote = term > before.currentTerm ? null : before.votedFor;
-  const objection =
+  const objection: Parameters<typeof fail> | undefined =
     term < currentTerm
-      ? `${from} got a vote for term ${term}, which is over. The voter might have voted for another server in that term.`
+      ? [
+          3,
+          `${from} got a vote for term ${term}, which is over. The voter might have voted for another server in that term.`,
+        ]
       : earlierVote !== null && earlierVote !== from
-        ? `The voter voted for both ${earlierVote} and ${from} in term ${term}, so that term can have two leaders.`
+        ? [
+            2,
+            `The voter voted for both ${earlierVote} and ${from} in term ${term}, so that term can have two leaders.`,
+          ]
         : lastLogTerm < ownTerm || (lastLogTerm === ownTerm && lastLogIndex < before.log.length)
-          ? `${from} got the vote, although it lacks the voter’s last entry. If that’s Ana’s deposit and ${from} wins, her €50 is gone.`
+          ? [
+              1,
+              `${from} got the vote, although it lacks the voter’s last entry. If that’s Ana’s deposit and ${from} wins, her €50 is gone.`,
+            ]
           : undefined;
-  if (reply.voteGranted && objection) fail(objection);
+  if (reply.voteGranted && objection) fail(...objection);
+  // A reply doesn't say which rule rejected the candidate.
   if (!reply.voteGranted && !objection)
     fail(
+      earlierVote === from ? 2 : undefined,
       earlierVote === from
         ? `${from} asked again and was rejected. If the first reply was lost, so is a vote that nobody else can get.`
         : `${from} was rejected, although it’s up to date and the voter hasn’t voted in term ${term}. The bank stays without a leader.`,
     );
   if (after.currentTerm !== currentTerm)
     fail(
+      term > before.currentTerm ? 4 : term < before.currentTerm ? 3 : 5,
       `The voter has seen term ${currentTerm}, but is now in term ${after.currentTerm}. ${after.currentTerm < currentTerm ? 'It would accept entries from a leader that has been replaced.' : `It would reject the leader of term ${currentTerm}.`}`,
     );
   if (reply.term !== currentTerm)
     fail(
+      3,
       `The reply carries term ${reply.term}, so ${from} can’t tell that it comes from a voter in term ${currentTerm}.`,
     );
   const vote = reply.voteGranted ? from : earlierVote;
+  const hasKeptOldVote =
+    term > before.currentTerm && before.votedFor !== null && after.votedFor === before.votedFor;
   if (after.votedFor !== vote)
     fail(
+      hasKeptOldVote ? 4 : 2,
       vote === null
         ? `The voter hasn’t voted in term ${currentTerm}, but \`votedFor\` is ${after.votedFor}. It would reject a candidate that deserves its vote.`
         : `The voter voted for ${vote} in term ${currentTerm}, but \`votedFor\` is ${after.votedFor}. It can vote again, and elect a second leader.`,

@@ -1,3 +1,4 @@
+import { assertRequirement } from '#suite';
 import { assert, it } from 'vitest';
 import {
   apply,
@@ -25,7 +26,12 @@ function send(before: Account, command: Command) {
   const story = `Ana sends \`${formatCommand(command)}\` while her account is ${formatAccount(before)}`;
   const result = apply({ ...before }, { ...command });
   assert(result?.account, `${story}, and gets no result: \`apply\` must return \`{ account, outcome }\`.`);
-  return { story, outcome: result.outcome, after: formatAccount(result.account) };
+  return {
+    story,
+    outcome: result.outcome,
+    after: formatAccount(result.account),
+    balance: result.account.balance,
+  };
 }
 
 function checkAccepted(before: Account, command: Command, expected: Account): void {
@@ -38,8 +44,10 @@ function checkAccepted(before: Account, command: Command, expected: Account): vo
 }
 
 function checkRejected(before: Account, command: Command, ...reasons: Outcome[]): void {
-  const { story, outcome, after } = send(before, command);
-  assert(
+  const { story, outcome, after, balance } = send(before, command);
+  const hasMovedMoney = 'cents' in command && balance !== before.balance;
+  assertRequirement(
+    hasMovedMoney ? 2 : undefined,
     outcome !== 'done',
     `${story}, and the bank accepts it instead of rejecting it. The account is now ${after}.`,
   );
@@ -47,7 +55,8 @@ function checkRejected(before: Account, command: Command, ...reasons: Outcome[])
     reasons.includes(outcome),
     `${story}, and is given the wrong reason: \`${outcome}\` instead of \`${reasons[0]}\`.`,
   );
-  assert(
+  assertRequirement(
+    3,
     after === formatAccount(before),
     `${story}, and it ends up ${after} although the command is rejected.`,
   );

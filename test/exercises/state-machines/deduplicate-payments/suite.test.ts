@@ -1,5 +1,5 @@
-import { checkTwoInstances, manyCalls, recordStep } from '#suite';
-import { assert, it } from 'vitest';
+import { assertRequirement, checkTwoInstances, manyCalls, recordStep } from '#suite';
+import { it } from 'vitest';
 import { Bank, type Result } from '#exercise/state-machines/deduplicate-payments';
 
 const format = (result: Result | null) =>
@@ -33,8 +33,13 @@ function createBank(euros: number) {
       const { name, result, balanceBefore, moved } = send(sequenceNumber, device);
       const owed = balanceBefore >= 50 ? 50 : 0;
       const expected = format({ outcome: owed ? 'paid' : 'rejected', balance: balanceBefore - owed });
-      assert(moved === owed, `Payment ${name} is new, so Ben should get €${owed}, but he got €${moved}.`);
-      assert(
+      assertRequirement(
+        1,
+        moved === owed,
+        `Payment ${name} is new, so Ben should get €${owed}, but he got €${moved}.`,
+      );
+      assertRequirement(
+        1,
         format(result) === expected,
         `Payment ${name} is new, so she should get ${expected}, but she got ${format(result)}.`,
       );
@@ -43,24 +48,28 @@ function createBank(euros: number) {
     retry(sequenceNumber: number, device = 'phone') {
       const { name, result, moved } = send(sequenceNumber, device);
       const original = originals.get(name)!;
-      assert(
+      assertRequirement(
+        2,
         moved === 0,
         original.includes('paid')
           ? `Ben was paid twice for payment ${name}.`
           : `Payment ${name} was rejected, so she paid Ben in cash. Then its retry sent him €${moved} as well.`,
       );
-      assert(
+      assertRequirement(
+        2,
         format(result) === original,
         `Ana has two results for payment ${sequenceNumber}: first ${original}, and then ${format(result)} for its retry.`,
       );
     },
     sendDelayed(sequenceNumber: number, from = 'Ana') {
       const { name, result, moved } = send(sequenceNumber, 'phone', from);
-      assert(
+      assertRequirement(
+        3,
         moved === 0,
         `Payment ${name} arrived after a later one, and sent Ben €${moved} that she no longer expects to pay.`,
       );
-      assert(
+      assertRequirement(
+        3,
         result === null,
         `Nobody is waiting for payment ${name} any more, so it should get \`null\`, but it got ${format(result)}.`,
       );

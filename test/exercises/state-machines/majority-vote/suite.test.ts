@@ -1,4 +1,5 @@
-import { assert, expect, it } from 'vitest';
+import { assertRequirement } from '#suite';
+import { expect, it } from 'vitest';
 import { majoritySize, vote, type Balances } from '#exercise/state-machines/majority-vote';
 
 /** A replica's position, and either Ana's balance or all balances. */
@@ -35,8 +36,10 @@ function checkVote(part: Part, group: readonly Report[], numbers = group.map((_,
     ({ replica, position, state }) =>
       `Replica ${replica} reports “${listAccounts(state).join(', ') || 'no accounts'}” at position ${position}`,
   );
+  /** The one that's being checked. */
+  let requirement = 1;
   function check(isOk: unknown, sentence: string): asserts isOk {
-    assert(isOk, [sentence, ...history].join('\n'));
+    assertRequirement(requirement, isOk, [sentence, ...history].join('\n'));
   }
   const votesFor = (text: string) => reports.filter((report) => formatReport(report) === text).length;
   const majority = reports.find((report) => 2 * votesFor(formatReport(report)) > reports.length);
@@ -65,6 +68,7 @@ function checkVote(part: Part, group: readonly Report[], numbers = group.map((_,
       `The voter accepts ${accepted}, which has only ${votesFor(accepted)} of ${reports.length} votes.`,
     );
     if (part === 'state') return;
+    requirement = 2;
     const suspects = listed(decision.suspects, 'suspects');
     for (const report of reports) {
       const { replica, position } = report;
@@ -89,6 +93,7 @@ function checkVote(part: Part, group: readonly Report[], numbers = group.map((_,
   }
 
   if (part !== 'lagging') return;
+  requirement = 3;
   const mark = majority?.position ?? Math.max(...reports.map(({ position }) => position));
   const reference = majority ? `the majority is at ${mark}` : `the furthest replica is at ${mark}`;
   const lagging = listed(decision.lagging, 'lagging');

@@ -1,5 +1,5 @@
-import { manyCalls, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, manyCalls, recordStep } from '#suite';
+import { it } from 'vitest';
 import { HoldBackBuffer } from '#exercise/total-ordering/in-order-delivery';
 
 const range = (from: number, to: number) => Array.from({ length: to - from + 1 }, (_, at) => from + at);
@@ -15,10 +15,10 @@ function checkArrivals(
   const arrived = new Set<number>();
   // Recorded only after a failure, because a test can check many replicas.
   const steps: string[] = [];
-  function fail(sentence: string): never {
+  function fail(sentence: string, requirement?: number): never {
     if (steps.length > 7) recordStep(`${steps.length - 6} earlier messages arrive`);
     for (const step of steps.slice(steps.length > 7 ? -6 : 0)) recordStep(step);
-    expect.fail(sentence);
+    failRequirement(requirement, sentence);
   }
 
   let next = 1;
@@ -33,14 +33,15 @@ function checkArrivals(
     for (const message of delivered) {
       if (!arrived.has(message?.sequence) || message.command !== commandOf(message.sequence))
         fail(`The replica was given ${JSON.stringify(message)}, which isn’t a message that it received.`);
-      if (message.sequence < next) fail(`The replica applied ${nameOf(message.sequence)} twice.`);
+      if (message.sequence < next) fail(`The replica applied ${nameOf(message.sequence)} twice.`, 3);
       if (message.sequence > next)
-        fail(`The replica applied ${nameOf(message.sequence)} before ${nameOf(next)}.`);
+        fail(`The replica applied ${nameOf(message.sequence)} before ${nameOf(next)}.`, 1);
       next++;
     }
     if (arrived.has(next))
       fail(
         `The replica is stuck: ${nameOf(next)} has arrived and is next in line, but wasn’t delivered.${ifStuck}`,
+        2,
       );
   }
 }

@@ -1,4 +1,4 @@
-import { longHistory, recordStep, type RecordedStep } from '#suite';
+import { failRequirement, longHistory, recordStep, type RecordedStep } from '#suite';
 import { expect, it } from 'vitest';
 import { onRequest, recover, type ClientRequest, type Entry } from '#exercise/total-ordering/sequencer';
 
@@ -16,9 +16,9 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
   // Recorded only after a failure, because a test can check many runs.
   const steps: (string | RecordedStep)[] =
     log.length > 0 ? [`The log has the entries ${log[0]!.sequence} to ${log.at(-1)!.sequence}`] : [];
-  function fail(sentence: string): never {
+  function fail(sentence: string, requirement?: number): never {
     for (const step of steps) recordStep(step);
-    expect.fail(sentence);
+    failRequirement(requirement, sentence);
   }
   const start = () => recover(log.map((entry) => ({ ...entry })));
   let state = start();
@@ -41,6 +41,7 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
   function send(request: ClientRequest, crashAfter?: number): void {
     const name = nameOf(request);
     const original = log.find((entry) => isSame(entry, request));
+    const requirement = original ? 3 : 1;
     const expected = original?.sequence ?? (log.at(-1)?.sequence ?? 0) + 1;
     steps.push({ text: original ? `${name} arrives again` : `${name} arrives`, names: [name] });
     const result = onRequest(state, { ...request });
@@ -61,17 +62,19 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
           original
             ? `${name} has two sequence numbers, ${expected} and ${entry.sequence}, so the replicas apply it twice.`
             : `The replicas are waiting for sequence number ${expected}, but ${name} got ${entry.sequence}.`,
+          requirement,
         );
     }
     if (crashAfter !== undefined) return restart('CRASH, and a restart');
     const copies = log.filter((entry) => isSame(entry, request)).length;
-    if (copies === 0) fail(`${name} wasn’t persisted, so a restart would lose it.`);
-    if (copies > 1) fail(`${name} is in the log ${copies} times.`);
+    if (copies === 0) fail(`${name} wasn’t persisted, so a restart would lose it.`, requirement);
+    if (copies > 1) fail(`${name} is in the log ${copies} times.`, requirement);
     if (!effects.some(({ kind }) => kind === 'publish'))
       fail(
         original
           ? `The retry of ${name} wasn’t published. If the first attempt reached no replica, ${request.client} still gets no response.`
           : `${name} wasn’t published, so no replica applies it.`,
+        requirement,
       );
   }
 
