@@ -1,4 +1,4 @@
-import { clearHistory, longHistory, manyCalls, recordFault, recordStep } from '#suite';
+import { assertRequirement, clearHistory, longHistory, manyCalls, recordFault, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import {
   bufferOf,
@@ -53,11 +53,12 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
     const id = Number(words.split(' ')[1]);
     const auction = auctions.get(id);
     assert(auction, `The service announced that ${words}, but nobody has bid in that auction.`);
-    assert(
+    assertRequirement(
+      2,
       now >= auction.deadline,
       `The painting in auction ${id} was sold at ${now} ms, but bidding was open until ${auction.deadline} ms.`,
     );
-    assert(!auction.isAnnounced, `The sale in auction ${id} was announced twice.`);
+    assertRequirement(3, !auction.isAnnounced, `The sale in auction ${id} was announced twice.`);
     assert(
       words === `auction ${id} is sold to ${auction.name} for €${auction.price}`,
       `${auction.name} won with €${auction.price}, but the service announced that ${words}.`,
@@ -105,12 +106,14 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
     record(`Response: ${responses[0]}`);
     const bid = `${name}’s €${price} in auction ${id}`;
     if (isValid)
-      assert(
+      assertRequirement(
+        1,
         responses[0] === 'accepted',
         `${bid} was the highest bid and was logged in time, but it was rejected.`,
       );
     else
-      assert(
+      assertRequirement(
+        1,
         responses[0] === 'rejected',
         isLate
           ? `${before.name} had won at ${before.deadline} ms, but ${bid} was still accepted at ${now} ms.`
@@ -145,7 +148,8 @@ function createMember({ rejections = 0, clockAheadMs = 0, isLeader = true, isQui
       const last = Math.max(now, ...[...auctions.values()].map(({ deadline }) => deadline));
       runUntil(last + 100);
       for (const [id, { name, deadline, isAnnounced }] of auctions)
-        assert(
+        assertRequirement(
+          3,
           isAnnounced,
           `${name} won auction ${id} at ${deadline} ms, but at ${now} ms the sale still hasn’t been announced. ${member.timers.size === 0 ? 'No timer is pending.' : `The next timer is due at ${Math.min(...member.timers.values())} ms.`}`,
         );

@@ -1,4 +1,4 @@
-import { clearHistory, recordStep } from '#suite';
+import { assertRequirement, clearHistory, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import {
   ADMIN_ACTION,
@@ -63,7 +63,8 @@ function createMember(initialRole: Role = 'LEADER') {
         session.isClosing = true;
       },
       offer(...[buffer, offset, length]: Parameters<ClientSession['offer']>) {
-        assert(
+        assertRequirement(
+          2,
           ++attempts < endlessAttempts,
           `Nobody else can bid: the service has offered one response to ${name} ${endlessAttempts} times, and is still trying.`,
         );
@@ -102,12 +103,17 @@ function createMember(initialRole: Role = 'LEADER') {
       bid(price: number): string {
         recordStep(`${name} bids €${price}${buffer}`);
         send(price);
-        assert(
+        assertRequirement(
+          1,
           responses.length > 0,
           `${name}’s client is reading, but got no response to the bid of €${price}. Calls of \`offer\`: ${attempts}. Idles: ${idles - idlesBefore}.`,
         );
         assert(responses.length === 1, `${name} bid once and got ${responses.length} responses.`);
-        assert(!session.isClosing, `${name}’s client is reading its responses, but was disconnected.`);
+        assertRequirement(
+          1,
+          !session.isClosing,
+          `${name}’s client is reading its responses, but was disconnected.`,
+        );
         return responses[0]!;
       },
     };

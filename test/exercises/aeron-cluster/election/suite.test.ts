@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { failRequirement } from '#suite';
+import { it } from 'vitest';
 import { nextBallotState, nextCanvassState, type LogEnd, type Vote } from '#exercise/aeron-cluster/election';
 
 const end = (logLeadershipTermId: number, logPosition: number): LogEnd => ({
@@ -41,6 +42,7 @@ function checkCanvasses(
   timedOut: boolean,
   expected: string,
   consequence: (tally: Tally) => string,
+  requirement?: number,
 ): void {
   const describe = (log: LogEnd | null) =>
     log ? `term ${log.logLeadershipTermId}, position ${log.logPosition}` : 'no report';
@@ -51,7 +53,8 @@ function checkCanvasses(
       timedOut,
     );
     if (state === expected) continue;
-    expect.fail(
+    failRequirement(
+      requirement,
       [
         consequence(tally),
         `Its own log: ${describe(own)}`,
@@ -77,7 +80,8 @@ function checkBallots(
   for (const { votes, ...tally } of cases) {
     const state = nextBallotState([...votes], timedOut);
     if (state === expected) continue;
-    expect.fail(
+    failRequirement(
+      timedOut && state === 'CANDIDATE_BALLOT' ? 4 : undefined,
       [
         consequence(tally, state),
         `The other members’ votes: ${votes.map((vote) => vote ?? 'missing').join(', ') || 'none, because it’s the only member'}`,
@@ -102,13 +106,15 @@ it(
   },
   () => {
     const newCluster = { own: end(-1, 0), logs: [end(-1, 0), end(-1, 0)], members: 3, support: 3 };
-    for (const timedOut of [false, true])
+    // After the timeout, only the comparison of the logs can be wrong.
+    for (const timedOut of [true, false])
       checkCanvasses(
         [...canvasses.filter(isUnanimous), newCluster],
         timedOut,
         'NOMINATE',
         ({ members }) =>
           `Every member of this cluster of ${members} would vote for this one, but it doesn’t run, so nobody can bid.`,
+        timedOut ? 1 : undefined,
       );
   },
 );

@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   dependentTest,
   failWithCause,
@@ -93,22 +94,30 @@ function createAna({ isQuiet = false } = {}) {
 
   function checkSend(bid: PlacedBid, correlationId: number): void {
     const { price, previous } = bid;
-    assert(
+    assertRequirement(
+      2,
       (bid.correlationId ??= correlationId) === correlationId,
       `Ana’s €${price} was sent with ID ${bid.correlationId}, and then with ID ${correlationId}. The service takes that for a new bid, so she competes with herself.`,
     );
-    assert(
+    assertRequirement(
+      2,
       !previous || previous.response !== undefined,
       `Ana’s €${price} was sent before her €${previous?.price} had a response. If the earlier bid has to be resent, the service will ignore it.`,
     );
-    assert(
+    assertRequirement(
+      2,
       !previous || correlationId > previous.correlationId!,
       `Ana’s €${price} has ID ${correlationId}, and her previous bid had ID ${previous?.correlationId}, so the service takes it for a duplicate.`,
     );
-    assert(bid.response === undefined, `Ana’s €${price} was resent although its response had arrived.`);
+    assertRequirement(
+      4,
+      bid.response === undefined,
+      `Ana’s €${price} was resent although its response had arrived.`,
+    );
     // The margin allows for a client that remembers the time of its last `doWork`.
     const elapsed = now - bid.firstOfferAt!;
-    assert(
+    assertRequirement(
+      4,
       ++bid.sent <= 1 + bid.changes + Math.floor((elapsed + 2 * tick) / timeout),
       `Ana’s €${price} was sent ${bid.sent} times within ${elapsed} ms, which adds load to a cluster that’s only slow.`,
     );
@@ -179,9 +188,13 @@ function createAna({ isQuiet = false } = {}) {
       call(() =>
         client.placeBid(price, (accepted) => {
           const told = `Ana was told that her €${price} was ${verdictOf(accepted)}`;
-          assert(!bid.isReported, `Ana got a second result for her €${price}.`);
-          assert(bid.response !== undefined, `${told}, but no response to that bid has arrived.`);
-          assert(accepted === bid.response, `${told}, but it was ${verdictOf(bid.response)}.`);
+          assertRequirement(1, !bid.isReported, `Ana got a second result for her €${price}.`);
+          assertRequirement(
+            1,
+            bid.response !== undefined,
+            `${told}, but no response to that bid has arrived.`,
+          );
+          assertRequirement(1, accepted === bid.response, `${told}, but it was ${verdictOf(bid.response)}.`);
           record(told);
           bid.isReported = true;
           afterResult();
@@ -212,7 +225,7 @@ function createAna({ isQuiet = false } = {}) {
         const waiting = `At ${now} ms, Ana is still waiting for the result of her €${price}`;
         assert(isReported || sent > 0, `${waiting}, which hasn’t been sent.`);
         assert(isReported || response !== undefined, `${waiting}, which wasn’t resent in time.`);
-        assert(isReported, `${waiting}, although its response has arrived.`);
+        assertRequirement(1, isReported, `${waiting}, although its response has arrived.`);
       }
     },
   };

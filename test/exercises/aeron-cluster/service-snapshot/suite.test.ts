@@ -1,5 +1,13 @@
-import { clearHistory, failWithCause, longHistory, recordFault, recordStep } from '#suite';
-import { assert, expect, it } from 'vitest';
+import {
+  assertRequirement,
+  clearHistory,
+  failRequirement,
+  failWithCause,
+  longHistory,
+  recordFault,
+  recordStep,
+} from '#suite';
+import { assert, it } from 'vitest';
 import {
   ADMIN_ACTION,
   BACK_PRESSURED,
@@ -58,11 +66,12 @@ function createCluster(onIdle: () => void = () => {}): Cluster {
     time: () => 0,
     idleStrategy: { reset() {}, idle: onIdle },
     scheduleTimer: (id) =>
-      expect.fail(
+      failRequirement(
+        1,
         `The service scheduled timer ${id}, which Aeron doesn’t allow here. The consensus module saves and restores the timers.`,
       ),
     cancelTimer: (id) =>
-      expect.fail(`The service canceled timer ${id}, so that reservation will never expire.`),
+      failRequirement(1, `The service canceled timer ${id}, so that reservation will never expire.`),
   };
   return cluster as Cluster;
 }
@@ -122,7 +131,7 @@ function tryToWrite(state: State, refusal: (written: number, attempts: number) =
     }),
   );
   const changed = difference(state, service);
-  assert(!changed, `Taking the snapshot changed the running service: ${changed}.`);
+  assertRequirement(1, !changed, `Taking the snapshot changed the running service: ${changed}.`);
   return { messages, error };
 }
 
@@ -197,7 +206,11 @@ it(
   },
   () => {
     const [first] = write(evening);
-    assert(first !== undefined, 'The snapshot is empty, so a restart would lose every reservation.');
+    assertRequirement(
+      1,
+      first !== undefined,
+      'The snapshot is empty, so a restart would lose every reservation.',
+    );
     assert(
       first.length >= 16 && bufferOf(first).getInt(0) === version && bufferOf(first).getInt(4) === 0,
       `A later release can’t tell which format this is: the snapshot doesn’t start with ${version} as a long.`,

@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   createProcess,
   forEachFault,
@@ -26,45 +27,48 @@ function createShop(fault?: InjectedFault) {
   let isBrokerDown = false;
   const savedAs = (orderId: number) => committed.orders.filter((order) => order.orderId === orderId);
 
-  const service = createProcess((connect) => {
-    // This belongs to the connection, so a crash rolls it back.
-    let uncommitted: Tables | undefined;
-    const tables = () => uncommitted ?? committed;
-    const { commit } = connect('db', { commit: () => void (committed = tables()) });
-    return new (reloadSolution({ OrderService }).OrderService)(
-      connect('db', {
-        insertOrder(order: Order) {
-          nameLastStep(`order ${order.orderId}`);
-          tables().orders.push(order);
-        },
-        insertIntoOutbox: (event: OrderEvent) => void tables().outbox.push(event),
-        readOutbox: () => tables().outbox,
-        deleteFromOutbox({ orderId }: OrderEvent) {
-          nameLastStep(`order ${orderId}`);
-          tables().outbox = tables().outbox.filter((event) => event.orderId !== orderId);
-        },
-        async transaction(work: () => Promise<void>) {
-          if (uncommitted) return work();
-          uncommitted = { orders: [...committed.orders], outbox: [...committed.outbox] };
-          try {
-            await work();
-            await commit();
-          } finally {
-            uncommitted = undefined;
-          }
-        },
-      }),
-      connect('broker', {
-        publish({ type, orderId }: OrderEvent) {
-          if (isBrokerDown) throw new Error('The broker is down.');
-          if (type !== 'OrderPlaced') return;
-          nameLastStep(`order ${orderId}`);
-          published.push(orderId);
-          if (savedAs(orderId).length === 0) publishedEarly.push(orderId);
-        },
-      }),
-    );
-  });
+  const service = createProcess(
+    (connect) => {
+      // This belongs to the connection, so a crash rolls it back.
+      let uncommitted: Tables | undefined;
+      const tables = () => uncommitted ?? committed;
+      const { commit } = connect('db', { commit: () => void (committed = tables()) });
+      return new (reloadSolution({ OrderService }).OrderService)(
+        connect('db', {
+          insertOrder(order: Order) {
+            nameLastStep(`order ${order.orderId}`);
+            tables().orders.push(order);
+          },
+          insertIntoOutbox: (event: OrderEvent) => void tables().outbox.push(event),
+          readOutbox: () => tables().outbox,
+          deleteFromOutbox({ orderId }: OrderEvent) {
+            nameLastStep(`order ${orderId}`);
+            tables().outbox = tables().outbox.filter((event) => event.orderId !== orderId);
+          },
+          async transaction(work: () => Promise<void>) {
+            if (uncommitted) return work();
+            uncommitted = { orders: [...committed.orders], outbox: [...committed.outbox] };
+            try {
+              await work();
+              await commit();
+            } finally {
+              uncommitted = undefined;
+            }
+          },
+        }),
+        connect('broker', {
+          publish({ type, orderId }: OrderEvent) {
+            if (isBrokerDown) throw new Error('The broker is down.');
+            if (type !== 'OrderPlaced') return;
+            nameLastStep(`order ${orderId}`);
+            published.push(orderId);
+            if (savedAs(orderId).length === 0) publishedEarly.push(orderId);
+          },
+        }),
+      );
+    },
+    { faultRequirement: 3 },
+  );
 
   const run = (step: string, call: (instance: OrderService) => Promise<void>) =>
     service.run(step, call, fault).catch((error: unknown) => {
@@ -109,7 +113,8 @@ function createShop(fault?: InjectedFault) {
         assert(saved[0]!.item === item, `Ana ordered a ${item}, but the database says “${saved[0]!.item}”.`);
       }
     },
-    checkPublished() {
+    /** @param requirement the one that a missing event violates, if it isn't the test's own */
+    checkPublished(requirement?: number) {
       for (const orderId of publishedEarly)
         assert.fail(
           savedAs(orderId).length > 0
@@ -117,7 +122,8 @@ function createShop(fault?: InjectedFault) {
             : `Ana was thanked for order ${orderId}, which isn’t in the database.`,
         );
       for (const { orderId } of committed.orders)
-        assert(
+        assertRequirement(
+          requirement,
           published.includes(orderId),
           `Order ${orderId} is saved, but Ana never gets her email, because its \`OrderPlaced\` didn’t reach the broker.`,
         );
@@ -238,7 +244,7 @@ it(
     for (let second = 0; second < 120 && !shop.isOutboxEmpty(); second++) await shop.tick();
     shop.setBrokerDown(false);
     await shop.settle();
-    shop.checkPublished();
+    shop.checkPublished(2);
   },
 );
 

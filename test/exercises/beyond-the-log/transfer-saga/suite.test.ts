@@ -85,6 +85,7 @@ function createBank(outage?: Outage) {
           readAll: () => [...saved.values()],
         }),
       ),
+    { faultRequirement: 4 },
   );
 
   return {

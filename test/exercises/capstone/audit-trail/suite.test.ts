@@ -1,4 +1,4 @@
-import { longHistory, recordStep } from '#suite';
+import { assertRequirement, longHistory, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import { appendEntry, type Entry, type Posting } from '#exercise/capstone/audit-trail';
 
@@ -31,16 +31,25 @@ function createAuditor(trail: Entry[] = []) {
     recordStep(`${action} → ${added.map(describeEntry).join('; ') || 'no new entry'}`);
 
     const lost = earlier.find((text, index) => !trail[index] || describeEntry(trail[index]) !== text);
-    assert(lost === undefined, `The auditor can no longer find ${lost} in its place in the trail.`);
+    assertRequirement(
+      4,
+      lost === undefined,
+      `The auditor can no longer find ${lost} in its place in the trail.`,
+    );
     if (!expected) {
-      assert(added.length === 0, `${action}. No money moved, but the trail has a new entry.`);
+      assertRequirement(3, added.length === 0, `${action}. No money moved, but the trail has a new entry.`);
       return;
     }
-    assert(added.length === 1, `${action}, but the trail has ${added.length} new entries instead of one.`);
+    assertRequirement(
+      1,
+      added.length === 1,
+      `${action}, but the trail has ${added.length} new entries instead of one.`,
+    );
     const entry = added[0]!;
     const wanted = describePostings(Object.entries(expected).map(([account, cents]) => ({ account, cents })));
     const sum = entry.postings.reduce((total, { cents }) => total + cents, 0);
-    assert(
+    assertRequirement(
+      2,
       sum === 0,
       `${action}, and the postings add up to ${euros(sum)}, which the auditor can’t trace. They should be ${wanted}.`,
     );
@@ -53,7 +62,8 @@ function createAuditor(trail: Entry[] = []) {
       entry.key === key && entry.day === day,
       `Request ${key} moved the money on day ${day}, but the trail says that ${entry.key} did on day ${entry.day}.`,
     );
-    assert(
+    assertRequirement(
+      4,
       entry.position === trail.length,
       `Entry ${trail.length} of the trail has position ${entry.position}, so the auditor reports a missing or repeated entry.`,
     );

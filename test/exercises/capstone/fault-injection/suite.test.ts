@@ -8,7 +8,16 @@ import {
   type BankProperty,
   type FailingRun,
 } from '#course/bank';
-import { dependentTest, failRun, longHistory, recordStep, rerunSeedHint, runLink, seeds } from '#suite';
+import {
+  assertRequirement,
+  dependentTest,
+  failRun,
+  longHistory,
+  recordStep,
+  rerunSeedHint,
+  runLink,
+  seeds,
+} from '#suite';
 import { assert, it, type TestContext } from 'vitest';
 import * as exported from '#exercise/capstone/fault-injection';
 
@@ -21,10 +30,11 @@ const euros = (cents: number) => `${cents < 0 ? '−' : ''}€${(Math.abs(cents)
 /** A bank without a cluster, in which Ana has €100. */
 function openBank() {
   const bank = createBank();
-  function send(text: string, expected = 'done'): void {
+  function send(text: string, expected = 'done', requirement?: number): void {
     const response = applyText(solution, bank, text, nextFeeRules);
     recordStep(`“${text}” returns \`${response}\``);
-    assert(
+    assertRequirement(
+      requirement,
       response === expected,
       `The client that sent “${text}” was told “${response}” instead of “${expected}”.`,
     );
@@ -57,7 +67,7 @@ it(
     send('a4 on day 1: Ana pays 40.00 to Ben');
     expectBalance('Ana', 19_60, 'Under rule 1, her second transfer is free.');
     send('day 2');
-    send('day 2');
+    send('day 2', 'done', 1);
   },
 );
 
@@ -196,7 +206,6 @@ dependentTest(
   'behaves like a single bank, and responds once the faults stop',
   {
     meta: {
-      requirement: 1,
       hint: 'Is all of your state in `bank`, and does the report point to your Raft server? Open the diagram, and find the first step at which two servers differ, or follow the request that is still waiting.',
     },
   },

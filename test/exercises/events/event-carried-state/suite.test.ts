@@ -1,5 +1,5 @@
-import { manyCalls, recordStep } from '#suite';
-import { assert, expect, it } from 'vitest';
+import { failRequirement, manyCalls, recordStep } from '#suite';
+import { assert, it } from 'vitest';
 import { Shipping, type OrderPaid, type ShopEvent } from '#exercise/events/event-carried-state';
 
 type UserEvent = Exclude<ShopEvent, OrderPaid>;
@@ -40,9 +40,9 @@ function deliver(events: readonly ShopEvent[], isShown: (event: ShopEvent) => bo
   });
 
   // A test can try hundreds of delivery orders, so only the one that fails becomes the history.
-  function fail(consequence: string): never {
+  function fail(consequence: string, requirement?: number): never {
     steps.forEach(recordStep);
-    expect.fail(consequence);
+    failRequirement(requirement, consequence);
   }
 
   function checkCall(call: (typeof calls)[number]) {
@@ -53,17 +53,18 @@ function deliver(events: readonly ShopEvent[], isShown: (event: ShopEvent) => bo
       isShipped ? `\`warehouse.ship(${orderId}, '${address}')\`` : `\`warehouse.refund(${orderId})\``,
     );
     if (finished.has(orderId))
-      fail(`Order ${orderId} was already finished, but then it was ${outcome} once more.`);
+      fail(`Order ${orderId} was already finished, but then it was ${outcome} once more.`, 1);
     const order = open.get(orderId) ?? fail(`Order ${orderId} was ${outcome}, but nobody has paid for it.`);
     const { userId, userVersion } = order;
     const user = newest.get(userId);
     const start = `${userId}’s order ${orderId} was ${outcome}`;
     if (!user || user.version < userVersion)
-      fail(`${start} too early: it needs version ${userVersion} of ${userId}, which hasn’t arrived yet.`);
-    if (user.type === 'UserDeleted' && isShipped) fail(`${start}, although the account has been deleted.`);
+      fail(`${start} too early: it needs version ${userVersion} of ${userId}, which hasn’t arrived yet.`, 2);
+    if (user.type === 'UserDeleted' && isShipped) fail(`${start}, although the account has been deleted.`, 3);
     if (user.type === 'UserMoved' && address !== user.address)
       fail(
         `${start}, although shipping had received the address ${user.address}, as version ${user.version}.`,
+        isShipped ? 1 : 3,
       );
     open.delete(orderId);
     finished.add(orderId);
@@ -93,6 +94,7 @@ function deliver(events: readonly ShopEvent[], isShown: (event: ShopEvent) => bo
           user.type === 'UserDeleted'
             ? `${userId}’s order ${orderId} isn’t refunded, although shipping has received the deletion of that account.`
             : `${userId}’s order ${orderId} isn’t shipped, although it needs version ${userVersion} and shipping has received version ${user.version}.`,
+          user.type === 'UserDeleted' ? 3 : 2,
         );
     }
   }

@@ -1,4 +1,5 @@
 import {
+  assertRequirement,
   clearHistory,
   createProcess,
   longHistory,
@@ -66,7 +67,8 @@ function createShop(left: number, soldEarlier: number) {
             return afterCall(events);
           },
           append(commandId: string, expectedVersion?: number) {
-            assert(
+            assertRequirement(
+              4,
               ++appends <= maxAttempts,
               `Ana is still waiting, and \`buy\` starts append ${appends}. It should give up after ${maxAttempts}.`,
             );
@@ -102,21 +104,36 @@ function createShop(left: number, soldEarlier: number) {
       const cause = wasUnchecked
         ? ' An append had `undefined` as its expected version, so nothing was checked.'
         : '';
-      assert(bought <= 1, `Ana ordered one lamp with ${commandId}, but has bought ${bought}.${cause}`);
-      assert(
+      assertRequirement(
+        2,
+        bought <= 1,
+        `Ana ordered one lamp with ${commandId}, but has bought ${bought}.${cause}`,
+      );
+      assertRequirement(
+        1,
         sales.length <= stock,
         `The shop had ${lamps(left)} left, but has sold ${sales.length - soldEarlier}.${cause}`,
       );
       if (result === 'confirmed')
-        assert(bought === 1, `Ana was told 'confirmed', but the stream has no sale for ${commandId}.`);
+        assertRequirement(
+          3,
+          bought === 1,
+          `Ana was told 'confirmed', but the stream has no sale for ${commandId}.`,
+        );
       else if (result === 'out-of-stock') {
-        assert(bought === 0, `Ana was told 'out-of-stock', although ${commandId} has bought a lamp.`);
-        assert(
+        assertRequirement(
+          3,
+          bought === 0,
+          `Ana was told 'out-of-stock', although ${commandId} has bought a lamp.`,
+        );
+        assertRequirement(
+          3,
           sales.length === stock,
           `Ana was told 'out-of-stock', although the shop has ${lamps(stock - sales.length)} left.`,
         );
       } else
-        assert(
+        assertRequirement(
+          4,
           result === 'retries-exhausted' && appends === maxAttempts,
           `Ana was told '${result}' after ${appends} of the ${maxAttempts} appends that \`buy\` can try.`,
         );

@@ -1,4 +1,4 @@
-import { clearHistory, createProcess, nameLastStep, recordStep } from '#suite';
+import { assertRequirement, clearHistory, createProcess, nameLastStep, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import { UserDirectory, type QueryResult } from '#exercise/events/read-your-writes';
 
@@ -46,7 +46,8 @@ async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: 
     recordStep(`At ${now} ms, the checkpoint reaches ${position}`);
   }
   function afterCall<Result>(result: Result): Result {
-    assert(
+    assertRequirement(
+      2,
       ++callsAtThisTime <= 40,
       'One page load floods the read model with calls, without a pause. Wait with `waitForChange`, and pass it the checkpoint that you read last.',
     );
@@ -94,7 +95,8 @@ async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: 
     const [status, waited] = [response?.result?.status, (response?.at ?? now) - at];
     if (response?.result?.status === 'ok') {
       const { address } = response.result;
-      assert(
+      assertRequirement(
+        1,
         address === city,
         typeof address === 'string'
           ? `${user} has moved to ${city}, but the page shows ${address}.`
@@ -102,11 +104,13 @@ async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: 
       );
     }
     if (!allowsDelay && readyAt < at + maxWaitMs)
-      assert(
+      assertRequirement(
+        2,
         at + waited <= readyAt + toleranceMs,
         `${user}’s address was ready after ${readyAt - at} ms, but the page was still loading after ${waited} ms.`,
       );
-    assert(
+    assertRequirement(
+      3,
       response && waited <= maxWaitMs + toleranceMs,
       `${user}’s page was still loading after ${waited} ms, although a query can wait only ${maxWaitMs} ms.`,
     );
@@ -115,7 +119,8 @@ async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: 
       status === 'not-yet',
       `${user}’s page can’t show the result \`${JSON.stringify(response.result)}\`.`,
     );
-    assert(
+    assertRequirement(
+      3,
       waited >= maxWaitMs - toleranceMs,
       `${user} was told 'not-yet' after only ${waited} ms, although a query can wait ${maxWaitMs} ms.`,
     );

@@ -1,4 +1,11 @@
-import { clearHistory, createProcess, longHistory, nameLastStep, recordFault } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  createProcess,
+  longHistory,
+  nameLastStep,
+  recordFault,
+} from '#suite';
 import { assert, it } from 'vitest';
 import { OrderClient, type Order } from '#exercise/events/retry-with-backoff';
 
@@ -56,12 +63,14 @@ function createShop(failures: number) {
     });
     const count = queryCounts.get(orderId) ?? 0;
     assert(count > 0, `\`getOrder\` returned without a query for order ${orderId}.`);
-    assert(
+    assertRequirement(
+      2,
       count > failures,
       `Order ${orderId} is paid but never shipped, because \`getOrder\` gave up after ${count === 1 ? 'one query' : `${count} queries`}.`,
     );
     const item = items.get(orderId);
-    assert(
+    assertRequirement(
+      1,
       item === undefined ? result === null : result?.item === item,
       `The service responded with ${item ? `the ${item}` : '`null`'} for order ${orderId}, but \`getOrder\` returned \`${JSON.stringify(result)}\`.`,
     );
@@ -88,8 +97,9 @@ function createShop(failures: number) {
       });
       assert(sleptMs === 0, `The service had responded, but you waited another ${sleptMs} ms.`);
     },
-    checkWaits() {
-      assert(
+    checkWaits(requirement = 3) {
+      assertRequirement(
+        requirement,
         waits[0] === 0,
         `Every parcel is delayed, because you wait ${waits[0]} ms before the first query.`,
       );
@@ -99,7 +109,8 @@ function createShop(failures: number) {
           actual < expected
             ? 'The order service gets too little time to recover'
             : 'Ana’s lamp waits too long';
-        assert(
+        assertRequirement(
+          requirement,
           actual === expected,
           `${consequence}: before retry ${retry}, you waited ${actual} ms instead of ${expected} ms.${actual < 0 ? ' Has a number overflowed? `<<` works on 32 bits.' : ''}`,
         );
@@ -230,6 +241,6 @@ it(
     );
     shop.goDownAgain();
     await shop.getOrders(7);
-    shop.checkWaits();
+    shop.checkWaits(4);
   },
 );

@@ -1,4 +1,4 @@
-import { recordStep } from '#suite';
+import { failRequirement, recordStep } from '#suite';
 import { expect, it } from 'vitest';
 import { upcast, type OrderPlacedV3, type StoredEvent } from '#exercise/events/upcast-events';
 
@@ -24,7 +24,8 @@ function checkOrder(stored: StoredEvent, cents: number, currency: string): void 
   if (event.cents !== cents)
     expect.fail(`${order} cost ${cents} cents, but the report says ${event.cents} cents.`);
   if (event.currency !== currency)
-    expect.fail(
+    failRequirement(
+      'currency' in stored ? 1 : 2,
       currency === 'unknown'
         ? `Nobody knows the currency of order ${stored.orderId}, but the report says ${event.currency}.`
         : `${order} was certainly paid in ${currency}, but the report says ${event.currency}.`,

@@ -1,5 +1,5 @@
-import { manyCalls } from '#suite';
-import { assert, it } from 'vitest';
+import { failRequirement, manyCalls } from '#suite';
+import { it } from 'vitest';
 import { OrderLog } from '#exercise/operations/group-commit';
 
 type Event = 'order' | 'sync finishes' | 'sync fails' | 'rush';
@@ -13,8 +13,9 @@ const customers = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva', 'Fay', 'Gus'];
 async function run(events: readonly Event[]): Promise<void> {
   const history: string[] = [];
   // The fakes don't throw an assertion, because the solution would take it for a failed sync.
-  let problem: string | undefined;
-  const report = (sentence: string) => (problem ??= [sentence, ...history.slice(-30)].join('\n'));
+  let problem: Parameters<typeof failRequirement> | undefined;
+  const report = (requirement: number | undefined, sentence: string) =>
+    (problem ??= [requirement, [sentence, ...history.slice(-30)].join('\n')]);
 
   const arrived: string[] = [];
   const written = new Map<string, number>();
@@ -28,7 +29,7 @@ async function run(events: readonly Event[]): Promise<void> {
       write(order) {
         calls++;
         if (!events.includes('rush')) history.push(`${order}’s order is written`);
-        if (written.has(order)) report(`${order}’s order is in the log twice.`);
+        if (written.has(order)) report(1, `${order}’s order is in the log twice.`);
         else written.set(order, written.size);
       },
       sync: () =>
@@ -36,7 +37,7 @@ async function run(events: readonly Event[]): Promise<void> {
           calls++;
           history.push(`Sync ${++syncs} starts`);
           if (running)
-            report(`Sync ${syncs} starts while another is running, so the orders don’t share one.`);
+            report(3, `Sync ${syncs} starts while another is running, so the orders don’t share one.`);
           running = { covers: written.size, finish, fail };
         }),
     },
@@ -45,21 +46,22 @@ async function run(events: readonly Event[]): Promise<void> {
         calls++;
         if (arrived.length < manyCalls) history.push(`${order}’s order is acknowledged`);
         const next = arrived[acknowledged.size];
-        if (acknowledged.has(order)) report(`${order} gets two confirmations for one order.`);
+        if (acknowledged.has(order)) report(1, `${order} gets two confirmations for one order.`);
         else if ((written.get(order) ?? Infinity) >= onDisk)
           report(
+            hasFailed ? 4 : 1,
             hasFailed
               ? `${order}’s order is acknowledged after a failed sync, which can have lost part of the log.`
               : `A power failure now would lose ${order}’s acknowledged order: no sync that started after its write has finished.`,
           );
         else if (order !== next)
-          report(`${order}’s order is acknowledged before ${next}’s, which came first.`);
+          report(1, `${order}’s order is acknowledged before ${next}’s, which came first.`);
         acknowledged.add(order);
       },
       stop() {
         calls++;
         history.push('The server begins to stop');
-        if (!hasFailed) report('The shop goes down, although no sync has failed.');
+        if (!hasFailed) report(4, 'The shop goes down, although no sync has failed.');
         hasStopped = true;
       },
     },
@@ -96,24 +98,28 @@ async function run(events: readonly Event[]): Promise<void> {
     if (!hasFailed && next !== undefined) {
       if (acknowledged.size < onDisk)
         report(
+          undefined,
           `${next} gets no confirmation, although the order is on disk since sync ${running ? syncs - 1 : syncs} finished.`,
         );
       else if (!running)
         report(
+          2,
           `${next} waits until someone else orders, maybe all night: the order isn’t on disk, and no sync is running.`,
         );
       else if (event === 'sync finishes' && running.covers < arrived.length)
         report(
+          3,
           `${arrived[running.covers]} waits for an extra sync: the order had arrived, but wasn’t written before sync ${syncs} started.`,
         );
     }
-    assert(problem === undefined, problem ?? '');
+    if (problem) failRequirement(...problem);
   }
 
   for (const event of events) await perform(event);
   for (let round = 0; round < 3; round++) await perform('sync finishes');
-  if (hasFailed && !hasStopped) report('The server keeps running with a log that might have a hole in it.');
-  assert(problem === undefined, problem ?? '');
+  if (hasFailed && !hasStopped)
+    report(4, 'The server keeps running with a log that might have a hole in it.');
+  if (problem) failRequirement(...problem);
 }
 
 it(

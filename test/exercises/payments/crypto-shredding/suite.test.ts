@@ -1,4 +1,4 @@
-import { clearHistory, manyCalls, recordStep } from '#suite';
+import { assertRequirement, clearHistory, manyCalls, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import { Bank, type Entry } from '#exercise/payments/crypto-shredding';
 
@@ -94,14 +94,16 @@ function expectBalances([bank, where]: [Bank, string]): void {
 function expectPayment([bank, where]: [Bank, string], to: string, cents: number, note: string | null): void {
   const [receiver, sender, from] = to === ben ? ['Ben', 'Ana', ana] : ['Ana', 'Ben', ben];
   const payments = bank.paymentsTo(to).filter((payment) => payment.from === from);
-  assert(
+  assertRequirement(
+    1,
     payments.length === 1 && payments[0]!.cents === cents,
     `${where}, ${receiver}’s statement should show one payment of ${euros(cents)} from ${sender} (${from}), but shows ${payments.map((each) => euros(each.cents)).join(' and ') || 'none'}.`,
   );
   const [actual, expected] = [payments[0]!.note, note].map((text) =>
     typeof text === 'string' ? `“${text}”` : `\`${text}\``,
   );
-  assert(
+  assertRequirement(
+    note === null ? 2 : 3,
     actual === expected,
     `${where}, the note on ${sender}’s payment is ${actual} instead of ${expected}.`,
   );

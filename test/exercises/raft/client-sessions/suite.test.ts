@@ -1,4 +1,4 @@
-import { clearHistory, manyCalls, recordStep } from '#suite';
+import { assertRequirement, clearHistory, manyCalls, recordStep } from '#suite';
 import { afterEach, assert, beforeEach, it, vi } from 'vitest';
 import { ClientSessions, type Result } from '#exercise/raft/client-sessions';
 
@@ -56,11 +56,19 @@ function createReplica(maxSessions: number, { tick = 1_000, isRecorded = true } 
       assert(result === expected, `The bank’s result was “${expected}”, but ${name} was told “${result}”.`);
       return result;
     },
-    /** Applies a payment that was executed earlier. */
-    retry(name: string, seq: number, euros: number, expected: string, why: string): void {
+    /**
+     * Applies a payment that was executed earlier.
+     *
+     * @param ifPaid the requirement that a saved result violates, if it isn't the test's own
+     */
+    retry(name: string, seq: number, euros: number, expected: string, why: string, ifPaid?: number): void {
       const { result, count } = apply(name, seq, euros);
       assert(count === 0, `${name}’s payment of €${euros} was executed twice. ${why}`);
-      assert(result === expected, `${name}’s retry got “${result}” instead of “${expected}”. ${why}`);
+      assertRequirement(
+        result.startsWith('paid') ? ifPaid : undefined,
+        result === expected,
+        `${name}’s retry got “${result}” instead of “${expected}”. ${why}`,
+      );
     },
   };
 }
@@ -134,7 +142,7 @@ it(
     // The next test reports an ID that is used twice.
     if (new Set(ids.values()).size < 3) return;
     for (let attempt = 0; attempt < 2; attempt++)
-      retry('Ana', 1, 10, 'rejected', 'The table holds 2 sessions, so Cleo’s must have replaced hers.');
+      retry('Ana', 1, 10, 'rejected', 'The table holds 2 sessions, so Cleo’s must have replaced hers.', 2);
     const { result, count } = apply('Ana', 2, 5);
     assert(count === 0, 'Ana’s session was evicted, but her next payment, of €5, still reached the bank.');
     assert(

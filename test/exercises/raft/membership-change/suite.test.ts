@@ -1,4 +1,4 @@
-import { clearHistory, recordStep } from '#suite';
+import { assertRequirement, clearHistory, failRequirement, recordStep } from '#suite';
 import { assert, expect, it } from 'vitest';
 import { nextConfiguration, type Entry } from '#exercise/raft/membership-change';
 
@@ -59,23 +59,27 @@ function createLeader(initial: string, { hasCommitted = true } = {}) {
   function step(wanted: string): void {
     const next = ask(wanted);
     if (!next)
-      expect.fail(
+      failRequirement(
+        1,
         `Lea is still waiting for ${list(namesOf(wanted))}. The members are ${list(members)}, that configuration is committed, and so is an entry from this term.`,
       );
     const changed = difference(members, next);
     const split = changed.length > 1 && disjointMajorities(members, next);
     if (split)
-      expect.fail(
+      failRequirement(
+        2,
         `Mia and Tom can both get seat 1: ${list(split[0])} is a majority of the old members, and ${list(split[1])} is a majority of the new ones. Each can elect a leader.`,
       );
     if (changed.length > 1)
-      expect.fail(
+      failRequirement(
+        2,
         `Going from ${list(members)} to ${list(next)} changes ${changed.length} servers. Only a single-server change guarantees that the majorities overlap.`,
       );
     if (new Set(next).size < next.length)
       expect.fail(`${list(next)} names a server twice, so its vote would count twice.`);
     if (!difference(members, namesOf(wanted)).includes(changed[0]!))
-      expect.fail(
+      failRequirement(
+        1,
         `Going from ${list(members)} to ${list(next)} gets Lea no closer to ${list(namesOf(wanted))}.`,
       );
     append(`members ${list(next)}`, next);
@@ -97,7 +101,8 @@ function createLeader(initial: string, { hasCommitted = true } = {}) {
         commit();
       }
       const next = ask(wanted);
-      assert(
+      assertRequirement(
+        1,
         !next,
         `The cluster already has the members that Lea wants, but the leader appends ${list(next ?? [])}.`,
       );

@@ -1,5 +1,5 @@
-import { longHistory, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, longHistory, recordStep } from '#suite';
+import { it } from 'vitest';
 import { finishStep, type Entry, type PersistentState } from '#exercise/raft/persist-before-reply';
 
 /** A server whose entries have these terms. Entry n sells seat n. */
@@ -52,13 +52,15 @@ function runStep(before: PersistentState, after: PersistentState): void {
   /** The durable state, followed by the state after each write that isn't synced yet. */
   let possible = [before];
   let [syncs, replies] = [0, 0];
-  let failure: { readonly consequence: string; readonly steps: readonly string[] } | undefined;
+  let failure:
+    | { readonly requirement: number; readonly consequence: string; readonly steps: readonly string[] }
+    | undefined;
 
   /** Keeps the first failure until the step has ended, so that a `catch` in the solution can't hide it. */
-  function report(consequence: string | undefined, disk?: PersistentState): void {
+  function report(requirement: number, consequence: string | undefined, disk?: PersistentState): void {
     if (consequence === undefined || failure) return;
     const crash = disk ? [`POWER FAILURE: the disk has ${describeState(disk)}`] : [];
-    failure = { consequence, steps: [...history, ...crash] };
+    failure = { requirement, consequence, steps: [...history, ...crash] };
   }
 
   function write(call: string, change: (disk: PersistentState) => Partial<PersistentState>): void {
@@ -67,11 +69,12 @@ function runStep(before: PersistentState, after: PersistentState): void {
     possible.push(disk);
     const lost = staying[disk.log.length];
     report(
+      2,
       lost &&
         `Your code deletes the entry for ${lost.command}, although it has the same index and term in \`before\` and \`after\`. If the power fails now, that acknowledged sale is lost.`,
       disk,
     );
-    if (replies > 0) report(findBrokenReply(after, disk), disk);
+    if (replies > 0) report(1, findBrokenReply(after, disk), disk);
   }
 
   finishStep(
@@ -100,17 +103,17 @@ function runStep(before: PersistentState, after: PersistentState): void {
     () => {
       history.push('`sendReplies()`');
       replies++;
-      for (const disk of possible) report(findBrokenReply(after, disk), disk);
+      for (const disk of possible) report(1, findBrokenReply(after, disk), disk);
     },
   );
-  if (replies === 0) report('The server never replies, so the others have to wait for a timeout.');
+  if (replies === 0) report(1, 'The server never replies, so the others have to wait for a timeout.');
   if (replies > 1)
-    report(`The server sends its replies ${replies} times, so a customer gets the same ticket again.`);
+    report(1, `The server sends its replies ${replies} times, so a customer gets the same ticket again.`);
   if (syncs > 0 && describeState(before) === describeState(after) && staying.length === after.log.length)
-    report('The server waits for the disk on every heartbeat, although nothing has changed.');
+    report(3, 'The server waits for the disk on every heartbeat, although nothing has changed.');
   if (failure) {
     failure.steps.forEach(recordStep);
-    expect.fail(failure.consequence);
+    failRequirement(failure.requirement, failure.consequence);
   }
 }
 

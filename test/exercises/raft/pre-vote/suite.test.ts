@@ -1,4 +1,4 @@
-import { clearHistory, recordStep } from '#suite';
+import { assertRequirement, clearHistory, recordStep } from '#suite';
 import { assert, it } from 'vitest';
 import { Server, type PreVote } from '#exercise/raft/pre-vote';
 
@@ -53,11 +53,13 @@ function ask(voter: Server, request: PreVote, now: number, objection?: string): 
   recordStep(
     `At ${now} ms, ${id} ${voteGranted ? 'grants' : 'rejects'} a PreVote for term ${request.term}. It was ${before}, and ${lastHeartbeatAt < 0 ? 'has never had a heartbeat' : `had its last heartbeat at ${lastHeartbeatAt} ms`}`,
   );
-  assert(
+  assertRequirement(
+    1,
     describeServer(voter) === before,
     `A PreVote alone turned ${id} into ${describeServer(voter)}. One server can disrupt the sales without any majority.`,
   );
-  assert(
+  assertRequirement(
+    1,
     voter.lastHeartbeatAt === lastHeartbeatAt,
     `${id} took a PreVote for a heartbeat, so it will reject a needed election.`,
   );
@@ -66,12 +68,14 @@ function ask(voter: Server, request: PreVote, now: number, objection?: string): 
     `${id} is in term ${currentTerm}, but its reply says ${term}, so the sender is misled about the latest term.`,
   );
   if (objection)
-    assert(
+    assertRequirement(
+      2,
       !voteGranted,
       `${id} granted the pre-vote, although ${objection}. The election would stop the sales for nothing.`,
     );
   else
-    assert(
+    assertRequirement(
+      2,
       voteGranted,
       `${id} rejected a server that could win, although it has no leader. The sales can’t resume.`,
     );

@@ -1,7 +1,16 @@
 import { createFakeIo, createStageServer, logWithTerms, runClusterCase } from '#course/harness';
 import { serialize, type Server } from '#course/raft-server';
 import { parseScenario, runScenario } from '#course/sim';
-import { clearHistory, dependentTest, failRun, longHistory, recordStep, rerunSeedHint, seeds } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  dependentTest,
+  failRun,
+  longHistory,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+} from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import { applyCommitted, createRaftNode, onClientRequest, raftNode } from '#exercise/raft/raft-node';
 
@@ -47,7 +56,8 @@ it(
   () => {
     const server = createLeader({ log: logWithTerms(2), commitIndex: 1, lastApplied: 1 });
     const { appendEntries, responses, executed } = send(server, 'add x 5');
-    assert(
+    assertRequirement(
+      responses.length > 0 ? 4 : 3,
       responses.length + executed.length === 0 && server.commitIndex === 1,
       'Ben’s request was executed, answered or committed while only n1 has it. If n1 crashes now, it’s gone.',
     );

@@ -1,5 +1,5 @@
-import { longHistory, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, longHistory, recordStep } from '#suite';
+import { it } from 'vitest';
 import {
   handleAppendEntriesReply,
   initialProgress,
@@ -20,13 +20,14 @@ function leaderWith(terms: readonly number[]) {
   const history: string[] = [];
   let acknowledged = 0;
 
-  function fail(consequence: string): never {
+  function fail(consequence: string, requirement?: number): never {
     history.forEach(recordStep);
-    return expect.fail(consequence);
+    return failRequirement(requirement, consequence);
   }
 
   function check(event: string): void {
     const { nextIndex, matchIndex } = progress;
+    const aboutMatchIndex = history.length === 0 ? 1 : 4;
     history.push(`${event}: \`nextIndex\` is ${nextIndex}, and \`matchIndex\` is ${matchIndex}`);
     if (leader.log.length !== expected.log.length)
       fail(
@@ -39,16 +40,19 @@ function leaderWith(terms: readonly number[]) {
     if (matchIndex > acknowledged)
       fail(
         `The leader counts n1 as having entry ${matchIndex}, which n1 hasn’t acknowledged in this term. It can confirm a payment that no majority has.`,
+        aboutMatchIndex,
       );
     if (matchIndex !== acknowledged)
       fail(
         acknowledged === 0
           ? `Nothing is known to match, but \`matchIndex\` is ${matchIndex} instead of 0.`
           : `n1 has acknowledged entry ${acknowledged}, but \`matchIndex\` is ${matchIndex}. That copy of the payment no longer counts toward a majority.`,
+        aboutMatchIndex,
       );
     if (!(nextIndex > acknowledged))
       fail(
         `\`nextIndex\` is ${nextIndex}, ${acknowledged === 0 ? 'but the first entry has index 1' : `so the leader will resend payments, although n1 has acknowledged all up to entry ${acknowledged}`}.`,
+        acknowledged === 0 ? undefined : 4,
       );
     if (nextIndex > expected.log.length + 1)
       fail(
@@ -92,19 +96,23 @@ function leaderWith(terms: readonly number[]) {
       if (prevLogIndex !== nextIndex - 1)
         fail(
           `The request’s entries belong after index ${nextIndex - 1}, but its \`prevLogIndex\` is ${prevLogIndex}. n1 would check the wrong entry.`,
+          2,
         );
       const ownTerm = log[prevLogIndex - 1]?.term ?? 0;
       if (prevLogTerm !== ownTerm)
         fail(
           `\`prevLogTerm\` is ${prevLogTerm}, but the leader has term ${ownTerm} at index ${prevLogIndex}. n1 would reject the request even if its log matches.`,
+          2,
         );
       if (wrong >= 0)
         fail(
           `n1 would store ${entries[wrong]?.command ?? 'nothing'} at index ${nextIndex + wrong}, where the leader has ${due[wrong]!.command} of term ${due[wrong]!.term}.`,
+          2,
         );
       if (entries.length > due.length)
         fail(
           `n1 would store ${entries[due.length]!.command} at index ${log.length + 1}, past the end of the leader’s log.`,
+          2,
         );
       if (term !== 7)
         fail(`The request carries term ${term}, so n1 can’t tell that it comes from the leader of term 7.`);

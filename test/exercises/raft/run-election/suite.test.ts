@@ -1,5 +1,5 @@
-import { recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, recordStep } from '#suite';
+import { it } from 'vitest';
 import { handleRequestVoteReply, startElection, type Server } from '#exercise/raft/run-election';
 
 /** Drives one server, which starts as a follower, and checks it against the rules after each event. */
@@ -21,9 +21,9 @@ function electionAmong(size: number, term = 1) {
   let votedFor = server.votedFor;
   let voters: Set<string> | null = null;
 
-  function fail(consequence: string): never {
+  function fail(consequence: string, requirement?: number): never {
     history.forEach(recordStep);
-    return expect.fail(consequence);
+    return failRequirement(requirement, consequence);
   }
   const hasWon = () => voters !== null && voters.size > size / 2;
 
@@ -43,6 +43,7 @@ function electionAmong(size: number, term = 1) {
     if (role !== 'leader' && hasWon())
       fail(
         `${id} has ${voters!.size} of ${size} votes in term ${term}, but is a ${role}. Ana still can’t deposit.`,
+        2,
       );
     if (!hasWon() && role !== (voters ? 'candidate' : 'follower'))
       fail(
@@ -55,6 +56,7 @@ function electionAmong(size: number, term = 1) {
         votedFor === null
           ? `${id} hasn’t voted in term ${term}, but \`votedFor\` is ${server.votedFor}. It would reject a candidate that deserves its vote.`
           : `${id} voted for ${votedFor} in term ${term}, but \`votedFor\` is ${server.votedFor}. It can vote again, and elect a second leader.`,
+        votedFor === null ? 4 : 1,
       );
   }
 
@@ -72,10 +74,14 @@ function electionAmong(size: number, term = 1) {
       [term, votedFor, voters] = [term + 1, id, new Set([id])];
       check('The election timer expires');
       if (request?.term !== term)
-        fail(`${id} is in term ${term}, but asks for votes in term ${request?.term}, which can’t elect it.`);
+        fail(
+          `${id} is in term ${term}, but asks for votes in term ${request?.term}, which can’t elect it.`,
+          1,
+        );
       if (request.lastLogIndex !== 7 || request.lastLogTerm !== 1)
         fail(
           `${id}’s log ends with entry 7 of term 1, but its request says entry ${request.lastLogIndex} of term ${request.lastLogTerm}. The voters can’t tell whether it has Ana’s deposit.`,
+          1,
         );
     },
     grant: (from: string, replyTerm = term) => reply(from, replyTerm, true),

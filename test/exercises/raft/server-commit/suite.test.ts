@@ -1,6 +1,14 @@
 import { createStageServer, logWithTerms, runClusterCase, withLaterStages } from '#course/harness';
-import { dependentTest, failRun, recordStep, rerunSeedHint, seeds } from '#suite';
-import { assert, describe, expect, it, type TestContext } from 'vitest';
+import {
+  assertRequirement,
+  dependentTest,
+  failRequirement,
+  failRun,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+} from '#suite';
+import { assert, describe, it, type TestContext } from 'vitest';
 import { advanceCommitIndex, stage3 } from '#exercise/raft/server-commit';
 
 /** Runs the rule on n1, which leads term 3, and checks the result by counting each entry's replicas. */
@@ -27,19 +35,23 @@ function check(terms: number[], matchIndexes: number[], commitIndex = 0): void {
     Number.isInteger(actual) && actual <= terms.length,
     `commitIndex is ${actual}, which isn’t an index in a log of ${terms.length} entries.`,
   );
-  assert(
+  assertRequirement(
+    3,
     actual >= commitIndex,
     `Entry ${commitIndex} was committed, but commitIndex went back to ${actual}.`,
   );
-  assert(
+  assertRequirement(
+    1,
     actual > expected,
     `Ana is still waiting for entry ${expected}, although it’s from the current term and on ${replicas(expected)} of ${size} servers.`,
   );
-  assert(
+  assertRequirement(
+    1,
     replicas(actual) > size / 2,
     `Entry ${actual} was confirmed while it’s on only ${replicas(actual)} of ${size} servers. That isn’t a majority, so a leader without it can be elected.`,
   );
-  expect.fail(
+  failRequirement(
+    2,
     `Entry ${actual}, from term ${terms[actual - 1]}, was confirmed by counting replicas. A server with a later entry at that index can still win an election, and overwrite Ana’s payment.`,
   );
 }

@@ -6,7 +6,15 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { Server } from '#course/raft-server';
-import { clearHistory, dependentTest, failRun, recordStep, rerunSeedHint, seeds } from '#suite';
+import {
+  assertRequirement,
+  clearHistory,
+  dependentTest,
+  failRun,
+  recordStep,
+  rerunSeedHint,
+  seeds,
+} from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import {
   observeTerm,
@@ -90,7 +98,8 @@ it(
         );
       assert(sent.length === 2, `n1 has 2 peers, but sent ${sent.length} requests for votes.`);
       assert(hasReset, 'The election timer has stopped. If this vote is split, n1 will never try again.');
-      assert(
+      assertRequirement(
+        2,
         server.leader === null,
         `n1 still names ${server.leader} as its leader in term ${term}, so it would send Ana to a server that doesn’t lead that term.`,
       );
@@ -152,7 +161,8 @@ it(
       const { server, observe } = createServer(before);
       for (const term of [2, 3]) {
         observe(term);
-        assert(
+        assertRequirement(
+          3,
           server.currentTerm === 3 && server.votedFor === before.votedFor,
           `n1 lost its term or its vote for ${before.votedFor}, so it can vote twice in term 3, and two leaders can win.`,
         );
@@ -197,7 +207,8 @@ it(
       result?.voteGranted && result.term === 4,
       'n2 is the first to ask in term 4, and its log is up to date, but it didn’t get n1’s vote for that term.',
     );
-    assert(
+    assertRequirement(
+      3,
       server.votedFor === 'n2',
       'n1 granted its vote without recording it, so n3 can get it too, and both can win.',
     );
@@ -205,7 +216,8 @@ it(
       hasReset,
       'n1 voted for n2 but left its timer running, so it can start a rival election before n2 has won.',
     );
-    assert(
+    assertRequirement(
+      2,
       server.leader === null,
       `n1 would send Ana to ${server.leader}, but it has only voted in term 4, and doesn’t know who wins.`,
     );
@@ -236,7 +248,8 @@ it(
         result?.voteGranted === false,
         'n3 must be rejected, or it can win with a second vote or an outdated log.',
       );
-      assert(
+      assertRequirement(
+        3,
         server.votedFor === votedFor,
         `n1 rejected n3, yet its recorded vote is now for ${server.votedFor ?? 'nobody'} instead of ${votedFor ?? 'nobody'}.`,
       );
@@ -252,7 +265,8 @@ it(
     for (const before of [follower, candidate, leader]) {
       const { server, requestVote } = createServer(before);
       requestVote('n2', 3, 2);
-      assert(
+      assertRequirement(
+        3,
         server.role === before.role && server.leader === (before.leader ?? null),
         'n2 only asked for a vote in n1’s own term, but that changed n1’s role or leader.',
       );
@@ -282,7 +296,7 @@ it(
         server.leader === 'n2',
         `n1 would send Ana to ${server.leader ?? 'any server'}, although it has just heard from the leader, n2.`,
       );
-      assert(hasReset, 'n1 left its timer running, so it will depose a leader that works.');
+      assertRequirement(4, hasReset, 'n1 left its timer running, so it will depose a leader that works.');
       assert(
         term > 3 || server.votedFor === before.votedFor,
         `n1 took back its vote for ${before.votedFor}, so it can vote twice in term 3.`,
@@ -307,7 +321,11 @@ it(
         server.role === before.role && server.leader === (before.leader ?? null),
         'n2’s term is over, but its heartbeat changed n1’s role or leader. Ana can be sent to a server that can’t commit her payment.',
       );
-      assert(!hasReset, 'n2’s term is over, but its heartbeats keep n1 from starting an election.');
+      assertRequirement(
+        4,
+        !hasReset,
+        'n2’s term is over, but its heartbeats keep n1 from starting an election.',
+      );
     }
   },
 );

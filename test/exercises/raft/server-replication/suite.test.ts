@@ -6,7 +6,7 @@ import {
   withLaterStages,
 } from '#course/harness';
 import type { AppendEntriesReply, Entry, Io, Server } from '#course/raft-server';
-import { dependentTest, failRun, recordStep, rerunSeedHint, seeds } from '#suite';
+import { assertRequirement, dependentTest, failRun, recordStep, rerunSeedHint, seeds } from '#suite';
 import { assert, describe, it, type TestContext } from 'vitest';
 import {
   onAppendEntriesReply,
@@ -93,7 +93,8 @@ function checkRound({ to, sent, hasReset }: ReturnType<ReturnType<typeof createL
       `${follower} received nothing from the leader, so its election timer keeps running.`,
     );
   assert(sent.length === 2, `n1 has 2 followers, but sent ${sent.length} requests.`);
-  assert(
+  assertRequirement(
+    2,
     hasReset,
     'The heartbeat timer isn’t running, so n1 will fall silent and its followers will depose it.',
   );
@@ -175,7 +176,8 @@ it(
       `n3’s log ends at entry 1, but n1 continued after entry ${to('n3')[0]?.prevLogIndex}, so n3 will reject that too.`,
     );
     assert(to('n2').length === 0, 'n3’s rejection caused a request to n2, which hadn’t rejected anything.');
-    assert(
+    assertRequirement(
+      2,
       !hasReset,
       'n3’s rejection postponed the next heartbeat. While n3 keeps rejecting, n2 might not get one.',
     );
@@ -214,7 +216,8 @@ it(
       sent.every(({ leaderCommit }) => leaderCommit > 3) && acknowledge('n2', last).sent.length === 0,
       'n2 is up to date, but its reply caused another request. That one gets a reply too, and so on forever.',
     );
-    assert(
+    assertRequirement(
+      2,
       !hasReset,
       'n2’s reply postponed the next heartbeat. While n2 keeps replying, n3 might not get one.',
     );

@@ -1,5 +1,5 @@
-import { longHistory, recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, longHistory, recordStep } from '#suite';
+import { it } from 'vitest';
 import { GapDetector } from '#exercise/total-ordering/gap-detection';
 
 /** A number is the arrival of that message. */
@@ -11,9 +11,9 @@ function checkRequests(inputs: readonly Input[]): void {
   const arrived = new Set<number>();
   // Recorded only after a failure, because a test can check many replicas.
   const steps: string[] = [];
-  function fail(sentence: string): never {
+  function fail(sentence: string, requirement?: number): never {
     for (const step of steps) recordStep(step);
-    expect.fail(sentence);
+    failRequirement(requirement, sentence);
   }
 
   let known = 0;
@@ -42,10 +42,10 @@ function checkRequests(inputs: readonly Input[]): void {
     for (const sequence of requested) {
       if (sequence < 1 || sequence > known)
         fail(`The replica requested message ${sequence}, but nothing shows that there is one.`);
-      if (arrived.has(sequence)) fail(`The replica requested message ${sequence}, which it already has.`);
-      if (sent.has(sequence)) fail(`The replica requested message ${sequence} twice in one call.`);
+      if (arrived.has(sequence)) fail(`The replica requested message ${sequence}, which it already has.`, 4);
+      if (sent.has(sequence)) fail(`The replica requested message ${sequence} twice in one call.`, 2);
       if (input !== 'timer' && sequence <= knownBefore)
-        fail(`The replica requested message ${sequence} again, without waiting for its timer.`);
+        fail(`The replica requested message ${sequence} again, without waiting for its timer.`, 2);
       sent.add(sequence);
     }
     for (let sequence = input === 'timer' ? 1 : knownBefore + 1; sequence <= known; sequence++)
@@ -54,6 +54,7 @@ function checkRequests(inputs: readonly Input[]): void {
           input === 'timer'
             ? `Message ${sequence} is still missing, but the replica didn’t request it when its timer fired.`
             : `\`${call}\` shows that message ${sequence} is missing, but the replica didn’t request it.`,
+          input === 'timer' ? 3 : 1,
         );
   }
 }

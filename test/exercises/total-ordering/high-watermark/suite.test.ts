@@ -1,5 +1,5 @@
-import { recordStep } from '#suite';
-import { expect, it } from 'vitest';
+import { failRequirement, recordStep } from '#suite';
+import { it } from 'vitest';
 import { PartitionLeader } from '#exercise/total-ordering/high-watermark';
 
 type Input =
@@ -22,9 +22,9 @@ function checkReads(inputs: readonly Input[]): void {
   let committed = 0;
   // Recorded only after a failure, because a test can check many leaders.
   const steps: string[] = [];
-  function fail(sentence: string): never {
+  function fail(sentence: string, requirement?: number): never {
     for (const step of steps) recordStep(step);
-    expect.fail(sentence);
+    failRequirement(requirement, sentence);
   }
   const endOf = (broker: string) => (broker === 'b1' ? log.length : (ends.get(broker) ?? 0));
   const brokerWithout = (offset: number) => isr.find((broker) => endOf(broker) <= offset);
@@ -47,6 +47,7 @@ function checkReads(inputs: readonly Input[]): void {
         brokerWithout(unsafe)
           ? `The consumer read offset ${unsafe}, which ${brokerWithout(unsafe)} doesn’t have. If it becomes the leader, that record is gone.`
           : `The consumer read offset ${unsafe}, although b1 is the only in-sync replica. If its disk fails, that record can be lost.`,
+        brokerWithout(unsafe) ? undefined : 3,
       );
     const hidden = from + offsets.length;
     if (hidden < committed)
@@ -54,6 +55,7 @@ function checkReads(inputs: readonly Input[]): void {
         isr.length < 2 || brokerWithout(hidden)
           ? `The consumer can’t read offset ${hidden}, which became readable earlier, when every in-sync replica had it.`
           : `The consumer can’t read offset ${hidden}, although every in-sync replica (${isr.join(', ')}) has it.`,
+        isr.length < 2 || brokerWithout(hidden) ? 4 : undefined,
       );
   }
 
