@@ -99,20 +99,22 @@ else showTeam(positionals);
 /** Grades first, because files may have changed since the last `npm test`. Unchanged files have cached verdicts. */
 async function showProgress(): Promise<void> {
   const { grade } = await import('./grade.ts');
-  const { allVerdicts, problems } = await grade({});
+  const { allVerdicts, solved, statusNotes, problems } = await grade({ keepsSolved: true });
   const chapters = readEnabledCatalogue(repoRoot, findBrokenExercises(repoRoot));
-  console.log(progressSummary(chapters, allVerdicts, terminalWidth(), repoRoot));
+  console.log(progressSummary(chapters, allVerdicts, solved, terminalWidth(), repoRoot));
+  statusNotes.forEach(printLine);
   for (const problem of problems) printWarning(`\n${problem}`);
 }
 
 /** Grades first, like `showProgress`. An export can be the only backup, so a failure to grade doesn't prevent it. */
 async function exportTo(chosenFile: string | undefined): Promise<void> {
-  if (values.name !== undefined) recordLearnerName(repoRoot, values.name.trim());
   await import('./grade.ts')
-    .then(({ grade }) => grade({}))
+    .then(async ({ grade }) => (await grade({})).statusNotes.forEach(printWarning))
     .catch((error: Error) =>
       printWarning(`Grading failed, so the file has the results of the last npm test. ${error.message}`),
     );
+  // Not earlier, because an open page records its own name again.
+  if (values.name !== undefined) recordLearnerName(repoRoot, values.name.trim());
   const progress = exportProgressFromDisk(repoRoot);
   const file = chosenFile ?? progressFileName(progress);
   const text = `${JSON.stringify(progress, null, 2)}\n`;

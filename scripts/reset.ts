@@ -72,7 +72,9 @@ for (const id of exercises) {
   changed++;
   if (result.kind === 'replaced') {
     printLine(`Your previous code is saved as ${result.backup}.`);
-    printLine(`${pathOf(id)} was reset to the starter code.`);
+    printLine(
+      `${pathOf(id)} was reset to the starter code${result.wasSolved ? ', so it’s no longer solved' : ''}.`,
+    );
   } else printLine(`Created ${pathOf(id)}.`);
 }
 if (all && changed === 0) printLine('All exercises already contain the starter code.');

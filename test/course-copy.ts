@@ -22,11 +22,19 @@ export async function copyCourse() {
   for (const name of [...copied, ...rootFiles])
     await cp(`${repoRoot}/${name}`, `${root}/${name}`, { recursive: true, filter });
   symlinkSync(`${repoRoot}/node_modules`, `${root}/node_modules`, 'junction');
+  const commands: RunningCommand[] = [];
   return {
     root,
-    remove: () => rmSync(root, { recursive: true, force: true, maxRetries: 10 }),
+    /** Also ends the commands that are still running. */
+    async remove(): Promise<void> {
+      await Promise.all(commands.map((command) => command.stop()));
+      rmSync(root, { recursive: true, force: true, maxRetries: 10 });
+    },
     /** Runs Node in the copy. */
-    run: (args: readonly string[], env: NodeJS.ProcessEnv = {}) => runNode(args, root, env),
+    run(args: readonly string[], env: NodeJS.ProcessEnv = {}): RunningCommand {
+      commands.push(runNode(args, root, env));
+      return commands.at(-1)!;
+    },
   };
 }
 

@@ -67,11 +67,8 @@ describe('an optional exercise', () => {
       .map((each) => ({ ...each, tests: 1, lesson: '' }));
     const progress = exercises.map(({ id }) => ({
       exercise: id,
-      passed: 1,
-      total: 1,
-      ...(id === project
-        ? { outcome: 'failed' as const, touchedAt: 2 }
-        : { outcome: 'solved' as const, touchedAt: 1 }),
+      status: { kind: id === project ? 'in-progress' : 'solved' } as const,
+      touchedAt: id === project ? 2 : 1,
     }));
     expect(suggestNextStep(buildProgressOverview([{ id: '', title: '', exercises }], progress))).toEqual({
       kind: 'done',
@@ -92,7 +89,7 @@ describe('the step at which a learner continues the core module', () => {
   /** @param opened a lesson that was opened after the exercises were solved */
   function suggest(solved: readonly string[], opened?: string, isReviewed = false) {
     const progress = solved.map(
-      (exercise, touchedAt) => ({ exercise, outcome: 'solved', passed: 1, total: 1, touchedAt }) as const,
+      (exercise, touchedAt) => ({ exercise, status: { kind: 'solved' }, touchedAt }) as const,
     );
     const lesson = opened === undefined ? undefined : { title: '', path: opened, openedAt: solved.length };
     return suggestCoreStep(steps, buildProgressOverview(chapters, progress), lesson, isReviewed).path;

@@ -60,7 +60,7 @@ describe('a solution from before its suite got stricter', () => {
     mkdirSync(dirname(`${disk}/exercises/${id}.ts`), { recursive: true });
     writeFileSync(`${disk}/exercises/${id}.ts`, answer);
   }
-  const npmTest = (result = verdict) => recordVerdicts(disk, [result]).get(id)?.solvedBefore;
+  const npmTest = (result = verdict) => recordVerdicts(disk, [result]).solved.get(id)?.solvedBefore;
 
   function openPage() {
     const progress = createProgressStore(createVersionedStore(memoryStorage()));
@@ -120,7 +120,7 @@ describe('a solution from before its suite got stricter', () => {
       if (when === 'after') page.check();
       page.importProgress(file);
       expect([page.check(), page.check(), page.check()]).toEqual(Array(3).fill('earlier-suite'));
-      expect(page.readProgress()[0]!.outcome).toBe('solved');
+      expect(page.readProgress()[0]!.status.kind).toBe('solved');
     });
 
     it('stays solved on the command line after the page has checked it', () => {

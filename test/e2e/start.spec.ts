@@ -15,19 +15,10 @@ import {
   replaceCode,
   solve,
 } from './support/actions.ts';
-import { test as base, expect, rendered, smoke } from './support/fixtures.ts';
-import { createLocalCourse, type LocalCourse } from './support/local-course.ts';
+import { expect, rendered, smoke } from './support/fixtures.ts';
+import { test, type LocalCourse } from './support/local-course.ts';
 import { consoleOutput, continueReading, liveExample, workspace } from './support/locators.ts';
 import { basePath, buildFolder, exercisePath } from './support/paths.ts';
-
-const test = base.extend<{ course: LocalCourse }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright requires a destructuring pattern here.
-  course: async ({}, use) => {
-    const course = await createLocalCourse();
-    await use(course);
-    await course.remove();
-  },
-});
 
 const id = coreExercises[0]!;
 const solution = readReferenceSolution(id, repoRoot);
@@ -103,17 +94,13 @@ test('a browser that arrives during a build continues by itself, whatever is in 
   rmSync(`${course.root}/exercises/${id}.ts`);
   mkdirSync(`${course.root}/exercises/${id}.ts`);
   const server = course.run(script('start', '--no-open', '--port', `${course.port}`));
-  try {
-    await server.printed('Building');
-    await page.goto(`${course.url}guide/#updating-the-course`);
-    await expect(page.getByRole('status')).toContainText('will continue by itself');
-    await server.printed('Ctrl+C');
-    await expect(page.getByText('This sentence is new.')).toBeAttached();
-    await hydrate(page);
-    await expect(page.locator('#updating-the-course')).toBeInViewport();
-  } finally {
-    await server.stop();
-  }
+  await server.printed('Building');
+  await page.goto(`${course.url}guide/#updating-the-course`);
+  await expect(page.getByRole('status')).toContainText('will continue by itself');
+  await server.printed('Ctrl+C');
+  await expect(page.getByText('This sentence is new.')).toBeAttached();
+  await hydrate(page);
+  await expect(page.locator('#updating-the-course')).toBeInViewport();
 });
 
 test('npm run dev shows a saved lesson, syncs files, and asks for a restart after new settings', async ({
@@ -122,33 +109,29 @@ test('npm run dev shows a saved lesson, syncs files, and asks for a restart afte
 }) => {
   const docusaurus = 'node_modules/@docusaurus/core/bin/docusaurus.mjs';
   const server = course.run([docusaurus, 'start', '--no-open', '--port', `${course.port}`]);
-  try {
-    await server.printed('compiled');
-    // A removed chunk gives the open page two copies of a React context, which crashes it only with unlucky timing.
-    const removedChunksByUpdate: string[][] = [];
-    await page.route('**/*.hot-update.json', async (route) => {
-      const response = await route.fetch();
-      if (response.ok()) removedChunksByUpdate.push(((await response.json()) as { r: string[] }).r);
-      await route.fulfill({ response });
-    });
-    await page.goto(`${course.url}core-module/`);
-    await expect(page.getByRole('link', { name: /^Begin/ })).toBeVisible();
-    await page.unrouteAll({ behavior: 'ignoreErrors' });
-    expect(removedChunksByUpdate).not.toHaveLength(0);
-    expect(removedChunksByUpdate.flat()).toEqual([]);
+  await server.printed('compiled');
+  // A removed chunk gives the open page two copies of a React context, which crashes it only with unlucky timing.
+  const removedChunksByUpdate: string[][] = [];
+  await page.route('**/*.hot-update.json', async (route) => {
+    const response = await route.fetch();
+    if (response.ok()) removedChunksByUpdate.push(((await response.json()) as { r: string[] }).r);
+    await route.fulfill({ response });
+  });
+  await page.goto(`${course.url}core-module/`);
+  await expect(page.getByRole('link', { name: /^Begin/ })).toBeVisible();
+  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  expect(removedChunksByUpdate).not.toHaveLength(0);
+  expect(removedChunksByUpdate.flat()).toEqual([]);
 
-    appendFileSync(`${course.root}/docs/core-module/index.mdx`, '\nThis sentence is new.\n');
-    await expect(page.getByText('This sentence is new.')).toBeAttached();
+  appendFileSync(`${course.root}/docs/core-module/index.mdx`, '\nThis sentence is new.\n');
+  await expect(page.getByText('This sentence is new.')).toBeAttached();
 
-    await page.goto(course.url + exercisePath(id));
-    await replaceCode(await loadEditor(workspace(page)), '// typed\n');
-    await expect.poll(() => fileIn(course)).toBe('// typed\n');
+  await page.goto(course.url + exercisePath(id));
+  await replaceCode(await loadEditor(workspace(page)), '// typed\n');
+  await expect.poll(() => fileIn(course)).toBe('// typed\n');
 
-    const settings = `${course.root}/docs/course.json`;
-    writeFileSync(settings, JSON.stringify({ ...JSON.parse(readText(settings)), title: 'Another title' }));
-    await page.goto('about:blank');
-    await server.printed('stop npm run dev and start it again');
-  } finally {
-    await server.stop();
-  }
+  const settings = `${course.root}/docs/course.json`;
+  writeFileSync(settings, JSON.stringify({ ...JSON.parse(readText(settings)), title: 'Another title' }));
+  await page.goto('about:blank');
+  await server.printed('stop npm run dev and start it again');
 });

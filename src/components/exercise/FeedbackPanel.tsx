@@ -29,6 +29,8 @@ interface FeedbackPanelProps {
   readonly reward: ReactNode;
   /** Whether the code has changed since this feedback. The panel is then grayed out. */
   readonly isStale: boolean;
+  /** Whether the learner asked for this feedback, or hasn't typed yet. */
+  readonly isChecked: boolean;
   /** A one-sentence summary of the verdict. */
   readonly summary: string | undefined;
   /** A message that isn't about the code, for example that the tests have changed since the verdict. */
@@ -64,7 +66,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   } = runFeedback ?? feedback;
   const isStale = runFeedback ? run?.drawn?.isStale : props.isStale;
   const isSolved = feedback.status === 'solved';
-  const content = useFitPaneToContent(isSolved);
+  const content = useFitPaneToContent(isSolved, props.isChecked);
   const showsViolation = showsRun && run?.drawn?.violation !== undefined;
   useLayoutEffect(() => {
     // The diagram of a violation scrolls to its ✗ instead.

@@ -10,28 +10,36 @@ const figures = 'table';
  * only grows, so the pane doesn't jump back and forth while the learner types.
  *
  * @param resetKey when it changes, the pane can shrink again
+ * @param isChecked false while the learner may be typing
  * @returns a ref for the element that wraps the content of the pane's scrolling part
  */
-export function useFitPaneToContent(resetKey: unknown) {
+export function useFitPaneToContent(resetKey: unknown, isChecked: boolean) {
   const content = useRef<HTMLDivElement>(null);
+  const needed = useRef(0);
+  useEffect(() => void (needed.current = 0), [resetKey]);
   useEffect(() => {
     const wrapper = content.current!;
     const scroller = wrapper.parentElement!;
     const pane = wrapper.closest('section')!;
-    let needed = 0;
-    let width = 0;
+    let width = pane.offsetWidth;
     let frame = 0;
     const measure = () => {
-      if (pane.offsetWidth !== width) [needed, width] = [0, pane.offsetWidth];
-      // In one column, the pane takes its room from the editor, so it doesn't grow for a figure.
-      const parts = matchMedia('(max-width: 1023px)').matches ? texts : `${texts}, ${figures}`;
+      if (pane.offsetWidth !== width) [needed.current, width] = [0, pane.offsetWidth];
+      // In one column, the pane takes its room from the editor, so it changes neither during typing nor for a figure.
+      const isOneColumn = matchMedia('(max-width: 1023px)').matches;
+      if (isOneColumn && !isChecked && document.activeElement?.closest('[role="textbox"]')) return;
+      const parts = isOneColumn ? texts : `${texts}, ${figures}`;
       const { top } = wrapper.getBoundingClientRect();
       for (const part of wrapper.querySelectorAll(parts)) {
         const { bottom, height } = part.getBoundingClientRect();
         if (height > 0)
-          needed = Math.max(needed, pane.scrollHeight - scroller.clientHeight + Math.ceil(bottom - top) + 3);
+          needed.current = Math.max(
+            needed.current,
+            pane.scrollHeight - scroller.clientHeight + Math.ceil(bottom - top) + 3,
+          );
       }
-      if (needed > 0) pane.closest('main')?.style.setProperty('--result-needed', `${needed}px`);
+      if (needed.current > 0)
+        pane.closest('main')?.style.setProperty('--result-needed', `${needed.current}px`);
       else pane.closest('main')?.style.removeProperty('--result-needed');
     };
     // Resizing inside the observer's own callback would report a ResizeObserver loop.
@@ -45,6 +53,6 @@ export function useFitPaneToContent(resetKey: unknown) {
       observer.disconnect();
       cancelAnimationFrame(frame);
     };
-  }, [resetKey]);
+  }, [resetKey, isChecked]);
   return content;
 }

@@ -5,12 +5,6 @@ import { flushSync } from 'react-dom';
 import { registerShortcutActions } from '../ui/Shortcuts/shortcut-target-registry.ts';
 import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts';
 
-export const workspaceTabs: readonly { readonly id: WorkspaceColumn; readonly name: string }[] = [
-  { id: 'task', name: 'Task' },
-  { id: 'lesson', name: 'Lesson' },
-  { id: 'code', name: 'Code' },
-];
-
 interface ShortcutTargets {
   readonly onHistory: () => void;
   readonly onCloseRun: () => void;

@@ -4,8 +4,8 @@ import {
   describeExerciseStatus,
   type ChapterOverview,
   type ExerciseOverview,
-  type ExerciseCompletionStatus,
 } from '../../features/course/progress-overview.ts';
+import type { ExerciseStatus } from '../../features/progress/stored-verdict.ts';
 import { RelativeTime } from '../ui/RelativeTime.tsx';
 import { OptionalLabel } from './OptionalLabel.tsx';
 import styles from './Progress.module.css';
@@ -22,7 +22,7 @@ export const ChapterExerciseList = ({ chapter, now }: { chapter: ChapterOverview
   </section>
 );
 
-const marks: Record<ExerciseCompletionStatus['kind'], string> = {
+const marks: Record<ExerciseStatus['kind'], string> = {
   'not-started': '○',
   'in-progress': '◐',
   solved: '✓',

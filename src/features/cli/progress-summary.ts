@@ -12,12 +12,14 @@ import { readSavedPath } from './saved-path.ts';
 export function progressSummary(
   chapters: readonly CatalogueChapter[],
   verdicts: readonly Verdict[],
+  solvedIds: ReadonlySet<ExerciseId>,
   columns: number,
   root: string,
 ): string {
   const outcomes = new Map(verdicts.map(({ exercise, outcome }) => [exercise, outcome]));
-  const isSolved = (id: ExerciseId) => outcomes.get(id) === 'solved';
-  const isStarted = (id: ExerciseId) => outcomes.get(id) === 'failed' || outcomes.get(id) === 'in-progress';
+  const isSolved = (id: ExerciseId) => solvedIds.has(id);
+  const isStarted = (id: ExerciseId) =>
+    !isSolved(id) && ['failed', 'in-progress'].includes(outcomes.get(id)!);
   const titleWidth = Math.max('Whole course'.length, ...chapters.map(({ title }) => title.length));
   const barWidth = Math.min(20, columns - titleWidth - '    00 of 00 solved, 00 started'.length);
 

@@ -4,6 +4,17 @@ import type { ExerciseId, Verdict } from '../../grading/verdict/verdict.ts';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { revealedHintsForTest, testNameForNextHint } from '../exercise/hints.ts';
 
+const hintsPath = (root: string) => `${root}/.lockstep/hints.json`;
+
+/** For each exercise, the test name of each revealed hint, as `testNameForNextHint` expects them. */
+const readRevealed = (root: string): Record<ExerciseId, readonly string[]> =>
+  JSON.parse(readCached(hintsPath(root)) ?? '{}');
+
+export function forgetRevealedHints(root: string, id: ExerciseId): void {
+  const { [id]: forgotten, ...others } = readRevealed(root);
+  if (forgotten) writeCached(hintsPath(root), JSON.stringify(others));
+}
+
 /**
  * The hints revealed in the terminal so far, for the first failed test, or else for those that are still to do.
  * They're stored in `.lockstep/hints.json`.
@@ -20,9 +31,7 @@ export function loadRevealedHints(
     return revealNext ? { unavailableReason: 'No test has failed, so there’s no hint to show.' } : {};
   if (!didSolutionRun(verdict))
     return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
-  const path = `${root}/.lockstep/hints.json`;
-  /** For each exercise, the test name of each revealed hint, as `testNameForNextHint` expects them. */
-  const revealed: Record<ExerciseId, readonly string[]> = JSON.parse(readCached(path) ?? '{}');
+  const revealed = readRevealed(root);
   const before = revealed[verdict.exercise] ?? [];
   // Only the first failure is explained. Another test's hint would be about a problem that the learner hasn't seen yet.
   const failed = verdict.tests.find(({ failure }) => failure);
@@ -30,7 +39,8 @@ export function loadRevealedHints(
   const openHints = Object.fromEntries(openTests.map(({ name }) => [name, hints[name] ?? []]));
   const next = revealNext ? testNameForNextHint(openHints, verdict.tests, before) : undefined;
   const shown = next === undefined ? before : [...before, next];
-  if (next !== undefined) writeCached(path, JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
+  if (next !== undefined)
+    writeCached(hintsPath(root), JSON.stringify({ ...revealed, [verdict.exercise]: shown }));
   return {
     hints: openTests
       .map(({ name }) => ({ test: name, texts: revealedHintsForTest(hints, name, shown) }))

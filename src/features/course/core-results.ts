@@ -9,7 +9,7 @@ import {
   type ProgressFile,
   type SavedWork,
 } from '../progress/progress-file.ts';
-import { isSolved } from '../progress/stored-verdict.ts';
+import { exerciseStatus, isSolved } from '../progress/stored-verdict.ts';
 import { coreExercises, coreParts } from './core-module.ts';
 import { coreReviewCards, coreReviewResult, describeReviewScore } from './core-review.ts';
 
@@ -140,13 +140,13 @@ export function teamResults(
   return { tables: tables.filter(({ rows }) => team.length > 0 && rows.length > 0), problems };
 }
 
-/** Work is in progress if it's unchecked, or if its remaining tests are still to do. */
+/** Work is in progress if its current code hasn't been tested, or if its remaining tests are still to do. */
 const statuses = ['Solved', 'Failing', 'In progress', 'Not started'] as const;
 
 function statusOf(work: SavedWork | undefined): (typeof statuses)[number] {
-  if (isSolved(work?.graded)) return 'Solved';
-  if (!work?.versions.some(({ label }) => label !== 'original')) return 'Not started';
-  return work.graded?.verdict.outcome === 'failed' ? 'Failing' : 'In progress';
+  const { kind, verdict } = exerciseStatus(work?.versions.at(-1), work?.graded);
+  if (kind !== 'in-progress') return kind === 'solved' ? 'Solved' : 'Not started';
+  return verdict?.outcome === 'failed' ? 'Failing' : 'In progress';
 }
 
 /** How many people have each status, and the test that most of them fail. In a tie, it's the suite's earlier one. */

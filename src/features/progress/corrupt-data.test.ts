@@ -37,13 +37,17 @@ function work() {
   progress.savePrediction('c/l', 'q', 'yes');
   const failure = { kind: 'wrong', name: 'AssertionError', message: 'No.', line: 1, column: 2 } as const;
   const differences = [{ at: 'x', expected: '1', received: '2' }];
-  progress.saveVerdict(id, {
-    ...verdictFromTests(id, [
-      { name: 'one', state: 'failed', failure: { ...failure, differences }, printed: ['x'] },
-      { name: 'two', state: 'todo', todo: 'write it' },
-    ]),
-    fallbacks: [{ exercise: 'c/f', reason: 'not written' }],
-  });
+  progress.saveVerdict(
+    id,
+    {
+      ...verdictFromTests(id, [
+        { name: 'one', state: 'failed', failure: { ...failure, differences }, printed: ['x'] },
+        { name: 'two', state: 'todo', todo: 'write it' },
+      ]),
+      fallbacks: [{ exercise: 'c/f', reason: 'not written' }],
+    },
+    { solution: '' },
+  );
   return { ...progress.exportProgress(), reviews: { [`${id}#1`]: [{ right: true, at: now }] } };
 }
 

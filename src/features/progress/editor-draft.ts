@@ -1,6 +1,6 @@
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import type { GradedCodeAndSuite } from './stored-verdict.ts';
+import type { GradedRun } from './stored-verdict.ts';
 import type { SaveStatus } from './history-eviction.ts';
 import { progressStore, type ProgressStore } from './progress-store.ts';
 import type { CodeHistoryKey } from './read-progress.ts';
@@ -217,8 +217,8 @@ export function createDraft(
     },
 
     /** Stores the verdict on an exercise, and reports if that fails. */
-    saveVerdict: (verdict: Verdict, by?: GradedCodeAndSuite): void =>
-      show(text, { saved: progress.saveVerdict(subject.slice(subject.indexOf(':') + 1), verdict, by) }),
+    saveVerdict: (verdict: Verdict, run: GradedRun): void =>
+      show(text, { saved: progress.saveVerdict(subject.slice(subject.indexOf(':') + 1), verdict, run) }),
 
     replace: (files: SourceFiles): void => replace(files, { label: 'edited' }, 'restored'),
 

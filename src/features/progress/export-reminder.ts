@@ -11,8 +11,8 @@ export const isExportDue = (): boolean =>
   progressReader()
     .readProgress()
     .filter(
-      ({ outcome, touchedAt }) =>
-        outcome === 'solved' && touchedAt > Number(sharedVersionedStore().readPlain(exportedAt)),
+      ({ status, touchedAt }) =>
+        status.kind === 'solved' && touchedAt > Number(sharedVersionedStore().readPlain(exportedAt)),
     ).length > maxUnexported;
 
 export const recordExportTime = (): void => sharedVersionedStore().writePlain(exportedAt, String(Date.now()));

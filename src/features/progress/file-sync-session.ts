@@ -2,7 +2,7 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { findLocalServer, type LocalServerInfo } from './local-server-info.ts';
 import { createFileClient } from './file-sync-client.ts';
 import { pullFile, startFileSync, type FileSyncState } from './file-sync.ts';
-import { sharedVersionedStore } from './read-progress.ts';
+import { progressReader, sharedVersionedStore } from './read-progress.ts';
 
 let client: ReturnType<typeof createFileClient> | undefined;
 
@@ -40,6 +40,18 @@ export async function pushFiles(ids: readonly ExerciseId[]): Promise<void> {
   );
 }
 
+const lockName = ({ place }: LocalServerInfo, id: ExerciseId) => `disk:${place}:${id}`;
+
+/** Syncs these exercises once, in both directions. It leaves out those whose own page is syncing them. */
+export async function syncClosedFiles(ids: readonly ExerciseId[]): Promise<void> {
+  if (ids.length === 0) return;
+  // There are no locks if storage is blocked.
+  const { held = [] } = await navigator.locks.query().catch(() => ({ held: [] }));
+  const closed = ids.filter((id) => !held.some(({ name }) => name === lockName(findLocalServer()!, id)));
+  await pullFiles(closed);
+  await pushFiles(closed.filter((id) => progressReader().newest(`exercise:${id}`)?.file?.unsent));
+}
+
 /**
  * Syncs an exercise with its file until `signal` aborts. A Web Lock elects one visible tab to do it, and that
  * tab broadcasts the status to the others. Hidden tabs don't sync, because a browser opens only six
@@ -51,7 +63,7 @@ export async function runFileSyncSession(
   onState: (state: FileSyncState) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const name = `disk:${server.place}:${exercise.id}`;
+  const name = lockName(server, exercise.id);
   const channel = new BroadcastChannel(name);
   channel.onmessage = ({ data }: MessageEvent<FileSyncState>) => onState(data);
   const options = {

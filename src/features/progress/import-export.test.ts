@@ -21,7 +21,7 @@ function keepWorking(storage: KeyValueStorage): void {
   for (let edit = 0; edit < 40; edit++) {
     progress.save('exercise:c/e', stub, { '/e.ts': `edit ${edit}` }, { label: 'run' });
     progress.save('example:c/l#e.ts', stub, { '/e.ts': `edit ${edit}` }, { label: 'run' });
-    progress.saveVerdict('c/e', solved('c/e'));
+    progress.saveVerdict('c/e', solved('c/e'), { solution: '' });
     progress.savePrediction('c/l', 'q', `answer ${edit}`);
   }
 }
@@ -109,7 +109,7 @@ describe('code for an exercise or example that no longer exists', () => {
     for (const subject of ['exercise:c/removed', 'example:c/removed#e.ts'] as const)
       for (const text of ['first', 'second'])
         progress.save(subject, stub, { '/e.ts': text }, { label: 'run' });
-    progress.saveVerdict('c/removed', solved('c/removed'));
+    progress.saveVerdict('c/removed', solved('c/removed'), { solution: '' });
     return storage;
   }
 

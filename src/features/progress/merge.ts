@@ -1,4 +1,11 @@
-import { wasSolvedByCode, isSolved, hashOfText, type StoredVerdict } from './stored-verdict.ts';
+import {
+  wasSolvedByCode,
+  isReset,
+  isSolved,
+  isStub,
+  hashOfText,
+  type StoredVerdict,
+} from './stored-verdict.ts';
 import type { ProgressData, ReviewAttempt, SavedWork, UnreadableRecord } from './progress-file.ts';
 import { sameFiles } from './same-files.ts';
 import { asProtected, compactHistory, type CodeVersion } from './code-versions.ts';
@@ -40,7 +47,9 @@ function mergeReviews(
 function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
   const versions = mergeVersions(mine.versions, theirs.versions);
   const newer = newerVerdict(mine.graded, theirs.graded);
-  const losesSolvedMark = !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
+  const staysReset = isReset(newer) && isStub(versions.at(-1));
+  const losesSolvedMark =
+    !staysReset && !isSolved(newer) && (isSolved(mine.graded) || isSolved(theirs.graded));
   const graded: StoredVerdict | undefined = losesSolvedMark
     ? newer === mine.graded
       ? withSolvedMark(mine, theirs)

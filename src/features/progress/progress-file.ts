@@ -222,6 +222,8 @@ const graded = object({
   suite: maybe(text),
   codeHash: maybe(text),
   solvedBefore: maybe(oneOf('other-code', 'earlier-suite')),
+  solvedAt: maybe(count),
+  unsolved: maybe(object({ at: count, by: oneOf('reset', 'test') })),
 }) satisfies v.GenericSchema<unknown, StoredVerdict>;
 
 const versionFields = {

@@ -67,16 +67,14 @@ describe('the progress store', () => {
     const time = { now: 1 };
     const progress = open(memoryStorage(), time);
     progress.save(subject, stub, files('x'), edited);
-    progress.saveVerdict(id, verdict(1));
+    progress.saveVerdict(id, verdict(1), { solution: 'x' });
     time.now = 50;
     progress.save('exercise:state-machines/majority-vote', stub, files('x'), edited);
     expect(
-      progress
-        .readProgress()
-        .map(({ exercise, outcome, passed, total }) => [exercise, outcome, passed, total]),
+      progress.readProgress().map(({ exercise, status }) => [exercise, status.kind, status.verdict?.passed]),
     ).toEqual([
-      ['state-machines/majority-vote', 'not-started', 0, 0],
-      [id, 'in-progress', 1, 2],
+      ['state-machines/majority-vote', 'in-progress', undefined],
+      [id, 'in-progress', 1],
     ]);
   });
 
@@ -99,8 +97,8 @@ describe('the progress store', () => {
     const progress = open(storage);
     progress.savePrediction('c/l', 'q', 'first');
     progress.savePrediction('c/l', 'q', 'second');
-    progress.saveVerdict(id, verdict(1));
-    progress.saveVerdict(id, verdict(2));
+    progress.saveVerdict(id, verdict(1), { solution: 'x' });
+    progress.saveVerdict(id, verdict(2), { solution: 'x' });
     for (const key of storage.keys())
       if (/second|solved/.test(storage.getItem(key)!)) storage.setItem(key, '{"torn');
     const again = open(storage);
@@ -225,7 +223,7 @@ describe('export and import', () => {
   const laptop = () => {
     const progress = open(memoryStorage(), { now: 10 * minute }, 'laptop');
     progress.save(subject, stub, files('from the laptop'), edited);
-    progress.saveVerdict(id, verdict(1));
+    progress.saveVerdict(id, verdict(1), { solution: 'x' });
     progress.save('example:c/l#example.ts', { '/example.ts': 'a' }, { '/example.ts': 'b' }, { label: 'run' });
     progress.savePrediction('c/l', 'q', 'yes');
     return progress;
@@ -424,6 +422,7 @@ it('keeps a test’s own words through an export and an import', () => {
   there.saveVerdict(
     'raft/request-vote',
     verdictFromTests('raft/request-vote', [{ name: 'a', state: 'failed', failure }]),
+    { solution: 'x' },
   );
   here.importProgress(JSON.stringify(there.exportProgress()));
   expect(here.readGraded('raft/request-vote')?.verdict?.tests[0]?.failure).toEqual(failure);

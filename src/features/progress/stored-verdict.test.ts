@@ -19,11 +19,11 @@ function open(now = 1_000) {
     ...progress,
     /** Saves what the page saves after a check. */
     check(solution: string, suite: string | undefined, verdict: typeof solved) {
-      progress.saveVerdict(id, verdict, suite === undefined ? undefined : { suite, solution });
+      progress.saveVerdict(id, verdict, { suite, solution });
       const mark = verdict === solved ? 'solved' : 'edited';
       progress.save(subject, files('stub'), files(solution), { label: mark });
     },
-    onMap: () => progress.readProgress()[0]!.outcome,
+    onMap: () => progress.readProgress()[0]!.status.kind,
   };
 }
 

@@ -91,6 +91,8 @@ export interface ScoreboardOptions {
   readonly following?: NextExercise;
   /** Lines that end the output. If an exercise fails, they come before the failures instead. */
   readonly notes?: readonly string[];
+  /** What this run means for exercises that were solved. They're part of the footer, so they stay in view. */
+  readonly statusNotes?: readonly string[];
 }
 
 /**
@@ -100,7 +102,7 @@ export interface ScoreboardOptions {
 export function formatScoreboard(
   given: readonly ScoreboardChapter[],
   style: TerminalStyle,
-  { columns = 80, rows = 24, following, notes = [] }: ScoreboardOptions = {},
+  { columns = 80, rows = 24, following, notes = [], statusNotes = [] }: ScoreboardOptions = {},
 ): string {
   const chapters = escapeControlCharacters(given);
   // An event of a trace stays on one line, so that it can be searched for.
@@ -108,7 +110,7 @@ export function formatScoreboard(
     lines.join('\n').replace(/^(?! *\d+ms {2}).+/gm, (line) => wordWrap(line, columns));
   const failed = failedRows(chapters);
   const last = failed.at(-1);
-  const footer = formatFooter(chapters, following);
+  const footer = [...statusNotes, ...formatFooter(chapters, following)];
   if (!last) return wrap([...formatChapters(chapters, style, columns), ...footer, ...notes]);
 
   const explain = (row: Row) => [...formatRow(row, style, columns), ''];

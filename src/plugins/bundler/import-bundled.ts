@@ -8,7 +8,7 @@ import { compileFunction } from 'node:vm';
 import { readCached, writeCached } from '../../lib/node/cache-file.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
-import { modificationStamp } from './modification-stamp.ts';
+import { modificationStamp } from '../../lib/node/modification-stamp.ts';
 
 interface CachedBundle {
   readonly code: string;

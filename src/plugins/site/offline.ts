@@ -10,7 +10,7 @@ import { searchIndexFileName } from '../../features/search/search.ts';
 import { prependMiddleware, isDevServer } from '../bundler/lazy-assets.ts';
 import { writeSearchIndex } from '../search/search-index.ts';
 import { generatedStaticFolder } from '../bundler/static-folder.ts';
-import { modificationStamp } from '../bundler/modification-stamp.ts';
+import { modificationStamp } from '../../lib/node/modification-stamp.ts';
 
 const source = (file: string) => fileURLToPath(new URL(`../../offline/${file}`, import.meta.url));
 

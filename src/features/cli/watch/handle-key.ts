@@ -1,7 +1,6 @@
 import type { CatalogueExercise } from '../../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
 import {
-  hasSolvedVerdict,
   exercisesMatchingFilter,
   nextUnsolvedExercise,
   type ExerciseListState,
@@ -56,7 +55,7 @@ function handleExerciseKey(state: WatchState, key: string, actions: WatchActions
     case 'n': {
       const next = nextUnsolvedExercise(state, state.current);
       if (next) return actions.open(next);
-      state.notice = hasSolvedVerdict(state, state.current.id)
+      state.notice = state.solved.has(state.current.id)
         ? 'There are no unsolved exercises left.'
         : 'This is the only unsolved exercise left.';
       return;

@@ -8,14 +8,13 @@ import {
   type TerminalStyle,
 } from '../../../grading/cli/format-scoreboard.ts';
 import { learnerSolutionPath, isScenarioExercise } from '../../../grading/verdict/solution-paths.ts';
-import type { Verdict } from '../../../grading/verdict/verdict.ts';
+import type { ExerciseOutcome } from '../../../grading/verdict/verdict.ts';
 import { wordWrap } from '../../../lib/text/word-wrap.ts';
 import { describeExerciseInCore, finalReviewStep, formatLessonsToReadFirst } from '../core-path-status.ts';
 import { formatReward } from '../format-reward.ts';
 import { progressBar } from '../progress-bar.ts';
 import type { ScreenFrame, TerminalSize } from './full-screen.ts';
 import {
-  hasSolvedVerdict,
   exercisesMatchingFilter,
   nextUnsolvedExercise,
   type ExerciseListState,
@@ -75,7 +74,7 @@ const fit = (lines: readonly string[], columns: number): string[] =>
 const scrollStatus = (above: number, below: number): string =>
   [above > 0 && `↑ ${above} more above`, below > 0 && `↓ ${below} more below`].filter(Boolean).join('  ');
 
-function outcomeLabel({ outcome }: Verdict, paint: TerminalStyle, width: number): string {
+function outcomeLabel(outcome: ExerciseOutcome, paint: TerminalStyle, width: number): string {
   const { mark, label, tone } = outcomeStyles[outcome];
   return paint[tone](`${mark} ${label}`.padEnd(width));
 }
@@ -103,6 +102,9 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
   const isSolved = verdict.outcome === 'solved' && !verdict.interruption;
   const sections = [
     isSolved ? solvedMessage(state, options.root) : [],
+    verdict.outcome !== 'solved' && state.solved.has(current.id)
+      ? [colors.dim('It stays solved unless it fails in npm test.')]
+      : [],
     isSolved ? formatReward(verdict, options.root) : [],
     verdict.outcome === 'not-started'
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
@@ -151,7 +153,7 @@ function solvedMessage(state: WatchState, root: string): string[] {
 
 function countOnPath(state: WatchState): { solved: number; total: number } {
   return {
-    solved: state.counted.filter(({ id }) => hasSolvedVerdict(state, id)).length,
+    solved: state.counted.filter(({ id }) => state.solved.has(id)).length,
     total: state.counted.length,
   };
 }
@@ -179,7 +181,11 @@ function listRows(
   return exercises.map(({ id, title }, index) => {
     const full = textWidth >= idWidth + 12 ? `${id.padEnd(idWidth)}  ${title}` : id;
     const text = full.length > textWidth ? `${full.slice(0, textWidth - 1)}…` : full;
-    const status = outcomeLabel(state.verdicts.get(id)!, paint, statusWidth);
+    const status = outcomeLabel(
+      state.solved.has(id) ? 'solved' : state.verdicts.get(id)!.outcome,
+      paint,
+      statusWidth,
+    );
     return index === list.cursor ? `> ${status}  ${colors.inverse(text)}` : `  ${status}  ${text}`;
   });
 }

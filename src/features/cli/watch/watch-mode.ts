@@ -12,29 +12,33 @@ import { isExerciseFileEdited, resetExercise } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
 import { handleKey, handlePaste, type WatchActions } from './handle-key.ts';
 import { backupNotice, renderWatchScreen, type WatchRenderOptions } from './render.ts';
-import { hasSolvedVerdict, nextUnsolvedExercise, type WatchState } from './watch-state.ts';
+import { nextUnsolvedExercise, type WatchState } from './watch-state.ts';
 
-export interface WatchModeOptions extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'path'> {
+export interface WatchModeOptions
+  extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'path' | 'solved'> {
   /** Exercises outside the path, which are shown only when the learner saves one. */
   readonly optional: readonly CatalogueExercise[];
   readonly counted: WatchState['counted'];
   /** The initial verdict of every exercise in the course. */
   readonly verdicts: readonly Verdict[];
-  grade(exercises: readonly ExerciseId[]): Promise<readonly Verdict[]>;
+  grade(
+    exercises: readonly ExerciseId[],
+  ): Promise<{ readonly allVerdicts: readonly Verdict[] } & Pick<WatchState, 'solved'>>;
   /** Waits until files are saved, and returns their exercises. Saves between two calls aren't lost. */
   nextSaves(): Promise<readonly ExerciseId[]>;
 }
 
 /** Shows one exercise at a time, and regrades it on every save. Exits the process when the learner quits. */
 export async function runWatchMode(options: WatchModeOptions): Promise<never> {
-  const { root, exercises, optional, path, counted } = options;
+  const { root, exercises, optional, path, counted, solved } = options;
   const verdicts = new Map(options.verdicts.map((verdict) => [verdict.exercise, verdict]));
   const state: WatchState = {
     exercises,
     verdicts,
+    solved,
     path,
     counted,
-    current: startingExercise({ exercises, verdicts }, root),
+    current: startingExercise({ exercises, solved }, root),
     help: {},
     backups: [],
     scroll: 0,
@@ -62,7 +66,9 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
       (id) =>
         saved.includes(id) || transitiveExerciseDependencies(id, root).some((part) => saved.includes(part)),
     );
-    for (const verdict of await options.grade(affected)) verdicts.set(verdict.exercise, verdict);
+    const result = await options.grade(affected);
+    for (const verdict of result.allVerdicts) verdicts.set(verdict.exercise, verdict);
+    state.solved = result.solved;
     state.isGrading = false;
     // Follow the learner's editor to the saved exercise, unless they opened another one in the meantime.
     const stays = state.current !== before || saved.includes(before.id);
@@ -75,15 +81,12 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
 }
 
 /** The most recently edited exercise or, if that's solved, the next unsolved one. */
-function startingExercise(
-  state: Pick<WatchState, 'exercises' | 'verdicts'>,
-  root: string,
-): CatalogueExercise {
+function startingExercise(state: Pick<WatchState, 'exercises' | 'solved'>, root: string): CatalogueExercise {
   const modifiedAt = ({ id }: CatalogueExercise) => statSync(exerciseFilePaths(id, root).answer).mtimeMs;
   const [latest = state.exercises[0]!] = state.exercises
     .filter(({ id }) => isExerciseFileEdited(id, root))
     .toSorted((a, b) => modifiedAt(b) - modifiedAt(a));
-  return hasSolvedVerdict(state, latest.id) ? (nextUnsolvedExercise(state, latest) ?? latest) : latest;
+  return state.solved.has(latest.id) ? (nextUnsolvedExercise(state, latest) ?? latest) : latest;
 }
 
 function createActions(state: WatchState, root: string): WatchActions {
@@ -111,8 +114,10 @@ function createActions(state: WatchState, root: string): WatchActions {
       try {
         // The file watcher notices the change and regrades the exercise.
         const result = resetExercise(id, root);
-        if (result.kind === 'replaced') state.backups.push(result.backup);
-        else
+        if (result.kind === 'replaced') {
+          state.backups.push(result.backup);
+          if (result.wasSolved) state.notice = `${id} is no longer solved.`;
+        } else
           state.notice = `${id} ${result.kind === 'created' ? 'now' : 'already'} contains the starter code.`;
       } catch (error) {
         const problem = describeFsError(error);

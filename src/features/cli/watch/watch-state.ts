@@ -9,6 +9,8 @@ export interface WatchState {
   readonly exercises: readonly CatalogueExercise[];
   /** The latest verdict of every exercise in the course. */
   readonly verdicts: Map<ExerciseId, Verdict>;
+  /** A solved exercise stays in here while its code fails, because the learner may be in the middle of an edit. */
+  solved: ReadonlySet<ExerciseId>;
   readonly path: PathName;
   /** The exercises on the path, which the progress bar counts. */
   readonly counted: readonly CatalogueExercise[];
@@ -45,19 +47,12 @@ export interface ExerciseListState {
   isTyping: boolean;
 }
 
-export const hasSolvedVerdict = ({ verdicts }: Pick<WatchState, 'verdicts'>, id: ExerciseId): boolean =>
-  verdicts.get(id)?.outcome === 'solved';
-
 /** The first unsolved, required exercise after `from`, wrapping around at the end. Never `from` itself. */
 export function nextUnsolvedExercise(
-  state: Pick<WatchState, 'exercises' | 'verdicts'>,
+  state: Pick<WatchState, 'exercises' | 'solved'>,
   from: CatalogueExercise,
 ): CatalogueExercise | undefined {
-  return nextUnsolved(
-    state.exercises,
-    from,
-    ({ id, isOptional }) => isOptional || hasSolvedVerdict(state, id),
-  );
+  return nextUnsolved(state.exercises, from, ({ id, isOptional }) => isOptional || state.solved.has(id));
 }
 
 /** The exercises that match the list's filter and search. */
@@ -67,6 +62,6 @@ export const exercisesMatchingFilter = (
 ): CatalogueExercise[] =>
   state.exercises.filter(
     ({ id, title }) =>
-      (filter === 'all' || hasSolvedVerdict(state, id) === (filter === 'solved')) &&
+      (filter === 'all' || state.solved.has(id) === (filter === 'solved')) &&
       `${id} ${title}`.toLowerCase().includes(search.toLowerCase()),
   );
