@@ -9,6 +9,7 @@ import {
   type ProgressData,
   type SavedWork,
 } from '../progress/progress-file.ts';
+import { hashOfText } from '../progress/stored-verdict.ts';
 import { createProgressStore } from '../progress/progress-store.ts';
 import { saveReview } from '../progress/review-attempts.ts';
 import { memoryStorage } from '../progress/storage.ts';
@@ -179,9 +180,10 @@ it('a name can’t put a path into the name of an exported file', () => {
 
 it('tells who is stuck from who hasn’t started, and finds the test that most of them fail', () => {
   const { versions } = work('failed');
+  const codeHash = hashOfText(Object.values(versions.at(-1)!.files)[0]!);
   const checked = (...states: TestState[]) => {
     const tests = states.map((state, index) => ({ name: `test\u001b${index}`, state }));
-    return { versions, graded: { at: 1, verdict: verdictFromTests(first, tests) } };
+    return { versions, graded: { at: 1, verdict: verdictFromTests(first, tests), codeHash } };
   };
   const works: SavedWork[] = [
     checked('failed', 'passed', 'not-run'),
@@ -190,6 +192,7 @@ it('tells who is stuck from who hasn’t started, and finds the test that most o
     { versions, graded: { ...checked('failed').graded, solvedBefore: 'other-code' } },
     checked('passed', 'todo'),
     { versions },
+    { versions, graded: { ...checked('failed').graded, codeHash: 'of earlier code' } },
     { ...checked('failed'), versions: [{ ...versions[0]!, label: 'original' }] },
   ];
   const { tables } = teamResults(
@@ -197,7 +200,7 @@ it('tells who is stuck from who hasn’t started, and finds the test that most o
     String,
   );
   expect(tables[0]!.rows.filter((row) => row.at(-1) === first)).toHaveLength(3);
-  expect(tables[1]!.rows[0]).toEqual([first, '1', '3', '2', '2', 'test�1 (2 of 3)']);
+  expect(tables[1]!.rows[0]).toEqual([first, '1', '3', '3', '2', 'test�1 (2 of 3)']);
 });
 
 it('ranks the final review’s cards by how many people missed them', () => {
