@@ -75,11 +75,12 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
     if (!draft) return;
     const onVisibilityChange = () =>
       document.visibilityState === 'hidden' ? draft.flush() : draft.catchUp();
-    document.addEventListener('visibilitychange', onVisibilityChange);
+    // In the capture phase, so that the last keystrokes are stored before file sync sends its last request.
+    document.addEventListener('visibilitychange', onVisibilityChange, true);
     addEventListener('pagehide', draft.flush);
     addEventListener('pageshow', draft.catchUp);
     return () => {
-      document.removeEventListener('visibilitychange', onVisibilityChange);
+      document.removeEventListener('visibilitychange', onVisibilityChange, true);
       removeEventListener('pagehide', draft.flush);
       removeEventListener('pageshow', draft.catchUp);
     };
