@@ -130,7 +130,7 @@ function useScrollToFailure(test: string | undefined, position: number) {
 /** Screen readers skip this, because each requirement's button already states its results in words. */
 const Legend = () => (
   <p className={styles.legend} aria-hidden="true">
-    <span>One circle per test:</span>
+    <span>Tests:</span>
     <span>
       <i data-state="passed" /> passed
     </span>
