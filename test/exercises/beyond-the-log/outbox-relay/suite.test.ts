@@ -171,7 +171,10 @@ async function checkRetention(entries: Entry[]): Promise<void> {
 /** Ana’s transaction begins first, and commits last. */
 const example = [write(1, 'Ana paid'), write(2, 'Ben paid'), commit(2), commit(1)];
 
-/** Several open transactions with several rows. The one with the lowest ID isn’t the first to write a row. */
+/**
+ * Several open transactions with several rows. The one with the lowest ID isn’t the first to write a row, and it commits
+ * when no other one holds the checkpoint back.
+ */
 const busyLog = [
   update(1),
   write(2, 'Ana paid'),
@@ -184,6 +187,7 @@ const busyLog = [
   commit(2),
   write(5, 'Eve paid'),
   commit(5),
+  write(1, 'Mia got a receipt'),
   commit(1),
 ];
 
