@@ -87,7 +87,7 @@ export interface ObservedStep<State = unknown, Message = unknown> {
     /** `from` has several names if equal messages are explained together. */
     | { readonly kind: 'message'; readonly from: readonly NodeId[]; readonly message: Message }
     | { readonly kind: 'request'; readonly from: NodeId; readonly request: number; readonly command: unknown }
-    | { readonly kind: 'start' }
+    | { readonly kind: 'start'; readonly disk: Disk }
     | { readonly kind: 'synced' };
   /** At a restart, the state before the crash. At the first start, the same as `after`. */
   readonly before: State;

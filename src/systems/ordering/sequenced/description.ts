@@ -77,12 +77,8 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
   const { input, before, after } = step;
   const sent = entriesIn(step.sent);
   const sentNumbers = formatSequences(sent.map(({ sequence }) => sequence));
-  const last = (input.kind === 'start' ? after : before).sequencer.entries.at(-1)?.sequence;
   if (input.kind === 'start')
-    return (
-      step.previous &&
-      `It recovers ${last ? `its log up to #${last}` : 'an empty log'}, and will give the next request #${after.sequencer.nextSequence}.`
-    );
+    return step.previous && explainRecovery((input.disk['journal'] ?? []) as Entry[], after);
   if (input.kind === 'message')
     return (
       sentNumbers &&
@@ -123,6 +119,7 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
       `${number} reused`,
       `${name} assigns it ${number}, although it has already published “${conflicting.command}” as ${number}.`,
     );
+  const last = before.sequencer.entries.at(-1)?.sequence;
   if (last && entry.sequence > last + 1)
     return wrong(`skips #${last + 1}`, `${name} assigns it ${number}, although its log ends at #${last}.`);
   const sameCommand = published.find(({ command }) => command === entry.command);
@@ -132,6 +129,20 @@ function explainSequencer(step: Step<SequencerState>, { name }: Subject): Captio
         sameCommand && `It’s a new request with the same command as #${sameCommand.sequence}.`,
         `${name} assigns it ${number}.`,
       ];
+}
+
+/** Compares the log on the disk with what the solution's `recover` made of it. */
+function explainRecovery(log: readonly Entry[], { sequencer }: SequencerState): Caption {
+  const missing = log
+    .map(({ sequence }) => sequence)
+    .filter((sequence) => !sequencer.entries.some((entry) => entry.sequence === sequence));
+  const last = log.at(-1);
+  return [
+    last ? `The log on its disk ends at #${last.sequence}.` : 'The log on its disk is empty.',
+    missing.length > 0 &&
+      wrong('entries missing', `The state that it recovers lacks ${formatSequences(missing)}.`),
+    `It will give the next request #${sequencer.nextSequence}.`,
+  ];
 }
 
 function explainReplica(step: Step<Replica>, subject: Subject): Caption {
