@@ -203,6 +203,8 @@ it.each([
   ],
   ['capstone/fault-injection', 'clears-the-records-at-midnight', /a3.* can still be retried/],
   ['total-ordering/in-order-delivery', 'delivers-across-a-gap', /applied #1\.(?!.*resend)/],
+  ['total-ordering/sequencer', 'recovers-only-the-number', /disk ends at #\d\. .* recovers lacks #1/],
+  ['aeron-cluster/auction-timers', 'forgets-a-sold-auction', /^[^{]* adds an item to auctions\.[^{]*$/],
   ['capstone/fault-injection', 'sends-one-entry-too-few', /leaves out entry 1/],
   ['total-ordering/idempotent-consumer', 'keeps-the-last-cent-of-an-account', /without applying it/],
 ])('%s marks the cause of %s, and nothing in a correct run', async (exercise, bug, cause) => {

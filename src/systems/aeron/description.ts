@@ -1,6 +1,7 @@
 import { diffValues } from '../../lib/data/diff.ts';
 import { formatValueCompactly } from '../../lib/text/describe-value.ts';
 import { capitalize } from '../../lib/text/capitalize.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import type { Subject } from '../../lib/text/subject.ts';
 import {
@@ -104,20 +105,24 @@ export const appliedEntries = ({ input, before, after }: AeronStep): AeronLog =>
         ({ position }) => before.commitPosition < position && position <= after.commitPosition,
       );
 
-/** A learner can design a service's fields, so their names and values are shown literally. */
+const isScalar = (value: unknown) => typeof value !== 'object' || value === null;
+
+/** A learner can design a service's fields, so they're shown literally. A nested value would swamp a caption. */
 const serviceFields = ({ service }: AeronMemberState): string =>
   formatList(
-    Object.entries(service as object).map(([name, value]) => `${name} = ${formatValueCompactly(value)}`),
+    Object.entries(service as object).map(([name, value]) =>
+      isScalar(value)
+        ? `${name} = ${formatValueCompactly(value)}`
+        : `${formatCount(Object.keys(value).length, 'item')} in ${name}`,
+    ),
   );
 
 function serviceChanges({ before, after }: AeronStep): string {
-  const changes = [...diffValues(before.service, after.service)].map(({ kind, path, before, after }) => {
+  const changes = [...diffValues(before.service, after.service)].map(({ kind, path, after }) => {
     const field = path.findLast((each) => typeof each === 'string');
     if (typeof path.at(-1) === 'string' || kind === 'replaced')
-      return `sets ${field} to ${formatValueCompactly(after)}`;
-    return kind === 'added'
-      ? `adds ${formatValueCompactly(after)} to ${field}`
-      : `removes ${formatValueCompactly(before)} from ${field}`;
+      return isScalar(after) ? `sets ${field} to ${formatValueCompactly(after)}` : `sets ${field}`;
+    return kind === 'added' ? `adds an item to ${field}` : `removes an item from ${field}`;
   });
   return formatList(changes.length > 5 ? [...changes.slice(0, 4), 'makes more changes'] : changes);
 }
