@@ -49,8 +49,8 @@ export interface SequenceDiagramProps {
 }
 
 /**
- * A run as a sequence diagram, with time running down and a numbered caption for each row. It's plain HTML that
- * measures nothing, so the server can render it. Screen readers get the captions, as an ordered list.
+ * A run as a sequence diagram, with time running down and a numbered caption for each row. It's plain HTML whose
+ * layout needs no measuring, so the server can render it. Screen readers get the captions, as an ordered list.
  *
  * The column names stick below the navigation bar. Inside a scrolling element, set `--sequence-sticky-top: 0`.
  */
@@ -110,7 +110,7 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       <div className={styles.body}>
         <div className={styles.drawing} aria-hidden>
           <div className={styles.namesTrack}>
-            <div className={clsx(styles.names, styles.columns)}>
+            <div ref={markWhileStuck} className={clsx(styles.names, styles.columns)}>
               {columns.map((name) => (
                 <b key={name}>{name}</b>
               ))}
@@ -182,6 +182,14 @@ export function SequenceDiagram(props: SequenceDiagramProps) {
       )}
     </section>
   );
+}
+
+/** Sets `data-stuck` while the column names stick to the top. Firefox and Safari have no CSS query for that. */
+function markWhileStuck(names: HTMLDivElement): () => void {
+  const update = () => void names.toggleAttribute('data-stuck', names.offsetTop > 0);
+  // Any ancestor can scroll, and the event doesn't bubble.
+  document.addEventListener('scroll', update, true);
+  return () => document.removeEventListener('scroll', update, true);
 }
 
 function hasSeveralTerms(rows: readonly SequenceRow[]): boolean {
