@@ -43,6 +43,7 @@ const firstMark = (page: Page) => sequenceDiagram(page).getByText(/^✗/).first(
 async function expectOpenSimulation(page: Page) {
   await expectPainted(firstMark(page));
   await expectPainted(button(page, 'Hide the simulation'));
+  await expect(testResult(page)).not.toContainText('Minimal reproduction');
   await expect(async () => {
     const [, summary] = /^In this simulation: (.+)/.exec(await testResultHeading(page).innerText())!;
     expect((await sequenceDiagram(page).innerText()).replaceAll('`', '')).toContain(summary);
@@ -95,6 +96,52 @@ for (const [id, name] of Object.entries(bugsBySimulation))
       await expectPainted(testResult(page).getByText('Hint.', { exact: true }));
     },
   );
+
+test('the column names are readable however far a simulation is scrolled', async ({ page }) => {
+  const id = 'total-ordering/sequencer';
+  await openExercise(page, id);
+  await submit(page, bug(id, 'begins-again-at-1'));
+  await expect(testResult(page)).toContainText('Copy link');
+  await button(page, 'Show a separate simulation of your code').click();
+  await expectOpenSimulation(page);
+  // The names let clicks through, which would hide them from `elementFromPoint`.
+  await page.addStyleTag({ content: '* { pointer-events: auto !important }' });
+  const [sticky, inBox] = await sequenceDiagram(page).getByText('Replica 1', { exact: true }).all();
+  const pane = testResult(page).getByRole('group', { name: 'Result details' });
+  await pane.focus();
+  await pane.evaluate((pane) => pane.scrollTo(0, 0));
+  await expectPainted(inBox!);
+  const link = await boxOf(button(page, 'Hide the simulation'));
+  const hidesBoxName = (await boxOf(inBox!)).y - link.y - 10;
+  for (const further of [0, 10, 20, 100]) {
+    await pane.evaluate((pane, top) => pane.scrollTo(0, top), hidesBoxName + further);
+    await expectPainted(sticky!);
+  }
+});
+
+for (const [earlier, earlierBug, id, name] of [
+  ['raft/server-elections', 'does-not-record-its-vote', 'raft/server-replication', 'sends-one-heartbeat'],
+  // This simulation runs an exercise that the file doesn't import.
+  [
+    'total-ordering/in-order-delivery',
+    'delivers-across-a-gap',
+    'total-ordering/sequencer',
+    'begins-again-at-1',
+  ],
+] as const)
+  test(`the simulation of ${id} names an earlier exercise that fails`, async ({ page }) => {
+    await openExercise(page, earlier);
+    await submit(page, bug(earlier, earlierBug));
+    await expect(verdict(page)).toHaveText(/of \d+ tests pass/);
+    await openExercise(page, id);
+    await submit(page, bug(id, name));
+    await expect(testResult(page)).toContainText('Copy link');
+    const warning = testResult(page).getByText(`your solution to ${earlier}, which passes`);
+    await expect(warning).toBeHidden();
+    await button(page, 'Show a separate simulation of your code').click();
+    await expectPainted(warning);
+    await expectOpenSimulation(page);
+  });
 
 test('a link to a run opens at its ✗, and the result pane keeps its room afterward', async ({ page }) => {
   await openExercise(page, project);

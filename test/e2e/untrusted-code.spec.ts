@@ -82,10 +82,10 @@ const send = () => postResult({ checkResult: { kind: 'violated', message: 'Forge
 send();`;
 
 const floods = [
-  ['two long arrays', forgeResult('causes: numbers(6e4, 0), fallbacks: numbers(6e4, 1e6)'), 'too large'],
+  ['two long arrays', forgeResult('scenario: numbers(6e4, 0), fallbacks: numbers(6e4, 1e6)'), 'too large'],
   [
     'two arrays within the limit',
-    `${forgeResult('causes: numbers(2e4, 0), fallbacks: numbers(2e4, 1e6)')} throw 1;`,
+    `${forgeResult('scenario: numbers(2e4, 0), fallbacks: numbers(2e4, 1e6)')} throw 1;`,
     'Forged.',
   ],
   [

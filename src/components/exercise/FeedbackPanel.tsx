@@ -93,6 +93,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           )}
         </h2>
         <p>{detail !== undefined && <TextWithCode text={detail} />}</p>
+        {showsRun && run?.warning && <p>{run.warning}</p>}
         {notice !== undefined && <p className={styles.notice}>{notice}</p>}
       </header>
       {/* It scrolls separately, so it must be reachable by keyboard. */}

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { verdictFromTests, type Verdict } from '../../grading/verdict/verdict.ts';
 import type { GradeRequest } from '../../grading/sandbox/runner-types.ts';
-import { gradeWithDependencies } from './grade-with-dependencies.ts';
+import { findUnsolved, gradeWithDependencies } from './grade-with-dependencies.ts';
 import type { LazyExerciseData } from './load-exercise.ts';
 
 const bank = "import { book } from '#exercise/bank/book';";
@@ -45,6 +45,8 @@ function openPage() {
         { 'bank/book': book },
         grader,
       ),
+    findUnsolved: (saved: Record<string, string>) =>
+      new Promise((resolve) => findUnsolved(Object.keys(saved), async () => saved, grader, resolve)),
     /** The exercises that were graded since the last call. */
     takeGraded: () => graded.splice(0),
   };
@@ -60,6 +62,16 @@ it('grades a dependency once, and again when its text has changed', async () => 
   expect(await check('right').verdict).not.toHaveProperty('fallbacks');
   expect(await check('right').verdict).not.toHaveProperty('fallbacks');
   expect(takeGraded()).toEqual(['bank/book', 'bank/bank', 'bank/bank']);
+});
+
+it('finds the unsolved exercises, without grading again what a check has graded', async () => {
+  const { check, findUnsolved, takeGraded } = openPage();
+  await check('wrong').verdict;
+  takeGraded();
+  expect(await findUnsolved({ 'bank/book': 'wrong', 'bank/fees': 'right' })).toEqual([
+    { exercise: 'bank/book', reason: 'passes 0 of its 1 tests' },
+  ]);
+  expect(takeGraded()).toEqual(['bank/fees']);
 });
 
 it('does not cache the result for a dependency if the check is stopped', async () => {

@@ -5,7 +5,11 @@ import {
   type ResolvedDependencies,
 } from '../../grading/verdict/reference-fallback.ts';
 import type { DependencySources } from '../../grading/verdict/exercise-dependencies.ts';
-import { isVerdictReproducible, type ExerciseId } from '../../grading/verdict/verdict.ts';
+import {
+  isVerdictReproducible,
+  type ExerciseId,
+  type ReferenceFallback,
+} from '../../grading/verdict/verdict.ts';
 import type { GradeHandle, GradeRequest } from '../../grading/sandbox/runner-types.ts';
 import { hash32 } from '../../lib/data/fnv1a.ts';
 import type { VersionedStore } from '../progress/versioned-store.ts';
@@ -59,22 +63,60 @@ export function resolveDependenciesInBrowser(
   grader: BrowserGrader,
   sequence = new GradingSequence(),
 ): Promise<ResolvedDependencies> {
-  const findProblem = async (dependency: ExerciseId, solution: string): Promise<string | undefined> => {
-    const files = await grader.load(dependency);
-    const dependencies = Object.fromEntries(Object.keys(files.stubs).map((each) => [each, own[each] ?? '']));
-    const name = `dependency:${dependency}`;
-    const key = `${hash32(JSON.stringify([solution, dependencies, files.suite]))} `;
-    const cached = grader.cache.readPlain(name);
-    if (cached?.startsWith(key)) return cached.slice(key.length) || undefined;
-    const request = { exercise: dependency, solution };
-    const grading = sequence.start(gradeWithDependencies(request, files, dependencies, grader));
-    const verdict = await grading.verdict;
-    const problem = unsolvedReason(verdict);
-    if (!sequence.isStopped && isVerdictReproducible(verdict))
-      grader.cache.writePlain(name, key + (problem ?? ''));
-    return problem;
-  };
+  const findProblem = (dependency: ExerciseId, solution: string) =>
+    gradeDependency(dependency, solution, own, grader, sequence);
   return chooseDependencySources(answer, { own, stubs, references, findProblem });
+}
+
+/**
+ * Reports which of the learner's saved solutions to these exercises don't pass their own tests, and why.
+ *
+ * @param readSaved returns the saved solution, or else the stub, of each exercise in `stubs`
+ * @returns a function that stops the grading
+ */
+export function findUnsolved(
+  exercises: readonly ExerciseId[],
+  readSaved: (stubs: DependencySources) => Promise<DependencySources>,
+  grader: BrowserGrader,
+  onResult: (unsolved: readonly ReferenceFallback[]) => void,
+): () => void {
+  const sequence = new GradingSequence();
+  const gradeAll = async () => {
+    const unsolved: ReferenceFallback[] = [];
+    for (const exercise of exercises) {
+      const { stub, stubs } = await grader.load(exercise);
+      const own = await readSaved({ ...stubs, [exercise]: stub });
+      const reason = await gradeDependency(exercise, own[exercise]!, own, grader, sequence);
+      if (sequence.isStopped) return;
+      if (reason !== undefined) unsolved.push({ exercise, reason });
+    }
+    onResult(unsolved);
+  };
+  gradeAll().catch(() => {}); // An explicit check reports load errors.
+  return () => sequence.stop();
+}
+
+/** The cached result of `unsolvedReason` for a solution to another exercise. */
+async function gradeDependency(
+  dependency: ExerciseId,
+  solution: string,
+  own: DependencySources,
+  grader: BrowserGrader,
+  sequence: GradingSequence,
+): Promise<string | undefined> {
+  const files = await grader.load(dependency);
+  const dependencies = Object.fromEntries(Object.keys(files.stubs).map((each) => [each, own[each] ?? '']));
+  const name = `dependency:${dependency}`;
+  const key = `${hash32(JSON.stringify([solution, dependencies, files.suite]))} `;
+  const cached = grader.cache.readPlain(name);
+  if (cached?.startsWith(key)) return cached.slice(key.length) || undefined;
+  const request = { exercise: dependency, solution };
+  const grading = sequence.start(gradeWithDependencies(request, files, dependencies, grader));
+  const verdict = await grading.verdict;
+  const problem = unsolvedReason(verdict);
+  if (!sequence.isStopped && isVerdictReproducible(verdict))
+    grader.cache.writePlain(name, key + (problem ?? ''));
+  return problem;
 }
 
 /** Tracks which of a check's sequential gradings is running, so that the whole check can be stopped. */

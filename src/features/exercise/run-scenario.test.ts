@@ -46,7 +46,7 @@ describe('a run in the worker', () => {
   it('adds the shortest run that fails in the same way', () => {
     const checkResult = { kind: 'violated', message: 'n1 forgot.' };
     const run = { trace: reference.trace, checkResult, fallbacks: [] };
-    const shortest = { ...run, causes: ['0ms  n1 crashes'], scenario: 'seed 1' };
+    const shortest = { ...run, scenario: 'seed 1' };
     const events = [run, shortest].map((value) => ({ kind: 'result', value }) as const);
     expect(runWithEvents(...events, finished).results.at(-1)).toEqual({ run, shortest });
   });

@@ -45,10 +45,10 @@ export function runScenarioInSandbox(
   const onValue = (payload: UnvalidatedSandboxOutput) => {
     const trace = parseTrace(payload['trace']);
     if (!trace) return;
-    const { causes, scenario, ...details } = v.parse(runDetailsSchema, payload);
+    const { scenario, ...details } = v.parse(runDetailsSchema, payload);
     const referenceTrace = parseTrace(payload['referenceTrace']);
     const run = { trace, ...details, ...(referenceTrace && { referenceTrace }) };
-    if (found) found = { run: found.run, shortest: { ...run, causes, scenario } };
+    if (found) found = { run: found.run, shortest: { ...run, scenario } };
     else
       found = { run, ...(options.minimize && run.checkResult.kind === 'violated' && { isSearching: true }) };
     onResult(found);
@@ -71,8 +71,6 @@ const tamperedResult: CheckResult<never> = {
   message: 'Your code modified the recording of the run, so the page can’t display it.',
 };
 
-const texts = v.fallback(boundedArraySchema(truncatedStringSchema, 500), []);
-
 function isCheckResult(value: unknown): boolean {
   const { kind, message } = (value ?? {}) as Readonly<Record<string, unknown>>;
   return kind === 'ok' || ((kind === 'violated' || kind === 'unknown') && typeof message === 'string');
@@ -81,7 +79,6 @@ function isCheckResult(value: unknown): boolean {
 /** The learner's code runs in the same worker, so the result is untrusted. */
 const runDetailsSchema = v.object({
   checkResult: v.fallback(v.custom<ShortestRun['checkResult']>(isCheckResult), tamperedResult),
-  fallbacks: texts,
-  causes: texts,
+  fallbacks: v.fallback(boundedArraySchema(truncatedStringSchema, 500), []),
   scenario: v.fallback(v.string(), ''),
 });

@@ -19,8 +19,6 @@ export interface SimulationRequest {
   readonly scenario?: string | undefined;
   /** The interleaving that the code failed earlier. */
   readonly counterexamplePath?: CounterexamplePath;
-  /** The minimal reproduction, with one sentence per step. */
-  readonly causes?: readonly string[];
   /** How many interleavings there are, and how many of them fail. */
   readonly interleavings?: { readonly all: number; readonly violating: number } | undefined;
   /**
@@ -88,7 +86,7 @@ export function simulateSolution(
 }
 
 /** Drops the solutions that this one doesn't import, so that their bugs aren't blamed on it. */
-const withImportsOnly = (exercise: ExerciseId, solutions: SolutionSources): SolutionSources =>
+export const withImportsOnly = (exercise: ExerciseId, solutions: SolutionSources): SolutionSources =>
   collectSolutions(exercise, (each) => solutions[each])!;
 
 interface SearchCallbacks {
@@ -141,7 +139,6 @@ export function searchForCounterexample(
           kind: 'counterexample',
           scenario: shortest?.scenario ?? defaultScenario,
           solutions,
-          ...(shortest && { causes: shortest.causes }),
         });
       },
       { minimize: true },

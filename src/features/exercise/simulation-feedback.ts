@@ -1,7 +1,7 @@
 import { showsCause } from '../../figures/sequence/excerpt.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { describeSourceOwners, type SourceOwners } from '../../grading/verdict/sources-as-written.ts';
-import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
 import type { SystemDescription } from '../../sim/trace/description.ts';
 import { isModelFailure } from '../../systems/harness/reference-fallback.ts';
 import type { ExerciseFeedback, RunFeedback } from './feedback.ts';
@@ -53,7 +53,7 @@ export function simulationFeedback(
   // The run ended at a function that isn't written yet.
   if (kind === 'fault-free' && run.fallbacks.length > 0) return undefined;
   // A counterexample is replayed after each edit, but it's minimal only for the code that it was found for.
-  const cause = solutions?.[exercise] === code ? causesOf(shown) : undefined;
+  const cause = shown.isModelCheck && solutions?.[exercise] === code ? describeModelCheck(shown) : undefined;
   const isRequested = kind === 'harder' || kind === 'shared';
   if (!isRequested && isModelFailure(message)) return undefined;
   const isOfferedWithFailure = isRequested || showsCause(run.trace, description);
@@ -63,17 +63,16 @@ export function simulationFeedback(
   };
 }
 
-function causesOf({ causes, interleavings, isModelCheck }: ShownSimulation): string | undefined {
-  if (isModelCheck)
-    return interleavings
-      ? `${count(interleavings.violating)} of ${count(interleavings.all)} possible event orders fail. This is the shortest.`
-      : 'This is the shortest sequence of events that makes your code fail.';
-  // The search for a minimal reproduction timed out.
-  if (!causes) return undefined;
-  return causes.length > 0
-    ? `Minimal reproduction: ${causes.join('; ')}.`
-    : 'It fails even without any faults.';
-}
+const describeModelCheck = ({ interleavings }: ShownSimulation): string =>
+  interleavings
+    ? `${count(interleavings.violating)} of ${count(interleavings.all)} possible event orders fail. This is the shortest.`
+    : 'This is the shortest sequence of events that makes your code fail.';
+
+/** Warns that a simulation runs other solutions that don't pass their own tests. It's empty if there are none. */
+export const describeUnsolvedDependencies = (unsolved: readonly ReferenceFallback[]): string =>
+  unsolved.length === 0
+    ? ''
+    : `This simulation also runs ${unsolved.map(({ exercise, reason }) => `your solution to ${exercise}, which ${reason}`).join(', and ')}. What goes wrong here can come from that code.`;
 
 /** Says whose code a simulation ran. It's empty if that's only the file in the editor. */
 export function describeSimulatedCode(

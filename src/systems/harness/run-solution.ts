@@ -3,7 +3,6 @@ import {
   printScenario,
   runScenario,
   shrinkInSteps,
-  describeIntervention,
   WorldError,
   type RunViolation,
   type CheckResult,
@@ -119,8 +118,6 @@ export const defaultScenarioOf = (system: RegisteredSystem): string =>
 
 /** A failing run, shrunk to a minimal one that violates the same property. */
 export interface ShortestRun extends SolutionScenarioRun {
-  /** The steps that cause the failure: one sentence per script line. */
-  readonly causes: readonly string[];
   /** The text of its scenario. */
   readonly scenario: string;
 }
@@ -158,6 +155,5 @@ export function* shrinkSolutionRun(
     runScenario(system, extended).failure?.message === shrunk.failure.message && referencePasses(extended);
   const found = isSameFailure ? extended : shrunk.scenario;
   const { trace, checkResult } = runForLearner(system, found);
-  const causes = found.script.map((line) => describeIntervention(line.intervention));
-  return { trace, checkResult, fallbacks, causes, scenario: printScenario(found) };
+  return { trace, checkResult, fallbacks, scenario: printScenario(found) };
 }
