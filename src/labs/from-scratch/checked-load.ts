@@ -15,18 +15,21 @@ const clientCount = 8;
 /** Every write adds 1, so a key's value must equal the number of its acknowledged writes. */
 const keys = ['a', 'b', 'c', 'd', 'e'];
 
+/** The servers to kill and restart, or a network partition that isolates the leader. */
+export type LoadFault = KillTarget | 'isolate';
+
 type Completed = Operation<KeyValueCommand, KeyValueOutput> & { readonly response: object };
 
 /**
- * Sends about `commands` reads and writes from concurrent clients, kills and restarts each of `kills` in turn, and prints
- * the results.
+ * Sends about `commands` reads and writes from concurrent clients, injects each of `faults` in turn, and prints the
+ * results.
  *
  * @param stallMs how long the cluster can go without progress. Starting a process doesn't count.
  * @throws Error with a message for the learner, after a stall, a lost write or a history that isn't linearizable
  */
 export async function runCheckedLoad(
   cluster: RaftServers,
-  kills: readonly KillTarget[],
+  faults: readonly LoadFault[],
   commands: number,
   print: (line: string) => void,
   stallMs = 25_000,
@@ -36,11 +39,14 @@ export async function runCheckedLoad(
   );
   const marker = cluster.openClient({ name: 'lab', batches: false });
   const history: Completed[] = [];
+  /** Filled only while the cluster recovers from a kill of all servers. */
   const appliedAtKill = new Map<number, number>();
   const latencies: number[] = [];
-  const perPhase = Math.ceil(commands / (2 * kills.length + 1));
+  const perPhase = Math.ceil(commands / (2 * faults.length + 1));
   const startedAt = performance.now();
   let [order, sent, activeClients, isLoading] = [0, 0, 0, false];
+  /** The index of a server that receives every read first. */
+  let firstForReads: number | undefined;
   const steady = { writes: 0, ms: 0 };
   const timestamp = () => ({ at: Math.round(performance.now() - startedAt), order: order++ });
   const writes = () => history.filter(({ command }) => !isRead(command));
@@ -49,12 +55,16 @@ export async function runCheckedLoad(
     `${clientCount} clients read and write, and each server takes a snapshot every ${snapshotEvery} entries.`,
   );
   await checkServers();
-  for (const kill of kills) {
+  for (const fault of faults) {
     await startLoad();
-    await killAndRestart(kill);
+    await (fault === 'isolate' ? isolateLeader() : killAndRestart(fault));
   }
   await startLoad();
   const stores = await checkServers();
+  if (faults.includes('all')) {
+    await recoverFromOneDisk('leader');
+    await recoverFromOneDisk('follower');
+  }
   const result = checkLinearizable(
     keyValueModel,
     history.toSorted((a, b) => a.invocation.order - b.invocation.order),
@@ -112,28 +122,39 @@ export async function runCheckedLoad(
     );
   }
 
+  function waitForNewWrite(after = timestamp()): Promise<Completed> {
+    return waitFor('a write to commit', () =>
+      writes().find(({ invocation }) => invocation.order > after.order),
+    );
+  }
+
+  /** Sends a command from the client at this index, and records it in the history once it has a response. */
+  async function submit(at: number, command: KeyValueCommand, first?: number): Promise<void> {
+    const [invocation, invokedAt] = [timestamp(), performance.now()];
+    const reply = (await clients[at]!.submit(command, { first, timeoutMs: Infinity })) as KeyValueOutput;
+    latencies.push(performance.now() - invokedAt);
+    // A write's result gives its order among those of its key, which saves the checker a search.
+    const logIndex = isRead(command) ? undefined : Number(reply);
+    history.push({
+      client: `c${at + 1}`,
+      command,
+      invocation,
+      response: { ...timestamp(), reply },
+      logIndex,
+    });
+  }
+
   /** Starts the clients, and measures their first responses. They continue until `checkServers`. */
   async function startLoad(): Promise<void> {
     const [before, start] = [writes().length, performance.now()];
     [isLoading, activeClients] = [true, clientCount];
-    clients.forEach(async (client, at) => {
+    clients.forEach(async (_, at) => {
       while (isLoading) {
         const key = keys[++sent % keys.length]!;
         const command: KeyValueCommand = sent % 3 === 0 ? `get ${key}` : `add ${key} 1`;
         // Some reads reach a follower first, which must not serve a stale value.
         const first = sent % 12 === 0 ? at % serverNumbers.length : undefined;
-        const [invocation, invokedAt] = [timestamp(), performance.now()];
-        const reply = (await client.submit(command, { first, timeoutMs: Infinity })) as KeyValueOutput;
-        latencies.push(performance.now() - invokedAt);
-        // A write's result gives its order among those of its key, which saves the checker a search.
-        const logIndex = isRead(command) ? undefined : Number(reply);
-        history.push({
-          client: `c${at + 1}`,
-          command,
-          invocation,
-          response: { ...timestamp(), reply },
-          logIndex,
-        });
+        await submit(at, command, isRead(command) ? (firstForReads ?? first) : undefined);
       }
       activeClients--;
     });
@@ -146,16 +167,14 @@ export async function runCheckedLoad(
     const leader = await waitFor('a leader', cluster.leader);
     const victims = serversToKill(kill, leader);
     for (const { server, store } of await cluster.statuses())
-      if (victims.includes(server)) appliedAtKill.set(server, store!.applied);
+      if (kill === 'all') appliedAtKill.set(server, store!.applied);
     const killedAt = timestamp().at;
     await Promise.all(victims.map(cluster.kill));
     const exited = timestamp();
     print(`Killed ${formatServers(victims, leader)} after ${writes().length} acknowledged writes.`);
     const hasMajority = victims.length === 1;
     if (!hasMajority) await startServers(cluster, victims);
-    const { response } = await waitFor('a write to commit', () =>
-      writes().find(({ invocation }) => invocation.order > exited.order),
-    );
+    const { response } = await waitForNewWrite(exited);
     if (victims.includes(leader))
       print(
         `  ${hasMajority ? 'Failover' : 'Restart and election'}: ${response.at - killedAt} ms until a new write committed.`,
@@ -172,8 +191,54 @@ export async function runCheckedLoad(
     print(`  Every server has all ${writes().length} acknowledged writes.`);
   }
 
+  async function isolateLeader(): Promise<void> {
+    const leader = await waitFor('a leader', cluster.leader);
+    await cluster.setIsolated(leader, true);
+    print(`Isolated ${formatServers([leader], leader)} from the other servers. Clients can still reach it.`);
+    await waitForNewWrite();
+    await waitForResponses(perPhase);
+    // Its values are stale by now, so it must not serve these reads.
+    firstForReads = leader - 1;
+    await waitForResponses(3 * clientCount);
+    firstForReads = undefined;
+    const { isLeader } = (await cluster.statuses()).find(({ server }) => server === leader) ?? {};
+    print(
+      `  The cluster went on committing writes, and ${serverName(leader)} ${isLeader ? 'still claims to be the leader' : 'has stepped down'}.`,
+    );
+    await cluster.setIsolated(leader, false);
+    await checkServers();
+    print(
+      `  Reconnected ${serverName(leader)}. Every server has all ${writes().length} acknowledged writes.`,
+    );
+  }
+
+  /**
+   * Commits one write on two servers, kills both, and lets one of them recover it. Under load, the next snapshot or the
+   * third server would make up for an entry that wasn't saved.
+   */
+  async function recoverFromOneDisk(role: 'leader' | 'follower'): Promise<void> {
+    const leader = await waitFor('a leader', cluster.leader);
+    const [follower, lagging] = serverNumbers.filter((server) => server !== leader) as [number, number];
+    const [early, late] = role === 'leader' ? [leader, follower] : [follower, leader];
+    await cluster.kill(lagging);
+    void submit(0, 'add a 1');
+    await waitForResponses(1);
+    await Promise.all([leader, follower].map(cluster.kill));
+    print(
+      `Killed ${serverName(lagging)}, committed one more write, and killed ${formatServers([leader, follower], leader)}.`,
+    );
+    await startServers(cluster, [early, lagging]);
+    print(
+      `  Restarted ${formatServers([early, lagging])} first, so that write has to come from ${serverName(early)}’s disk.`,
+    );
+    await checkServers([early, lagging]);
+    await startServers(cluster, [late]);
+    await checkServers();
+    print(`  Every server has all ${writes().length} acknowledged writes.`);
+  }
+
   /** Stops the clients, and compares each server's state machine with the writes that they saw acknowledged. */
-  async function checkServers() {
+  async function checkServers(servers = serverNumbers) {
     isLoading = false;
     await waitFor(
       'a response to every client',
@@ -185,7 +250,7 @@ export async function runCheckedLoad(
     const mark = ++order;
     let pending: unknown;
     const stores = [];
-    for (const server of serverNumbers) {
+    for (const server of servers) {
       let applied = 0;
       const store = await waitFor(
         `${serverName(server)} to apply a new write`,
@@ -215,6 +280,7 @@ export async function runCheckedLoad(
         );
       stores.push(store);
     }
+    appliedAtKill.clear();
     return stores;
   }
 }

@@ -70,8 +70,9 @@ export async function startServers(cluster: RaftServers, servers: readonly numbe
 export async function describeServers(cluster: RaftServers): Promise<string> {
   const statuses = await cluster.statuses();
   const lines = serverNumbers.map((server) => {
-    const { store, isLeader, term } = statuses.find((status) => status.server === server) ?? {};
+    const { store, isLeader, isIsolated, term } = statuses.find((status) => status.server === server) ?? {};
     const details = store && [
+      isIsolated && 'isolated',
       isLeader && 'leader',
       `term ${term}`,
       `applied ${store.applied}`,

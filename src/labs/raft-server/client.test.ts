@@ -42,6 +42,12 @@ it('the client finds the leader, and retries with the same sequence number', asy
   close();
 });
 
+it('the client moves on from a server that names itself as the leader', async () => {
+  const { client, close } = await start({ n1: notLeader('n1'), n2: done });
+  expect(await client.submit('"a"')).toBe(1);
+  close();
+});
+
 it('the client puts all commands that wait into one request', async () => {
   const { received, client, close } = await start({ n1: done });
   await Promise.all(['1', '2', '3'].map((command) => client.submit(command)));

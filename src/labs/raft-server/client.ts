@@ -51,7 +51,7 @@ export function openRaftClient(
 
   const links = servers.map(({ port }, index) =>
     openReconnectingLink(port, {
-      onValue: (value) => onResponse(value as ServerToClientMessage),
+      onValue: (value) => onResponse(value as ServerToClientMessage, index),
       onDown: () => index === leader && retrySoon(),
     }),
   );
@@ -85,14 +85,14 @@ export function openRaftClient(
     if (sent.length > 0) dueAt = 0;
   }
 
-  function onResponse(response: ServerToClientMessage): void {
+  function onResponse(response: ServerToClientMessage, from: number): void {
     if (response.kind !== 'reply' || response.request !== request || sent.length === 0) return;
     const { reply } = response;
     if (reply.kind !== 'done') {
       const leaderHint =
         reply.kind === 'not-leader' ? servers.findIndex(({ name }) => name === reply.leader) : -1;
-      // The server might not know yet that the leader has crashed.
-      return leaderHint >= 0 && links[leaderHint]!.isUp() ? send(leaderHint) : retrySoon();
+      // The hint can be stale: it can name a leader that has crashed, or this server after it has stepped down.
+      return leaderHint !== from && links[leaderHint]?.isUp() ? send(leaderHint) : retrySoon();
     }
     for (const { resolve } of finish()) resolve(reply.output);
   }

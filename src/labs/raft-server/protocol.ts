@@ -11,6 +11,8 @@ export type ServerInboundMessage =
       readonly command: string;
     }
   | { readonly kind: 'status' }
+  /** An isolated server drops all messages to and from the other servers. Clients still reach it. */
+  | { readonly kind: 'isolate'; readonly isIsolated: boolean }
   /** Subscribes the sender to all log entries after this position. */
   | { readonly kind: 'follow'; readonly after: number };
 
@@ -33,6 +35,7 @@ export type RaftServerReply =
 
 export interface RaftServerStatus {
   readonly isLeader: boolean;
+  readonly isIsolated: boolean;
   readonly term: number;
   /** The number of entries in its state machine. */
   readonly length: number;

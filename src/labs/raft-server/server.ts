@@ -57,7 +57,8 @@ const clients = new Map<NodeId, FramedConnection>();
 const timers = new Map<number, NodeJS.Timeout>();
 const feed = createLogFeed();
 let log = textLogMachine.initial;
-let status: Omit<RaftServerStatus, 'length'> = { isLeader: false, term: 0 };
+let status: Omit<RaftServerStatus, 'length' | 'isIsolated'> = { isLeader: false, term: 0 };
+let isIsolated = false;
 /** In characters. A server that logs every message could otherwise fill the disk. */
 let logBytesLeft = 10_000_000;
 
@@ -95,6 +96,7 @@ function perform(output: HostOutput): Promise<void> | void {
     case 'replace':
       return file[output.kind](output.text);
     case 'send':
+      if (isIsolated) return;
       return links
         .get(output.to)
         ?.send({ kind: 'message', from: self, message: output.message } satisfies ServerInboundMessage);
@@ -137,7 +139,10 @@ function onMessage(value: ServerInboundMessage, from: FramedConnection): void {
       clients.set(value.client, from);
       return void submitInput(value);
     case 'message':
-      return void submitInput(value);
+      return void (isIsolated || submitInput(value));
+    case 'isolate':
+      isIsolated = value.isIsolated;
+      return writeLog(`${self} is ${isIsolated ? 'isolated' : 'reconnected'}`);
     case 'follow':
       return feed.follow(from, value.after);
     case 'status': {
@@ -145,6 +150,7 @@ function onMessage(value: ServerInboundMessage, from: FramedConnection): void {
       return from.send({
         kind: 'status',
         isLeader,
+        isIsolated,
         term,
         store,
         length: countTextLogEntries(log),

@@ -47,6 +47,13 @@ export function openRaftServers(
     // A run that has failed can still be about to restart a server.
     start: (server: number) => void (isStopped || group.start(server)),
     kill: group.kill,
+    /** Cuts a running server off from the other servers, or reconnects it. A restart also reconnects it. */
+    async setIsolated(server: number, isIsolated: boolean) {
+      const monitor = monitors[server - 1]!;
+      monitor.send({ kind: 'isolate', isIsolated });
+      // A server handles a connection's messages in order, so its status confirms the change.
+      await monitor.status();
+    },
     statuses,
     leader,
     openClient(options?: RaftClientOptions): RaftClient {
@@ -72,6 +79,7 @@ function openMonitor(port: number) {
     onDown: () => resolveAll(null),
   });
   return {
+    send: (message: ServerInboundMessage) => link.send(message),
     status: () =>
       new Promise<RaftServerStatus | null>((resolve) => {
         if (!link.isUp()) return resolve(null);
