@@ -496,6 +496,15 @@ const longBacklog: Drive = (cluster, random) => {
   cluster.connect(old, ...(random.chance(0.7) ? serversExcept(others, cluster.leader()) : others));
   cluster.converge([]);
   cluster.converge();
+  // A heartbeat can also reach a log that's longer than the leader's, before any request replaces its end.
+  cluster.connect(...cluster.servers);
+  const [deposed, ...rest] = cluster.settle();
+  cluster.isolate(deposed);
+  cluster.write(deposed, 5);
+  electAmong(cluster, ...rest);
+  cluster.connect(...cluster.servers);
+  cluster.wait(220);
+  cluster.converge();
 };
 
 /** Reads and writes throughout, with faults that tend to follow an election or a commit immediately. */

@@ -79,6 +79,18 @@ it.each<[design: string, bug: string, caughtBy: string, ...Edit[]]>([
     'only a minority',
     ["this.agreed(this.round, 'round')", 'Math.max(...Object.values(this.links).map((link) => link.round))'],
   ],
+  [
+    'plain',
+    'stays a candidate when its term has a leader',
+    'while nothing fails',
+    ['return this.ack(from, false, 0);', "$& if (this.role === 'candidate') return;"],
+  ],
+  [
+    'plain',
+    'acknowledges its whole log',
+    'has diverged',
+    ['from, true, index', 'from, true, this.lastIndex'],
+  ],
   ['plain', 'takes half for a majority', 'in half', ['2 * count >', '2 * count >=']],
   ['plain', 'installs any snapshot', 'arrives late', [isNewSnapshot, 'true']],
   [
