@@ -34,7 +34,7 @@
     <field name="clientId" id="1" type="int64"/>
     <field name="correlationId" id="2" type="int64"/>
     <field name="amount" id="3" type="int64"/>
-    <field name="token" id="4" type="int64" sinceVersion="1"/>
+    <field name="token" id="4" type="int64"/>
   </sbe:message>
 
   <!-- Takes over a client ID, and requests its latest receipt. 101 leaves the low ones for your commands. -->
@@ -48,7 +48,7 @@
     <field name="correlationId" id="2" type="int64"/>
     <field name="balance" id="3" type="int64"/>
     <field name="status" id="4" type="Status"/>
-    <data name="command" id="5" type="text" sinceVersion="1"/>
+    <data name="command" id="5" type="text"/>
   </sbe:message>
 
   <sbe:message name="SnapshotToken" id="102">
@@ -59,6 +59,6 @@
   <sbe:message name="SnapshotEnd" id="3">
     <field name="balance" id="1" type="int64"/>
     <field name="receiptCount" id="2" type="int64"/>
-    <field name="activeVersion" id="3" type="int32" sinceVersion="1"/>
+    <field name="activeVersion" id="3" type="int32"/>
   </sbe:message>
 </sbe:messageSchema>

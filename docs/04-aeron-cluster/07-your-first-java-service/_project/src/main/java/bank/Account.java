@@ -10,9 +10,6 @@ import java.util.function.Supplier;
  * a clock or randomness. Amounts are in cents.
  */
 class Account {
-  /** What a deposit of schema version 0 has in place of a token. */
-  private static final long NO_TOKEN = Long.MIN_VALUE;
-
   /** Identifies a command, and by its fencing token, the sending process. */
   record Request(long clientId, long token, long correlationId) {}
 
@@ -48,7 +45,7 @@ class Account {
    *     messages.xml for FENCED, STALE and ID_REUSED, which aren't stored.
    */
   Receipt applyOnce(Request request, String command, Supplier<Status> action) {
-    if (request.token() != tokens.getOrDefault(request.clientId(), NO_TOKEN)) {
+    if (!Objects.equals(tokens.get(request.clientId()), request.token())) {
       return receipt(request, command, Status.FENCED);
     }
     Receipt last = receipts.get(request.clientId());

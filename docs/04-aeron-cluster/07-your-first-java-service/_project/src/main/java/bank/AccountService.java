@@ -38,9 +38,6 @@ class AccountService implements ClusteredService {
   /** How many receipts the snapshot should have. -1 until its end is read. */
   private long expectedReceipts = -1;
 
-  /** Why a record of the snapshot couldn't be restored, or null. */
-  private RuntimeException restoreError;
-
   AccountService(Account account) {
     this.account = account;
   }
@@ -49,40 +46,49 @@ class AccountService implements ClusteredService {
   public void onSessionMessage(
       ClientSession session, long timestamp,
       DirectBuffer buffer, int offset, int length, Header header) {
-    // Assumes that each new command or field raises the schema's version.
+    // Assumes that isValid rejects a message that any member can't decode.
+    if (!isValid(session, buffer, offset, length)) return;
+    // The message's header has its type, which is called a template ID.
+    switch (in.wrap(buffer, offset).templateId()) {
+      case DepositDecoder.TEMPLATE_ID -> {
+        var deposit =
+            new DepositDecoder().wrapAndApplyHeader(buffer, offset, in);
+        var request = new Request(
+            deposit.clientId(), deposit.token(), deposit.correlationId());
+        respond(session, account.deposit(request, deposit.amount()));
+      }
+      case ClaimDecoder.TEMPLATE_ID -> {
+        // A client process's first request, which gives it a fencing token.
+        // Session IDs increase, so they can serve as tokens.
+        var claim = new ClaimDecoder().wrapAndApplyHeader(buffer, offset, in);
+        respond(session, account.claim(claim.clientId(), session.id()));
+      }
+      default -> skip("template " + in.templateId() + " has no case");
+    }
+  }
+
+  private boolean isValid(
+      ClientSession session, DirectBuffer buffer, int offset, int length) {
     if (session == null || !Messages.isComplete(buffer, offset, length)) {
       skip("it's malformed");
     } else if (in.wrap(buffer, offset).version() > activeVersion) {
       skip("version " + in.version() + " isn't active. See Config.LOG_VERSION");
-    } else if (matches(ClaimDecoder.TEMPLATE_ID, 1, 8)) {
-      var claim = new ClaimDecoder().wrapAndApplyHeader(buffer, offset, in);
-      // Session IDs increase, so they can serve as fencing tokens.
-      respond(session, account.claim(claim.clientId(), session.id()));
-    } else if (matches(DepositDecoder.TEMPLATE_ID, 0, depositSize())) {
-      var deposit = new DepositDecoder().wrapAndApplyHeader(buffer, offset, in);
-      var request = new Request(
-          deposit.clientId(), deposit.token(), deposit.correlationId());
-      respond(session, account.deposit(request, deposit.amount()));
+    } else if (!isKnown(in.templateId(), in.version(), in.blockLength())) {
+      skip("template " + in.templateId() + " is unknown or short. See isKnown");
     } else {
-      skip("template " + in.templateId() + " is unknown or too short");
+      return true;
     }
+    return false;
   }
 
-  /**
-   * Whether the current message is a valid one of this type.
-   *
-   * @param sinceVersion the schema version that added the type
-   * @param size of its fields in bytes. Don't pass BLOCK_LENGTH, which grows
-   *     with the schema, while old log entries don't.
-   */
-  private boolean matches(int templateId, int sinceVersion, int size) {
-    return in.templateId() == templateId
-        && in.version() >= sinceVersion
-        && in.blockLength() >= size;
-  }
-
-  private int depositSize() {
-    return in.version() < DepositDecoder.tokenSinceVersion() ? 24 : 32;
+  /** Avoids BLOCK_LENGTH, which grows with the schema: old entries don't. */
+  private static boolean isKnown(int templateId, int version, int fieldBytes) {
+    // Assumes that each new command or field raises the schema's version.
+    return switch (templateId) {
+      case DepositDecoder.TEMPLATE_ID -> version >= 1 && fieldBytes >= 32;
+      case ClaimDecoder.TEMPLATE_ID -> version >= 1 && fieldBytes >= 8;
+      default -> false;
+    };
   }
 
   /** The message stays in the log, so stopping would stop every restart too. */
@@ -168,11 +174,10 @@ class AccountService implements ClusteredService {
   public void onStart(Cluster cluster, Image snapshot) {
     this.cluster = cluster;
     if (snapshot == null) return;
-    var assembler = new ImageFragmentAssembler(this::onSnapshotRecord);
+    var assembler = new ImageFragmentAssembler(this::restore);
     while (!snapshot.isEndOfStream() && !snapshot.isClosed()) {
       cluster.idleStrategy().idle(snapshot.poll(assembler, 10));
     }
-    if (restoreError != null) throw restoreError;
     if (account.receipts.size() != expectedReceipts) {
       throw new IllegalStateException("The snapshot is incomplete. To start "
           + "from an older one, run ClusterTool invalidate-latest-snapshot.");
@@ -180,17 +185,9 @@ class AccountService implements ClusteredService {
     System.out.println("loaded a snapshot: balance " + account.balance);
   }
 
-  private void onSnapshotRecord(
+  /** An exception here propagates from onStart, which stops the member. */
+  private void restore(
       DirectBuffer buffer, int offset, int length, Header header) {
-    try {
-      restore(buffer, offset);
-    } catch (RuntimeException error) {
-      // poll would log it and continue, without this part of the state.
-      if (restoreError == null) restoreError = error;
-    }
-  }
-
-  private void restore(DirectBuffer buffer, int offset) {
     int templateId = in.wrap(buffer, offset).templateId();
     // A decoder would skip the fields that a later version has added.
     if (in.version() > MessageHeaderDecoder.SCHEMA_VERSION) {
@@ -208,7 +205,7 @@ class AccountService implements ClusteredService {
       var end = new SnapshotEndDecoder().wrapAndApplyHeader(buffer, offset, in);
       account.balance = end.balance();
       expectedReceipts = end.receiptCount();
-      activeVersion = Math.max(0, end.activeVersion()); // negative if absent
+      activeVersion = end.activeVersion();
     } else {
       throw new IllegalStateException("The snapshot has a record with the "
           + "unknown template ID " + templateId + ". Run the release that "

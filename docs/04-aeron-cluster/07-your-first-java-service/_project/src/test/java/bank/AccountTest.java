@@ -50,6 +50,14 @@ class AccountTest {
   }
 
   @Test
+  void fencesAClientThatHasNotClaimedItsId() {
+    // SBE's value for an absent int64 is no token either.
+    var request = new Request(9, Long.MIN_VALUE, 1);
+    assertEquals(Status.FENCED, account.deposit(request, 100).status());
+    assertEquals(0, account.balance);
+  }
+
+  @Test
   void ignoresADelayedDuplicate() {
     account.deposit(request(7, 1), 100);
     account.deposit(request(7, 2), 50);
