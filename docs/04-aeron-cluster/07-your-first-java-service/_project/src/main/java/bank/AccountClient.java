@@ -56,9 +56,11 @@ final class AccountClient implements EgressListener, AutoCloseable {
   /**
    * Claims the client ID, and returns the latest receipt of the processes that
    * had it before, or one with the correlation ID 0. If the previous process
-   * saved a command and got no result, finish that before you send another.
-   * If this receipt has its correlation ID and parameters, that's its result.
-   * If it has a lower ID, resend the command.
+   * saved a command and got no result, compare it with this receipt. With the
+   * same correlation ID and parameters, the receipt is its result. If the
+   * receipt has a lower ID, the command wasn't applied and never will be, so
+   * send it as a new one, with {@link #nextCorrelationId}. Don't reuse its
+   * saved ID, which this process might have used since.
    *
    * @throws IllegalStateException if a newer process has the client ID
    * @throws TimeoutException if there's no response for a minute

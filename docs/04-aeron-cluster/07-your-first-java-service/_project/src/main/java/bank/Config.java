@@ -16,7 +16,8 @@ final class Config {
   /**
    * The schema version that a member activates when it becomes the leader.
    * Raise it only once every member runs a release with that schema: earlier
-   * releases stop when it's activated, so you can't roll back to them.
+   * releases stop when it's activated, so you can't roll back to them. They
+   * also stop at a snapshot with that schema, even before the activation.
    */
   static final int LOG_VERSION = 1;
 

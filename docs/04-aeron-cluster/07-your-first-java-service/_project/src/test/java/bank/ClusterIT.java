@@ -91,7 +91,21 @@ class ClusterIT {
   }
 
   @Test
-  void aRollbackWorksUntilTheNextVersionIsActivated() throws Exception {
+  void aNewerProcessFinishesACommandThatWasFenced() throws Exception {
+    cluster.start(0, ThisRelease.class);
+    try (var older = newClient(); var newer = newClient()) {
+      older.deposit(older.nextCorrelationId(), 10);
+      newer.deposit(newer.nextCorrelationId(), 10);
+      long savedId = older.nextCorrelationId();
+      assertIsFenced(older, savedId);
+      assertTrue(newer.receiptAtStart().correlationId() < savedId);
+      // With savedId, this would be a retry of the newer process's deposit.
+      assertEquals(30, newer.deposit(newer.nextCorrelationId(), 10).balance());
+    }
+  }
+
+  @Test
+  void withoutASnapshotARollbackWorksUntilTheActivation() throws Exception {
     assertEquals(100, runAndDeposit(SupportsNextVersion.class));
     assertEquals(200, runAndDeposit(ThisRelease.class));
     assertEquals(300, runAndDeposit(ActivatesNextVersion.class));
