@@ -10,7 +10,7 @@ import { asksToSignIn, signInParameter } from './sign-in.ts';
  * The service worker. It caches one complete build of the site and serves requests from it. A new build
  * activates only at the reader's request, so that a page never loads scripts from another build.
  */
-declare const EDITION: CacheManifest;
+declare const CACHE_MANIFEST: CacheManifest;
 declare const self: {
   readonly registration: { readonly scope: string };
   skipWaiting(): Promise<void>;
@@ -19,7 +19,7 @@ declare const self: {
 const { scope } = self.registration;
 const runtimeCache = {
   name: `${cacheNamePrefix}-late-${scope}`,
-  urls: new Set(EDITION.cachedOnUse.map((path) => scope + path)),
+  urls: new Set(CACHE_MANIFEST.cachedOnUse.map((path) => scope + path)),
 };
 const notFoundPage = async () => (await matchPrecache(`${scope}404.html`)) ?? Response.error();
 
@@ -51,7 +51,7 @@ const rejectRedirects: WorkboxPlugin = {
 };
 
 addPlugins([rejectRedirects]);
-precacheAndRoute([...EDITION.precached], {
+precacheAndRoute([...CACHE_MANIFEST.precached], {
   ignoreURLParametersMatching: [/./],
   directoryIndex: null as unknown as string,
   cleanURLs: false,

@@ -35,7 +35,10 @@ test.describe('at 1280 × 720', () => {
     await submit(page, readBuggySolutions(id, repoRoot)[0]!.text);
     await expect(testResult(page)).toHaveAttribute('data-feedback', 'failed');
     await expect(async () => {
-      const [requirement, pane] = [await boxOf(page.locator('[data-told]')), await boxOf(taskPane(page))];
+      const [requirement, pane] = [
+        await boxOf(page.locator('[data-explained]')),
+        await boxOf(taskPane(page)),
+      ];
       expect(requirement.y).toBeGreaterThanOrEqual(pane.y - 1);
       expect(requirement.y + 20).toBeLessThanOrEqual(pane.y + pane.height);
       expect(await bottomOf(testResultHeading(page))).toBeLessThan(672);

@@ -110,7 +110,7 @@ function RequirementsBelow({
 function useScrollToFailure(test: string | undefined, position: number) {
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
-    const requirement = list.current?.querySelector('[data-told]');
+    const requirement = list.current?.querySelector('[data-explained]');
     const pane = requirement?.closest('[data-scrolls-apart]');
     if (!requirement || !pane) return;
     // This runs once now, and again if the result pane grows to fit the failure.
@@ -155,7 +155,7 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
   const [isOpen, setIsOpen] = useState(false);
   const isShown = tests.some(({ name, state }) => state === 'first-failure' && name === shownTest);
   return (
-    <li className={styles.point} data-told={isShown || undefined} aria-labelledby={`${id}count ${id}says`}>
+    <li className={styles.point} data-explained={isShown || undefined} aria-labelledby={`${id}count ${id}says`}>
       {tests.length > 0 && (
         <button
           id={`${id}count`}

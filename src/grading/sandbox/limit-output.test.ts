@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { createOutputLimiter, outputLimits } from './limit-output.ts';
 import type { WorkerMessage } from './protocol.ts';
 
-const told = (value: unknown): WorkerMessage => ({ type: 'result', value });
+const resultMessage = (value: unknown): WorkerMessage => ({ type: 'result', value });
 const trace = (trace: unknown) => ({ type: 'trace', trace }) as WorkerMessage;
 const numbers = (length: number) => Array.from({ length }, (_, index) => index);
 const forward = (messages: readonly WorkerMessage[]) => messages.flatMap(createOutputLimiter());
@@ -18,8 +18,8 @@ cyclic.push(cyclic);
 it('forwards ordinary messages unchanged', () => {
   const messages: WorkerMessage[] = [
     { type: 'console', entries: [line], dropped: 0 },
-    told({ gave: [undefined, null, NaN, 1n, new Map([['a', new Set([1])]]), new Date(0)] }),
-    told(JSON.parse('{ "__proto__": { "a": 1 } }')),
+    resultMessage({ gave: [undefined, null, NaN, 1n, new Map([['a', new Set([1])]]), new Date(0)] }),
+    resultMessage(JSON.parse('{ "__proto__": { "a": 1 } }')),
     finished,
   ];
   expect(forward(messages)).toStrictEqual(messages);
@@ -28,25 +28,31 @@ it('forwards ordinary messages unchanged', () => {
 it('truncates every string, wherever it is', () => {
   const long = 'a`'.repeat(2e6);
   const forwarded = forward([
-    told({ checkResult: { sentence: long }, [long]: 1, trace: { events: [{ sentence: long }] } }),
-    told([new Error(long), new Uint8Array(1e6), Object(long), 1n << 100_000n, Object.assign([], { long })]),
+    resultMessage({ checkResult: { sentence: long }, [long]: 1, trace: { events: [{ sentence: long }] } }),
+    resultMessage([
+      new Error(long),
+      new Uint8Array(1e6),
+      Object(long),
+      1n << 100_000n,
+      Object.assign([], { long }),
+    ]),
   ]);
   expect(JSON.stringify(forwarded[0]).length).toBeLessThan(4 * outputLimits.stringLength);
-  expect(forwarded[1]).toStrictEqual(told(['[Error]', '[Uint8Array]', '[String]', '[BigInt]', []]));
+  expect(forwarded[1]).toStrictEqual(resultMessage(['[Error]', '[Uint8Array]', '[String]', '[BigInt]', []]));
 });
 
 it.each<[string, WorkerMessage]>([
-  ['a long array', told({ wrong: { result: numbers(60_000) } })],
-  ['a sparse array', told({ fallbacks: new Array(4e9) })],
-  ['many fields', told({ ...numbers(60_000) })],
-  ['many long strings', told(numbers(1_000).map(() => 'x'.repeat(10_000)))],
-  ['a large Map', told(new Map(numbers(60_000).entries()))],
-  ['shared references', told({ gave: doubling })],
+  ['a long array', resultMessage({ wrong: { result: numbers(60_000) } })],
+  ['a sparse array', resultMessage({ fallbacks: new Array(4e9) })],
+  ['many fields', resultMessage({ ...numbers(60_000) })],
+  ['many long strings', resultMessage(numbers(1_000).map(() => 'x'.repeat(10_000)))],
+  ['a large Map', resultMessage(new Map(numbers(60_000).entries()))],
+  ['shared references', resultMessage({ gave: doubling })],
   ['shared references in a failure', { type: 'failed', failure: { calls: doubling } } as WorkerMessage],
-  ['a cycle', told(cyclic)],
+  ['a cycle', resultMessage(cyclic)],
   ['a cycle in a trace', trace(cyclic)],
-  ['a value disguised as a trace', told({ wrong: { trace: numbers(60_000) } })],
-  ['a name disguised as the path of a trace', told({ 'broken.trace': numbers(60_000) })],
+  ['a value disguised as a trace', resultMessage({ wrong: { trace: numbers(60_000) } })],
+  ['a name disguised as the path of a trace', resultMessage({ 'broken.trace': numbers(60_000) })],
   ['an enormous trace', trace({ events: new Array(3e6) })],
   ['null as a message', null as unknown as WorkerMessage],
 ])('stops a run that sends %s', (_, message) => {
@@ -56,7 +62,7 @@ it.each<[string, WorkerMessage]>([
 it('lets the states of a trace share their data', () => {
   const log = numbers(100_000);
   const events = numbers(100).map(() => ({ log }));
-  const [message] = forward([told({ broken: { trace: events } })]);
+  const [message] = forward([resultMessage({ broken: { trace: events } })]);
   const copied = (message as { value: { broken: { trace: typeof events } } }).value.broken.trace;
   expect(copied[0]!.log).toHaveLength(100_000);
   expect(copied[99]!.log).toBe(copied[0]!.log);
@@ -64,9 +70,9 @@ it('lets the states of a trace share their data', () => {
 
 it.each<[string, WorkerMessage, number]>([
   ['console.clear()', { type: 'cleared' }, outputLimits.messages],
-  ['results', told(1), outputLimits.results],
+  ['results', resultMessage(1), outputLimits.results],
   ['lines', { type: 'console', entries: numbers(2_000).map(() => line), dropped: 0 }, 10],
-  ['large results', told({ trace: new Array(2_500).fill('x'.repeat(12_000)) }), 4],
+  ['large results', resultMessage({ trace: new Array(2_500).fill('x'.repeat(12_000)) }), 4],
 ])('stops a flood of %s', (_, message, allowed) => {
   const forwarded = forward(numbers(allowed + 5).map(() => message));
   expect(forwarded.length).toBe(allowed + 1);

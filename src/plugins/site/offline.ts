@@ -57,7 +57,7 @@ export async function writeServiceWorker(folder: string): Promise<void> {
     target: 'es2022',
     legalComments: 'none',
     define: {
-      EDITION: JSON.stringify(readCacheManifest(folder)),
+      CACHE_MANIFEST: JSON.stringify(readCacheManifest(folder)),
       'process.env.NODE_ENV': '"production"',
     },
     write: false,

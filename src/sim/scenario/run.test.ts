@@ -10,7 +10,7 @@ import { formatRun } from './format-run.ts';
 const system: System<InputLog, string> = {
   nodes: ['a', 'b'],
   program: (node) =>
-    inputLoggingProgram((input) => (input.kind === 'request' && node === 'a' ? [send('b', 'told')] : [])),
+    inputLoggingProgram((input) => (input.kind === 'request' && node === 'a' ? [send('b', 'hello')] : [])),
   faults: { network: { latency: { kind: 'constant', ms: 10 } } },
 };
 const run = (text: string, checks: Partial<System<InputLog, string>> = {}) =>
@@ -21,7 +21,7 @@ describe('runScenario', () => {
     expect(run('client c1 sends hello to a').world.nodes).toEqual(['a', 'b']);
     const { world, failure } = run('nodes a b c\nat 5ms client c1 sends hello to a\nuntil 500ms');
     expect(world.nodes).toEqual(['a', 'b', 'c']);
-    expect(world.state('b')).toEqual(['start', 'a: told']);
+    expect(world.state('b')).toEqual(['start', 'a: hello']);
     expect(world.now).toBe(500);
     expect(failure).toBeNull();
   });
@@ -80,7 +80,7 @@ describe('runScenario', () => {
     const world = startScenario(system, parseScenario('client c1 sends hello to a'));
     expect(world.events).toBe(0);
     while (world.step());
-    expect(world.state('b')).toEqual(['start', 'a: told']);
+    expect(world.state('b')).toEqual(['start', 'a: hello']);
   });
 });
 

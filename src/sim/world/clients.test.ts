@@ -47,12 +47,12 @@ function run(
           ]
         : [],
     );
-  return { world, told: history };
+  return { world, history };
 }
 
 describe('a client', () => {
   it('gets a response to each request, and numbers its requests from 1', () => {
-    const { told: history, world } = run([
+    const { history, world } = run([
       requestAt(0, 'c1', 'a', 'x'),
       requestAt(5, 'c2', 'a', 'y'),
       requestAt(30, 'c1', 'b', 'z'),
@@ -71,12 +71,12 @@ describe('a client', () => {
 
   it('waits forever if it has no retry time', () => {
     expect(
-      run([{ at: 0, intervention: { kind: 'crash', node: 'a' } }, requestAt(0, 'c1', 'a', 'x')]).told,
+      run([{ at: 0, intervention: { kind: 'crash', node: 'a' } }, requestAt(0, 'c1', 'a', 'x')]).history,
     ).toEqual(['0 c1 invoke #1']);
   });
 
   it('retries at the next node, with the same request number, until it gets a response', () => {
-    const { told: history, world } = run(
+    const { history, world } = run(
       [{ at: 0, intervention: { kind: 'crash', node: 'a' } }, requestAt(0, 'c1', 'a', 'x')],
       {
         clients: { retryAfter: 50 },
@@ -88,7 +88,7 @@ describe('a client', () => {
   });
 
   it('retries at the same node if it insists', () => {
-    const { told: history } = run(
+    const { history } = run(
       [
         { at: 0, intervention: { kind: 'crash', node: 'a' } },
         requestAt(0, 'c1', 'a', 'x'),
@@ -100,7 +100,7 @@ describe('a client', () => {
   });
 
   it('ignores a second response', () => {
-    const { told: history, world } = run(
+    const { history, world } = run(
       [
         { at: 0, intervention: { kind: 'delay', from: 'a', to: 'c1', nth: 1, by: 100 } },
         requestAt(0, 'c1', 'a', 'x'),
@@ -119,7 +119,7 @@ describe('a client', () => {
       at: 0,
       intervention: { kind: 'cut', from: 'c1', to, directions: 'one' },
     });
-    const { told: history } = run([cut('a'), cut('b'), requestAt(0, 'c1', 'a', 'x')], {
+    const { history } = run([cut('a'), cut('b'), requestAt(0, 'c1', 'a', 'x')], {
       clients: { retryAfter: 50, maxAttempts: 3 },
     });
     expect(history).toEqual(['0 c1 invoke #1', '50 c1 retry #1', '100 c1 retry #1']);
@@ -127,21 +127,19 @@ describe('a client', () => {
 
   it('follows redirects, up to the maximum number of tries', () => {
     const redirect = (answer: number | { ask: string }) => (typeof answer === 'object' ? answer.ask : null);
-    expect(run([requestAt(0, 'c1', 'a', 'x')], { clients: { redirect }, first: counter('b') }).told).toEqual([
-      '0 c1 invoke #1',
-      '20 c1 retry #1',
-      '40 c1 return #1 1',
-    ]);
+    expect(
+      run([requestAt(0, 'c1', 'a', 'x')], { clients: { redirect }, first: counter('b') }).history,
+    ).toEqual(['0 c1 invoke #1', '20 c1 retry #1', '40 c1 return #1 1']);
     const inCircles = run([requestAt(0, 'c1', 'a', 'x')], {
       clients: { redirect, maxAttempts: 3 },
       first: counter('a'),
     });
-    expect(inCircles.told).toEqual(['0 c1 invoke #1', '20 c1 retry #1', '40 c1 retry #1']);
+    expect(inCircles.history).toEqual(['0 c1 invoke #1', '20 c1 retry #1', '40 c1 retry #1']);
   });
 
   it('continues to wait after a reply that is not a response, and then retries', () => {
     const isFinalReply = (answer: number | { ask: string }) => typeof answer === 'number';
-    const { told: history } = run([requestAt(0, 'c1', 'a', 'x')], {
+    const { history } = run([requestAt(0, 'c1', 'a', 'x')], {
       clients: { isFinalReply, retryAfter: 50 },
       first: counter('nobody'),
     });

@@ -82,11 +82,11 @@ function runCase(
   }
 }
 
-function firstFailure(server: AnyServer): { told: FailureReport; again: () => FailureReport | null } {
+function firstFailure(server: AnyServer): { report: FailureReport; again: () => FailureReport | null } {
   for (let seed = 1; seed <= 20; seed++)
     for (const testCase of clusterTestCases) {
-      const told = runCase(server, testCase, seed);
-      if (told) return { told, again: () => runCase(server, testCase, seed) };
+      const report = runCase(server, testCase, seed);
+      if (report) return { report, again: () => runCase(server, testCase, seed) };
     }
   throw new Error('No test case failed with seeds 1 to 20.');
 }
@@ -105,16 +105,16 @@ const load = async ({ text, handlers }: (typeof bugs)[number]): Promise<AnyServe
 
 describe('the failure report for the bug', { tags: 'sampled' }, () => {
   it.each(bugs)('$name is produced within the step limits', async (bug) => {
-    const { told } = firstFailure(await load(bug));
-    expect(told.story).toMatch(
+    const { report } = firstFailure(await load(bug));
+    expect(report.story).toMatch(
       /^With seed \d+: .+\n((Minimal reproduction|Steps|It fails even)[\s\S]+\n)?(At the end, n\d .+\n)+Again\.\nOpen in the cluster lab: \/lab\/#lab=0\.\S+$/,
     );
-    expect(Math.max(...told.pieces)).toBeLessThan(maxStepsWithoutYield);
-    expect(told.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
+    expect(Math.max(...report.pieces)).toBeLessThan(maxStepsWithoutYield);
+    expect(report.pieces.reduce((sum, steps) => sum + steps)).toBeLessThan(maxTotalSteps);
   });
 
   it.each(bugs.slice(0, 3))('$name is deterministic', async (bug) => {
-    const { told, again } = firstFailure(await load(bug));
-    expect(again()).toEqual(told);
+    const { report, again } = firstFailure(await load(bug));
+    expect(again()).toEqual(report);
   });
 });
