@@ -1,4 +1,9 @@
 import { expect, it } from 'vitest';
+import { readDependencySources } from '../../src/catalogue/catalogue.ts';
+import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
+import { exerciseIdOfCard } from '../../src/features/review/card.ts';
+import { reviewedDistractors } from '../../src/features/review/excluded-cards.ts';
+import { gradeSubmissions } from '../../src/grading/cli/grade.ts';
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import chosen from '../../src/features/review/chosen.json' with { type: 'json' };
 import { readSimulatableBuggySolutions } from '../../src/features/review/read-cards.ts';
@@ -23,3 +28,24 @@ it('lists exactly the review cards whose buggy code has a counterexample', () =>
       expect(found, 'Run npm run maintain -- generate cards').toEqual(brokenByRun);
     },
   ));
+
+// The other cards offer only tests before the first one that fails, which exercises.test.ts checks.
+it.each(Object.entries(reviewedDistractors))(
+  'the bug %s passes the tests that its card offers',
+  async (id, offered) => {
+    const exercise = exerciseIdOfCard(id);
+    const bug = readBuggySolutions(exercise, repoRoot).find(({ name }) => id === `${exercise}#${name}`);
+    expect(bug, 'Update reviewedDistractors').toBeDefined();
+    const dependencies = readDependencySources(exercise, repoRoot);
+    const [graded] = await gradeSubmissions(
+      [{ exercise, text: bug!.text, dependencies, checkTypes: false }],
+      repoRoot,
+      { reuse: true },
+    );
+    const passed = graded!.verdict.tests.filter(({ state }) => state === 'passed').map(({ name }) => name);
+    expect(
+      offered.filter((name) => !passed.includes(name)),
+      'Update reviewedDistractors',
+    ).toEqual([]);
+  },
+);

@@ -13,7 +13,7 @@ import { functionNames, extractFunctionSource, findFunctionLine } from '../exerc
 import { unifiedDiff } from '../progress/unified-diff.ts';
 import { countSharedWords } from './guessing-baselines.ts';
 import { bugIdOf, type ReviewCard, type CardDiffLine } from './card.ts';
-import { excludedCards } from './excluded-cards.ts';
+import { excludedCards, reviewedDistractors } from './excluded-cards.ts';
 
 /** A code change that doesn't make a usable card, and why. */
 export interface RejectedCandidate {
@@ -68,7 +68,7 @@ export function buildCandidateCards(exercise: ExerciseId, root: string): CardCan
       throw new Error(
         `test/exercises/${exercise}/mistakes.diff: ${bug.name} is caught by “${bug.caughtBy}”, but the suite has no such test. Correct the name.`,
       );
-    consider(id, solution, text, (lines) => buggyCard(caughtBy, tests, lines));
+    consider(id, solution, text, (lines) => buggyCard(id, caughtBy, tests, lines));
     // The same change in reverse fixes the bug.
     consider(`${id}/repaired`, text, solution, () => fixCard(caughtBy));
   }
@@ -157,6 +157,7 @@ function explanationOf({ meta }: DeclaredTest): string {
 }
 
 function buggyCard(
+  id: string,
   test: DeclaredTest,
   tests: readonly DeclaredTest[],
   lines: readonly CardDiffLine[],
@@ -170,13 +171,14 @@ function buggyCard(
    */
   const distance = (guarantee: string) =>
     Math.abs(guarantee.length - guaranteeOf(caughtBy).length) / 40 - countSharedWords(lines, guarantee);
-  const distractors = tests
+  const candidates = tests
     // This is the first test that fails, so only the earlier ones are known to pass.
     .slice(0, tests.indexOf(test))
     // Another guarantee from the same requirement could be defended as the answer.
     .filter((other) => !isCatchAll(other) && other.meta.requirement !== test.meta.requirement)
     .map(({ name }) => name)
-    .filter((name) => groupOf(name) !== groupOf(caughtBy))
+    .filter((name) => groupOf(name) !== groupOf(caughtBy));
+  const distractors = (reviewedDistractors[id] ?? candidates)
     .map(guaranteeOf)
     .toSorted((a, b) => distance(a) - distance(b))
     .slice(0, limits.wrongChoices);

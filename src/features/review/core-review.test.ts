@@ -27,6 +27,11 @@ it('about half of them have a bug', () => {
   );
 });
 
+it('the card that acknowledges in a finally block doesn’t offer the announcement, which it also breaks', () => {
+  const { violation } = cards.find(({ id }) => id.endsWith('#acknowledges-in-a-finally-block'))!;
+  expect(violation!.distractors.join()).not.toMatch(/announce/);
+});
+
 it('their answers aren’t scheduled, because the review page can’t show those cards', () => {
   const card = codeCards[0]!;
   const attempts = [{ right: false, at: Date.UTC(2026, 2, 1) }];

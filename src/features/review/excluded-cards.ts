@@ -121,3 +121,76 @@ const reasons: Readonly<Record<string, readonly string[]>> = {
 export const excludedCards: ReadonlyMap<string, string> = new Map(
   Object.entries(reasons).flatMap(([reason, ids]) => ids.map((id) => [id, reason] as const)),
 );
+
+/**
+ * Card ID → the names of the tests to offer as its distractors. Each of these bugs passes a test whose name claims
+ * more than it checks: “announces each shipment” passes, although the bug loses an announcement when a call throws.
+ * That name would be a second true answer.
+ */
+export const reviewedDistractors: Readonly<Record<string, readonly string[]>> = {
+  'aeron-cluster/auction-timers#asks-its-own-clock-whether-a-bid-is-late': [
+    'doesn’t sell a painting when the timer fires for an earlier deadline',
+    'announces a sale once when its timer fires twice',
+  ],
+  'aeron-cluster/first-service#reads-the-clock': [
+    'responds to the first bid',
+    'treats another bid from the winner like any other bid',
+  ],
+  'aeron-cluster/retry-after-failover#has-room-for-10000-bids': [
+    'resends the bid to the new leader',
+    'ignores a second response to an earlier bid',
+  ],
+  'aeron-cluster/service-snapshot#gives-up-after-ten-attempts': [
+    'reads a snapshot that arrives slowly',
+    'refuses to start from a snapshot with another version',
+  ],
+  'beyond-the-log/publish-with-an-outbox#writes-to-both-systems': [
+    'saves an order',
+    'stops publishing an event that the broker has confirmed',
+  ],
+  'beyond-the-log/transfer-saga#refunds-after-a-timeout': [
+    'refunds the sender when the credit is rejected',
+    'doesn’t resume a finished transfer',
+  ],
+  'events/event-sourced-order#computes-the-total-again': [
+    'places an order once, at today’s total',
+    'counts an old shipment that came before the payment',
+  ],
+  'events/ship-exactly-once#acknowledges-in-a-finally-block': [
+    'ships each paid order and acknowledges its event',
+    'ships once when an event is delivered again, even after a restart',
+    'acknowledges a duplicate too',
+  ],
+  'payments/crypto-shredding#erases-only-her-first-note': [
+    'keeps the balances, even in a replay without the key',
+    'keeps the data of other customers',
+  ],
+  'raft/client-sessions#counts-the-sessions': [
+    'returns the same results on every replica',
+    'keeps every session while the table has room',
+  ],
+  'raft/persist-before-reply#compares-commands': [
+    'replies to a heartbeat without waiting for the disk',
+    'a vote in a new term survives a power failure',
+  ],
+  'raft/persist-before-reply#only-appends': [
+    'replies to a heartbeat without waiting for the disk',
+    'a vote in a new term survives a power failure',
+  ],
+  'total-ordering/high-watermark#ignores-fetches-from-outside-the-isr': [
+    'hides a record that only the leader has',
+    'shows nothing new while the leader is the only in-sync replica',
+  ],
+  'total-ordering/in-order-delivery#drops-a-message-that-is-far-ahead': [
+    'delivers messages that arrive in order',
+    'drops a duplicate of a delivered message',
+  ],
+  'total-ordering/in-order-delivery#recognizes-a-duplicate-by-its-command': [
+    'drops a duplicate of a delivered message',
+    'drops a duplicate after many other messages',
+  ],
+  'total-ordering/quorum-commit#sorts-positions-as-text': [
+    'counts a follower once, however often it acknowledges',
+    'ignores an acknowledgment that a newer one has overtaken',
+  ],
+};
