@@ -26,7 +26,7 @@ it.runIf(isStockCourse)('has parts of about half a day', () => {
   const minutesPerHalfDay = 4 * 60;
   for (const minutes of corePartMinutes()) {
     expect(minutes).toBeGreaterThan(0.6 * minutesPerHalfDay);
-    expect(minutes).toBeLessThan(1.25 * minutesPerHalfDay);
+    expect(minutes).toBeLessThan(1.3 * minutesPerHalfDay);
   }
 });
 

@@ -1,12 +1,20 @@
 import { readFileSync } from 'node:fs';
 import { coreExercises } from '../../src/features/course/core-module.ts';
-import { coreReviewCards, practiceSituations } from '../../src/features/course/core-review.ts';
+import {
+  cardsOf,
+  coreReviewCards,
+  coreReviewKey,
+  earlierReviewCards,
+  practiceSituations,
+  scoredSituations,
+} from '../../src/features/course/core-review.ts';
 import { situations } from '../../src/features/review/situations.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
-import { downloadFrom, open, storedText } from './support/actions.ts';
+import { downloadFrom, open, storeBeforeLoad, storedText } from './support/actions.ts';
 import { answerCoreReviewCard } from './support/core-review.ts';
 import { expect, test } from './support/fixtures.ts';
-import { button } from './support/locators.ts';
+import { button, codeEditor } from './support/locators.ts';
+import { storedItem } from './support/saved-work.ts';
 
 const total = coreReviewCards.length;
 
@@ -33,23 +41,18 @@ test('the first answers in the final review reach the summary and a lead’s tab
   await button(page, 'Try the missed cards again').click();
   await answerCoreReviewCard(page, missed!);
   await page.getByRole('button', { name: 'See your score' }).click();
-  await button(page, 'Practice choosing a design').click();
-  for (const card of practiceSituations) {
-    const { answer, explanation } = situations[card]!.choices.findLast(({ isCorrect }) => !isCorrect)!;
-    await page.getByRole('button', { name: answer }).click();
-    await expect(main).toContainText(explanation);
-    await page.getByRole('button', { name: /^(Next card|See your score)/ }).click();
-  }
   await expect(main).toContainText(`Your score is ${total - 1} of ${total}.`);
 
   await main.getByRole('link', { name: /^Next/ }).click();
   await expect(page).toHaveURL(/core-module\/finish\/$/);
   await expect(main).toContainText('You haven’t finished the module yet.');
   await expect(main.getByRole('listitem').getByRole('link', { name: lesson.title })).toBeVisible();
-  await expect(main.getByRole('row', { name: lesson.title }).getByRole('cell')).toHaveText([
-    '2 of 3 correct',
-    '0 of 3 correct',
-  ]);
+  for (const [subject, result] of [
+    ['Log replication', '0 of 1 correct'],
+    ['The sequencer', '1 of 1 correct'],
+    ['Event sourcing', '3 of 3 correct'],
+  ] as const)
+    await expect(main.getByRole('row', { name: new RegExp(`^${subject}`) })).toContainText(result);
   await page.getByLabel('Your name').pressSequentially('Ana Ruiz');
   const summary = await downloadFrom(page, () => button(page, 'Download summary').click());
   expect(readFileSync(await summary.path(), 'utf8')).toMatch(
@@ -86,4 +89,46 @@ test('the first answers in the final review reach the summary and a lead’s tab
   await expect(team).toContainText('self-reported');
   expect(await storedText(lead)).toBe(before);
   await expectAccessibleLayout(lead, 'main', 'the team’s table');
+});
+
+test('a lesson’s situations are answered by keyboard, and the answers are kept', async ({ page }) => {
+  const lesson = 'total-ordering/choosing-an-ordering-design';
+  const [first, second] = cardsOf([lesson], practiceSituations).map((id) => situations[id]!);
+  const main = page.getByRole('article');
+  await open(page, `${lesson}/`);
+
+  // The review's shortcuts would take the digits that the lesson asks the reader to type.
+  await main.getByText('Failure drills for four designs').scrollIntoViewIfNeeded();
+  await codeEditor(page).click();
+  await page.keyboard.type('1234');
+  await expect(codeEditor(page)).toContainText('1234');
+  await expect(main).not.toContainText('First answer');
+
+  const wrong = first!.choices.find(({ isCorrect }) => !isCorrect)!;
+  await button(page, wrong.answer).press('Enter');
+  await expect(main.getByRole('status').filter({ hasText: wrong.explanation })).toBeVisible();
+  await expect(main.getByText(first!.question)).toBeFocused();
+  await page.keyboard.press('Tab');
+  await expect(button(page, second!.choices[0]!.answer)).toBeFocused();
+  await button(page, second!.choices.find(({ isCorrect }) => isCorrect)!.answer).click();
+  await expectAccessibleLayout(page, 'article', 'a lesson’s situations');
+
+  await open(page, `${lesson}/`);
+  await expect(main.getByText(/^Situation \d of 3/)).toHaveText([/: incorrect$/, /: correct$/, /3 of 3$/]);
+  await open(page, 'core-module/review/');
+  await expect(main).toContainText(`There are ${total} cards.`);
+});
+
+test('a learner who finished the review in version 1.1 can answer the situations, and keeps the score', async ({
+  page,
+}) => {
+  for (const card of earlierReviewCards)
+    await storeBeforeLoad(page, storedItem(`review:${coreReviewKey(card)}`, 1, { right: true }));
+  await open(page, 'core-module/review/');
+  await button(page, 'Try the new cards, unscored').click();
+  for (const card of scoredSituations) {
+    await page.getByRole('button', { name: situations[card]!.choices[0]!.answer }).click();
+    await page.getByRole('button', { name: /^(Next card|See your score)/ }).click();
+  }
+  await expect(page.getByRole('article')).toContainText('Your score is 10 of 10.');
 });

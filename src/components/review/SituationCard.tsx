@@ -1,5 +1,5 @@
-import { useRef, useState } from 'react';
-import { useDocsVersion } from '@docusaurus/plugin-content-docs/client';
+import { useId, useRef, useState } from 'react';
+import { useDoc, useDocsVersion } from '@docusaurus/plugin-content-docs/client';
 import type { Situation, SituationChoice } from '../../features/review/situations.ts';
 import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import { MultipleChoice, CardFeedback, useButtonShortcuts, type ReviewCardProps } from './CardFeedback.tsx';
@@ -13,21 +13,29 @@ interface SituationCardProps extends Omit<ReviewCardProps, 'deck'> {
 export function SituationCard({ situation, onAnswered, ...props }: SituationCardProps) {
   const { constraints, question, choices } = situation;
   const { docs } = useDocsVersion();
+  const { metadata } = useDoc();
+  const constraintsId = useId();
+  const isInLesson = !props.onNext;
   const [chosen, setChosen] = useState<SituationChoice>();
   const container = useRef<HTMLDivElement>(null);
   useFocusRecovery(container);
-  useButtonShortcuts(container);
+  // A lesson has several cards, and an editor in which the reader types digits.
+  useButtonShortcuts(container, !isInLesson);
   const correct = choices.find(({ isCorrect }) => isCorrect)!;
   const { lesson, explanation } = chosen ?? correct;
+  const doc = docs[`${lesson}/index`]!;
   return (
     <div ref={container}>
-      <p id="constraints">{constraints}</p>
+      <p id={constraintsId}>{constraints}</p>
       {chosen ? (
-        <p className={styles.verdict}>{question}</p>
+        <p className={styles.verdict} tabIndex={-1} data-next={isInLesson || undefined}>
+          {question}
+        </p>
       ) : (
         <MultipleChoice
           question={question}
-          describedBy="constraints"
+          Heading={isInLesson ? 'h3' : 'h2'}
+          describedBy={constraintsId}
           answers={choices.map(({ answer }) => answer)}
           onAnswer={(answer) => {
             setChosen(choices.find((choice) => choice.answer === answer));
@@ -37,7 +45,7 @@ export function SituationCard({ situation, onAnswered, ...props }: SituationCard
       )}
       <CardFeedback
         result={chosen && { isCorrect: chosen === correct, message: `You chose: ${chosen.answer}.` }}
-        deck={{ lesson: { title: docs[`${lesson}/index`]!.title, to: `/${lesson}/` } }}
+        deck={doc.id === metadata.id ? {} : { lesson: { title: doc.title, to: `/${lesson}/` } }}
         {...props}
       >
         <p>{explanation}</p>

@@ -33,7 +33,7 @@ export interface CourseHours {
   /** By chapter ID. */
   readonly chapters: Readonly<Record<string, number>>;
   readonly course: number;
-  /** The core module's duration in words, such as `16 to 19 hours`. */
+  /** The core module's duration in words, such as `8 to 10 hours`. */
   readonly core: string;
   /** The duration of each part of the core module, rounded to half hours. */
   readonly coreParts: readonly number[];

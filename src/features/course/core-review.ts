@@ -1,5 +1,5 @@
 import type { ProgressData } from '../progress/progress-file.ts';
-import { coreExercises, coreLessons } from './core-module.ts';
+import { coreExercises, coreLessons, coreParts } from './core-module.ts';
 
 /** A card's ID starts with its exercise or, for a situation, with its lesson. */
 export const cardsOf = (sources: readonly string[], cards: readonly string[]): readonly string[] =>
@@ -8,24 +8,27 @@ export const cardsOf = (sources: readonly string[], cards: readonly string[]): r
 const ordering = 'total-ordering/choosing-an-ordering-design';
 const architecture = 'events/choosing-an-event-architecture';
 
-/** Their text is in review/situations.ts, which only the review loads. */
-export const scoredSituations = cardsOf(coreLessons, [
-  `${ordering}#card-approvals`,
-  `${architecture}#credit-limits`,
-  `${ordering}#fraud-checks`,
-  `${architecture}#loan-history`,
-  `${ordering}#two-servers`,
-  `${architecture}#payment-search`,
-]);
+/** Each scored situation, and the lesson on the design that it's about. Their text is in review/situations.ts. */
+const lessonOfSituation: Readonly<Record<string, string>> = {
+  [`${ordering}#card-approvals`]: 'total-ordering/quorums-and-commit',
+  [`${architecture}#credit-limits`]: 'events/event-sourcing',
+  [`${ordering}#fraud-checks`]: 'total-ordering/external-ordered-queues',
+  [`${architecture}#loan-history`]: 'events/event-sourcing',
+  [`${ordering}#two-servers`]: 'total-ordering/atomic-broadcast-with-a-sequencer',
+  [`${architecture}#payment-search`]: 'events/cqrs',
+};
 
-export const practiceSituations = cardsOf(coreLessons, [
+export const scoredSituations = cardsOf(coreLessons, Object.keys(lessonOfSituation));
+
+/** Each is shown in its lesson, whether or not that's on the core path. */
+export const practiceSituations: readonly string[] = [
   `${ordering}#price-quotes`,
   `${architecture}#payout-details`,
   `${ordering}#two-sites`,
   `${architecture}#matching-engine`,
   `${ordering}#expense-budgets`,
   `${architecture}#profile-outage`,
-]);
+];
 
 /**
  * Any candidate card can be listed, in the deck or not. Read a card before you add it: only one of its choices should
@@ -52,11 +55,18 @@ export const earlierReviewCards = cardsOf(coreExercises, [
 /** The scored cards of the core module's final review, in order. On an owner's core path, there can be none. */
 export const coreReviewCards: readonly string[] = [...scoredSituations, ...codeCards];
 
+/** The subject under which a scored card's result is reported. */
+export function subjectOfCard(card: string): string {
+  const lessons = coreParts.flatMap((part) => part.lessons);
+  const own = lessons.find(({ id, exercises }) => cardsOf([id, ...exercises], [card]).length > 0)!;
+  return (lessons.find(({ id }) => id === lessonOfSituation[card]) ?? own).subject;
+}
+
 const prefix = 'core-module:';
 
 /**
- * The name under which the answers to a card of the final review are stored. It differs from the card's ID, so that
- * an earlier answer to the same card on the review page doesn't count toward the score.
+ * The name under which the answers to a situation or a card of the final review are stored. It differs from the card's
+ * ID, so that an earlier answer to the same card on the review page doesn't count toward the score.
  */
 export const coreReviewKey = (card: string): string => prefix + card;
 export const isCoreReviewKey = (key: string): boolean => key.startsWith(prefix);
@@ -67,7 +77,7 @@ export type FirstAnswers = Readonly<Record<'cards' | 'correct' | 'missed' | 'una
 /** The answers to the cards that make up this learner's score. */
 export interface CoreReviewResult extends FirstAnswers {
   /** The situations that aren't among those cards. */
-  readonly practice: FirstAnswers;
+  readonly unscored: FirstAnswers;
 }
 
 export function coreReviewResult(reviews: ProgressData['reviews'] = {}): CoreReviewResult {
@@ -82,8 +92,8 @@ export function coreReviewResult(reviews: ProgressData['reviews'] = {}): CoreRev
   const hasFinishedEarlierReview =
     earlierReviewCards.length > 0 && earlierReviewCards.every((card) => answeredAt(card) < startedAt);
   const scored = hasFinishedEarlierReview ? earlierReviewCards : coreReviewCards;
-  const practice = [...scoredSituations, ...practiceSituations].filter((card) => !scored.includes(card));
-  return { ...firstAnswers(scored), practice: firstAnswers(practice) };
+  const unscored = [...scoredSituations, ...practiceSituations].filter((card) => !scored.includes(card));
+  return { ...firstAnswers(scored), unscored: firstAnswers(unscored) };
 }
 
 /** Such as “8 of 12”. There's no score until every card has an answer. */

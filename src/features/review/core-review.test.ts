@@ -1,7 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { repoRoot } from '../../lib/node/repo-root.ts';
+import { readText } from '../../lib/node/read-text.ts';
+import { lessonFiles } from '../../catalogue/catalogue.ts';
+import { lessonPath } from '../course/catalogue-types-and-paths.ts';
 import { coreExercises, coreLessons, coreSubjects } from '../course/core-module.ts';
-import { codeCards, coreReviewKey, practiceSituations, scoredSituations } from '../course/core-review.ts';
+import {
+  codeCards,
+  coreReviewKey,
+  practiceSituations,
+  scoredSituations,
+  subjectOfCard,
+} from '../course/core-review.ts';
 import { exerciseIdOfCard } from './card.ts';
 import { readDecks } from './read-cards.ts';
 import { dueCards, recallByTopic } from './schedule.ts';
@@ -44,6 +53,22 @@ describe('the situations', () => {
   it('are each scored or for practice, and make up at least half of the score', () => {
     expect([...scoredSituations, ...practiceSituations]).toEqual(Object.keys(situations));
     expect(scoredSituations.length).toBeGreaterThanOrEqual(codeCards.length);
+  });
+
+  it('are reported under the subject that they are about', () => {
+    expect(scoredSituations.map(subjectOfCard)).toEqual([
+      'Log replication',
+      'Event sourcing',
+      'External queues',
+      'Event sourcing',
+      'The sequencer',
+      'CQRS',
+    ]);
+  });
+
+  it.each(practiceSituations)('%s is shown in its lesson', (id) => {
+    const file = lessonFiles(repoRoot).find((each) => lessonPath(each) === `/${id.split('#')[0]}/`)!;
+    expect(readText(`${repoRoot}/${file}`)).toContain('<Situations />');
   });
 
   it.each(Object.entries(situations))(

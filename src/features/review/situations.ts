@@ -1,10 +1,10 @@
-/** The text of the final review's situations. core-review.ts says which are scored and which are practice. */
+/** The text of the design situations. core-review.ts says which are in the final review and which are in a lesson. */
 
 export interface SituationChoice {
   readonly answer: string;
   /** Which constraint a wrong choice violates, or why the correct one fits and what it costs. */
   readonly explanation: string;
-  /** The core lesson that says so, as `chapter/lesson`. It's in the situation's chapter, so it's enabled with it. */
+  /** The lesson that says so, as `chapter/lesson`. It's in the situation's chapter, so it's enabled with it. */
   readonly lesson: string;
   readonly isCorrect?: true;
 }
@@ -167,7 +167,7 @@ export const situations: Readonly<Record<string, Situation>> = {
       {
         answer: 'A sequencer that waits for its standby: when one fails, trading waits for an operator',
         explanation:
-          'Both servers have every confirmed order. Neither can tell a crash from a broken link, so an operator has to stop one before the other continues alone.',
+          'Both servers have every order that was confirmed before the failure. Neither can tell a crash from a broken link, so an operator has to stop one before the other continues alone. Until the second server is back, new orders would have one copy, so the exchange has to accept that risk or stay closed.',
         lesson: ordering,
         isCorrect: true,
       },
@@ -282,7 +282,7 @@ export const situations: Readonly<Record<string, Situation>> = {
   },
   [`${ordering}#two-sites`]: {
     constraints:
-      'A clearing house runs its ledger on five Raft servers: three in Frankfurt and two in Dublin. The leader is in Dublin. The board asks what happens if the link between the sites fails for an hour, while each site’s clients can reach only their local servers.',
+      'A clearing house runs its ledger with consensus on five servers: three in Frankfurt and two in Dublin. The leader is in Dublin. The board asks what happens if the link between the sites fails for an hour, while each site’s clients can reach only their local servers.',
     question: 'What does this design cost during that hour?',
     choices: [
       {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isStockCourse } from '../../../test/course/house-style.ts';
-import { describeHours, readCourseHours } from './course-time-estimates.ts';
+import { coreHours, readCourseHours } from './course-time-estimates.ts';
 
 it('gives each chapter a duration, which add up to that of the course', () => {
   const { chapters, course } = readCourseHours();
@@ -10,7 +10,10 @@ it('gives each chapter a duration, which add up to that of the course', () => {
 });
 
 it.each([
-  [0.5, '1 to 2 hours'],
-  [8, '8 to 10 hours'],
-  [15.2, '16 to 19 hours'],
-])('describes %d hours as %s', (hours, words) => expect(describeHours(hours * 60)).toBe(words));
+  [[30], '1 to 2 hours', [1]],
+  [[240, 240], '8 to 10 hours', [4, 4]],
+  [[181, 208, 251, 292], '16 to 19 hours', [3, 3.5, 4.5, 5]],
+  [[10, 20, 10], '2 to 3 hours', [0.5, 1, 0.5]],
+])('describes parts of %j minutes as %s, with parts that add up to the low end', (minutes, core, coreParts) =>
+  expect(coreHours(minutes)).toEqual({ core, coreParts }),
+);

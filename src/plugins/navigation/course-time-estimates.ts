@@ -6,7 +6,12 @@ import { lessonPath, type CourseHours } from '../../features/course/catalogue-ty
 import { coreParts } from '../../features/course/core-module.ts';
 import { coreModulePath } from '../../features/course/core-module-constants.ts';
 import { coreReviewCards } from '../../features/course/core-review.ts';
-import { coreModuleMinutesByItem, minutesOfExercise, minutesOfLesson } from './reading-time.ts';
+import {
+  coreModuleMinutesByItem,
+  minutesOfExercise,
+  minutesOfLesson,
+  minutesPerCard,
+} from './reading-time.ts';
 
 /** The durations that the site shows. The total is the sum of the rounded chapters, so that the syllabus adds up. */
 export function readCourseHours(): CourseHours {
@@ -19,17 +24,12 @@ export function readCourseHours(): CourseHours {
   const chapters = Object.fromEntries(
     [...byChapter].map(([id, each]) => [id, Math.max(1, Math.round(each / 60))]),
   );
-  const parts = corePartMinutes();
   return {
     chapters,
     course: sum(Object.values(chapters)),
-    core: describeHours(sum(parts)),
-    coreParts: parts.map((minutes) => Math.max(1, Math.round(minutes / 30)) / 2),
+    ...coreHours(corePartMinutes()),
   };
 }
-
-/** The time to read a review card, answer it and read the explanation. */
-const minutesPerReviewCard = 3;
 
 /** The overview counts toward the first part, and the final review toward the last. */
 export function corePartMinutes(): number[] {
@@ -38,15 +38,25 @@ export function corePartMinutes(): number[] {
     sum([
       index === 0 ? minutes[coreModulePath]! : 0,
       ...lessons.flatMap(({ id, exercises }) => [`/${id}/`, ...exercises].map((item) => minutes[item]!)),
-      index === coreParts.length - 1 ? coreReviewCards.length * minutesPerReviewCard : 0,
+      index === coreParts.length - 1 ? coreReviewCards.length * minutesPerCard : 0,
     ]),
   );
 }
 
-/** A range, such as `16 to 19 hours`. A newcomer can need up to a quarter more than the sum of the estimates. */
-export function describeHours(minutes: number): string {
-  const least = Math.ceil(minutes / 60);
-  return `${least} to ${Math.max(least + 1, Math.round((1.25 * minutes) / 60))} hours`;
+/**
+ * The core module's range, and its parts in half hours, which add up to the low end. A newcomer can need up to a
+ * quarter more than the sum of the estimates.
+ *
+ * @param parts in minutes
+ */
+export function coreHours(parts: readonly number[]): Pick<CourseHours, 'core' | 'coreParts'> {
+  const hours = parts.map((minutes) => Math.max(1, Math.floor(minutes / 30)) / 2);
+  while (60 * sum(hours) < sum(parts) || !Number.isInteger(sum(hours))) {
+    const shortfalls = parts.map((minutes, index) => minutes - 60 * hours[index]!);
+    hours[shortfalls.indexOf(Math.max(...shortfalls))]! += 0.5;
+  }
+  const most = Math.max(sum(hours) + 1, Math.round((1.25 * sum(parts)) / 60));
+  return { core: `${sum(hours)} to ${most} hours`, coreParts: hours };
 }
 
 const sum = (values: readonly number[]) => values.reduce((all, each) => all + each, 0);

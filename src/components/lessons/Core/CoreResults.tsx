@@ -2,14 +2,12 @@
 import { useState, useSyncExternalStore } from 'react';
 import Link from '@docusaurus/Link';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
-import { coreParts, coreSubjects } from '../../../features/course/core-module.ts';
-import { coreReviewPath } from '../../../features/course/core-module-constants.ts';
+import { coreSubjects } from '../../../features/course/core-module.ts';
 import { learnerSummary } from '../../../features/course/core-results.ts';
 import {
-  cardsOf,
   coreReviewCards,
   describeReviewScore,
-  scoredSituations,
+  subjectOfCard,
   type FirstAnswers,
 } from '../../../features/course/core-review.ts';
 import { countSolved, describeSolvedCount } from '../../../features/course/progress-overview.ts';
@@ -52,21 +50,19 @@ export function CompletionStatus() {
   );
 }
 
-/** How the learner did on the cards of these exercises or lessons. */
-function describeAnswers(sources: readonly string[], { cards, correct, unanswered }: FirstAnswers): string {
-  const count = (some: readonly string[]) => cardsOf(sources, some).length;
+/** How the learner did on a subject's cards. */
+function describeAnswers(subject: string, { cards, correct, unanswered }: FirstAnswers): string {
+  const count = (some: readonly string[]) => some.filter((card) => subjectOfCard(card) === subject).length;
   if (count(cards) === 0) return 'no card';
   if (count(unanswered) === 0) return `${count(correct)} of ${count(cards)} correct`;
   return count(unanswered) === count(cards) ? 'unanswered' : 'unfinished';
 }
 
-const lessonsWithSituations = coreParts
-  .flatMap(({ lessons }) => lessons)
-  .filter(({ id }) => cardsOf([id], scoredSituations).length > 0);
-
 export function ResultsBySubject() {
   const exercises = useCoreExercises();
   const review = useCoreReviewResult();
+  // On an owner's path, a situation's subject can have no exercise.
+  const titles = new Set([...coreSubjects.map(({ title }) => title), ...review.cards.map(subjectOfCard)]);
   return (
     <>
       <Table>
@@ -78,42 +74,21 @@ export function ResultsBySubject() {
           </tr>
         </thead>
         <tbody className={styles.subjects}>
-          {coreSubjects.map((subject) => {
-            const own = exercises.filter(({ id }) => subject.exercises.includes(id));
+          {[...titles].map((title) => {
+            const subject = coreSubjects.find((each) => each.title === title);
+            const own = exercises.filter(({ id }) => subject?.exercises.includes(id));
             const unsolved = own.find(({ status }) => status.kind !== 'solved');
-            const solved = `${countSolved(own)} of ${own.length} solved`;
+            const solved = subject ? `${countSolved(own)} of ${own.length} solved` : 'no exercise';
             return (
-              <tr key={subject.title}>
-                <th scope="row">{subject.title}</th>
+              <tr key={title}>
+                <th scope="row">{title}</th>
                 <td>{unsolved ? <Link to={exercisePath(unsolved.id)}>{solved}</Link> : solved}</td>
-                <td>{describeAnswers(subject.exercises, review)}</td>
+                <td>{describeAnswers(title, review)}</td>
               </tr>
             );
           })}
         </tbody>
       </Table>
-      {lessonsWithSituations.length > 0 && (
-        <Table>
-          <thead>
-            <tr>
-              <th scope="col">Situations</th>
-              <th scope="col">Final review</th>
-              <th scope="col">
-                <Link to={coreReviewPath}>Practice</Link>
-              </th>
-            </tr>
-          </thead>
-          <tbody className={styles.subjects}>
-            {lessonsWithSituations.map(({ id, subject }) => (
-              <tr key={id}>
-                <th scope="row">{subject}</th>
-                <td>{describeAnswers([id], review)}</td>
-                <td>{describeAnswers([id], review.practice)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </Table>
-      )}
       <LessonsToReread missed={review.missed} />
     </>
   );

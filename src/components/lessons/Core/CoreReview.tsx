@@ -1,19 +1,15 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { coreReviewPath } from '../../../features/course/core-module-constants.ts';
 import { nextStep } from '../../../features/course/course-path.ts';
-import { coreReviewKey } from '../../../features/course/core-review.ts';
-import { sharedVersionedStore } from '../../../features/progress/read-progress.ts';
-import { saveReview } from '../../../features/progress/review-attempts.ts';
+import { scoredSituations } from '../../../features/course/core-review.ts';
 import type { CoreReviewCard } from '../../review/CoreReviewCard.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
 import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { LessonsToReread } from './LessonsToReread.tsx';
-import { useCoreReviewResult } from '../../progress/useCoreReviewResult.ts';
+import { saveCoreReviewAnswer, useCoreReviewResult } from '../../progress/useCoreReviewResult.ts';
 import { coreSteps } from '../../progress/course-data.ts';
 import styles from './CoreResults.module.css';
-
-const session = `review-${Math.random().toString(36).slice(2, 10)}`;
 
 interface Round {
   readonly Card: typeof CoreReviewCard;
@@ -23,7 +19,9 @@ interface Round {
 
 /** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
 export function CoreReview() {
-  const { cards, correct, missed, unanswered, practice } = useCoreReviewResult();
+  const { cards, correct, missed, unanswered } = useCoreReviewResult();
+  // The score from version 1.1 doesn't include the situations.
+  const added = scoredSituations.filter((card) => !cards.includes(card));
   const total = cards.length;
   const next = nextStep(coreSteps, coreReviewPath)!;
   const [round, setRound] = useState<Round>();
@@ -51,12 +49,10 @@ export function CoreReview() {
           position={
             cards.includes(id)
               ? `Card ${cards.indexOf(id) + 1} of ${total}`
-              : `Practice ${practice.cards.indexOf(id) + 1} of ${practice.cards.length}`
+              : `New card ${added.indexOf(id) + 1} of ${added.length}`
           }
           nextLabel={round.cards.length > 1 ? 'Next card' : 'See your score'}
-          onAnswered={(right) =>
-            saveReview(sharedVersionedStore(), session, coreReviewKey(id), { right, at: Date.now() })
-          }
+          onAnswered={(right) => saveCoreReviewAnswer(id, right)}
           onNext={() => setRound({ ...round, cards: round.cards.slice(1) })}
         />
       ) : (
@@ -94,14 +90,8 @@ export function CoreReview() {
                 {missed.length > 0 && (
                   <Button onClick={() => void start(missed)}>Try the missed cards again</Button>
                 )}
-                {practice.cards.length > 0 && (
-                  <Button
-                    onClick={() =>
-                      void start(practice.unanswered.length > 0 ? practice.unanswered : practice.cards)
-                    }
-                  >
-                    Practice choosing a design
-                  </Button>
+                {added.length > 0 && (
+                  <Button onClick={() => void start(added)}>Try the new cards, unscored</Button>
                 )}
               </ButtonRow>
             )}
