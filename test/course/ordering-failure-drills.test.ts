@@ -10,6 +10,7 @@ import { readText } from '../../src/lib/node/read-text.ts';
 const seeds = Array.from({ length: 25 }, (_, index) => index + 1);
 const [noFailure, crash, partition, stall] = Object.keys(drills) as [string, string, string, string];
 
+const folder = `${repoRoot}/docs/02-total-ordering/07-choosing-an-ordering-design`;
 const table = new Map<string, ReturnType<typeof worstOf>>();
 const worst = (name: string, drill: string) => table.get(`${name} / ${drill}`)!;
 const errorsOf = (name: string, drill: string) => {
@@ -25,9 +26,11 @@ beforeAll(() => {
 });
 
 it('the table of the lesson matches the output of its example', () => {
-  const folder = `${repoRoot}/docs/02-total-ordering/07-choosing-an-ordering-design`;
   const rows = [...readText(`${folder}/index.mdx`).matchAll(/^\| \*\*([\w ]+)\*\* \| (\d.*) \|$/gm)].map(
-    ([, name, cells]) => [name, ...cells!.replaceAll('*', '').split(' | ')],
+    ([, name, cells]) => {
+      const [healthy, crashOrPartition, stalled] = cells!.replaceAll('*', '').split(' | ');
+      return [name, healthy, crashOrPartition, crashOrPartition, stalled];
+    },
   );
   const printed = readText(`${folder}/main.ts.out`)
     .trimEnd()
@@ -40,17 +43,33 @@ describe('the failure drills of the lesson on choosing a design', () => {
   it('cause no errors without a failure, and the plain sequencer is the fastest', () => {
     for (const name of Object.keys(designs)) expect(errorsOf(name, noFailure), name).toEqual(none);
     const times = Object.keys(designs).map((name) => worst(name, noFailure).slowest);
-    expect(worst('Sequencer', noFailure).slowest).toBe(Math.min(...times));
+    expect(worst('Plain sequencer', noFailure).slowest).toBe(Math.min(...times));
   });
 
   it.each(['Gating sequencer', 'Kafka', 'Consensus'])('cause no errors in the design %s', (name) => {
     for (const drill of Object.keys(drills)) expect(errorsOf(name, drill), drill).toEqual(none);
   });
 
-  it('make the plain sequencer drop a request in a crash, and lose and duplicate commands in a partition', () => {
-    expect(worst('Sequencer', crash).unanswered).toBeGreaterThan(0);
-    const { lost, duplicated } = worst('Sequencer', partition);
-    expect(Math.min(lost, duplicated)).toBeGreaterThan(0);
+  it.each([crash, partition])(
+    'make the plain sequencer drop and lose commands in a %s, but repeat none',
+    (drill) => {
+      const { unanswered, lost, duplicated } = worst('Plain sequencer', drill);
+      expect(Math.min(unanswered, lost)).toBeGreaterThan(0);
+      expect(duplicated).toBe(0);
+    },
+  );
+
+  it('take as long as the lesson says with every node nearby', () => {
+    // The slow link is now from the leader to itself, which carries nothing.
+    const slowest = (name: string) =>
+      worstOf(
+        seeds
+          .slice(0, 10)
+          .map((seed) => run({ ...designs[name]!, remote: designs[name]!.leader }, noFailure, seed)),
+      ).slowest;
+    expect(readText(`${folder}/index.mdx`)).toContain(
+      `it takes ${slowest('Gating sequencer')} ms, against ${slowest('Consensus')} ms`,
+    );
   });
 
   it('delay the designs that wait for a stalled replica, but not consensus', () => {

@@ -12,8 +12,14 @@ export const drills: Record<string, Drill> = {
     `partition ${leader} | ${without(leader, system.nodes)}`,
     manualFailover ? `at ${at + operatorDelay}ms ${manualFailover}` : '',
   ],
-  partition: ({ leader, manualFailover, system }, at, operatorDelay) => [
+  'network partition': (
+    { leader, manualFailover, system },
+    at,
+    operatorDelay,
+  ) => [
     `at ${at}ms partition ${leader} | ${without(leader, system.nodes)}`,
+    // The operator stops the old leader first.
+    manualFailover ? `at ${at + operatorDelay}ms crash ${leader}` : '',
     manualFailover ? `at ${at + operatorDelay}ms ${manualFailover}` : '',
     `at ${at + 600}ms heal everything`,
   ],

@@ -16,7 +16,7 @@ const designs = [
 /** Four ordering designs receive the same command, and their leaders crash at the same time. */
 export default defineScene({
   description:
-    'Each line is the leader of a different design, and all four receive the same withdrawal. The plain sequencer confirms it immediately, a gating sequencer waits for its standby, Kafka for all in-sync replicas, and consensus for a majority. Then every leader crashes.',
+    'Each line is the leader of a different design, and all four receive the same withdrawal. The plain sequencer confirms it immediately, a gating sequencer waits for its standby, Kafka for its in-sync followers, and consensus for a majority. Then every leader crashes.',
   goal: 'Drag the crash (×) up until a design loses a confirmed withdrawal.',
   handles: {
     crashAt: {
