@@ -1,6 +1,5 @@
 import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { Lane } from '../../../src/figures/lanes/lanes.ts';
-import { formatList } from '../../../src/lib/text/format-list.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './address-change-by-architecture.demo.json' with { type: 'json' };
 
@@ -8,20 +7,29 @@ const paidAt = 450;
 const time = [400, 560] as const;
 const [earliest, latest, step] = [paidAt - 40, paidAt + 65, 5];
 
-/** When each implementation reads the address. A change after `cutoff` is too late. */
+/** Both shops read the address at the same time, but a change takes 20 ms to reach a copy. */
 const shops = [
-  { shop: 'notification', reads: 'reads it after an order query', cutoff: paidAt + 47.5 },
-  { shop: 'carried state', reads: 'reads a copy on payment', cutoff: paidAt - 2.5 },
-  { shop: 'event sourcing', reads: 'reads a copy after packing', cutoff: paidAt + 37.5 },
-  { shop: 'command sourcing', reads: 'reads it on payment', cutoff: paidAt + 2.5 },
-  { shop: 'CQRS', reads: 'reads it after packing', cutoff: paidAt + 47.5 },
+  { name: 'Today’s shop', reads: 'queries the owner', cutoff: paidAt + 47.5 },
+  { name: 'The proposal', reads: 'reads its copy', cutoff: paidAt + 27.5 },
 ];
 
-/** Ana pays for a lamp and moves. Each architecture reads her address at a different time, so her move reaches some of them too late. */
+/** The headline and its cause, by the number of shops for which the change is too late. */
+const outcomes = [
+  [
+    'Both lamps go to Bonn.',
+    'The change reaches the user service and the copy before shipping reads either.',
+  ],
+  [
+    'The proposal sends the lamp to Berlin.',
+    'The user service has the change when shipping reads the address, but the copy doesn’t yet.',
+  ],
+  ['Both lamps go to Berlin.', 'Both shops have already read the address.'],
+] as const;
+
 export default {
-  title: 'When each architecture reads the address',
+  title: 'A query and a local copy',
   description:
-    'Ana pays for a lamp, and changes her address from Berlin to Bonn. Each implementation of the shop reads the address once, at a different step. The later it reads, the longer a change is still in time. The times are illustrative.',
+    'Ana pays for a lamp, and changes her address from Berlin to Bonn. After packing, today’s shop queries the user service for the address, and the proposal reads its own copy. The times are illustrative.',
   time,
   timeOf: (at) => `${at - paidAt} ms`.replace('-', '−'),
   fault: {
@@ -29,38 +37,29 @@ export default {
     instruction: 'Drag the address change, and watch which lamps go to Bonn.',
     sign: 'event',
     on: 'Ana’s address',
-    start: paidAt + 15,
+    start: paidAt + 55,
     from: earliest,
     to: latest,
     step,
   },
   precomputed,
   play({ at }) {
-    const late = shops.filter(({ cutoff }) => at > cutoff);
+    const late = shops.filter(({ cutoff }) => at > cutoff).length;
+    const [headline, cause] = outcomes[late]!;
     const when =
       at === paidAt
         ? 'as she paid'
         : `${Math.abs(at - paidAt)} ms ${at < paidAt ? 'before' : 'after'} paying`;
-    const lateShops =
-      late.length === shops.length ? 'every implementation' : formatList(late.map(({ shop }) => shop));
     return {
-      isBroken: late.length > 0,
-      headline:
-        late.length === 0
-          ? 'All five lamps go to Bonn.'
-          : late.length === shops.length
-            ? 'All five lamps go to Berlin.'
-            : `${late.length === 1 ? 'One lamp goes' : `${late.length} of 5 lamps go`} to Berlin.`,
-      why:
-        late.length === 0
-          ? `She changed her address ${when}. Every implementation reads it after the change has arrived.`
-          : `She changed her address ${when}. That’s too late for ${lateShops}, which read${late.length % shops.length > 1 ? '' : 's'} the address before the change arrives.${late.length < shops.length ? ' The others read it after further steps, and so see Bonn.' : ''}`,
+      isBroken: late > 0,
+      headline,
+      why: `She changed her address ${when}. ${cause}`,
       draw: () => ({
         messages: [],
         lanes: [
           { name: 'Ana', bands: eventsFrom(time, [[paidAt, 'pays']]) },
-          ...shops.map(({ shop, reads, cutoff }): Lane => ({
-            name: shop[0]!.toUpperCase() + shop.slice(1),
+          ...shops.map(({ name, reads, cutoff }): Lane => ({
+            name,
             statuses: [{ at: time[0], words: reads }],
             bands: bandsFrom(time, [
               [time[0], at < cutoff ? { words: 'in time: to Bonn', tone: 'good' } : 'in time'],
