@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../../src/features/cli/lesson-examples.ts';
+import { expectAccessibleLayout, widths } from './support/accessibility.ts';
 import {
   holdRequests,
   loadEditor,
@@ -12,7 +13,7 @@ import {
   waitForIdle,
 } from './support/actions.ts';
 import { expect, phone, smoke, test, withTypeChecker } from './support/fixtures.ts';
-import { liveExample, typeErrors, workspace } from './support/locators.ts';
+import { button, liveExample, typeErrors, workspace } from './support/locators.ts';
 import { exercisePath, lessonPath } from './support/paths.ts';
 
 const example = readExamples().find(({ files }) => Object.keys(files).length > 1)!;
@@ -192,6 +193,34 @@ test('the exercise editor handles right-to-left text, indentation, wrapping and 
   await expect(editor).toHaveCSS('color-scheme', 'light');
   await expectSaveShortcut(workspace(page));
 });
+
+for (const width of widths)
+  test(`Ctrl+F finds and replaces in lines that aren’t rendered, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 720 });
+    const editor = await openExercise(page, id);
+    await replaceCode(editor, `// needle 1\n// needle 2\n${'// hay\n'.repeat(300)}`);
+    await expect(editor).not.toContainText('needle');
+    const field = page.getByRole('textbox', { name: 'Find' });
+    await pressKeys(page, 'ControlOrMeta+f');
+    await page.keyboard.type('needle');
+    await expect(page.locator('.cm-search').getByRole('status')).toHaveText('2 results');
+    await pressKeys(page, 'Enter', 'Enter');
+    await expect(field).toBeFocused();
+    await expect(page.locator('.cm-activeLine')).toHaveText('// needle 2');
+    await expect(page.locator('.cm-searchMatch-selected')).toBeInViewport();
+    await expectAccessibleLayout(page, '.cm-search', 'the search');
+
+    await page.getByRole('textbox', { name: 'Replace' }).pressSequentially('pin');
+    await button(page, 'Replace all').press('Enter');
+    await expect(lines(editor).first()).toHaveText('// pin 1');
+    // The first Escape only closes the search, so Tab still indents.
+    await editor.focus();
+    await pressKeys(page, 'Escape', 'Tab');
+    await expect(field).toHaveCount(0);
+    await expect(editor).toBeFocused();
+    await pressKeys(page, 'Escape', 'Tab');
+    await expect(editor).not.toBeFocused();
+  });
 
 test('without JavaScript, a notice replaces Run and Check', async ({ newSession }) => {
   const page = await newSession({ javaScriptEnabled: false });

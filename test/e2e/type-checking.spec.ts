@@ -145,7 +145,7 @@ test('a type error is underlined and described, in whichever file it is', smoke,
   await expect(consoleOutput(region)).not.toContainText('has run');
   await button(region, 'Run').click();
   await expect(status(region)).toContainText(
-    /Finished in .* ms\. \d+ lines changed\. It ran, but has 1 type error on line 2/,
+    /Finished in .* ms\. .* the original.*\. It ran, but has 1 type error on line 2/,
   );
   await expect(consoleOutput(region)).toContainText('has run');
 
@@ -313,7 +313,7 @@ for (const width of widths)
     test('tooltips and the list of problems are accessible', async ({ page }) => {
       const { region } = await openExample(page);
       const expectAccessible = (label: string) =>
-        expectAccessibleLayout(page, ':is(.cm-editor, .cm-tooltip)', label);
+        expectAccessibleLayout(page, ':is(.cm-editor, .cm-tooltip, .cm-panels)', label);
       await enterInvalidCode(region, `${invalidCode}[amount].m`);
       await pressKeys(page, 'Control+Space');
       await expect(page.locator('.cm-completionInfo')).toBeVisible();

@@ -39,19 +39,10 @@ export const languageSupportTheme = EditorView.theme({
   '.cm-diagnostic-warning, .cm-diagnostic-info': { borderLeft: '3px solid var(--ls-ink-soft)' },
   '.cm-diagnosticSource': { color: 'var(--ls-ink-soft)', fontSize: '12px', opacity: '1' },
 
-  '.cm-panels': { backgroundColor: 'var(--ls-paper-raised)', color: 'var(--ls-ink)' },
-  '.cm-panels-bottom': { borderTop: '1px solid var(--ls-line)' },
-  '.cm-panel.cm-panel-lint': { font: '13px / 20px var(--ls-font-ui)' },
   '.cm-panel.cm-panel-lint ul [aria-selected]': { backgroundColor: 'var(--ls-code-active)' },
   '.cm-panel.cm-panel-lint ul:focus [aria-selected]': {
     backgroundColor: 'var(--ls-fault-soft)',
     color: 'var(--ls-ink)',
-  },
-  '.cm-panel.cm-panel-lint [name=close]': {
-    padding: '4px 10px',
-    color: 'var(--ls-ink-soft)',
-    fontSize: '18px',
-    cursor: 'pointer',
   },
 
   '.cm-type': { maxHeight: '260px', overflow: 'auto', padding: '7px 12px' },

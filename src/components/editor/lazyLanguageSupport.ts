@@ -92,6 +92,5 @@ function phrasesFor(nouns: string): Extension {
   return EditorState.phrases.of({
     Diagnostics: 'Problems',
     'No diagnostics': `No ${nouns}`,
-    close: 'Close the list of problems',
   });
 }

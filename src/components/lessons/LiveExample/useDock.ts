@@ -8,8 +8,8 @@ const tocButtonPx = 60;
 
 /**
  * Gives the style sheets what they can't measure about the dock, the sticky element with Run and the output: how many
- * lines of code it covers, whether it's at the bottom of the window, and how high an on-screen keyboard is. It writes to
- * the DOM, so that scrolling renders nothing.
+ * lines of code it covers, whether its example is at the bottom of the window, and how high an on-screen keyboard is. It
+ * writes to the DOM, so that scrolling renders nothing.
  *
  * @param blankLines how many lines taller the editor is than its code
  * @returns a ref for the dock, which must directly follow the code
@@ -30,15 +30,11 @@ export function useDock(isActive: boolean, blankLines: number) {
       dock.style.bottom = isLifted ? `${Math.max(0, innerHeight - height - offsetTop)}px` : '';
       dock.style.setProperty('--window-height', isLifted ? `${height}px` : null);
 
-      const { top, bottom } = dock.getBoundingClientRect();
-      const coveredPx = code.getBoundingClientRect().bottom - top;
-      // The editor's list of problems would otherwise open over the output, or below the window.
-      code
-        .querySelector<HTMLElement>('.cm-panels-bottom')
-        ?.style.setProperty('translate', `0 ${-coveredPx}px`);
+      const coveredPx = code.getBoundingClientRect().bottom - dock.getBoundingClientRect().top;
       const lines = linesCoveredBy(coveredPx) - blankLines;
       if (lines > 0) dock.dataset['more'] = `↓ ${lines} more ${lines === 1 ? 'line' : 'lines'} of code`;
       else delete dock.dataset['more'];
+      const { top, bottom } = dock.closest('section')!.getBoundingClientRect();
       dock.toggleAttribute('data-under-toc-button', top < innerHeight && bottom > innerHeight - tocButtonPx);
     }
     const listeners = new AbortController();

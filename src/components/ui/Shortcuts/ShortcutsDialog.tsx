@@ -11,6 +11,7 @@ const editorShortcuts = [
   { keys: ['Mod', 'Enter'], joined: '+', description: 'Run the example, or check the exercise' },
   { keys: ['Esc', 'Tab'], joined: 'then', description: 'Leave the editor' },
   { keys: ['Mod', 'Z'], joined: '+', description: 'Undo' },
+  { keys: ['Mod', 'F'], joined: '+', description: 'Find and replace in the file' },
   {
     keys: ['F8', 'Shift F8'],
     joined: 'or',
