@@ -1,4 +1,4 @@
-const sortBySequence: boolean = false;
+const sortBySequence = false;
 const deposit = { sequence: 1, amount: 50 };
 const withdrawal = { sequence: 2, amount: -120 };
 

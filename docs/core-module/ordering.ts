@@ -1,4 +1,4 @@
-const useSequenceNumbers: boolean = false;
+const useSequenceNumbers = false;
 
 type Command = { sequence: number; amount: number };
 const deposit: Command = { sequence: 1, amount: 50 };

@@ -1,6 +1,8 @@
 // The rule when the commands arrived, and the rule during replay.
 const originalLimit = 500;
 const currentLimit = 500;
+// How many events have reached the read model.
+const eventsReceived = 1;
 
 type Withdraw = { amount: number };
 type Withdrawn = { amount: number; position: number };
@@ -23,6 +25,5 @@ console.log(
 );
 
 // CQRS: a read model answers queries from the events it has received so far.
-const eventsReceived = 1;
 const readModel = eventLog.filter((event) => event.position <= eventsReceived);
 console.log(`CQRS query: €${balanceAfter(readModel)}`);

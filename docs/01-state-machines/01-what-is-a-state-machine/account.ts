@@ -1,8 +1,3 @@
-export interface Command {
-  readonly kind: 'deposit' | 'withdraw';
-  readonly cents: number;
-}
-
 /** The transition function: (current state, input) → next state. */
 export function apply(balance: number, command: Command): number {
   switch (command.kind) {
@@ -11,4 +6,9 @@ export function apply(balance: number, command: Command): number {
     case 'withdraw':
       return balance - command.cents;
   }
+}
+
+export interface Command {
+  readonly kind: 'deposit' | 'withdraw';
+  readonly cents: number;
 }

@@ -1,12 +1,8 @@
 import { kafkaSystem } from '#course/ordering';
 import { parseScenario, runScenario } from '#course/sim';
 
-const replicas = ['replica-1', 'replica-2'];
-const system = kafkaSystem({ topic: { partitions: 1 }, replicas });
-
 // Each record is written as "key: value". The broker is b1.
-const scenario = parseScenario(
-  `
+const scenario = `
   latency 10ms
   latency 90ms on replica-1 <-> b1
   at 100ms client atm-1 sends ana: deposit-100 to producer
@@ -15,10 +11,11 @@ const scenario = parseScenario(
   # at 130ms crash replica-2
   # at 400ms restart replica-2
   until 800ms
-`,
-  system,
-);
-const { trace } = runScenario(system, scenario);
+`;
+
+const replicas = ['replica-1', 'replica-2'];
+const system = kafkaSystem({ topic: { partitions: 1 }, replicas });
+const { trace } = runScenario(system, parseScenario(scenario, system));
 
 for (const event of trace.events) {
   if (event.kind === 'crash')

@@ -2,8 +2,6 @@ import { raftSystem } from '#course/raft';
 import { parseScenario, startScenario } from '#course/sim';
 import { printChanges } from './print-changes.ts';
 
-// Basic Raft, without the optional trial election (preVote) of lesson 3.12.
-const cluster = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const scenario = parseScenario(`
   seed 1
   latency 10ms
@@ -12,6 +10,8 @@ const scenario = parseScenario(`
   at 400ms client Tom sends set seat 14 to n1
 `);
 
+// Basic Raft, without the optional trial election (preVote) of lesson 3.12.
+const cluster = raftSystem({ servers: ['n1', 'n2', 'n3'], preVote: false });
 const world = startScenario(cluster, scenario);
 world.run({ until: 500 });
 printChanges(world.trace());

@@ -2,7 +2,6 @@ import { clusterSystem } from '#course/aeron';
 import { parseScenario, runScenario } from '#course/sim';
 import { boxOffice } from './box-office.ts';
 
-const system = clusterSystem(boxOffice, { members: 3, retries: true });
 const scenario = parseScenario(`
   seed 5
   latency 1ms to 5ms
@@ -12,6 +11,7 @@ const scenario = parseScenario(`
   at 3000ms restart m1
   until 5s
 `);
+const system = clusterSystem(boxOffice, { members: 3, retries: true });
 const { world, trace } = runScenario(system, scenario);
 
 for (const event of trace.events) {

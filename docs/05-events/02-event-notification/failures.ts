@@ -2,6 +2,8 @@ import { parseScenario, runScenario } from '#course/sim';
 import { shipping } from './shipping.ts';
 import { shop } from './shop.ts';
 
+const restartAt = 500; // ms
+
 const system = shop('thin', shipping);
 
 const scenarios = {
@@ -12,12 +14,12 @@ const scenarios = {
     delay message 2 from bus to shipping by 300ms
     at 150ms client ana sends pay 7 to orders`,
   // Ana stays in Berlin. The order service publishes OrderPaid, and is
-  // then down from 165 to 500 ms.
+  // then down from 165 ms until `restartAt`.
   Outage: `
     at 20ms client ana sends move to Berlin to users
     at 150ms client ana sends pay 7 to orders
     at 165ms crash orders
-    at 500ms restart orders`,
+    at ${restartAt}ms restart orders`,
 };
 
 function run(name: 'Delayed event' | 'Outage') {

@@ -1,9 +1,20 @@
+const subscribers: ((event: OrderEvent) => void)[] = [];
+
+// OrderShipping reacts to the event, and queries for the details.
+subscribers.push(({ type, orderId }) => {
+  if (type !== 'OrderPaid') return;
+  const { item, userId } = getOrder(orderId);
+  const { address } = getUser(userId);
+  console.log(`  shipping: ${item} to ${address}`);
+  publish({ type: 'OrderShipped', orderId });
+});
+
+// Add a second subscriber here.
+
 interface OrderEvent {
   readonly type: 'OrderPaid' | 'OrderShipped';
   readonly orderId: number; // the only data in the event
 }
-
-const subscribers: ((event: OrderEvent) => void)[] = [];
 
 function publish(event: OrderEvent): void {
   console.log('event:', JSON.stringify(event));
@@ -23,15 +34,6 @@ function getUser(userId: string) {
   console.log(`  query: GET /users/${userId}`);
   return users.get(userId)!;
 }
-
-// OrderShipping reacts to the event, and queries for the details.
-subscribers.push(({ type, orderId }) => {
-  if (type !== 'OrderPaid') return;
-  const { item, userId } = getOrder(orderId);
-  const { address } = getUser(userId);
-  console.log(`  shipping: ${item} to ${address}`);
-  publish({ type: 'OrderShipped', orderId });
-});
 
 // The order service doesn't know who has subscribed.
 publish({ type: 'OrderPaid', orderId: 7 });

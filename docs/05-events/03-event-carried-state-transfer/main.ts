@@ -1,3 +1,9 @@
+const events: ShopEvent[] = [
+  { type: 'UserMoved', userId: 'ana', version: 1, address: 'Berlin' },
+  { type: 'UserMoved', userId: 'ana', version: 2, address: 'Kiel' },
+  { type: 'OrderPaid', orderId: 7, userId: 'ana', item: 'lamp' },
+];
+
 type ShopEvent =
   | { type: 'UserMoved'; userId: string; version: number; address: string }
   | { type: 'OrderPaid'; orderId: number; userId: string; item: string };
@@ -17,6 +23,4 @@ function onEvent(event: ShopEvent): void {
   }
 }
 
-onEvent({ type: 'UserMoved', userId: 'ana', version: 1, address: 'Berlin' });
-onEvent({ type: 'UserMoved', userId: 'ana', version: 2, address: 'Kiel' });
-onEvent({ type: 'OrderPaid', orderId: 7, userId: 'ana', item: 'lamp' });
+for (const event of events) onEvent(event);

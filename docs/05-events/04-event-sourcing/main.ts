@@ -1,3 +1,5 @@
+const replayUpTo = Infinity; // a position in the log
+
 type UserEvent =
   | { type: 'UserCreated'; user: string; city: string }
   | { type: 'UserMoved'; user: string; city: string }
@@ -29,5 +31,5 @@ append({ type: 'UserDeleted', user: 'cem' });
 console.log('Live state:   ', JSON.stringify(state));
 
 // After a crash, only the log is left.
-const rebuilt = eventLog.reduce(evolve, {});
+const rebuilt = eventLog.slice(0, replayUpTo).reduce(evolve, {});
 console.log('Rebuilt state:', JSON.stringify(rebuilt));
