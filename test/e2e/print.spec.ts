@@ -2,7 +2,7 @@ import { readCatalogue } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { open, openExercise, replaceCode } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
-import { checkButton, workspace } from './support/locators.ts';
+import { checkButton, liveExample, workspace } from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 
 const { id, lesson } = readCatalogue(repoRoot)[0]!.exercises[0]!;
@@ -33,5 +33,7 @@ test('a lesson prints every file of its examples, in dark text and without contr
       all.filter((each) => each.checkVisibility()).map(({ outerHTML }) => outerHTML),
     );
   await expect.poll(visibleControls).toEqual([]);
+  // An example is often longer than a page, so avoiding a break in it would only leave a gap before it.
+  await expect(liveExample(page)).toHaveCSS('break-inside', 'auto');
   await expect(page.locator('body')).toHaveCSS('color', 'rgb(33, 31, 27)');
 });
