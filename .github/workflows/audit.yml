@@ -12,6 +12,7 @@ permissions:
 
 jobs:
   audit:
+    if: vars.LOCKSTEP_CI == 'true'
     strategy:
       fail-fast: false
       matrix:

@@ -1,5 +1,5 @@
 name: CI
-# Learners change only exercises/. Their forks also receive the course's updates, so a fork has to opt in.
+# Learners and companies copy this repository, so a repository has to opt in with LOCKSTEP_CI. See CONTRIBUTING.md.
 on:
   push:
     branches: [main]
@@ -14,7 +14,7 @@ permissions:
 # need LOCKSTEP_UPSTREAM, which would fail in a fork that keeps our title.
 jobs:
   check:
-    if: ${{ !github.event.repository.fork || vars.LOCKSTEP_CI }}
+    if: vars.LOCKSTEP_CI == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -35,7 +35,7 @@ jobs:
       - run: npm run check
 
   browse:
-    if: ${{ !github.event.repository.fork || vars.LOCKSTEP_CI }}
+    if: vars.LOCKSTEP_CI == 'true'
     runs-on: ubuntu-latest
     timeout-minutes: 45
     env:
@@ -56,7 +56,7 @@ jobs:
           include-hidden-files: true
 
   labs:
-    if: ${{ !github.event.repository.fork || vars.LOCKSTEP_CI }}
+    if: vars.LOCKSTEP_CI == 'true'
     runs-on: ubuntu-latest
     # `.ci/engines` installs packages of Debian, as root.
     container: node:24-bookworm
@@ -70,7 +70,7 @@ jobs:
 
   # What depends on the version of Node: the command line, the sandbox, and what programs calculate.
   node:
-    if: ${{ !github.event.repository.fork || vars.LOCKSTEP_CI }}
+    if: vars.LOCKSTEP_CI == 'true'
     strategy:
       fail-fast: false
       matrix:
@@ -89,7 +89,7 @@ jobs:
 
   # What depends on the operating system, such as file paths and the sandbox.
   system:
-    if: ${{ !github.event.repository.fork || vars.LOCKSTEP_CI }}
+    if: vars.LOCKSTEP_CI == 'true'
     strategy:
       fail-fast: false
       matrix:

@@ -9,6 +9,7 @@ permissions:
 
 jobs:
   nightly:
+    if: vars.LOCKSTEP_CI == 'true'
     runs-on: ubuntu-latest
     # The script installs Debian packages, as root.
     container: node:24-bookworm

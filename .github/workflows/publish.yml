@@ -31,6 +31,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v5
       - run: npm ci
+      - run: npm run check:content
       - run: npm run build
         env:
           LOCKSTEP_URL: ${{ steps.pages.outputs.origin }}

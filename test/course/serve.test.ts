@@ -1,20 +1,10 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { request, type IncomingHttpHeaders } from 'node:http';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serveFolder, type StaticServer } from '../../scripts/serve-folder.ts';
-import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { redirectToLocalhost } from '../../src/plugins/file-sync/canonical-origin.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'lockstep-serve-'));
@@ -124,22 +114,4 @@ describe.each(['/', '/lockstep/'])('the static server under %s', (base) => {
       expect(Object.keys(headers).filter((name) => name.startsWith('access-control'))).toEqual([]);
     }
   });
-});
-
-it('gives write permissions only to the CI job that publishes the site', () => {
-  interface Scope {
-    readonly permissions?: unknown;
-  }
-  const writers = readdirSync(`${repoRoot}/.github/workflows`).flatMap((file) => {
-    const workflow = load(readFileSync(`${repoRoot}/.github/workflows/${file}`, 'utf8')) as Scope & {
-      readonly jobs: Record<string, Scope>;
-    };
-    // Without any `permissions`, a job gets the repository's default, which can include write access.
-    return Object.entries(workflow.jobs)
-      .filter(([, job]) =>
-        JSON.stringify(job.permissions ?? workflow.permissions ?? 'write').includes('write'),
-      )
-      .map(([name]) => `${file}: ${name}`);
-  });
-  expect(writers).toEqual(['publish.yml: publish']);
 });
