@@ -7,6 +7,7 @@ import { basename, dirname, join } from 'node:path';
 import { readExerciseMetadata } from '../src/catalogue/catalogue.ts';
 import { readEnabledCatalogue } from '../src/catalogue/course-settings.ts';
 import { findBrokenExercises } from '../src/catalogue/exercise-problems.ts';
+import { localServerUrl } from '../src/grading/cli/local-server-registration.ts';
 import { learnerSolutionPath } from '../src/grading/verdict/solution-paths.ts';
 import type { ExerciseId } from '../src/grading/verdict/verdict.ts';
 import { parseCliArguments } from '../src/lib/node/cli-arguments.ts';
@@ -133,6 +134,7 @@ function showTeam(files: readonly string[]): void {
   const { tables, problems } = teamResults(
     [...new Set(files.flatMap(expandWildcard))].map(openProgressFile),
     (id) => readExerciseMetadata(id, repoRoot).title,
+    localServerUrl(),
   );
   tables.forEach(printTable);
   if (tables.length > 0) printLine(selfReportedNote);
@@ -141,7 +143,7 @@ function showTeam(files: readonly string[]): void {
 }
 
 /** If the table is too wide, each row's last cell goes below it. */
-function printTable({ title, columns, rows }: TeamTable): void {
+function printTable({ title, columns, rows, links }: TeamTable): void {
   const all = [columns, ...rows];
   const fits = alignColumns(all).every((line) => line.length <= terminalWidth());
   console.log(title);
@@ -149,13 +151,18 @@ function printTable({ title, columns, rows }: TeamTable): void {
     console.log(line);
     const last = rows[index - 1]?.at(-1);
     if (!fits && last) printLine(`  ${columns.at(-1)}: ${last}`);
+    if (links && index > 0) console.log(`  ${links[index - 1]}`);
   });
+  if (links) printLine('The links need npm start.');
   console.log();
 }
 
-function writeCsv({ csvFileName, columns, rows }: TeamTable, folder: string): void {
+function writeCsv(
+  { csvFileName, columns, rows, csvRows = [columns, ...rows] }: TeamTable,
+  folder: string,
+): void {
   const file = join(folder, csvFileName);
-  replaceFilesAtomically([{ path: resolveUserPath(file), text: formatCsv([columns, ...rows]) }]);
+  replaceFilesAtomically([{ path: resolveUserPath(file), text: formatCsv(csvRows) }]);
   printLine(`Wrote ${file}.`);
 }
 

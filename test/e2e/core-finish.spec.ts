@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { cardUrlHash } from '../../src/features/course/card-link.ts';
 import { coreExercises } from '../../src/features/course/core-module.ts';
 import {
   cardsOf,
@@ -89,6 +90,27 @@ test('the first answers in the final review reach the summary and a lead’s tab
   await expect(team).toContainText('self-reported');
   expect(await storedText(lead)).toBe(before);
   await expectAccessibleLayout(lead, 'main', 'the team’s table');
+
+  const [card] = await Promise.all([
+    lead.context().waitForEvent('page'),
+    team
+      .getByRole('table', { name: /^Most missed/ })
+      .getByRole('link')
+      .click(),
+  ]);
+  await expect(card.getByRole('article')).toContainText(situations[missed!]!.constraints);
+});
+
+test('a link opens a card of the final review, without scoring the answer', async ({ page }) => {
+  for (const card of [coreReviewCards[1]!, coreReviewCards.at(-1)!]) {
+    await open(page, `core-module/review/${cardUrlHash(card)}`);
+    await expect(
+      page.getByText(`Card ${coreReviewCards.indexOf(card) + 1} of ${total}, not scored`),
+    ).toBeVisible();
+    await answerCoreReviewCard(page, card);
+    await page.getByRole('button', { name: /^Close the card/ }).click();
+    await expect(button(page, 'Start the review')).toBeVisible();
+  }
 });
 
 test('a lesson’s situations are answered by keyboard, and the answers are kept', async ({ page }) => {

@@ -1,5 +1,5 @@
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
-import { cardUrlHash } from '../../src/features/review/card.ts';
+import { cardUrlHash } from '../../src/features/course/card-link.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';

@@ -1,4 +1,5 @@
 import { Fragment, useMemo, useState } from 'react';
+import useBaseUrl from '@docusaurus/useBaseUrl';
 import useBrokenLinks from '@docusaurus/useBrokenLinks';
 import {
   selfReportedNote,
@@ -20,7 +21,10 @@ const titleOf = (id: string) => coreSteps.find(({ exercise }) => exercise === id
 export function TeamResultsPanel() {
   useBrokenLinks().collectAnchor('team');
   const [files, setFiles] = useState<readonly OpenedProgressFile[]>([]);
-  const { tables, problems } = useMemo(() => teamResults(files, titleOf), [files]);
+  const base = useBaseUrl('/').slice(0, -1);
+  // There is no `location` on the server, and no file either.
+  const siteUrl = files.length > 0 ? location.origin + base : base;
+  const { tables, problems } = useMemo(() => teamResults(files, titleOf, siteUrl), [files, siteUrl]);
 
   async function add(chosen: readonly File[]) {
     const opened = await Promise.all(chosen.map(openProgressFile));
@@ -53,15 +57,13 @@ export function TeamResultsPanel() {
           <p key={index}>{problem}</p>
         ))}
       </div>
-      {tables.map(({ title, csvFileName, columns, rows }) => (
+      {tables.map(({ title, csvFileName, columns, rows, links, csvRows = [columns, ...rows] }) => (
         <Fragment key={title}>
           <div className={styles.teamHeading}>
             <h3>{title}</h3>
             <Button
               aria-label={`Download CSV: ${title}`}
-              onClick={() =>
-                saveAsFile({ name: csvFileName, content: formatCsv([columns, ...rows]), type: 'text/csv' })
-              }
+              onClick={() => saveAsFile({ name: csvFileName, content: formatCsv(csvRows), type: 'text/csv' })}
             >
               Download CSV
             </Button>
@@ -83,7 +85,16 @@ export function TeamResultsPanel() {
                 <tr key={index}>
                   <th scope="row">{heading}</th>
                   {results.map((value, column) => (
-                    <td key={column}>{value}</td>
+                    <td key={column}>
+                      {links && column === results.length - 1 ? (
+                        // Leaving this page would clear the tables.
+                        <a href={links[index]} target="_blank" rel="noreferrer" title="Opens in a new tab">
+                          {value}
+                        </a>
+                      ) : (
+                        value
+                      )}
+                    </td>
                   ))}
                 </tr>
               ))}

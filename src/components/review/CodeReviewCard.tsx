@@ -1,6 +1,7 @@
 import { Suspense, useRef, useState } from 'react';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
-import { cardUrlHash, guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
+import { cardUrlHash } from '../../features/course/card-link.ts';
+import { guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
 import { highlightLine } from '../editor/code/prism.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';

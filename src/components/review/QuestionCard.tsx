@@ -1,6 +1,6 @@
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { useMemo, useRef, useState } from 'react';
-import { cardUrlHash } from '../../features/review/card.ts';
+import { cardUrlHash } from '../../features/course/card-link.ts';
 import { generateQuestion, type QuestionGenerator } from '../../features/review/generate-question.ts';
 import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import {

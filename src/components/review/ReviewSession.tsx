@@ -2,13 +2,8 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import data from '@generated/lockstep-review/default/decks.lazy.json';
-import {
-  parseCardHash,
-  exerciseIdOfCard,
-  isCardHash,
-  isGeneratedQuestion,
-  type ReviewDeck,
-} from '../../features/review/card.ts';
+import { isCardHash, parseCardHash } from '../../features/course/card-link.ts';
+import { exerciseIdOfCard, isGeneratedQuestion, type ReviewDeck } from '../../features/review/card.ts';
 import { questionGenerators } from '../../features/review/question-generators.ts';
 import { pickSessionCards } from '../../features/review/schedule.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';

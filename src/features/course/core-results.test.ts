@@ -14,10 +14,12 @@ import { createProgressStore } from '../progress/progress-store.ts';
 import { saveReview } from '../progress/review-attempts.ts';
 import { memoryStorage } from '../progress/storage.ts';
 import { createVersionedStore } from '../progress/versioned-store.ts';
+import { parseCardHash } from './card-link.ts';
 import { coreExercises } from './core-module.ts';
 import { learnerSummary, teamResults } from './core-results.ts';
-import { coreReviewCards, coreReviewKey } from './core-review.ts';
+import { coreReviewCards, coreReviewKey, earlierReviewCards } from './core-review.ts';
 
+const site = 'https://example.com/training';
 const march = (day: number) => new Date(2026, 2, day, 12).getTime();
 const [first, final] = [coreExercises[0]!, coreExercises.at(-1)!];
 const [exercises, cards] = [coreExercises.length, coreReviewCards.length];
@@ -32,7 +34,7 @@ const file = (data: Partial<ProgressData>, fileName = 'a.json') => ({
   text: JSON.stringify(progress(data)),
 });
 function peopleOf(files: ReturnType<typeof file>[]) {
-  const { tables, problems } = teamResults(files, String);
+  const { tables, problems } = teamResults(files, String, site);
   return { rows: tables[0]!.rows.map((row) => row.slice(0, -1)), problems };
 }
 const rowOf = (data: Partial<ProgressData>) => peopleOf([file(data)]).rows[0]!;
@@ -198,6 +200,7 @@ it('tells who is stuck from who hasn’t started, and finds the test that most o
   const { tables } = teamResults(
     [...works.map((each) => file({ exercises: { [first]: each } })), file({})],
     String,
+    site,
   );
   expect(tables[0]!.rows.filter((row) => row.at(-1) === first)).toHaveLength(3);
   expect(tables[1]!.rows[0]).toEqual([first, '1', '3', '3', '2', 'test�1 (2 of 3)']);
@@ -208,8 +211,49 @@ it('ranks the final review’s cards by how many people missed them', () => {
   const { tables } = teamResults(
     team.map((reviews) => file({ reviews })),
     String,
+    site,
   );
   expect(tables[2]!.rows.map((row) => row.slice(0, 3).join())).toEqual(['Card 2,2,3', 'Card 1,1,2']);
+  const { links, csvRows } = tables[2]!;
+  const urls = links!.map((link) => new URL(link));
+  expect(urls.map(({ pathname, hash }) => [pathname, parseCardHash(hash, coreReviewCards)?.card])).toEqual([
+    ['/training/core-module/review/', coreReviewCards[1]],
+    ['/training/core-module/review/', coreReviewCards[0]],
+  ]);
+  expect(csvRows!.map((row) => row.at(-1))).toEqual(['Link', ...links!]);
+});
+
+it('the People CSV has numbers, and no score for a review that’s unfinished or has other cards', () => {
+  const team = [
+    {
+      name: 'Ana',
+      exercises: { [first]: work('solved') },
+      reviews: { ...answers(keys, true), ...answers([keys[0]!], false) },
+    },
+    { name: 'Ben', reviews: answers(keys, false) },
+    { name: 'Cem', reviews: answers(keys.slice(1), true) },
+    { name: 'Dev', reviews: answers(earlierReviewCards.map(coreReviewKey), true) },
+    { name: 'Eva' },
+  ];
+  const { tables } = teamResults(
+    team.map((data) => file(data)),
+    String,
+    site,
+  );
+  expect(tables[0]!.csvRows!.map((row) => row.slice(0, 5))).toEqual([
+    [
+      'Person',
+      `Core exercises solved (of ${exercises})`,
+      'Final exercise',
+      'Final review',
+      `Review score (of ${cards})`,
+    ],
+    ['Ana', '1', 'not started', 'finished', String(cards - 1)],
+    ['Ben', '0', 'not started', 'finished', '0'],
+    ['Cem', '0', 'not started', 'unfinished', ''],
+    ['Dev', '0', 'not started', '10 of 10 in an earlier version', ''],
+    ['Eva', '0', 'not started', 'not started', ''],
+  ]);
 });
 
 it('CSV has no formulas, and keeps commas and quotes', () => {

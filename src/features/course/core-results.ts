@@ -10,7 +10,9 @@ import {
   type SavedWork,
 } from '../progress/progress-file.ts';
 import { exerciseStatus, isSolved } from '../progress/stored-verdict.ts';
+import { cardUrlHash } from './card-link.ts';
 import { coreExercises, coreParts } from './core-module.ts';
+import { coreReviewPath } from './core-module-constants.ts';
 import { coreReviewCards, coreReviewResult, describeReviewScore } from './core-review.ts';
 
 const resultColumns = ['Core exercises', 'Final exercise', 'Review score', 'Last activity'] as const;
@@ -34,6 +36,28 @@ function resultsOf(file: ProgressFile): readonly string[] {
     describeReviewScore(coreReviewResult(file.reviews)),
     last === undefined ? 'none' : new Date(last).toLocaleDateString('en', { dateStyle: 'medium' }),
   ];
+}
+
+const csvResultColumns = [
+  `Core exercises solved (of ${coreExercises.length})`,
+  'Final exercise',
+  'Final review',
+  `Review score (of ${coreReviewCards.length})`,
+  'Last activity',
+];
+
+/** The values of `csvResultColumns`. A score is a number or empty, so that a spreadsheet can sort and average it. */
+function csvResultsOf(file: ProgressFile): readonly string[] {
+  const [, final, score, lastActivity] = resultsOf(file);
+  const solved = coreExercises.filter((id) => isSolved(file.exercises[id]?.graded));
+  const { cards, correct, unanswered } = coreReviewResult(file.reviews);
+  const isFinished = cards.length > 0 && unanswered.length === 0;
+  const review = !isFinished
+    ? [score!, '']
+    : cards.join() === coreReviewCards.join()
+      ? ['finished', String(correct.length)]
+      : [`${score} in an earlier version`, ''];
+  return [String(solved.length), final!, ...review, lastActivity!];
 }
 
 /** The latest edit or answer. A verdict's time doesn't count, because every `npm test` and export renews it. */
@@ -72,6 +96,10 @@ export interface TeamTable {
   readonly columns: readonly string[];
   /** The first cell names the row, and the last can be long. */
   readonly rows: readonly (readonly string[])[];
+  /** For each row, the URL of the page that shows what its last cell names. */
+  readonly links?: readonly string[];
+  /** The CSV file's header and rows, if they aren't `columns` and `rows`. */
+  readonly csvRows?: readonly (readonly string[])[];
 }
 
 export interface TeamResults {
@@ -84,10 +112,13 @@ export interface TeamResults {
 /**
  * Counts each file as one person. The files are only parsed: nothing is stored, and no code runs. All text in the
  * result is safe to print in a terminal.
+ *
+ * @param siteUrl the course's address, without a trailing slash
  */
 export function teamResults(
   files: readonly OpenedProgressFile[],
   titleOf: (id: ExerciseId) => string,
+  siteUrl: string,
 ): TeamResults {
   const people: { name: string; fileName: string; file: ProgressFile }[] = [];
   const problems: string[] = [];
@@ -105,21 +136,25 @@ export function teamResults(
   // Two files with one name can be from two people, or from one person's browser and terminal. Both get a row.
   const isShared = (name: string) =>
     people.filter((other) => other.name.toLowerCase() === name.toLowerCase()).length > 1;
-  const rows = people.map(({ name, fileName, file }) => [
-    name === '' || isShared(name) ? `${name || 'No name'} (${fileName})` : name,
-    ...resultsOf(file),
-    coreExercises
-      .filter((id) => statusOf(file.exercises[id]) === 'Failing')
-      .map(titleOf)
-      .join(', '),
-  ]);
+  const rowsWith = (results: (file: ProgressFile) => readonly string[]) =>
+    people
+      .map(({ name, fileName, file }) => [
+        name === '' || isShared(name) ? `${name || 'No name'} (${fileName})` : name,
+        ...results(file),
+        coreExercises
+          .filter((id) => statusOf(file.exercises[id]) === 'Failing')
+          .map(titleOf)
+          .join(', '),
+      ])
+      .toSorted(([a], [b]) => a!.localeCompare(b!, 'en'));
   const team = people.map(({ file }) => file);
   const tables = [
     {
       title: 'People',
       csvFileName: 'team-people.csv',
       columns: ['Person', ...resultColumns, 'Failing'],
-      rows: rows.toSorted(([a], [b]) => a!.localeCompare(b!, 'en')),
+      rows: rowsWith(resultsOf),
+      csvRows: [['Person', ...csvResultColumns, 'Failing'], ...rowsWith(csvResultsOf)],
     },
     {
       title: 'Core exercises',
@@ -130,12 +165,7 @@ export function teamResults(
         ...exerciseResults(team.map((file) => file.exercises[id])),
       ]),
     },
-    {
-      title: 'Most missed in the final review',
-      csvFileName: 'team-review.csv',
-      columns: ['Card', 'Missed', 'Answered', 'Question'],
-      rows: mostMissedCards(team, titleOf),
-    },
+    mostMissedTable(team, titleOf, siteUrl),
   ];
   return { tables: tables.filter(({ rows }) => team.length > 0 && rows.length > 0), problems };
 }
@@ -169,21 +199,36 @@ function exerciseResults(works: readonly (SavedWork | undefined)[]): string[] {
   ];
 }
 
-function mostMissedCards(team: readonly ProgressFile[], titleOf: (id: ExerciseId) => string): string[][] {
+function mostMissedTable(
+  team: readonly ProgressFile[],
+  titleOf: (id: ExerciseId) => string,
+  siteUrl: string,
+): TeamTable {
   const results = team.map(({ reviews }) => coreReviewResult(reviews));
   const count = (kind: 'missed' | 'correct', card: string) =>
     results.filter((each) => each[kind].includes(card)).length;
-  return coreReviewCards
+  const mostMissed = coreReviewCards
     .map((card, index) => ({ card, index, missed: count('missed', card) }))
     .filter(({ missed }) => missed > 0)
     .toSorted((a, b) => b.missed - a.missed)
-    .slice(0, 5)
-    .map(({ card, index, missed }) => {
-      const [source, name] = card.replace('/repaired', ' (a fix)').split('#') as [string, string];
-      const lesson = coreParts.flatMap(({ lessons }) => lessons).find(({ id }) => id === source);
-      const question = `${lesson?.subject ?? titleOf(source)}: ${name.replaceAll('-', ' ')}`;
-      return [`Card ${index + 1}`, String(missed), String(missed + count('correct', card)), question];
-    });
+    .slice(0, 5);
+  const columns = ['Card', 'Missed', 'Answered', 'Question'];
+  const rows = mostMissed.map(({ card, index, missed }) => {
+    const [source, name] = card.replace('/repaired', ' (a fix)').split('#') as [string, string];
+    const lesson = coreParts.flatMap(({ lessons }) => lessons).find(({ id }) => id === source);
+    const question = `${lesson?.subject ?? titleOf(source)}: ${name.replaceAll('-', ' ')}`;
+    return [`Card ${index + 1}`, String(missed), String(missed + count('correct', card)), question];
+  });
+  const links = mostMissed.map(({ card }) => siteUrl + coreReviewPath + cardUrlHash(card));
+  const csvRows = [[...columns, 'Link'], ...rows.map((row, index) => [...row, links[index]!])];
+  return {
+    title: 'Most missed in the final review',
+    csvFileName: 'team-review.csv',
+    columns,
+    rows,
+    links,
+    csvRows,
+  };
 }
 
 /** Text from someone else's file could otherwise control a terminal, forge a row, or reverse the text after it. */

@@ -44,26 +44,6 @@ export const bugIdOf = (card: string): string => card.replace('/repaired', '');
 /** Whether the card is a generated question: see question-generators.ts. */
 export const isGeneratedQuestion = (card: string): boolean => card.includes('#?');
 
-const hashPrefix = '#card=';
-export const isCardHash = (hash: string): boolean => hash.startsWith(hashPrefix);
-
-/**
- * A card's URL hash, such as `#card=raft/request-vote/keeps-its-vote`. The seed determines a generated
- * question's numbers.
- */
-export const cardUrlHash = (card: string, seed?: number): string =>
-  hashPrefix + card.replace('#', '/') + (seed === undefined ? '' : `.${seed}`);
-
-/** The card that a URL hash names, if it's among `cards`. */
-export function parseCardHash(
-  hash: string,
-  cards: readonly string[],
-): { readonly card: string; readonly seed?: number } | undefined {
-  const [, cardHash, seed] = /^(.*?)(?:\.(\d{1,9}))?$/.exec(hash)!;
-  const card = cards.find((card) => cardUrlHash(card) === cardHash);
-  return card === undefined ? undefined : { card, ...(seed !== undefined && { seed: Number(seed) }) };
-}
-
 /** The choices for which guarantee the change violates, in a stable pseudorandom order. */
 export const guaranteeChoices = ({ id, violation }: ReviewCard): readonly string[] =>
   violation

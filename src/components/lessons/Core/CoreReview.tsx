@@ -1,7 +1,9 @@
-import { useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useLocation } from '@docusaurus/router';
+import { parseCardHash } from '../../../features/course/card-link.ts';
 import { coreReviewPath } from '../../../features/course/core-module-constants.ts';
 import { nextStep } from '../../../features/course/course-path.ts';
-import { scoredSituations } from '../../../features/course/core-review.ts';
+import { coreReviewCards, scoredSituations } from '../../../features/course/core-review.ts';
 import type { CoreReviewCard } from '../../review/CoreReviewCard.tsx';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { ButtonLink } from '../../ui/ButtonLink.tsx';
@@ -15,6 +17,8 @@ interface Round {
   readonly Card: typeof CoreReviewCard;
   /** The current card, and those after it. */
   readonly cards: readonly string[];
+  /** Whether a link from a team's results opened the card. */
+  readonly isLinked: boolean;
 }
 
 /** The core module's final review. Every answer is stored, so the learner can leave to reread a lesson and resume. */
@@ -33,12 +37,16 @@ export function CoreReview() {
     if (round) container.current!.scrollIntoView();
   }, [round]);
 
-  const start = (cards: readonly string[]) =>
+  const start = (cards: readonly string[], isLinked = false) =>
     import(/* webpackChunkName: "lockstep-core-review" */ '../../review/CoreReviewCard.tsx').then(
-      ({ CoreReviewCard }) => setRound({ Card: CoreReviewCard, cards }),
+      ({ CoreReviewCard }) => setRound({ Card: CoreReviewCard, cards, isLinked }),
       // chunk-load-recovery.ts offers a reload.
       () => {},
     );
+  const linked = parseCardHash(useLocation().hash, coreReviewCards)?.card;
+  useEffect(() => {
+    if (linked) void start([linked], true);
+  }, [linked]);
 
   return (
     <div ref={container} className={styles.review}>
@@ -54,6 +62,11 @@ export function CoreReview() {
           nextLabel={round.cards.length > 1 ? 'Next card' : 'See your score'}
           onAnswered={(right) => saveCoreReviewAnswer(id, right)}
           onNext={() => setRound({ ...round, cards: round.cards.slice(1) })}
+          {...(round.isLinked && {
+            position: `Card ${coreReviewCards.indexOf(id) + 1} of ${coreReviewCards.length}, not scored`,
+            nextLabel: 'Close the card',
+            onAnswered: () => {},
+          })}
         />
       ) : (
         <>
