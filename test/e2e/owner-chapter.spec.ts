@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import type { SearchEntry } from '../../src/features/search/search.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { open } from './support/actions.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
 import { buildFolder } from './support/paths.ts';
 
@@ -85,4 +86,14 @@ test('every search result leads to a page and a section that exist', () => {
     return !new RegExp(`id="?${id}[" >]`).test(readText(`${buildFolder}${page}index.html`));
   });
   expect(missing).toEqual([]);
+});
+
+test('a chapter without exercises is optional on the core path, and so are its pages', async ({ page }) => {
+  await open(page, 'core-module/');
+  await open(page, 'on-call/paging/');
+  await expect(page.getByRole('navigation', { name: 'Your path' })).toContainText('This page is optional');
+  const optional = page.locator('.menu__link[data-optional]');
+  for (const name of ['On call', 'Paging', 'Escalation'])
+    await expect(optional.filter({ hasText: name })).toBeVisible();
+  await expect(optional.filter({ hasText: /Our systems|Glossary|Core module/i })).toHaveCount(0);
 });

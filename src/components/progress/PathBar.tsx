@@ -5,14 +5,14 @@ import { describeCorePosition, isOptionalPage } from '../../features/course/cour
 import { describeSolvedCount } from '../../features/course/progress-overview.ts';
 import { Button } from '../ui/Button.tsx';
 import { useCoreExercises, usePagePath } from './usePath.ts';
-import { chapters } from './course-data.ts';
+import { isInChapter } from './course-data.ts';
 import styles from './PathBar.module.css';
 
 /** Shows the active path and the page's position in it, and switches paths. Hidden until the core module is begun. */
 export function PathBar({ isInPane = false }: { readonly isInPane?: boolean }) {
   const page = usePagePath();
   const exercises = useCoreExercises();
-  const isCoursework = ['exercises', ...chapters.map(({ id }) => id)].includes(page.split('/')[1]!);
+  const isCoursework = page.startsWith('/exercises/') || isInChapter(page);
   const position =
     isCoursework && isOptionalPage(page) ? 'This page is optional' : describeCorePosition(page);
   return (

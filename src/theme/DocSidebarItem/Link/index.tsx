@@ -1,6 +1,6 @@
 import Link from '@theme-original/DocSidebarItem/Link';
 import type { Props } from '@theme/DocSidebarItem/Link';
-import { optionalLessons } from '../../../components/progress/course-data.ts';
+import { isInChapter, optionalLessons } from '../../../components/progress/course-data.ts';
 import { useCourseOverview } from '../../../components/progress/useCourseOverview.ts';
 import { useActivePath, useToSitePath } from '../../../components/progress/usePath.ts';
 import { exercisesOnPath, isOptionalPage } from '../../../features/course/course-path.ts';
@@ -17,7 +17,8 @@ export default function DocSidebarItemLink(props: Props) {
   const path = useActivePath();
   const page = useToSitePath()(props.item.href);
   const chapters = useCourseOverview();
-  const isOptional = chapters.some(({ id }) => page.startsWith(`/${id}/`)) && isOptionalPage(page);
+  // A nested page can have a `slug` outside its chapter.
+  const isOptional = (props.level > 1 || isInChapter(page)) && isOptionalPage(page);
   const all = chapters.flatMap((chapter) => chapter.exercises).filter(({ lesson }) => lesson === page);
   const exercises = isOptional ? all : exercisesOnPath(path, all);
   const status = combinedExerciseStatus(exercises);
