@@ -27,7 +27,12 @@ interface Element extends Parent {
 /**
  * Compiles a lesson, and returns its text with the marked terms in square brackets, and their `Term` nodes.
  */
-async function marked(text: string, lesson = 'elections', options = { terms, lessons }) {
+async function marked(
+  text: string,
+  lesson = 'elections',
+  options = { terms, lessons },
+  frontMatter: object = { houseStyle: true },
+) {
   const marks: Element[] = [];
   let read = '';
   const collect = () => (tree: Parent) =>
@@ -44,7 +49,7 @@ async function marked(text: string, lesson = 'elections', options = { terms, les
     });
   const { file } = options.lessons.find(({ name }) => name.endsWith(lesson))!;
   await compile(
-    { value: text, path: `/home/anybody/${file}` },
+    { value: text, path: `/home/anybody/${file}`, data: { frontMatter } },
     { remarkPlugins: [[remarkTerms, options], collect] },
   );
   return { read, marks };
@@ -55,6 +60,10 @@ it('marks a term where a later lesson first uses it, and there only', async () =
   expect(await read('A quorum. One more quorum.\n\nA third quorum.')).toBe(
     'A [quorum]. One more quorum.A third quorum.',
   );
+});
+
+it.each([{}, { houseStyle: false }])('marks nothing on a page with the front matter %j', async (fields) => {
+  expect((await marked('A quorum.', 'elections', { terms, lessons }, fields)).marks).toEqual([]);
 });
 
 it('marks several terms of one sentence, in any of their forms', async () => {

@@ -2,6 +2,7 @@ import type { PhrasingContent, Text } from 'mdast';
 import type { Node, Parent } from 'unist';
 import { visit } from 'unist-util-visit';
 import type { Term } from '../../../docs/glossary/terms.ts';
+import type { FrontMatter } from '../../catalogue/metadata.ts';
 import {
   enabledTerms,
   readLessonFiles,
@@ -30,15 +31,17 @@ const bodyNodeTypes: readonly unknown[] = ['paragraph', 'list', 'listItem', 'blo
 /**
  * Adds a definition popover to a lesson's first use of each glossary term (docs/glossary/terms.ts) from an
  * earlier lesson. Terms that the lesson defines itself, in bold, are skipped. If there are too many, those
- * taught earliest are preferred.
+ * taught earliest are preferred. Only pages with `houseStyle` get them, because a company's page can use the
+ * same words for other things.
  */
 export default function remarkTerms(
   { terms, lessons }: Options = { terms: enabledTerms, lessons: readLessonFiles() },
 ) {
   const find = createTermFinder(terms);
   const lessonIndexOf = (name: string) => lessons.findIndex((lesson) => lesson.name === name);
-  return (tree: Parent, file: { readonly path: string }) => {
-    if (ownComponents(tree).includes('Term')) return;
+  return (tree: Parent, file: { readonly path: string; readonly data: object }) => {
+    const { frontMatter } = file.data as { readonly frontMatter?: Partial<FrontMatter> };
+    if (!frontMatter?.houseStyle || ownComponents(tree).includes('Term')) return;
     const path = file.path.replaceAll('\\', '/');
     const currentIndex = lessons.findIndex((lesson) => path.endsWith(lesson.file));
     const explained = new Set(boldTexts(tree).flatMap((text) => find(text).map(({ term }) => term)));
