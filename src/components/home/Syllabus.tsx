@@ -12,6 +12,7 @@ export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOver
   <ol className={`clean-list ${styles.syllabus}`}>
     {(syllabus as readonly SyllabusChapter[]).map(({ id, number, title, goal, topics }) => {
       const withExercises = chapters.find((chapter) => chapter.id === id);
+      const minutes = (hours as CourseHours).chapterMinutes[id];
       return (
         <li key={id}>
           <h3>
@@ -22,7 +23,9 @@ export const Syllabus = ({ chapters }: { readonly chapters: readonly ChapterOver
           <p>{goal}</p>
           <p className={styles.topics}>
             {topics && `${topics}. `}
-            <b>{formatCount((hours as CourseHours).chapters[id] ?? 1, 'hour')}.</b>
+            {minutes !== undefined && (
+              <b>{minutes < 60 ? `${minutes} minutes` : formatCount(minutes / 60, 'hour')}.</b>
+            )}
           </p>
           {withExercises && <ChapterProgressBar chapter={withExercises} />}
         </li>

@@ -30,8 +30,8 @@ export interface SyllabusChapter {
 
 /** Estimated durations in whole hours, including exercises. */
 export interface CourseHours {
-  /** By chapter ID. */
-  readonly chapters: Readonly<Record<string, number>>;
+  /** Rounded, by chapter ID. A chapter without a required lesson has no entry. */
+  readonly chapterMinutes: Readonly<Record<string, number>>;
   readonly course: number;
   /** The core module's duration in words, such as `8 to 10 hours`. */
   readonly core: string;

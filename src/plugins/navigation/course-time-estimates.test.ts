@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { isStockCourse } from '../../../test/course/house-style.ts';
-import { coreHours, readCourseHours } from './course-time-estimates.ts';
+import { coreHours, readCourseHours, roundMinutes } from './course-time-estimates.ts';
 
 it('gives each chapter a duration, which add up to that of the course', () => {
-  const { chapters, course } = readCourseHours();
-  if (isStockCourse) expect(chapters['raft']).toBeGreaterThan(chapters['state-machines']!);
-  expect(Math.min(...Object.values(chapters))).toBeGreaterThanOrEqual(1);
-  expect(Object.values(chapters).reduce((sum, hours) => sum + hours)).toBe(course);
+  const { chapterMinutes, course } = readCourseHours();
+  const total = Object.values(chapterMinutes).reduce((sum, minutes) => sum + minutes);
+  expect(Math.round(total / 60)).toBe(course);
+  if (!isStockCourse) return;
+  expect(chapterMinutes['raft']).toBeGreaterThan(chapterMinutes['state-machines']!);
+  expect(total).toBe(course * 60);
 });
 
 it.each([
@@ -17,3 +19,11 @@ it.each([
 ])('describes parts of %j minutes as %s, with parts that add up to the low end', (minutes, core, coreParts) =>
   expect(coreHours(minutes)).toEqual({ core, coreParts }),
 );
+
+it.each([
+  [4, 5],
+  [31, 35],
+  [45, 45],
+  [46, 60],
+  [155, 180],
+])('rounds a chapter of %d minutes to %d', (minutes, rounded) => expect(roundMinutes(minutes)).toBe(rounded));

@@ -21,15 +21,17 @@ export function readCourseHours(): CourseHours {
     const chapter = lessonPath(file).split('/')[1]!;
     byChapter.set(chapter, (byChapter.get(chapter) ?? 0) + minutesWithExercises(file));
   }
-  const chapters = Object.fromEntries(
-    [...byChapter].map(([id, each]) => [id, Math.max(1, Math.round(each / 60))]),
-  );
+  const chapterMinutes = Object.fromEntries([...byChapter].map(([id, each]) => [id, roundMinutes(each)]));
   return {
-    chapters,
-    course: sum(Object.values(chapters)),
+    chapterMinutes,
+    course: Math.max(1, Math.round(sum(Object.values(chapterMinutes)) / 60)),
     ...coreHours(corePartMinutes()),
   };
 }
+
+/** Rounds to whole hours or, for a short chapter, up to five minutes. */
+export const roundMinutes = (minutes: number): number =>
+  minutes > 45 ? 60 * Math.round(minutes / 60) : 5 * Math.ceil(minutes / 5);
 
 /** The overview counts toward the first part, and the final review toward the last. */
 export function corePartMinutes(): number[] {
