@@ -227,6 +227,29 @@ describe.runIf(isStockCourse)('with disabled chapters, the site', () => {
     expect(results).not.toContain('/glossary/#saga');
   });
 
+  it.each([
+    [['raft'], true],
+    [['hunts'], true],
+    [['events'], false],
+  ])('with %j, has the cluster lab and links to it: %s', async (more, hasLab) => {
+    loadSettings(
+      save('lab', { title: 'Ours', chapters: ['state-machines', ...more], corePath: pathOf(account) }),
+    );
+    const { excludedPages } = await import('../../src/plugins/navigation/disabled-pages.ts');
+    expect(excludedPages.includes('lab.tsx')).toBe(!hasLab);
+    const links = linksIn(await compilePage('[the lab](/lab/)', 'docs/guide/index.mdx'));
+    expect(links).toEqual(hasLab ? ['/lab/'] : []);
+  });
+
+  it('still says that the hunts need Raft', async () => {
+    const { omitDisabledLines } = await import('../../src/plugins/navigation/disabled-pages.ts');
+    const page = omitDisabledLines(
+      readText(`${repoRoot}/docs/10-hunts/index.mdx`),
+      (name) => name === 'raft',
+    );
+    expect(page).toMatch(/The hunts assume .*Raft/);
+  });
+
   it('opens a link to a hunt’s cluster as an ordinary run', async () => {
     const { hunts, huntSystemName } = await import('../../src/systems/raft/hunts/index.ts');
     const scenario = { system: huntSystemName(hunts[0]!) };

@@ -8,9 +8,11 @@ import { coreReviewPath } from '../../features/course/core-module-constants.ts';
 import { coreReviewCards } from '../../features/course/core-review.ts';
 import { isOptionalPage } from '../../features/course/course-path.ts';
 import { pageUrl, chapterFolders, exerciseIds, lessonFiles } from '../../catalogue/catalogue.ts';
-import { isInDisabledChapter } from '../../catalogue/course-settings.ts';
+import { enabledLessonFiles, isInDisabledChapter } from '../../catalogue/course-settings.ts';
+import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { scanTags } from '../../lib/text/scan-tags.ts';
+import { labPath } from '../../systems/raft/lab-link.ts';
 
 const hasFinalReview = coreReviewCards.length > 0;
 
@@ -22,6 +24,20 @@ const disabledFolders = [
 
 /** The `exclude` option of the docs plugin. It replaces the default, which excludes names that begin with `_`. */
 export const excludedDocs = ['**/_*', '**/_*/**', ...disabledFolders.map((folder) => `${folder}/**`)];
+
+/** The exercises of two chapters link to the cluster lab's page, and so does a lab that's embedded in any page. */
+const hasClusterLab =
+  !['raft', 'hunts'].every(isInDisabledChapter) ||
+  enabledLessonFiles(repoRoot).some((file) => readText(`${repoRoot}/${file}`).includes('<ClusterLab'));
+
+/** The `exclude` option of the pages plugin. It replaces the default, which is the first four patterns. */
+export const excludedPages = [
+  '**/_*',
+  '**/_*/**',
+  '**/*.test.{js,jsx,ts,tsx}',
+  '**/__tests__/**',
+  ...(hasClusterLab ? [] : ['lab.tsx']),
+];
 
 /** @param file relative to the repository root */
 export const isDisabledPage = (file: string): boolean =>
@@ -67,6 +83,7 @@ export function remarkDisabledLinks() {
   const paths = [
     ...files.map((file) => pageUrl(file, repoRoot)),
     ...exerciseIds(repoRoot).filter(isInDisabledChapter).map(exercisePath),
+    ...(hasClusterLab ? [] : [labPath]),
   ];
   return (tree: Node, file: { readonly path: string }) => {
     const fromRoot = (path: string) => relative(repoRoot, path).replaceAll('\\', '/');
