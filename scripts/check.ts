@@ -14,9 +14,6 @@ const flags = parseOptions({
   },
 });
 
-// This imports docs/course.json as it is, so it has to load after `#settings` has reported any mistake in that file.
-const { isStockCourse } = await import('../test/course/house-style.ts');
-
 /** A failure and how to fix it, or undefined if the check passed. */
 type CheckFailure = string | undefined;
 
@@ -27,28 +24,19 @@ if (fresh) {
   process.env['LOCKSTEP_FRESH'] = '1';
 }
 
-/** Format and lint are house style, so they leave out the content once a company has added its own. */
-const skipped = isStockCourse ? [] : ['docs/**', 'exercises/**', 'test/exercises/**'];
-
 /** Runs one check at a time. The course tests run concurrently, so together they use two cores. */
 async function runStaticChecks(): Promise<CheckFailure[]> {
   return [
-    await tool(
-      'Format',
-      'oxfmt/bin/oxfmt',
-      ['--check', '.', ...skipped.map((files) => `!${files}`)],
-      'npm run format',
-    ),
+    await tool('Format', ['--import', 'tsx', 'scripts/maintain.ts', 'format', '--check'], 'npm run format'),
     await tool(
       'Lint',
-      'oxlint/bin/oxlint',
-      ['.', ...skipped.map((files) => `--ignore-pattern=${files}`)],
+      ['--import', 'tsx', 'scripts/maintain.ts', 'lint'],
       'npm run lint -- --fix and fix the rest by hand.',
     ),
     await tool(
       'Imports',
-      'dependency-cruiser/bin/dependency-cruise.mjs',
       [
+        'node_modules/dependency-cruiser/bin/dependency-cruise.mjs',
         ...['src', 'scripts'],
         ...['--output-type', 'err-long'],
         ...['--cache', `${cacheFolder}/imports`, '--cache-strategy', 'content'],
@@ -56,15 +44,24 @@ async function runStaticChecks(): Promise<CheckFailure[]> {
       'npx depcruise src scripts after each fix.',
     ),
     // TypeScript 7 is ten times as fast as the one that the page uses, which is still written in JavaScript.
-    await tool('Types', 'typescript-7/bin/tsc', ['-p', '.'], 'npm run typecheck after each fix.'),
+    await tool(
+      'Types',
+      ['node_modules/typescript-7/bin/tsc', '-p', '.'],
+      'npm run typecheck after each fix.',
+    ),
   ];
 }
 
 async function runTests(): Promise<CheckFailure> {
   const projects = flags['skip-unit-tests'] ? ['--project', 'course'] : [];
   const { code } = await run(
-    'vitest/vitest.mjs',
-    ['run', '--config', 'vitest.course.config.ts', ...projects],
+    [
+      `${vitestRoot}/node_modules/vitest/vitest.mjs`,
+      'run',
+      '--config',
+      'vitest.course.config.ts',
+      ...projects,
+    ],
     'inherit',
   );
   return code === 0
@@ -72,19 +69,15 @@ async function runTests(): Promise<CheckFailure> {
     : 'Some of the course’s tests failed. See the details above. To run one file: npm run test:unit -- test/course/exercises';
 }
 
-async function tool(
-  name: string,
-  script: string,
-  options: readonly string[],
-  fix: string,
-): Promise<CheckFailure> {
-  const { code, output } = await run(script, options, 'pipe');
+async function tool(name: string, args: readonly string[], fix: string): Promise<CheckFailure> {
+  const { code, output } = await run(args, 'pipe');
   printLine(`${name}: ${code === 0 ? 'passed' : 'failed, details at the end'}`);
   return code === 0 ? undefined : `${output.trim()}\n${name}: run ${fix}`;
 }
 
-function run(script: string, options: readonly string[], stdio: 'inherit' | 'pipe') {
-  const child = spawn(process.execPath, [`${vitestRoot}/node_modules/${script}`, ...options], {
+/** Runs Node with these arguments, in the repository's root. */
+function run(args: readonly string[], stdio: 'inherit' | 'pipe') {
+  const child = spawn(process.execPath, args, {
     cwd: vitestRoot,
     stdio,
   });
