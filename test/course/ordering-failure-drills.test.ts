@@ -60,13 +60,12 @@ describe('the failure drills of the lesson on choosing a design', () => {
   );
 
   it('take as long as the lesson says with every node nearby', () => {
-    // The slow link is now from the leader to itself, which carries nothing.
-    const slowest = (name: string) =>
-      worstOf(
-        seeds
-          .slice(0, 10)
-          .map((seed) => run({ ...designs[name]!, remote: designs[name]!.leader }, noFailure, seed)),
-      ).slowest;
+    function slowest(name: string) {
+      // This moves the slow link between two replicas that send each other nothing.
+      const [, leader, remote] = designs[name]!.replicas as [string, string, string];
+      const design = { ...designs[name]!, leader, remote };
+      return worstOf(seeds.slice(0, 10).map((seed) => run(design, noFailure, seed))).slowest;
+    }
     expect(readText(`${folder}/index.mdx`)).toContain(
       `it takes ${slowest('Gating sequencer')} ms, against ${slowest('Consensus')} ms`,
     );
