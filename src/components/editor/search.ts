@@ -47,6 +47,8 @@ const panelTheme = EditorView.theme({
     cursor: 'pointer',
   },
   '.cm-panel.cm-search': { padding: '4px 0 4px 14px' },
+  // Keeps the first row clear of the close button.
+  '.cm-search::before': { content: '""', float: 'right', width: '48px', height: '28px' },
   '.cm-panel.cm-search label': {
     display: 'inline-flex',
     alignItems: 'center',
@@ -72,7 +74,7 @@ const panelTheme = EditorView.theme({
   '.cm-search ::placeholder': { color: 'var(--ls-ink-soft)' },
   // Three rows, which leaves room for the code.
   '@media (max-width: 640px)': {
-    '.cm-panel.cm-search output': { width: '40%' },
+    '.cm-panel.cm-search output': { width: '34%' },
     '.cm-panel.cm-search label + label': { display: 'none' },
   },
   '.cm-content .cm-searchMatch': {
