@@ -75,7 +75,7 @@ async function expectEverywhere(page: Page, course: LocalCourse, statuses: Recor
     expect(inTerminal).toMatch(new RegExp(`${id.split('/')[1]} [^✓✗○]*${status}`));
   await run(course, 'progress', 'export', 'exported.json');
   for (const text of [fromPage, readText(`${course.root}/exported.json`)]) {
-    const { columns, rows } = teamResults([{ fileName: 'a.json', text }], (id) => id).tables[1]!;
+    const { columns, rows } = teamResults([{ fileName: 'a.json', text }], (id) => id, course.url).tables[1]!;
     for (const [id, status] of entries) {
       const column = { solved: 'Solved', 'not started': 'Not started' }[status] ?? 'Failing';
       expect(rows.find(([name]) => name === id)![columns.indexOf(column)], `${id} is ${column}`).toBe('1');

@@ -155,7 +155,11 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
   const [isOpen, setIsOpen] = useState(false);
   const isShown = tests.some(({ name, state }) => state === 'first-failure' && name === shownTest);
   return (
-    <li className={styles.point} data-explained={isShown || undefined} aria-labelledby={`${id}count ${id}says`}>
+    <li
+      className={styles.point}
+      data-explained={isShown || undefined}
+      aria-labelledby={`${id}count ${id}says`}
+    >
       {tests.length > 0 && (
         <button
           id={`${id}count`}
