@@ -56,11 +56,11 @@ final class AccountClient implements EgressListener, AutoCloseable {
   /**
    * Claims the client ID, and returns the latest receipt of the processes that
    * had it before, or one with the correlation ID 0. If the previous process
-   * saved a command and got no result, compare it with this receipt. With the
-   * same correlation ID and parameters, the receipt is its result. If the
-   * receipt has a lower ID, the command wasn't applied and never will be, so
-   * send it as a new one, with {@link #nextCorrelationId}. Don't reuse its
-   * saved ID, which this process might have used since.
+   * saved a command and got no result, and no other process came in between,
+   * compare it with this receipt. With the same correlation ID and parameters,
+   * the receipt is its result. If the receipt has a lower ID, the command
+   * wasn't applied and never will be, so send it as a new one, with {@link
+   * #nextCorrelationId}. This process might have used its saved ID since.
    *
    * @throws IllegalStateException if a newer process has the client ID
    * @throws TimeoutException if there's no response for a minute
