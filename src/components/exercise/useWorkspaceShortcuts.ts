@@ -17,7 +17,6 @@ interface ShortcutTargets {
 /** Provides refs for the workspace's columns, and registers the keyboard shortcuts that move between them. */
 export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, targets: ShortcutTargets) {
   const area = useRef<HTMLElement>(null);
-  const left = useRef<HTMLDivElement>(null);
   const code = useRef<HTMLDivElement>(null);
   const history = useHistory();
   const home = useBaseUrl('/');
@@ -47,7 +46,7 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
       'next-exercise': () => go(latest.current.next),
       lesson: () => go(latest.current.lesson),
     });
-  }, [focus, show, history, home]);
+  }, [focus, history, home]);
 
   /** F6 moves the focus to the other column, even from inside the editor. */
   function onKeyDown(event: KeyboardEvent) {
@@ -56,7 +55,7 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
     if (code.current?.contains(event.target as Node)) focus('task', results);
     else focus('code', editor);
   }
-  return { area, left, code, keys: { onKeyDown } };
+  return { area, code, keys: { onKeyDown } };
 }
 
 const editor = '[role="textbox"]';
