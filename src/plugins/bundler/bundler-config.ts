@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { Plugin } from '@docusaurus/types';
+import type { CurrentBundler, Plugin } from '@docusaurus/types';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { defaultSettingsFile, settingsFile } from '../../catalogue/course-settings.ts';
 import { isDevServer } from './lazy-assets.ts';
@@ -32,7 +32,7 @@ export default function bundlingPlugin(): Plugin {
       },
       ...(isServer
         ? // If the server's bundle is treated as an ES module, it throws, and every page is rendered as that error.
-          { plugins: [{ apply: emitCommonJsPackageJson as never }] }
+          { plugins: [{ apply: emitCommonJsPackageJson }] }
         : {
             optimization: {
               splitChunks: {
@@ -51,15 +51,7 @@ export default function bundlingPlugin(): Plugin {
   };
 }
 
-interface Compiler {
-  webpack: { sources: { RawSource: new (text: string) => unknown } };
-  hooks: { thisCompilation: { tap: (name: string, callback: (compilation: Compilation) => void) => void } };
-}
-
-interface Compilation {
-  hooks: { processAssets: { tap: (name: string, callback: () => void) => void } };
-  emitAsset: (name: string, source: unknown) => void;
-}
+type Compiler = Parameters<InstanceType<CurrentBundler['instance']['DefinePlugin']>['apply']>[0];
 
 function emitCommonJsPackageJson(compiler: Compiler) {
   const name = 'lockstep-commonjs-mark';
