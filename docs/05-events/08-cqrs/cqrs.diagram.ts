@@ -3,10 +3,8 @@ import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagra
 import type { Disk } from '../../../src/sim/index.ts';
 import type { ProjectionState } from '../../../src/systems/events/projection.ts';
 import { cqrsSystem as system } from '../../../src/systems/shop/cqrs.ts';
-import type { ReaderState } from '../../../src/systems/shop/cqrs/reader.ts';
-import type { UserAddresses } from '../../../src/systems/shop/cqrs/read-models.ts';
+import type { ReaderState, UserAddresses } from '../../../src/systems/shop/cqrs/reader.ts';
 import type { WriteSideTables, CqrsMessage } from '../../../src/systems/shop/cqrs/write-side.ts';
-import type { UserRow } from '../../../src/systems/shop/domain/tables.ts';
 import type { ServiceNodeState } from '../../../src/systems/shop/service-runtime.ts';
 import type { ShopReply, ShopRequest } from '../../../src/systems/shop/protocol.ts';
 
@@ -22,7 +20,7 @@ interface Address {
   readonly city: string | undefined;
   readonly version: number;
 }
-const fromTables = (tables?: WriteSideTables<UserRow>): Address => ({
+const fromTables = (tables?: WriteSideTables): Address => ({
   city: tables?.rows['ana']?.address,
   version: tables?.position ?? 0,
 });
@@ -30,7 +28,7 @@ const fromView = (view?: ProjectionState<UserAddresses>): Address => ({
   city: view?.view['ana']?.address,
   version: view?.checkpoint ?? 0,
 });
-const inWriteDb = (disk: Disk) => fromTables(disk['tables'] as WriteSideTables<UserRow>);
+const inWriteDb = (disk: Disk) => fromTables(disk['tables'] as WriteSideTables);
 const inReadDb = (disk: Disk) => fromView(disk['view'] as ProjectionState<UserAddresses>);
 
 const formatRow = ({ city, version }: Address) => `${city} v${version}`;
@@ -78,8 +76,7 @@ const diagram: Diagram = {
       wide: [578, 2, 140, 88],
       narrow: [183, 1, 140, 88],
       show: (_: unknown, disk) => showDb(inWriteDb(disk)),
-      write: (tables: WriteSideTables<UserRow>, key) =>
-        key === 'tables' ? formatRow(fromTables(tables)) : null,
+      write: (tables: WriteSideTables, key) => (key === 'tables' ? formatRow(fromTables(tables)) : null),
       read: (disk) => formatRow(inWriteDb(disk)),
     },
     {
@@ -88,7 +85,7 @@ const diagram: Diagram = {
       kind: 'service',
       wide: [260, 162, 180, 116],
       narrow: [168, 252, 170, 116],
-      show({ state: { subscription, waiting } }: ServiceNodeState<ReaderState<UserAddresses>>) {
+      show({ state: { subscription, waiting } }: ServiceNodeState<ReaderState>) {
         const { city, version } = fromView(subscription.sources['users']);
         const held = waiting.map(({ minPosition }): SectionRow => ({
           text: `query needs v${minPosition}`,
@@ -140,7 +137,7 @@ const diagram: Diagram = {
         const last = message.events.at(-1);
         return last
           ? {
-              text: `${(last.event.data as UserRow).address} v${last.position}`,
+              text: `${last.event.data.address} v${last.position}`,
               retryReason: `The read model is still missing version ${last.position}, so the write model sends it again.`,
             }
           : null;

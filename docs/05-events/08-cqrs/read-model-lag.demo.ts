@@ -7,7 +7,6 @@ import type { ShopReply } from '../../../src/systems/shop/protocol.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import type { ReaderState } from '../../../src/systems/shop/cqrs/reader.ts';
 import type { WriteSideState } from '../../../src/systems/shop/cqrs/write-side.ts';
-import type { Rows, UserRow } from '../../../src/systems/shop/domain/tables.ts';
 import type { ServiceNodeState } from '../../../src/systems/shop/service-runtime.ts';
 import precomputed from './read-model-lag.demo.json' with { type: 'json' };
 
@@ -144,7 +143,7 @@ export default {
 const cityIn = (reply: unknown): string | undefined =>
   /: (\w+)/.exec((reply as { readonly lines?: readonly string[] }).lines?.[0] ?? '')?.[1];
 
-type Model = WriteSideState<UserRow> | ReaderState<Rows<Pick<UserRow, 'address'>>>;
+type Model = WriteSideState | ReaderState;
 
 function storedCity({ state }: ServiceNodeState<Model>): string {
   const users = 'tables' in state ? state.tables.rows : state.subscription.sources['users']?.view;

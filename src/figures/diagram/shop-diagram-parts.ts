@@ -25,7 +25,7 @@ export const shopSystem = (events: EventPayloadStyle): System =>
   createShopSystem({
     services: {
       users: busService('users', events, { table: userTable }),
-      orders: busService('orders', events, { table: orderTable(2) }),
+      orders: busService('orders', events, { table: orderTable }),
       shipping: busService('shipping', events, {
         onOrderPaid: shipPaidOrder,
         completionTopic: 'OrderShipped',

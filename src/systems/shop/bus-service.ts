@@ -172,7 +172,7 @@ export function busService(
     const marked = { ...after, processedIds: [...tables.processedIds, id] };
     const order = Number(rowKey.slice('order '.length));
     if (onOrderPaid) return { ...marked, tasks: [...tables.tasks, { id, order, fetchedRows: {} }] };
-    const row = table?.applyProgress?.(tables.rows[order]!, { status: 'shipped' });
+    const row = table?.markShipped?.(tables.rows[order]!);
     return row ? write(marked, String(order), row, id) : marked;
   }
 

@@ -107,10 +107,8 @@ export const pendingSubscribeMessages = <View>({
       message: { kind: 'subscribe', after: checkpoint },
     }));
 
-export interface ProcessedBatch<View, Event extends DomainEvent> {
+export interface ProcessedBatch<View> {
   readonly subscription: SubscriptionState<View>;
-  /** The events that the follower had not processed before, in order. */
-  readonly newEvents: readonly RecordedEvent<Event>[];
   readonly outcome: CatchUpResult<View>;
   /** Acknowledges the events. It must be sent after the changes that they caused are written. */
   readonly acks: readonly ReturnType<typeof send<FeedAck>>[];
@@ -125,8 +123,7 @@ export function onEventBatch<View, Event extends DomainEvent>(
   projection: Projection<View, Event>,
   source: NodeId,
   { events }: EventBatch<Event>,
-): ProcessedBatch<View, Event> {
-  const { checkpoint } = sources[source]!;
+): ProcessedBatch<View> {
   const outcome = catchUp(projection, sources[source]!, events);
   const { projected } = outcome;
   const isFirst = !connected.includes(source);
@@ -136,7 +133,6 @@ export function onEventBatch<View, Event extends DomainEvent>(
       sources: { ...sources, [source]: projected },
       connected: isFirst ? [...connected, source] : connected,
     },
-    newEvents: events.filter(({ position }) => position > checkpoint && position <= projected.checkpoint),
     outcome,
     // If a source's first message is empty, it's the response to `subscribe`, and there's nothing to
     // acknowledge.

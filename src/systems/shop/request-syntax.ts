@@ -1,6 +1,6 @@
 import { closestMatch } from '../../lib/text/did-you-mean.ts';
 import { parseCents } from './domain/money.ts';
-import { countries, type Country, type ShopQuery, type ShopRequest } from './protocol.ts';
+import { countries, type Country, type ShopRequest } from './protocol.ts';
 
 /** How a scenario writes a kind of request. */
 interface SyntaxRule {
@@ -37,22 +37,14 @@ const rules: readonly SyntaxRule[] = [
     }),
   ),
   rule(`pay ${number}`, 'pay 7', (order) => ({ kind: 'pay-order', order: Number(order) })),
-  query('list-users'),
+  // With `from position 3`, the result includes at least the changes up to that position.
+  rule(`list users(?: from position ${number})?`, 'list users', (position) =>
+    position === undefined ? { kind: 'list-users' } : { kind: 'list-users', minPosition: Number(position) },
+  ),
 ];
 
 function rule(pattern: string, example: string, parse: SyntaxRule['parse']): SyntaxRule {
   return { pattern: new RegExp(`^${pattern.replaceAll(' ', '\\s+')}$`), example, parse };
-}
-
-/**
- * `list users`, or `list users from position 3` for a result that includes at least the changes up to that
- * position.
- */
-function query(kind: ShopQuery['kind']): SyntaxRule {
-  const source = kind.replace('-', ' ');
-  return rule(`${source}(?: from position ${number})?`, source, (position) =>
-    position === undefined ? { kind } : { kind, minPosition: Number(position) },
-  );
 }
 
 function readCountry(source: string): Country {

@@ -11,8 +11,8 @@ import {
 } from '../../sim/index.ts';
 import { requestId, type ShopUserRecord } from './architecture.ts';
 import { customerFromUserRow, type Customer, type OrderCommand } from './domain/orders.ts';
-import { isQuery, wrongServiceMessage, ownerByRequestKind } from './domain/routing-and-rejections.ts';
-import { queryResultLines, rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
+import { isQuery, wrongServiceMessage, ownerByCommandKind } from './domain/routing-and-rejections.ts';
+import { rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
 import type { UserCommand } from './domain/users.ts';
 import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
@@ -25,12 +25,9 @@ import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.
 export interface Service<State, Message = never> {
   /** Restores the state from the disk, at each start. */
   open(disk: Disk): ServiceStep<State, Message>;
-  /**
-   * The rows that the service owns. Other services can query one row, and client queries are served from all
-   * of them.
-   */
+  /** The rows that the service owns. Other services can query one row. */
   rows?(state: State): readonly ShopRow[];
-  /** Overrides the default query handling, for a service that responds differently or later. */
+  /** Serves a client's query, now or later. A service without this function rejects queries. */
   query?(state: State, query: ShopQuery, from: RequestOrigin): ServiceStep<State, Message>;
 
   /** The reply to a command that was handled before. */
@@ -153,9 +150,8 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
     const { state, waiting } = node;
     const respond = (response: ShopReply) => ({ state: node, effects: [reply(to, response)] });
     if (isQuery(command) && service.query) return applyStep(node, service.query(state, command, to));
-    if (ownerByRequestKind[command.kind] !== self)
+    if (isQuery(command) || ownerByCommandKind[command.kind] !== self)
       return respond({ kind: 'rejected', reason: wrongServiceMessage(command) });
-    if (isQuery(command)) return respond({ kind: 'result', lines: queryResultLines(service.rows!(state)) });
     const cached = service.cachedReply?.(state, requestId(to));
     if (cached) return respond(cached);
     if (command.kind !== 'place-order') return handle(node, waiting, to, command);

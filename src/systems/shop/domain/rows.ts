@@ -12,13 +12,3 @@ export type RowOf<Key extends RowKey> = Key extends `user ${string}` ? ShopUserR
 export function rowKeyOf(row: ShopRow): RowKey {
   return 'address' in row ? `user ${row.user}` : `order ${row.order}`;
 }
-
-/** The result of `list users`. */
-export const queryResultLines = (rows: readonly ShopRow[]): readonly string[] =>
-  rows.flatMap((row) => ('address' in row ? [formatUser(row)] : []));
-
-export const formatUser = ({
-  user,
-  address,
-  country,
-}: Pick<ShopUserRecord, 'user' | 'address' | 'country'>) => `${user}: ${address}, ${country}`;

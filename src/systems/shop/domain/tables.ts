@@ -1,13 +1,6 @@
 import type { ShopUserRecord } from '../architecture.ts';
 import type { ServiceCommand } from '../service-runtime.ts';
-import { totalOf, type Release } from '../protocol.ts';
-import {
-  nameTakenMessage,
-  noSuchOrderMessage,
-  noSuchUserMessage,
-  orderExistsMessage,
-  alreadyPaidMessage,
-} from './routing-and-rejections.ts';
+import { totalOf } from '../protocol.ts';
 import type { ShopRow } from './rows.ts';
 import type { UserCommand } from './users.ts';
 
@@ -18,8 +11,8 @@ import type { UserCommand } from './users.ts';
 export interface TableWriteRules<RowType, Command extends ServiceCommand> {
   /** The row to write, or the reason why the command is rejected. */
   write(rows: Rows<RowType>, command: Command): { readonly key: string; readonly row: RowType } | string;
-  /** The row with the progress that shipping reports; undefined if it is not new. */
-  applyProgress?(row: RowType, progress: FulfillmentProgress): RowType | undefined;
+  /** The row after shipping has reported its parcel; undefined if that is not new. */
+  markShipped?(row: RowType): RowType | undefined;
   /** The row as other services see it. */
   toPublicRow(row: RowType): ShopRow;
 }
@@ -34,11 +27,8 @@ export interface OrderRow {
   readonly user: string;
   /** In cents, after the discount, without tax. */
   readonly total: number;
-  readonly status: 'placed' | 'paid' | 'shipping' | 'shipped';
+  readonly status: 'placed' | 'paid' | 'shipped';
 }
-
-/** The progress of shipping. */
-type FulfillmentProgress = Pick<OrderRow, 'status'>;
 
 export const userTable: TableWriteRules<UserRow, UserCommand> = {
   write(rows, command) {
@@ -46,40 +36,31 @@ export const userTable: TableWriteRules<UserRow, UserCommand> = {
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
     if (command.kind === 'create-user') {
       const { address, country } = command;
-      return before ? nameTakenMessage(key) : { key, row: { user: key, address, country } };
+      return before ? `The name ${key} is taken.` : { key, row: { user: key, address, country } };
     }
-    if (before === undefined) return noSuchUserMessage(key);
+    if (before === undefined) return `There is no user ${key}.`;
     return { key, row: { ...before, address: command.address } };
   },
   toPublicRow: (row) => row,
 };
 
-const statusOrder = ['placed', 'paid', 'shipping', 'shipped'];
-
-export const orderTable = (
-  release: Release,
-): TableWriteRules<OrderRow, Exclude<ServiceCommand, UserCommand>> => ({
+export const orderTable: TableWriteRules<OrderRow, Exclude<ServiceCommand, UserCommand>> = {
   write(rows, command) {
     const { order } = command;
     const key = String(order);
     const before = Object.hasOwn(rows, key) ? rows[key] : undefined;
     if (command.kind === 'pay-order') {
-      if (before === undefined) return noSuchOrderMessage(order);
+      if (before === undefined) return `There is no order ${order}.`;
       return before.status === 'placed'
         ? { key, row: { ...before, status: 'paid' } }
-        : alreadyPaidMessage(order);
+        : `Order ${order} is already paid.`;
     }
-    if (before) return orderExistsMessage(order);
+    if (before) return `Order ${order} already exists.`;
     const { item, user, cents, customer } = command;
-    if (customer.kind !== 'active') return noSuchUserMessage(user);
-    return { key, row: { order, item, user, total: totalOf(release, cents), status: 'placed' } };
+    if (customer.kind !== 'active') return `There is no user ${user}.`;
+    return { key, row: { order, item, user, total: totalOf(2, cents), status: 'placed' } };
   },
-  /** A stale report that arrives after a newer one changes nothing. */
-  applyProgress(row, progress) {
-    return statusOrder.indexOf(progress.status) > statusOrder.indexOf(row.status)
-      ? { ...row, status: progress.status }
-      : undefined;
-  },
+  markShipped: (row) => (row.status === 'shipped' ? undefined : { ...row, status: 'shipped' }),
   toPublicRow: ({ order, item, user, total, status }) => ({
     order,
     item,
@@ -88,4 +69,4 @@ export const orderTable = (
     paid: status !== 'placed',
     shipped: status === 'shipped',
   }),
-});
+};
