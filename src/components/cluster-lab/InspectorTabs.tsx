@@ -24,11 +24,17 @@ interface InspectorTabsProps {
 export function InspectorTabs({ controller, view, indexedTrace, page }: InspectorTabsProps) {
   const { playhead } = controller.lab;
   const { event } = playhead;
-  const { selected } = view;
   const { clock } = controller;
   const toEvent = useCallback(
     (event: number) => clock.settle(playheadAfterEvents(indexedTrace, event + 1)),
     [clock, indexedTrace],
+  );
+  const detailsOf = (selected: LabViewState['selected'] | null) => (
+    <SelectionDetails
+      description={raftDescription}
+      {...{ indexedTrace, selected, playhead }}
+      onEvent={toEvent}
+    />
   );
   return (
     <Panel className={styles.inspector}>
@@ -39,29 +45,8 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
             name: 'Events',
             show: () => <EventList {...{ indexedTrace, event }} onSelect={toEvent} />,
           },
-          {
-            name: 'Latest event',
-            show: () => (
-              <SelectionDetails
-                description={raftDescription}
-                indexedTrace={indexedTrace}
-                selected={null}
-                playhead={playhead}
-                onEvent={toEvent}
-              />
-            ),
-          },
-          {
-            name: 'Selection',
-            show: () => (
-              <SelectionDetails
-                description={raftDescription}
-                {...{ indexedTrace, selected }}
-                playhead={playhead}
-                onEvent={toEvent}
-              />
-            ),
-          },
+          { name: 'Latest event', show: () => detailsOf(null) },
+          { name: 'Selection', show: () => detailsOf(view.selected) },
           { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
           { name: 'My server', show: () => <ServerCodeSwitcher controller={controller} /> },
           { name: 'Shortcuts', show: () => <ShortcutsPanel /> },

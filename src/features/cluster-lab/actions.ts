@@ -1,3 +1,4 @@
+import type { MessageFlight } from '../../figures/cluster-state.ts';
 import type { Intervention, NodeId } from '../../sim/index.ts';
 
 /** An action on the simulated cluster that takes one click or key. */
@@ -134,14 +135,8 @@ export const clientRequestIntervention = (client: NodeId, command: string, to: N
   command,
 });
 
-interface InFlightMessage {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly nth: number;
-}
-
 export const messageFaultActions = (
-  { from, to, nth }: InFlightMessage,
+  { from, to, nth }: Pick<MessageFlight, 'from' | 'to' | 'nth'>,
   delayMs = injectedDelayMs,
 ): LabAction[] => [
   {

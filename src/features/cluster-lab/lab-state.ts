@@ -166,10 +166,8 @@ export const discardHiddenBranch = (lab: ClusterLabState): ClusterLabState => ({
 });
 
 /** Replaces the scenario, and seeks to the simulated time that was shown. */
-export const replaceScenario = (lab: ClusterLabState, scenario: Scenario): ClusterLabState => ({
-  ...createLabState(scenario),
-  pendingSeek: { to: 'time', time: lab.playhead.time },
-});
+export const replaceScenario = (lab: ClusterLabState, scenario: Scenario): ClusterLabState =>
+  createLabStateAt(scenario, lab.playhead.time);
 
 /**
  * Reruns the script with different nodes, seed or rules. Its lines keep only their times, because the events

@@ -178,10 +178,7 @@ function DiagramView({
             <span className={styles.count}>
               Step {index + 1} of {steps.length}
             </span>
-            <Button
-              aria-disabled={index === 0 && faults.length === 0}
-              onClick={() => setPosition(startOf(caseIndex))}
-            >
+            <Button aria-disabled={index === 0 && faults.length === 0} onClick={restart}>
               Reset
             </Button>
           </div>

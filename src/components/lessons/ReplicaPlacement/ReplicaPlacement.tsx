@@ -19,11 +19,11 @@ export function ReplicaPlacement() {
   const [failedSite, setFailedSite] = useState<SiteName>();
   /** The grid stays empty until the first failure, so that it doesn't give the result away. */
   const [isRevealed, setRevealed] = useState(false);
-  const { headline, explanation, next } = describeSiteFailureOutcome(servers, failedSite);
+  const outcome = describeSiteFailureOutcome(servers, failedSite);
   return (
     <div role="group" className={styles.places} aria-label="Place servers in sites, and make one fail">
-      <OutcomeCaption outcome={{ headline, description: explanation, next }} />
-      <Announcer message={isRevealed ? `${headline} ${explanation}` : ''} />
+      <OutcomeCaption outcome={outcome} />
+      <Announcer message={isRevealed ? `${outcome.headline} ${outcome.description}` : ''} />
       <div className={`ls-figure-frame ${styles.map}`}>
         <div className={styles.sites}>
           {siteNames.map((name) => (

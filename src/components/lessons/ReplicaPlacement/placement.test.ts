@@ -21,7 +21,7 @@ describe('servers in two data centers', () => {
     expect(survivesSiteFailure({ A: 3, B: 2, C: 0 }, 'B')).toBe(true);
     expect(describeSiteFailureOutcome({ A: 3, B: 2, C: 0 }, 'A')).toEqual({
       headline: 'A is down, and payments stop.',
-      explanation: '2 of 5 servers are left, which is not a majority.',
+      description: '2 of 5 servers are left, which is not a majority.',
       next: 'Use + and − to find a placement that survives the loss of any one site.',
     });
   });

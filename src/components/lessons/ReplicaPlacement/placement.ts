@@ -1,3 +1,4 @@
+import type { OutcomeDescription } from '../../../figures/demos/describe-run.ts';
 import { quorumValue } from '../../../systems/raft/majority.ts';
 
 export const siteNames = ['A', 'B', 'C'] as const;
@@ -29,22 +30,15 @@ export const allPlacements = (C: number): readonly ServerPlacement[] =>
     C,
   }));
 
-export interface PlacementOutcome {
-  readonly headline: string;
-  readonly explanation: string;
-  /** What the reader can do next. */
-  readonly next: string;
-}
-
 export function describeSiteFailureOutcome(
   placement: ServerPlacement,
   failedSite: SiteName | undefined,
-): PlacementOutcome {
+): OutcomeDescription {
   const all = serverCount(placement);
   if (failedSite === undefined)
     return {
       headline: 'Every site is up, and payments succeed.',
-      explanation: `A payment commits once a majority of the ${all} servers has stored it.`,
+      description: `A payment commits once a majority of the ${all} servers has stored it.`,
       next: 'Click a site to make it fail.',
     };
   const left = all - placement[failedSite];
@@ -52,12 +46,12 @@ export function describeSiteFailureOutcome(
   return survivesSiteFailure(placement, failedSite)
     ? {
         headline: `${failedSite} is down, and payments continue.`,
-        explanation: `${left} of ${all} servers are left, which is a majority.`,
+        description: `${left} of ${all} servers are left, which is a majority.`,
         next: other ? `Now click ${other}.` : 'This placement survives the loss of any one site.',
       }
     : {
         headline: `${failedSite} is down, and payments stop.`,
-        explanation: `${left} of ${all} servers are left, which is not a majority.`,
+        description: `${left} of ${all} servers are left, which is not a majority.`,
         next: 'Use + and − to find a placement that survives the loss of any one site.',
       };
 }
