@@ -16,58 +16,30 @@ const takings: Projection<Takings, TillEvent> = {
   }),
 };
 const log = asRecordedEvents([paidIn(500), paidOut(200), paidIn(30), paidIn(4), paidOut(1)]);
-const throwingOn = (position: number): Projection<Takings, TillEvent> => ({
-  ...takings,
-  project(view, event) {
-    if (event.position === position) throw new Error('no such customer');
-    return takings.project(view, event);
-  },
-});
 
 describe('a view', () => {
   it('processes the events in order, and remembers its position', () => {
     expect(catchUp(takings, initialProjection(takings), log)).toEqual({
-      kind: 'caught-up',
-      projected: { view: { cents: 534, seen: [1, 2, 3, 4, 5] }, checkpoint: 5 },
+      view: { cents: 534, seen: [1, 2, 3, 4, 5] },
+      checkpoint: 5,
     });
   });
 
   it('skips events that it has already processed', () => {
-    const { projected } = catchUp(takings, initialProjection(takings), log.slice(0, 3));
+    const projected = catchUp(takings, initialProjection(takings), log.slice(0, 3));
     expect(catchUp(takings, projected, log)).toEqual(catchUp(takings, initialProjection(takings), log));
   });
 
   it('does not change when no events arrive', () => {
     const start = initialProjection(takings);
-    expect(catchUp(takings, start, [])).toEqual({ kind: 'caught-up', projected: start });
+    expect(catchUp(takings, start, [])).toEqual(start);
   });
 
   it('stops at a gap', () => {
     expect(catchUp(takings, initialProjection(takings), [log[0]!, log[1]!, log[3]!, log[4]!])).toEqual({
-      kind: 'gap',
-      projected: { view: { cents: 500, seen: [1, 2] }, checkpoint: 2 },
+      view: { cents: 500, seen: [1, 2] },
+      checkpoint: 2,
     });
-  });
-
-  it('stops before an event on which the projection throws, and continues once the projection is repaired', () => {
-    const stuck = catchUp(throwingOn(3), initialProjection(takings), log);
-    expect(stuck).toEqual({
-      kind: 'failed',
-      projected: { view: { cents: 500, seen: [1, 2] }, checkpoint: 2 },
-      reason:
-        'The projection threw an error on PaidIn at position 3, and stopped after position 2. Nothing is lost: fix the projection and resume, or rebuild the view. The error was: no such customer',
-    });
-    expect(catchUp(takings, stuck.projected, log)).toEqual(catchUp(takings, initialProjection(takings), log));
-  });
-
-  it('cannot depend on a clock, even in its initial state', () => {
-    const stamped = { ...takings, project: () => ({ cents: Date.now(), seen: [] }) };
-    const born = { ...takings, initialView: () => ({ cents: Date.now(), seen: [] }) };
-    expect(catchUp(stamped, initialProjection(takings), log)).toMatchObject({
-      kind: 'failed',
-      reason: expect.stringContaining('project called Date.now.') as string,
-    });
-    expect(() => initialProjection(born)).toThrow('initialView called Date.now.');
   });
 
   it('is the same however the log is split, repeated and reordered, if missing events are read again', () => {
@@ -78,15 +50,14 @@ describe('a view', () => {
       fc.property(fc.array(delivery, { maxLength: 12 }), (deliveries) => {
         let projected: ProjectionState<Takings> = initialProjection(takings);
         for (const events of [...deliveries, log]) {
-          const result = catchUp(takings, projected, events);
-          ({ projected } = result);
+          projected = catchUp(takings, projected, events);
           expect(projected.view.seen).toEqual(
             log.slice(0, projected.checkpoint).map((each) => each.position),
           );
-          if (result.kind === 'gap')
-            ({ projected } = catchUp(takings, projected, log.slice(result.projected.checkpoint)));
+          if (events.some(({ position }) => position > projected.checkpoint))
+            projected = catchUp(takings, projected, log.slice(projected.checkpoint));
         }
-        expect(projected).toEqual(whole.projected);
+        expect(projected).toEqual(whole);
       }),
     );
   });

@@ -1,6 +1,6 @@
 import { persist, send, type Disk, type NodeId } from '../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../events/event.ts';
-import { catchUp, type CatchUpResult, type ProjectionState, type Projection } from '../events/projection.ts';
+import { catchUp, type ProjectionState, type Projection } from '../events/projection.ts';
 import type { UnacknowledgedMessage } from './service-runtime.ts';
 
 /** A catch-up subscription: an owner sends its records directly to its followers, without a broker. */
@@ -109,7 +109,6 @@ export const pendingSubscribeMessages = <View>({
 
 export interface ProcessedBatch<View> {
   readonly subscription: SubscriptionState<View>;
-  readonly outcome: CatchUpResult<View>;
   /** Acknowledges the events. It must be sent after the changes that they caused are written. */
   readonly acks: readonly ReturnType<typeof send<FeedAck>>[];
 }
@@ -124,8 +123,7 @@ export function onEventBatch<View, Event extends DomainEvent>(
   source: NodeId,
   { events }: EventBatch<Event>,
 ): ProcessedBatch<View> {
-  const outcome = catchUp(projection, sources[source]!, events);
-  const { projected } = outcome;
+  const projected = catchUp(projection, sources[source]!, events);
   const isFirst = !connected.includes(source);
   const correlationId = events.at(-1)?.metadata.correlationId ?? null;
   return {
@@ -133,7 +131,6 @@ export function onEventBatch<View, Event extends DomainEvent>(
       sources: { ...sources, [source]: projected },
       connected: isFirst ? [...connected, source] : connected,
     },
-    outcome,
     // If a source's first message is empty, it's the response to `subscribe`, and there's nothing to
     // acknowledge.
     acks:

@@ -1,8 +1,7 @@
-import { note, persist, reply, setTimer } from '../../../sim/index.ts';
+import { persist, reply, setTimer } from '../../../sim/index.ts';
 import {
   catchUp,
   initialProjection,
-  type CatchUpResult,
   type ProjectionState,
   type Projection,
 } from '../../events/projection.ts';
@@ -95,12 +94,11 @@ export const readSide: Service<ReaderState, CqrsMessage> = {
 
   receive(node, received) {
     if (received.kind !== 'events' && received.kind !== 'snapshot') return { state: node, effects: [] };
-    const { subscription, outcome, acks } = processChanges(node.subscription, received);
+    const { subscription, acks } = processChanges(node.subscription, received);
     const { state, effects } = serve({ ...node, subscription });
     return {
       state,
       effects: [
-        ...(outcome.kind === 'failed' ? [note(outcome.reason)] : []),
         // View and checkpoint are stored in one write. With two writes, a crash between them would count a change
         // twice, or never.
         ...(viewOf(state) === viewOf(node) ? [] : [persist('view', viewOf(state))]),
@@ -126,16 +124,15 @@ function processChanges(
 ): ProcessedBatch<UserAddresses> {
   if (message.kind === 'events') return onEventBatch(state, projection, sourceNode, message);
   const { rows, position } = message;
-  const outcome = projectRows(rows);
-  const isNewer = outcome.kind === 'caught-up' && position > state.sources[sourceNode]!.checkpoint;
-  const restored = { view: outcome.projected.view, checkpoint: position };
+  const isNewer = position > state.sources[sourceNode]!.checkpoint;
+  const restored = { view: projectRows(rows).view, checkpoint: position };
   const sources = isNewer ? { ...state.sources, [sourceNode]: restored } : state.sources;
   const received = { sources, connected: [...state.connected, sourceNode] };
-  return { ...onEventBatch(received, projection, sourceNode, { kind: 'events', events: [] }), outcome };
+  return onEventBatch(received, projection, sourceNode, { kind: 'events', events: [] });
 }
 
 /** Builds a view from the current rows, instead of from the changes that led to them. */
-const projectRows = (rows: Rows<UserRow>): CatchUpResult<UserAddresses> =>
+const projectRows = (rows: Rows<UserRow>): ProjectionState<UserAddresses> =>
   catchUp(
     projection,
     initialProjection(projection),
