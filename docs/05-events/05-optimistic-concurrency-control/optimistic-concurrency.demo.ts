@@ -83,8 +83,7 @@ interface Purchase {
 }
 
 interface Sale extends Purchase {
-  /** The stock that the request read. If it is 0, the request appends nothing. */
-  readonly stockRead: number;
+  /** Undefined if the request read a stock of 0, and appended nothing. */
   readonly result?: 'sold' | 'conflict';
 }
 
@@ -100,8 +99,7 @@ function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[]
       const storeAtRead = storeVersions.findLast(({ from }) => from <= purchase.readsAt)!.store;
       const snapshot = rehydrate(stock, readStream(storeAtRead, 'lamps'));
       const decision = tryDecide(stock, snapshot.state, purchase.customer);
-      const sale = { ...purchase, stockRead: snapshot.state };
-      if (decision.kind === 'rejected') return sale;
+      if (decision.kind === 'rejected') return purchase;
       // BEGIN DISPLAYED CODE
       function expectedVersion(): ExpectedVersion {
         if (isFixed) return snapshot.version;
@@ -113,7 +111,7 @@ function sell(purchases: readonly Purchase[], isFixed: boolean): readonly Sale[]
         expectedVersion(),
       );
       storeVersions.push({ from: purchase.writesAt + delay, store });
-      return { ...sale, result: isSold ? 'sold' : 'conflict' };
+      return { ...purchase, result: isSold ? 'sold' : 'conflict' };
     });
 
   function write(event: NewEvent<Change>, expected: ExpectedVersion): boolean {
