@@ -1,6 +1,6 @@
 import clsx from 'clsx';
-import { useId, useState, type ReactNode } from 'react';
-import { indexAfterNavigationKey, useRovingFocus } from './useRovingFocus.ts';
+import { useId, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
 import styles from './Tabs.module.css';
 
 export interface TabPanel {
@@ -41,11 +41,20 @@ interface TabListProps {
   readonly className?: string;
 }
 
-/** Only the tabs, for a panel elsewhere on the page. */
+/** Only the tabs, for a panel elsewhere on the page. They're a single Tab stop (the roving tabindex pattern). */
 export function TabList({ id, label, names, open, onOpen, className }: TabListProps) {
-  const roving = useRovingFocus((key) => indexAfterNavigationKey(key, open, names.length), onOpen);
+  function onKeyDown(event: KeyboardEvent) {
+    const to = indexAfterNavigationKey(event.key, open, names.length);
+    if (to === undefined) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const list = event.currentTarget;
+    flushSync(() => onOpen(to));
+    list.querySelector<HTMLElement>('[tabindex="0"]')?.focus();
+  }
   return (
-    <div {...roving} className={clsx(styles.tabs, className)} role="tablist" aria-label={label}>
+    // oxlint-disable-next-line jsx-a11y/interactive-supports-focus -- the keys come from the tabs
+    <div onKeyDown={onKeyDown} className={clsx(styles.tabs, className)} role="tablist" aria-label={label}>
       {names.map((name, index) => (
         <button
           key={name}
@@ -62,4 +71,10 @@ export function TabList({ id, label, names, open, onOpen, className }: TabListPr
       ))}
     </div>
   );
+}
+
+/** The index that an arrow key, Home or End leads to from `at`. The row wraps around. */
+export function indexAfterNavigationKey(key: string, at: number, length: number): number | undefined {
+  const to = { ArrowRight: at + 1, ArrowLeft: at - 1, Home: 0, End: length - 1 }[key];
+  return to === undefined ? undefined : (to + length) % length;
 }

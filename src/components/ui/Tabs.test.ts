@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { indexAfterNavigationKey } from './useRovingFocus.ts';
+import { indexAfterNavigationKey } from './Tabs.tsx';
 
 it('wraps from the last tab to the first, and back', () => {
   expect(indexAfterNavigationKey('ArrowRight', 2, 3)).toBe(0);
