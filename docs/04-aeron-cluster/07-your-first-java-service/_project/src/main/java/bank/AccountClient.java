@@ -60,7 +60,7 @@ final class AccountClient implements EgressListener, AutoCloseable {
    * compare it with this receipt. With the same correlation ID and parameters,
    * the receipt is its result. If the receipt has a lower ID, the command
    * wasn't applied and never will be, so send it as a new one, with {@link
-   * #nextCorrelationId}. This process might have used its saved ID since.
+   * #nextCorrelationId}. This process might have used the saved ID since.
    *
    * @throws IllegalStateException if a newer process has the client ID
    * @throws TimeoutException if there's no response for a minute
