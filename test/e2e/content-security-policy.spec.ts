@@ -6,6 +6,7 @@ import { raftNodeExerciseId } from '../../src/grading/verdict/sources-as-written
 import { readCatalogue, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { runnerProblems } from '../../src/grading/verdict/runner-problems.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
+import { hashOfText } from '../../src/features/progress/stored-verdict.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
 import {
@@ -100,7 +101,14 @@ async function runExample(page: Page) {
 async function expectNoAttempt(page: Page, problem: string) {
   await expect(testResultHeading(page)).toHaveText('The code runner couldn’t start.');
   await expect(testResult(page)).toContainText(problem, rendered);
-  expect(await storedText(page)).not.toMatch(/verdict:|part:|\\"checked\\"/);
+  await expectNoVerdict(page);
+}
+
+/** The empty file that precedes the solution gets a verdict, because compiling it needs no runner. */
+async function expectNoVerdict(page: Page) {
+  const stored = await storedText(page);
+  expect(stored).not.toContain(hashOfText(solution));
+  expect(stored).not.toMatch(/part:|\\"checked\\"/);
 }
 
 test('everything works under the guide’s policy, without a violation', async ({ page, context, host }) => {
@@ -198,7 +206,7 @@ test('a check that is stopped while the runner loads isn’t an attempt', async 
     if (await stop.isVisible()) await stop.click({ timeout: 1_000 });
     await expect(stop).toBeHidden({ timeout: 1_000 });
   }).toPass();
-  expect(await storedText(page)).not.toContain('verdict:');
+  await expectNoVerdict(page);
 });
 
 test('every other place that runs code says that the runner is blocked', async ({ page, host }) => {

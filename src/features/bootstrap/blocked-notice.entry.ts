@@ -15,6 +15,14 @@ addEventListener('securitypolicyviolation', ({ disposition, effectiveDirective, 
     document.body.prepend(notice);
 });
 
+// The bundles are in the head, so their violations came before that listener. Requesting one again repeats it.
+function requestAgain({ target }: Event): void {
+  if (!(target instanceof HTMLScriptElement && target.defer)) return;
+  const preload = { rel: 'preload', as: 'script', href: target.src };
+  document.head.append(Object.assign(document.createElement('link'), preload));
+}
+addEventListener('error', requestAgain, true);
+
 /** The editor adds its styles in an element, and the figures have theirs in attributes. */
 function allowsInlineStyles(): boolean {
   const probe = document.createElement('style');
