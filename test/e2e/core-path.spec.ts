@@ -4,7 +4,15 @@ import { coreReviewCards } from '../../src/features/course/core-review.ts';
 import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { afterExerciseAnchor } from '../../src/features/course/catalogue-types-and-paths.ts';
-import { boxOf, holdRequests, hydrate, loadEditor, open, replaceCode, solve } from './support/actions.ts';
+import {
+  boxOf,
+  openWithoutScripts,
+  hydrate,
+  loadEditor,
+  open,
+  replaceCode,
+  solve,
+} from './support/actions.ts';
 import { answerCoreReviewCard } from './support/core-review.ts';
 import { expect, rendered, test } from './support/fixtures.ts';
 import { button, consoleOutput, continueReading } from './support/locators.ts';
@@ -126,10 +134,10 @@ test('the overview opens with its primary button in view', async ({ page }) => {
 });
 
 test('a lesson shows the core path before hydration, and hydration doesn’t move it', async ({ page }) => {
-  const release = await holdRequests(page, '**/assets/js/**');
-  await page.goto('core-module/', { waitUntil: 'domcontentloaded' });
+  const release = await openWithoutScripts(page, 'core-module/');
   await page.getByRole('link', { name: /^Begin/ }).click();
-  await page.waitForURL(`${coreLessons[0]}/`, { waitUntil: 'domcontentloaded' });
+  await page.waitForURL(`${coreLessons[0]}/`, { waitUntil: 'commit' });
+  await page.waitForFunction(() => document.readyState !== 'loading');
   await expect(pathBar(page)).toContainText(`lesson 1 of ${coreLessons.length}`, rendered);
   await expect(nextLink(page)).toHaveAttribute('href', basePath + exercisePath(coreExercises[0]!));
   await page.evaluate(() => document.fonts.ready);

@@ -306,7 +306,7 @@ test(
     await expect(updateNotice(page)).toBeVisible();
     await expect(await loadEditor(example)).toHaveText('// mine');
     await acceptUpdate(page);
-    await expect(page.locator('link[href*="/assets/third/"]').first()).toBeAttached();
+    await expect(page.locator('script[src*="/assets/third/"]').first()).toBeAttached();
     await expect(await loadEditor(example)).toHaveText('// mine');
   },
 );

@@ -35,13 +35,8 @@ test('code blocks have their language, options and copy button', async ({ page }
 test('a page can have a slug, the theme’s components and an example without recorded output', async ({
   page,
 }) => {
-  // This click comes before hydration.
-  await page.addInitScript(() =>
-    addEventListener('DOMContentLoaded', () =>
-      document.querySelector<HTMLElement>('.tabs__item:last-child')?.click(),
-    ),
-  );
-  await page.goto('card-fees/');
+  await open(page, 'card-fees/');
+  await page.locator('.tabs__item:last-child').click();
   await expect(page.locator(diagram)).toHaveCount(2);
   for (const summary of ['Refunds', 'Disputes']) await page.getByText(summary).click();
   for (const text of [

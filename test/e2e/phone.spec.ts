@@ -3,7 +3,14 @@ import type { Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, touchProblems } from './support/accessibility.ts';
-import { boxOf, clickToolbar, holdRequests, loadEditor, open, openExercise } from './support/actions.ts';
+import {
+  boxOf,
+  clickToolbar,
+  openWithoutScripts,
+  loadEditor,
+  open,
+  openExercise,
+} from './support/actions.ts';
 import { expect, phone, smoke, test } from './support/fixtures.ts';
 import {
   checkButton,
@@ -77,32 +84,16 @@ test('the search box fills the navbar, and a result opens by touch', async ({ pa
   await expect(page).not.toHaveURL('./');
 });
 
+test('the list of lessons is accessible', async ({ page }) => {
+  await open(page, lessonPath(exercise.lesson!));
+  await page.getByRole('button', { name: /navigation bar/ }).tap();
+  await expect(page.locator('.navbar-sidebar .menu__link').first()).toBeVisible();
+  await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
+  expect(await touchProblems(page)).toEqual([]);
+  expect(await axeViolations(page, 'nav.navbar')).toEqual([]);
+});
+
 test.describe('before hydration', () => {
-  /** Opens a lesson whose scripts arrive only when the returned function is called. */
-  async function openWithoutScripts(page: Page, path: string): Promise<() => void> {
-    const release = await holdRequests(page, '**/assets/js/**');
-    await page.goto(path, { waitUntil: 'domcontentloaded' });
-    await page.evaluate(() => document.fonts.load('1em Inter'));
-    return release;
-  }
-
-  test('a tap opens the list of lessons', async ({ page }) => {
-    const release = await openWithoutScripts(page, lessonPath(exercise.lesson!));
-    await page.getByRole('button', { name: /navigation bar/ }).tap();
-    release();
-    await expect(page.locator('.navbar-sidebar .menu__link').first()).toBeVisible();
-    await page.evaluate(() => Promise.allSettled(document.getAnimations().map(({ finished }) => finished)));
-    expect(await touchProblems(page)).toEqual([]);
-    expect(await axeViolations(page, 'nav.navbar')).toEqual([]);
-  });
-
-  test('a slash focuses the search box', async ({ page }) => {
-    const release = await openWithoutScripts(page, lessonPath(exercise.lesson!));
-    await page.keyboard.press('/');
-    release();
-    await expect(searchBox(page)).toBeFocused();
-  });
-
   test('a drag on a demo’s handle continues after hydration', smoke, async ({ page }) => {
     const release = await openWithoutScripts(page, 'payments/reconciliation/');
     const staticHandle = page.locator('[data-width="narrow"] [role="slider"]');

@@ -4,7 +4,7 @@ import { build } from 'esbuild';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { readExamples } from '../../src/features/cli/lesson-examples.ts';
 import {
-  holdRequests,
+  openWithoutScripts,
   hydrate,
   loadEditor,
   open,
@@ -118,8 +118,7 @@ test('a translated exercise page shows its verdict', async ({ page }) => {
 
 test('a translation from before hydration is kept', async ({ page }) => {
   const errors = recordConsoleErrors(page);
-  const release = await holdRequests(page, '**/assets/js/**');
-  await page.goto(lessonPath(readExamples()[0]!.lesson), { waitUntil: 'domcontentloaded' });
+  const release = await openWithoutScripts(page, lessonPath(readExamples()[0]!.lesson));
   // Some translators wrap each text in an element, and others change it in place.
   await page.evaluate(() => {
     const texts = document.createTreeWalker(document.querySelector('#__docusaurus')!, NodeFilter.SHOW_TEXT);

@@ -78,6 +78,16 @@ export async function holdRequests(page: Page, url: string | RegExp): Promise<()
   return release;
 }
 
+/** Opens a page whose bundles arrive only when the returned function is called. */
+export async function openWithoutScripts(page: Page, url: string): Promise<() => void> {
+  const release = await holdRequests(page, '**/assets/js/**');
+  // `DOMContentLoaded` waits for the bundles.
+  await page.goto(url, { waitUntil: 'commit' });
+  await page.waitForFunction(() => document.readyState !== 'loading');
+  await page.evaluate(() => document.fonts.load('1em Inter'));
+  return release;
+}
+
 /** Returns a list that collects the URLs of the page's matching requests from now on. */
 export function recordRequests(page: Page, pattern = /./): readonly string[] {
   const urls: string[] = [];
