@@ -68,9 +68,6 @@ test.describe('on a phone, in the dark theme', () => {
 
 async function checkPage(page: Page, path: string, viewport: typeof desktop): Promise<void> {
   await recordLayoutShifts(page);
-  await page.addInitScript(() =>
-    addEventListener('lockstep:interacted', () => performance.mark('activated')),
-  );
   const requests = recordRequests(page, /^http/);
   await page.goto(`./${path}`);
   await page.evaluate(() => document.fonts.ready);
@@ -93,15 +90,14 @@ async function checkPage(page: Page, path: string, viewport: typeof desktop): Pr
     .toEqual([]);
 }
 
-/** The lazy chunks that were requested before the lesson was activated, by input or by its own timer. */
+/** The lazy chunks that have been requested. The service worker's registration doesn't wait for input. */
 const prematureChunks = (page: Page) =>
-  page.evaluate(() => {
-    const activatedAt = performance.getEntriesByName('activated')[0]?.startTime ?? Infinity;
-    return performance
+  page.evaluate(() =>
+    performance
       .getEntriesByType('resource')
-      .filter(({ name, startTime }) => name.includes('lockstep-') && startTime < activatedAt)
-      .map(({ name }) => name);
-  });
+      .map(({ name }) => name)
+      .filter((name) => /lockstep-(?!offline)/.test(name)),
+  );
 
 /** Scrolls to the end, and waits for each lazy editor and figure on the way. Returns those that never loaded. */
 const scrollThrough = (page: Page): Promise<string[]> =>
