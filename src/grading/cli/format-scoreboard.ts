@@ -247,10 +247,12 @@ export function nextOnScoreboard(
 function formatFooter(chapters: readonly ScoreboardChapter[], following: NextExercise | undefined): string[] {
   const counted = countedRows(chapters);
   const solved = counted.filter(({ verdict }) => verdict.outcome === 'solved').length;
-  const last = failedRows(chapters).at(-1)?.verdict;
+  const last = failedRows(chapters).at(-1);
+  const offersHint =
+    last?.verdict.outcome === 'failed' && didSolutionRun(last.verdict) && !last.help?.unavailableReason;
   return [
     `${solved} of ${formatCount(counted.length, 'exercise')} solved. ${formatNextStep(nextOnScoreboard(chapters, following))}`,
-    ...(last?.outcome === 'failed' && didSolutionRun(last) ? [formatHintCommand(last)] : []),
+    ...(offersHint ? [formatHintCommand(last.verdict, last.help)] : []),
   ];
 }
 
@@ -261,7 +263,8 @@ function formatNextStep(next: ReturnType<typeof nextOnScoreboard>): string {
   return lesson && (!verdict || verdict.outcome === 'not-started') ? `${step} (lesson: ${lesson})` : step;
 }
 
-const formatHintCommand = ({ exercise }: Verdict): string => `For a hint: npm test -- ${exercise} --hint`;
+const formatHintCommand = ({ exercise }: Verdict, help?: RevealedHints): string =>
+  `For ${help?.hints?.length ? 'another' : 'a'} hint: npm test -- ${exercise} --hint`;
 
 const formatInterruption = ({ interruption }: Verdict): string[] =>
   interruption ? [`The check didn’t finish. ${interruption}`] : [];
