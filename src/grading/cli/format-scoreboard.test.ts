@@ -162,7 +162,11 @@ it('prints the hints that were asked for, and says how to ask', () => {
 
       There is no other.
 `);
-  expect(text).toMatch(/\nFor a hint: npm test -- state-machines\/majority-vote --hint$/);
+  expect(text).not.toContain('--hint');
+  const withMore = { ...failed, help: { hints: help.hints } };
+  expect(formatScoreboard([{ title: 'State machines', exercises: [withMore] }], style)).toMatch(
+    /\nFor another hint: npm test -- state-machines\/majority-vote --hint$/,
+  );
 });
 
 it('offers no hint for a scenario that can’t be parsed', () => {
