@@ -24,7 +24,9 @@ export const parseServerOptions = <const Declared extends { readonly port: typeo
     const port = Number(text);
     if (/^\d+$/.test(text) && port > 0 && port < 65_536) return { ...values, port };
     const source = option === undefined ? 'The environment variable PORT' : 'The port';
-    throw new Error(`${source} must be a whole number from 1 to 65535, not “${text}”.`);
+    throw new Error(
+      `${source} must be a whole number from 1 to 65535, not “${text}”. For example: --port 3001`,
+    );
   });
 
 /** Calls `listen`, or exits with a message if the port can't be used. */
