@@ -50,20 +50,22 @@ describe('an auction that ends by a timer', () => {
     expect(notifications(run)).toEqual(['client: receives: auction 1 is sold for 110 by 7']);
   });
 
-  it('has no winner if nobody bids, and cannot be opened again', () => {
+  it('has no winner after it is canceled, and cannot be opened again', () => {
     const run = runCluster(timedAuction, [
       requestLine(400, 'open 1 for 300ms'),
-      requestLine(850, 'open 1 for 300ms'),
-      requestLine(860, 'bid 110 by 7 in 1'),
-      requestLine(870, 'bid 110 by 7 in 2'),
+      requestLine(500, 'withdraw 1'),
+      requestLine(550, 'open 1 for 300ms'),
+      requestLine(560, 'bid 110 by 7 in 1'),
+      requestLine(570, 'bid 110 by 7 in 2'),
       'until 1200ms',
     ]);
     expect(run.responses.slice(1)).toEqual([
+      'done, auction 1 is over, no bid',
       'refused, auction 1 is over, no bid',
       'refused, auction 1 is over, no bid',
       'refused, there is no auction 2',
     ]);
-    expect(notifications(run)).toEqual(['client: receives: auction 1 is over, no bid']);
+    expect(notifications(run)).toEqual([]);
   });
 
   it.each([1, 2, 3])(
@@ -75,6 +77,7 @@ describe('an auction that ends by a timer', () => {
         'open 2 for 400ms',
         'bid 20 by 8 in 2',
         'bid 11 by 8 in 1',
+        'withdraw 1',
       ];
       const { violation, responses } = checkDeterminism(timedAuction, {
         requests,
@@ -88,7 +91,7 @@ describe('an auction that ends by a timer', () => {
 
   it('shows valid requests if it cannot read one', () => {
     expect(() => timedAuctionProtocol.encode('sell 1', 1, new ExpandableArrayBuffer())).toThrow(
-      '“sell 1” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1',
+      '“sell 1” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1',
     );
   });
 });

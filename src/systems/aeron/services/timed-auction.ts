@@ -10,6 +10,7 @@ export const EXTENSION_MS = 300;
 /** The request types, stored in a request's second long. */
 const OPEN = 1;
 const BID = 2;
+const WITHDRAW = 3;
 
 interface Auction {
   readonly isOpen: boolean;
@@ -36,13 +37,29 @@ class AuctionHouse implements ClusteredService {
 
   /** @returns whether the bid was accepted */
   private bid(id: number, price: number, customerId: number, timestamp: number): boolean {
-    const auction = this.auctions.get(id);
-    if (!auction?.isOpen || timestamp >= auction.deadline || price <= auction.bestPrice) return false;
+    const auction = this.findOpenAuction(id, timestamp);
+    if (!auction || price <= auction.bestPrice) return false;
     const deadline = Math.max(auction.deadline, timestamp + EXTENSION_MS);
     const bestBid = { bestPrice: price, winner: customerId };
     this.auctions.set(id, { ...auction, ...bestBid, deadline });
     if (deadline !== auction.deadline) this.schedule(id, deadline);
     return true;
+  }
+
+  /** @returns whether the auction has been withdrawn */
+  private withdraw(id: number, timestamp: number): boolean {
+    const auction = this.findOpenAuction(id, timestamp);
+    if (!auction) return false;
+    const noBid = { bestPrice: 0, winner: -1 };
+    this.auctions.set(id, { ...auction, ...noBid, isOpen: false });
+    while (!this.cluster.cancelTimer(id)) this.cluster.idleStrategy.idle();
+    return true;
+  }
+
+  /** The auction, if it accepts bids at that time. */
+  private findOpenAuction(id: number, timestamp: number): Auction | undefined {
+    const auction = this.auctions.get(id);
+    return auction?.isOpen && timestamp < auction.deadline ? auction : undefined;
   }
 
   private schedule(id: number, deadline: number): void {
@@ -84,6 +101,7 @@ class AuctionHouse implements ClusteredService {
     let ok = false;
     if (kind === OPEN) ok = this.open(id, amount, timestamp);
     if (kind === BID) ok = this.bid(id, amount, customerId, timestamp);
+    if (kind === WITHDRAW) ok = this.withdraw(id, timestamp);
     if (session !== null) this.sendStatus(session, correlationId, ok, id);
   }
 
@@ -115,6 +133,7 @@ class AuctionHouse implements ClusteredService {
 const requestFormats: readonly (readonly [RegExp, (...numbers: readonly number[]) => readonly number[]])[] = [
   [/^open (\d+) for (\d+)ms$/, (auction, duration) => [1, auction!, duration!]],
   [/^bid (\d+) by (\d+) in (\d+)$/, (price, customer, auction) => [2, auction!, price!, customer!]],
+  [/^withdraw (\d+)$/, (auction) => [3, auction!]],
 ];
 
 /** Requests as text. In the log they are longs: correlation id, kind, auction, and up to two more. */
@@ -122,7 +141,9 @@ export const timedAuctionProtocol: ClientMessageCodec = {
   encode(text, correlationId, buffer) {
     const [pattern, longsOf] = requestFormats.find(([pattern]) => pattern.test(text)) ?? [];
     if (!pattern)
-      throw new Error(`“${text}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1`);
+      throw new Error(
+        `“${text}” is not an auction command. Write: open 1 for 500ms, or: bid 110 by 7 in 1, or: withdraw 1`,
+      );
     return putLongs(buffer, [correlationId, ...longsOf!(...pattern.exec(text)!.slice(1).map(Number))]);
   },
   decode(buffer) {
