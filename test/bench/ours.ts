@@ -135,7 +135,7 @@ const docusaurus: Readonly<Record<string, string>> = {
     export const useHistory = () => globalThis.history;`,
   globalData: `
     import { corePages } from './src/features/course/course-path.ts';
-    const data = { chapters: [], coreSteps: corePages.map((path) => ({ path, title: path })) };
+    const data = { chapters: [], chapterIds: [], coreSteps: corePages.map((path) => ({ path, title: path })) };
     export default { 'lockstep-exercises': { default: data } };`,
   client: `
     const docs = { versions: [{ docs: [] }] };
