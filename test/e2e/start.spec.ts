@@ -123,7 +123,10 @@ test('npm run dev shows a saved lesson, syncs files, and asks for a restart afte
   expect(removedChunksByUpdate).not.toHaveLength(0);
   expect(removedChunksByUpdate.flat()).toEqual([]);
 
-  appendFileSync(`${course.root}/docs/core-module/index.mdx`, '\nThis sentence is new.\n');
+  await page.goto(`${course.url}state-machines/what-is-a-state-machine/`);
+  await expect(page.locator('#recap')).toBeAttached();
+  const lesson = 'docs/01-state-machines/01-what-is-a-state-machine/index.mdx';
+  appendFileSync(`${course.root}/${lesson}`, '\nThis sentence is new.\n');
   await expect(page.getByText('This sentence is new.')).toBeAttached();
 
   await page.goto(course.url + exercisePath(id));
