@@ -123,6 +123,10 @@ test('npm run dev shows a saved lesson, syncs files, and asks for a restart afte
   expect(removedChunksByUpdate).not.toHaveLength(0);
   expect(removedChunksByUpdate.flat()).toEqual([]);
 
+  // Unlike the lesson below, this page imports a theme component, which puts it on an import cycle with the routes.
+  appendFileSync(`${course.root}/docs/core-module/index.mdx`, '\nThis sentence is new.\n');
+  await expect(page.getByText('This sentence is new.')).toBeAttached();
+
   await page.goto(`${course.url}state-machines/what-is-a-state-machine/`);
   await expect(page.locator('#recap')).toBeAttached();
   const lesson = 'docs/01-state-machines/01-what-is-a-state-machine/index.mdx';

@@ -58,6 +58,11 @@ export default function devServerPlugin(): Plugin {
           sourceTransformLoaderRule(/[\\/]\.docusaurus[\\/]registry\.js$/, {
             transform: (source) => source.replaceAll('require.resolveWeak', ''),
           }),
+          // The routes import every page, and a page that imports a theme component imports the routes through this file.
+          // Unless a hot update stops here, the lazily compiled modules on that cycle invalidate each other forever.
+          sourceTransformLoaderRule(/[\\/]theme-common[\\/]lib[\\/]utils[\\/]routesUtils\.js$/, {
+            transform: (source) => `${source}\nimport.meta.webpackHot.accept('@generated/routes');`,
+          }),
         ],
       },
       devServer: {
