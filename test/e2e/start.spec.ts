@@ -57,6 +57,7 @@ test('the first lesson and exercise work, and a tab outlives the server', smoke,
   await expect.poll(() => fileIn(course)).toBe(solution);
   await continueReading(page).click();
   await expect(page.getByRole('region', { name: /^Exercise: / })).toContainText(/solved/i, rendered);
+  await expect(page.getByRole('link', { name: 'Open the exercise' })).toBeVisible();
 });
 
 test('code from npm run serve is written to an untouched stub, but not after a reset', async ({

@@ -26,6 +26,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
     [source],
   );
   const exercise = useExercises().find((each) => each.id === id);
+  const isStarted = exercise !== undefined && exercise.status.kind !== 'not-started';
   const isHunt = isScenarioExercise(id);
   const isOptional = !coreExercises.includes(id);
   // On the core path, only the exercise that's next has a filled button.
@@ -58,7 +59,7 @@ export function Exercise({ id, source }: { id: ExerciseId; source: string }) {
       </p>
       <p className={styles.way}>
         <Link className={styles.write} data-secondary={!isNext || undefined} to={exercisePath(id)}>
-          {isHunt ? 'Start the bug hunt' : 'Start the exercise'}
+          {`${isStarted ? 'Open' : 'Start'} the ${isHunt ? 'bug hunt' : 'exercise'}`}
         </Link>
         <span>
           {duration ?? `About ${minutes} minutes`}
