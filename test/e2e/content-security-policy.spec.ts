@@ -190,8 +190,8 @@ for (const [fault, response, problem] of [
     await page.route(/lockstep-full\./, (route) => route.fulfill(response));
     const editor = await openExercise(page, exercise.id);
     await replaceCode(editor, solution);
-    // The notice that offers a reload can cover the Check button.
-    await editor.press('ControlOrMeta+Enter');
+    if ('status' in response) await expect(page.getByText('Part of this page failed to load')).toBeVisible();
+    await checkButton(page).click();
     await expectNoAttempt(page, problem);
   });
 
