@@ -1,4 +1,4 @@
-import { persist, reply, setTimer } from '../../../sim/index.ts';
+import { persist, reply, send, setTimer, type NodeId } from '../../../sim/index.ts';
 import {
   catchUp,
   initialProjection,
@@ -7,15 +7,8 @@ import {
 } from '../../events/projection.ts';
 import { requestId } from '../architecture.ts';
 import type { Rows, UserRow } from '../domain/tables.ts';
-import {
-  onEventBatch,
-  pendingSubscribeMessages,
-  type EventBatch,
-  type SubscriptionState,
-  type ProcessedBatch,
-} from '../catch-up-subscription.ts';
 import type { RequestOrigin, Service, ServiceStep } from '../service-runtime.ts';
-import type { TableSnapshot, RowChanged, CqrsMessage } from './write-side.ts';
+import type { RowChanged, CqrsMessage } from './write-side.ts';
 
 /** The addresses of the users, by key. */
 export type UserAddresses = Rows<UserRow>;
@@ -33,8 +26,12 @@ const linesOf = (view: UserAddresses): readonly string[] =>
 const sourceNode = 'users';
 
 export interface ReaderState {
-  /** Stored: the view and its checkpoint. */
-  readonly subscription: SubscriptionState<UserAddresses>;
+  readonly subscription: {
+    /** Stored: the view and its checkpoint. */
+    readonly sources: Readonly<Record<NodeId, ProjectionState<UserAddresses>>>;
+    /** The sources that have sent a message since the start. */
+    readonly connected: readonly NodeId[];
+  };
   /** Queries that need a position that the view has not reached yet. */
   readonly waiting: readonly (RequestOrigin & { readonly minPosition: number })[];
 }
@@ -94,7 +91,7 @@ export const readSide: Service<ReaderState, CqrsMessage> = {
 
   receive(node, received) {
     if (received.kind !== 'events' && received.kind !== 'snapshot') return { state: node, effects: [] };
-    const { subscription, acks } = processChanges(node.subscription, received);
+    const { subscription, acks } = processChanges(node, received);
     const { state, effects } = serve({ ...node, subscription });
     return {
       state,
@@ -108,7 +105,12 @@ export const readSide: Service<ReaderState, CqrsMessage> = {
     };
   },
 
-  outbox: ({ subscription }) => pendingSubscribeMessages(subscription),
+  // Reports its position until the source responds.
+  outbox(node) {
+    if (node.subscription.connected.includes(sourceNode)) return [];
+    const message = { kind: 'subscribe', after: viewOf(node).checkpoint } as const;
+    return [{ id: `subscribe to ${sourceNode}`, to: sourceNode, message }];
+  },
 
   onTimer(node, timer) {
     if (timer.startsWith(timeoutTimerPrefix))
@@ -117,30 +119,27 @@ export const readSide: Service<ReaderState, CqrsMessage> = {
   },
 };
 
-/** Processes changes, or a copy of all rows that replaces the changes. */
-function processChanges(
-  state: SubscriptionState<UserAddresses>,
-  message: EventBatch<RowChanged> | TableSnapshot,
-): ProcessedBatch<UserAddresses> {
-  if (message.kind === 'events') return onEventBatch(state, projection, sourceNode, message);
-  const { rows, position } = message;
-  const isNewer = position > state.sources[sourceNode]!.checkpoint;
-  const restored = { view: projectRows(rows).view, checkpoint: position };
-  const sources = isNewer ? { ...state.sources, [sourceNode]: restored } : state.sources;
-  const received = { sources, connected: [...state.connected, sourceNode] };
-  return onEventBatch(received, projection, sourceNode, { kind: 'events', events: [] });
+/**
+ * Processes changes, or a copy of all rows that replaces them. It ignores changes after a gap, because the source
+ * sends them again. `acks` must be sent after the view is written.
+ */
+function processChanges(node: ReaderState, message: Extract<CqrsMessage, { kind: 'events' | 'snapshot' }>) {
+  const { connected } = node.subscription;
+  const isFirst = !connected.includes(sourceNode);
+  const isSnapshot = message.kind === 'snapshot';
+  const events = isSnapshot ? [] : message.events;
+  const projected =
+    isSnapshot && message.position > viewOf(node).checkpoint
+      ? { view: message.rows, checkpoint: message.position }
+      : catchUp(projection, viewOf(node), events);
+  const correlationId = events.at(-1)?.metadata.correlationId ?? null;
+  const ack = send(sourceNode, { kind: 'ack', position: projected.checkpoint, correlationId } as const);
+  return {
+    subscription: {
+      sources: { [sourceNode]: projected },
+      connected: isFirst || isSnapshot ? [...connected, sourceNode] : connected,
+    },
+    // An empty first batch is the response to `subscribe`, and there's nothing to acknowledge.
+    acks: isFirst && !isSnapshot && events.length === 0 ? [] : [ack],
+  };
 }
-
-/** Builds a view from the current rows, instead of from the changes that led to them. */
-const projectRows = (rows: Rows<UserRow>): ProjectionState<UserAddresses> =>
-  catchUp(
-    projection,
-    initialProjection(projection),
-    Object.entries(rows).map(([stream, data], index) => ({
-      event: { type: 'RowChanged', data },
-      metadata: { id: `row ${stream}` },
-      stream,
-      version: 1,
-      position: index + 1,
-    })),
-  );

@@ -1,17 +1,8 @@
-import { persist, type Disk } from '../../../sim/index.ts';
+import { persist, send, type NodeId } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
 import { userTable, type Rows, type UserRow } from '../domain/tables.ts';
 import type { UserCommand } from '../domain/users.ts';
-import {
-  recordFollowerPosition,
-  readFollowersFromDisk,
-  pendingFeedMessages,
-  type EventBatch,
-  type Feed,
-  type FeedMessage,
-  type FollowerPositions,
-} from '../catch-up-subscription.ts';
-import type { Service } from '../service-runtime.ts';
+import type { Service, UnacknowledgedMessage } from '../service-runtime.ts';
 import type { ShopReply } from '../protocol.ts';
 
 /** Sends the new content of a row to the readers. It is not a domain event, and not a source of truth. */
@@ -19,13 +10,44 @@ export type RowChanged = DomainEvent<'RowChanged', UserRow>;
 type RecordedRowChange = RecordedEvent<RowChanged>;
 
 /** All rows at a position, for a reader that lacks changes that have been deleted. */
-export interface TableSnapshot {
+interface TableSnapshot {
   readonly kind: 'snapshot';
   readonly rows: Rows<UserRow>;
   readonly position: number;
 }
 
-export type CqrsMessage = FeedMessage<RowChanged> | TableSnapshot;
+/** A catch-up subscription: an owner sends its records directly to its followers, without a broker. */
+export type CqrsMessage = SubscribeMessage | FeedAck | EventBatch | TableSnapshot;
+
+/**
+ * From a follower that has started: it has read up to a position. The owner always responds, so that the
+ * follower can stop retrying.
+ */
+interface SubscribeMessage {
+  readonly kind: 'subscribe';
+  readonly after: number;
+}
+
+/** A follower's acknowledgment of a batch: the position that it has reached. */
+interface FeedAck {
+  readonly kind: 'ack';
+  readonly position: number;
+  /** The request that caused the last of these events. */
+  readonly correlationId: string | null;
+}
+
+/** A batch of recorded events. An empty batch requests the follower's position. */
+interface EventBatch {
+  readonly kind: 'events';
+  readonly events: readonly RecordedRowChange[];
+}
+
+/**
+ * Follower → its position, or null if unknown. The names are persisted: if the owner lost them in a crash,
+ * the followers would receive nothing more, and couldn't distinguish that from a quiet period. The positions
+ * aren't. Each follower reports its own, so that its checkpoint is stored in only one place.
+ */
+type FollowerPositions = Readonly<Record<NodeId, number | null>>;
 
 /** Stored in one write, so that readers receive every change, and no change that was not made. */
 export interface WriteSideTables {
@@ -49,10 +71,10 @@ export interface WriteSideState {
  * It serves no queries.
  */
 export const writeSide: Service<WriteSideState, CqrsMessage> = {
-  open: (disk: Disk) => ({
+  open: (disk) => ({
     state: {
       tables: (disk['tables'] ?? emptyTables) as WriteSideTables,
-      followers: readFollowersFromDisk(disk),
+      followers: Object.fromEntries(((disk['followers'] ?? []) as NodeId[]).map((name) => [name, null])),
     },
     effects: [],
   }),
@@ -81,19 +103,19 @@ export const writeSide: Service<WriteSideState, CqrsMessage> = {
     return { state: { tables: after, followers }, effects: [persist('tables', after)], reply };
   },
   receive(state, message, from) {
-    if (message.kind === 'subscribe' || message.kind === 'ack') {
-      const { followers, effects } = recordFollowerPosition(
-        state.followers,
-        from,
-        message,
-        feedOf(state.tables),
-      );
-      const outbox = unacknowledged(state.tables.outbox, followers);
-      return { state: { tables: { ...state.tables, outbox }, followers }, effects };
-    }
-    return { state, effects: [] };
+    if (message.kind !== 'subscribe' && message.kind !== 'ack') return { state, effects: [] };
+    const { followers, effects } = recordFollowerPosition(state, from, message);
+    const outbox = unacknowledged(state.tables.outbox, followers);
+    return { state: { tables: { ...state.tables, outbox }, followers }, effects };
   },
-  outbox: ({ followers, tables }) => pendingFeedMessages(followers, feedOf(tables)),
+  // The events that each follower is missing, or a request for its position.
+  outbox: ({ followers, tables }) =>
+    Object.entries(followers).flatMap(([to, after]): UnacknowledgedMessage<CqrsMessage>[] => {
+      if (after === null) return [{ id: `position of ${to}`, to, message: { kind: 'events', events: [] } }];
+      return after < tables.position
+        ? [{ id: `${tables.position} for ${to}`, to, message: messageAfter(tables, after) }]
+        : [];
+    }),
 };
 
 const emptyTables: WriteSideTables = { rows: {}, outbox: [], position: 0, replies: {} };
@@ -107,16 +129,34 @@ function unacknowledged(
 }
 
 /** The changes that a follower lacks, or all rows if some of these changes have been deleted. */
-const feedOf = ({
-  rows,
-  outbox,
-  position,
-}: WriteSideTables): Feed<EventBatch<RowChanged> | TableSnapshot> => ({
-  lastPosition: position,
-  messageAfter(after) {
-    const first = outbox[0]?.position ?? position + 1;
-    return after + 1 < first
-      ? { kind: 'snapshot', rows, position }
-      : { kind: 'events', events: outbox.filter((change) => change.position > after) };
-  },
-});
+function messageAfter({ rows, outbox, position }: WriteSideTables, after: number): CqrsMessage {
+  const first = outbox[0]?.position ?? position + 1;
+  return after + 1 < first
+    ? { kind: 'snapshot', rows, position }
+    : { kind: 'events', events: outbox.filter((change) => change.position > after) };
+}
+
+/** Records the position that a follower reports. An old report that arrives after a newer one changes nothing. */
+function recordFollowerPosition(
+  { tables, followers }: WriteSideState,
+  follower: NodeId,
+  message: SubscribeMessage | FeedAck,
+) {
+  const previous = followers[follower] ?? null;
+  if (message.kind === 'ack')
+    return {
+      followers: { ...followers, [follower]: Math.max(message.position, previous ?? 0) },
+      effects: [],
+    };
+  const { after } = message;
+  const updated = { ...followers, [follower]: after };
+  // The runtime sends what's new in the outbox. A follower that was already behind has an old entry there.
+  const isNewInOutbox = after < tables.position && (previous === null || previous === tables.position);
+  return {
+    followers: updated,
+    effects: [
+      ...(Object.hasOwn(followers, follower) ? [] : [persist('followers', Object.keys(updated))]),
+      ...(isNewInOutbox ? [] : [send(follower, messageAfter(tables, after))]),
+    ],
+  };
+}
