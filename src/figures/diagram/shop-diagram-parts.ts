@@ -2,12 +2,12 @@ import type { Disk, System } from '../../sim/index.ts';
 import { bus, type BusState } from '../../systems/events/bus/bus.ts';
 import type { BusMessage } from '../../systems/events/bus/messages.ts';
 import { createShopSystem } from '../../systems/shop/build-architecture.ts';
-import type { Parcel } from '../../systems/shop/domain/external-effects.ts';
-import type { ShopRow } from '../../systems/shop/domain/rows.ts';
-import { orderTable, userTable, type OrderRow, type UserRow } from '../../systems/shop/domain/tables.ts';
-import { shipPaidOrder } from '../../systems/shop/bus-architecture.ts';
+import type { ShopRow, UserRow } from '../../systems/shop/domain/rows.ts';
+import { orderTable, userTable, type OrderRow } from '../../systems/shop/domain/tables.ts';
 import {
   busService,
+  shipPaidOrder,
+  type Parcel,
   type EventPayloadStyle,
   type BusServiceState,
   type BusShopEvent,
@@ -26,10 +26,7 @@ export const shopSystem = (events: EventPayloadStyle): System =>
     services: {
       users: busService('users', events, { table: userTable }),
       orders: busService('orders', events, { table: orderTable }),
-      shipping: busService('shipping', events, {
-        onOrderPaid: shipPaidOrder,
-        completionTopic: 'OrderShipped',
-      }),
+      shipping: busService('shipping', events, { onOrderPaid: shipPaidOrder }),
     },
     otherNodes: {
       bus: bus({

@@ -1,11 +1,11 @@
-import type { ClientOptions, NodeId, Program } from '../../sim/index.ts';
-import type { ShopSystem } from './architecture.ts';
+import type { ClientOptions, NodeId, Program, System } from '../../sim/index.ts';
 import { serviceProgram, type Service } from './service-runtime.ts';
 import type { ShopReply, ShopRequest } from './protocol.ts';
 import { parseShopRequest } from './request-syntax.ts';
 
 // oxlint-disable-next-line @typescript-eslint/no-explicit-any -- each service has a state and messages of its own
 type AnyService = Service<any, any>;
+type ShopSystem = System<unknown, unknown, ShopRequest, ShopReply>;
 type Services = Readonly<Record<NodeId, AnyService>>;
 type ShopPrograms = Readonly<Record<NodeId, Program<unknown, unknown, ShopRequest, ShopReply>>>;
 

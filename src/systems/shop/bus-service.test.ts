@@ -5,7 +5,6 @@ import { busService } from './bus-service.ts';
 it('acts once on an event that the bus delivers twice', () => {
   const shipping = busService('shipping', 'thin', {
     onOrderPaid: () => append('parcels', { order: 7 }),
-    completionTopic: 'OrderShipped',
   });
   const event = { type: 'OrderPaid', data: { rowKey: 'order 7' } } as const;
   const delivery = { kind: 'event', delivery: 1, event, metadata: { id: 'ana/1.orders' } } as const;

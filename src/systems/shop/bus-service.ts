@@ -1,10 +1,8 @@
-import { persist, send, type Append, type NodeId } from '../../sim/index.ts';
+import { append, persist, send, type Append, type NodeId } from '../../sim/index.ts';
 import type { BusMessage } from '../events/bus/messages.ts';
 import type { DomainEvent, NewEvent } from '../events/event.ts';
-import type { Parcel } from './domain/external-effects.ts';
-import { customerFromUserRow } from './domain/orders.ts';
 import { rowKeyOf, type RowKey, type ShopRow, type RowOf } from './domain/rows.ts';
-import type { Rows, TableWriteRules, UserRow } from './domain/tables.ts';
+import type { Rows, TableWriteRules } from './domain/tables.ts';
 import {
   rowQueryMessage,
   isRowResponse,
@@ -37,6 +35,17 @@ const topicByCommand = {
 } as const satisfies Record<ServiceCommand['kind'], string>;
 
 type Topic = (typeof topicByCommand)[keyof typeof topicByCommand] | 'OrderShipped';
+
+/**
+ * The shop's effects on the outside world, which it cannot undo. The write to disk is the effect itself: a parcel was
+ * sent if `shipping` has appended it under `parcels`.
+ */
+export interface Parcel {
+  readonly order: number;
+  readonly item: string;
+  readonly user: string;
+  readonly address: string;
+}
 
 export interface BusServiceState {
   /** Stored, in one write for each step, before anything is sent. */
@@ -74,8 +83,6 @@ interface BusServiceRole {
   readonly table?: TableWriteRules<object, ServiceCommand>;
   /** For a service that works on paid orders. */
   readonly onOrderPaid?: PaidOrderHandler;
-  /** The event to publish when the work is done. */
-  readonly completionTopic?: Topic;
 }
 
 /** The external effect for a paid order, or the first row that is missing for it. */
@@ -83,6 +90,16 @@ export type PaidOrderHandler = (
   order: `order ${number}`,
   lookUp: <Key extends RowKey>(rowKey: Key) => RowOf<Key> | undefined,
 ) => Append | RowKey;
+
+/** Sends the parcel for a paid order, once the order and its user are known. */
+export const shipPaidOrder: PaidOrderHandler = (orderKey, lookUp) => {
+  const row = lookUp(orderKey);
+  if (!row) return orderKey;
+  const { order, item, user } = row;
+  const customer = lookUp(`user ${user}`);
+  if (!customer) return `user ${user}`;
+  return append('parcels', { order, item, user, address: customer.address } satisfies Parcel);
+};
 
 const emptyState: StoredState = {
   rows: {},
@@ -101,7 +118,7 @@ const emptyState: StoredState = {
 export function busService(
   self: NodeId,
   payloadStyle: EventPayloadStyle,
-  { table, onOrderPaid, completionTopic }: BusServiceRole,
+  { table, onOrderPaid }: BusServiceRole,
 ): Service<BusServiceState, BusMessage<BusShopEvent>> {
   const toPublicRow = (row: object): ShopRow => table?.toPublicRow(row) ?? (row as ShopRow);
 
@@ -152,7 +169,7 @@ export function busService(
         parcels = [...parcels, effect.record as Parcel];
       }
       const tasks = tables.tasks.filter((each) => each !== task);
-      tables = publish({ ...tables, tasks }, task.id, completionTopic!, `order ${task.order}`);
+      tables = publish({ ...tables, tasks }, task.id, 'OrderShipped', `order ${task.order}`);
     }
     return {
       state: { tables, parcels },
@@ -186,8 +203,7 @@ export function busService(
     rows: ({ tables }) => Object.values(tables.rows).map(toPublicRow),
 
     ...(payloadStyle === 'fat' && {
-      customer: ({ tables }, user) =>
-        customerFromUserRow(tables.copies[`user ${user}`]?.row as UserRow | undefined),
+      knowsUser: ({ tables }, user) => `user ${user}` in tables.copies,
     }),
     cachedReply: ({ tables }, id) => tables.replies[id],
     handle(state, command, id) {

@@ -9,11 +9,7 @@ import {
   type Program,
   type Request,
 } from '../../sim/index.ts';
-import { requestId, type ShopUserRecord } from './architecture.ts';
-import { customerFromUserRow, type Customer, type OrderCommand } from './domain/orders.ts';
-import { isQuery, wrongServiceMessage, ownerByCommandKind } from './domain/routing-and-rejections.ts';
 import { rowKeyOf, type RowKey, type ShopRow } from './domain/rows.ts';
-import type { UserCommand } from './domain/users.ts';
 import type { ShopCommand, ShopQuery, ShopReply, ShopRequest } from './protocol.ts';
 
 /**
@@ -33,10 +29,10 @@ export interface Service<State, Message = never> {
   /** The reply to a command that was handled before. */
   cachedReply?(state: State, id: string): ShopReply | undefined;
   /**
-   * The customer, from the service's own state. Without this function, the runtime queries `users` before it
-   * handles an order.
+   * Whether a user exists, from the service's own state. Without this function, the runtime queries `users` before
+   * it handles an order.
    */
-  customer?(state: State, user: string): Customer;
+  knowsUser?(state: State, user: string): boolean;
   handle?(state: State, command: ServiceCommand, id: string): ServiceStepWithReply<State, Message>;
 
   receive?(state: State, message: Message | RowResponse, from: NodeId): ServiceStep<State, Message>;
@@ -60,8 +56,15 @@ export interface ServiceStepWithReply<State, Message = never> extends ServiceSte
 /** A client, and the number of its request. */
 export type RequestOrigin = Pick<Request<unknown>, 'client' | 'request'>;
 
-/** A command from a client, with everything that is needed to decide on it. */
-export type ServiceCommand = UserCommand | Extract<OrderCommand, { readonly kind: ShopCommand['kind'] }>;
+/** Identifies a client's request. The id stays the same when the request is sent again. */
+export const requestId = ({ client, request }: RequestOrigin): string => `${client}/${request}`;
+
+type PlaceOrder = Extract<ShopCommand, { readonly kind: 'place-order' }>;
+
+/** A client's command, with everything that is needed to decide on it: a table's rules can't query another service. */
+export type ServiceCommand =
+  | Exclude<ShopCommand, PlaceOrder>
+  | (PlaceOrder & { readonly isKnownUser: boolean });
 
 export interface UnacknowledgedMessage<Message> {
   readonly id: string;
@@ -94,8 +97,16 @@ export interface ServiceNodeState<State> {
 }
 
 interface WaitingOrder extends RequestOrigin {
-  readonly command: Extract<ShopCommand, { readonly kind: 'place-order' }>;
+  readonly command: PlaceOrder;
 }
+
+/** The node that handles a command. */
+const ownerByCommandKind: Readonly<Record<ShopCommand['kind'], NodeId>> = {
+  'create-user': 'users',
+  'move-user': 'users',
+  'place-order': 'orders',
+  'pay-order': 'orders',
+};
 
 const retryIntervalMs = 120;
 const retryTimer = 'retry';
@@ -149,14 +160,17 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
   function onRequest(node: NodeState, to: RequestOrigin, command: ShopRequest) {
     const { state, waiting } = node;
     const respond = (response: ShopReply) => ({ state: node, effects: [reply(to, response)] });
-    if (isQuery(command) && service.query) return applyStep(node, service.query(state, command, to));
-    if (isQuery(command) || ownerByCommandKind[command.kind] !== self)
-      return respond({ kind: 'rejected', reason: wrongServiceMessage(command) });
+    const isQuery = command.kind === 'list-users';
+    if (isQuery && service.query) return applyStep(node, service.query(state, command, to));
+    if (isQuery || ownerByCommandKind[command.kind] !== self) {
+      const reason = `This service does not handle ${command.kind}. Send the request to the service that owns the data.`;
+      return respond({ kind: 'rejected', reason });
+    }
     const cached = service.cachedReply?.(state, requestId(to));
     if (cached) return respond(cached);
     if (command.kind !== 'place-order') return handle(node, waiting, to, command);
-    const customer = service.customer?.(state, command.user);
-    if (customer) return handle(node, waiting, to, { ...command, customer });
+    const isKnownUser = service.knowsUser?.(state, command.user);
+    if (isKnownUser !== undefined) return handle(node, waiting, to, { ...command, isKnownUser });
     const others = waiting.filter((each) => requestId(each) !== requestId(to));
     return completeStep(node, { state, waiting: [...others, { ...to, command }] }, []);
   }
@@ -171,9 +185,9 @@ export function serviceProgram<State, Message extends { readonly kind: string }>
       return service.receive
         ? applyStep(node, service.receive(node.state, received, from))
         : { state: node, effects: [] };
-    const customer = customerFromUserRow((received as RowResponse).row as ShopUserRecord | null);
+    const isKnownUser = (received as RowResponse).row !== null;
     const others = node.waiting.filter((each) => each !== order);
-    return handle(node, others, order, { ...order.command, customer });
+    return handle(node, others, order, { ...order.command, isKnownUser });
   }
 
   return {

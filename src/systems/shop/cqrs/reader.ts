@@ -5,9 +5,9 @@ import {
   type ProjectionState,
   type Projection,
 } from '../../events/projection.ts';
-import { requestId } from '../architecture.ts';
-import type { Rows, UserRow } from '../domain/tables.ts';
-import type { RequestOrigin, Service, ServiceStep } from '../service-runtime.ts';
+import type { UserRow } from '../domain/rows.ts';
+import type { Rows } from '../domain/tables.ts';
+import { requestId, type RequestOrigin, type Service, type ServiceStep } from '../service-runtime.ts';
 import type { RowChanged, CqrsMessage } from './write-side.ts';
 
 /** The addresses of the users, by key. */

@@ -1,7 +1,7 @@
 import { persist, send, type NodeId } from '../../../sim/index.ts';
 import type { DomainEvent, RecordedEvent } from '../../events/event.ts';
-import { userTable, type Rows, type UserRow } from '../domain/tables.ts';
-import type { UserCommand } from '../domain/users.ts';
+import { userTable, type Rows, type UserCommand } from '../domain/tables.ts';
+import type { UserRow } from '../domain/rows.ts';
 import type { Service, UnacknowledgedMessage } from '../service-runtime.ts';
 import type { ShopReply } from '../protocol.ts';
 

@@ -1,8 +1,6 @@
-import type { ShopUserRecord } from '../architecture.ts';
 import type { ServiceCommand } from '../service-runtime.ts';
 import { totalOf } from '../protocol.ts';
-import type { ShopRow } from './rows.ts';
-import type { UserCommand } from './users.ts';
+import type { ShopRow, UserRow } from './rows.ts';
 
 /**
  * The rules of a table, for shops whose owners store rows. The old values of a row are lost, and so is the reason for a
@@ -19,7 +17,7 @@ export interface TableWriteRules<RowType, Command extends ServiceCommand> {
 
 export type Rows<RowType> = Readonly<Record<string, RowType>>;
 
-export type UserRow = ShopUserRecord;
+export type UserCommand = Extract<ServiceCommand, { readonly kind: 'create-user' | 'move-user' }>;
 
 export interface OrderRow {
   readonly order: number;
@@ -56,8 +54,8 @@ export const orderTable: TableWriteRules<OrderRow, Exclude<ServiceCommand, UserC
         : `Order ${order} is already paid.`;
     }
     if (before) return `Order ${order} already exists.`;
-    const { item, user, cents, customer } = command;
-    if (customer.kind !== 'active') return `There is no user ${user}.`;
+    const { item, user, cents, isKnownUser } = command;
+    if (!isKnownUser) return `There is no user ${user}.`;
     return { key, row: { order, item, user, total: totalOf(2, cents), status: 'placed' } };
   },
   markShipped: (row) => (row.status === 'shipped' ? undefined : { ...row, status: 'shipped' }),
