@@ -1,5 +1,6 @@
 import { raftSystem, type RaftClusterOptions } from '../systems/raft/index.ts';
-import { parseScenario, runScenario, type NodeId, type Trace } from '../sim/index.ts';
+import { serverIdsForCount } from '../systems/raft/variant.ts';
+import { parseScenario, runScenario, type Trace } from '../sim/index.ts';
 import { indexTrace, latestStepIndex, type IndexedTrace } from './trace-index.ts';
 import { raftDescription } from '../systems/raft/description/index.ts';
 import { describeEvent } from './describe-run.ts';
@@ -14,16 +15,13 @@ export function runRaftCluster(
   options: RaftClusterOptions = {},
   seed = 1,
 ): Trace {
-  const system = raftSystem({ servers: serverNames(count), preVote: false, ...options });
+  const system = raftSystem({ servers: serverIdsForCount(count), preVote: false, ...options });
   const text = `seed ${seed}\nlatency 10ms\n${lines}`;
   return runScenario(system, parseScenario(text, system), { checks: false }).trace;
 }
 
 export const indexedRaftTrace = (count: number, lines: string): IndexedTrace =>
   indexTrace(runRaftCluster(count, lines));
-
-export const serverNames = (count: number): NodeId[] =>
-  Array.from({ length: count }, (_, at) => `n${at + 1}`);
 
 /** n1 is the leader from 120 ms on, and receives two requests. */
 export const faultFreeScript =
