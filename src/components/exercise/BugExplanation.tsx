@@ -3,18 +3,17 @@ import { countScenarioCommands } from '../editor/code/scenarioTokens.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
 import { formatCount } from '../../lib/text/format-count.ts';
+import type { Workspace } from './useWorkspace.ts';
 
 export interface BugExplanationProps {
   readonly solution: LazyExerciseData['solution'];
   readonly bug: HuntBug;
-  /** Returns the learner's current scenario. */
-  readonly code: () => string;
-  readonly onGoTo: (line: number) => void;
+  readonly workspace: Workspace;
 }
 
 /** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
-export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationProps) {
-  const learnerCommands = countScenarioCommands(code());
+export function BugExplanation({ solution, bug, workspace }: BugExplanationProps) {
+  const learnerCommands = countScenarioCommands(workspace.solution.code());
   return (
     <>
       <p>Each of these servers {bug.behavior}. The bug is in these lines:</p>
@@ -23,7 +22,7 @@ export function BugExplanation({ solution, bug, code, onGoTo }: BugExplanationPr
       <p>
         It has {formatCount(countScenarioCommands(solution.code), 'command')}.{' '}
         {learnerCommands > 0 && (
-          <Button variant="link" onClick={() => onGoTo(1)}>
+          <Button variant="link" onClick={() => workspace.goToLine(1)}>
             Yours has {formatCount(learnerCommands, 'command')}.
           </Button>
         )}

@@ -30,7 +30,7 @@ interface ResultPaneProps {
 
 /** The feedback on the learner's code, with the run or the playground that goes with it. */
 export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPaneProps) {
-  const { exercise, state, dispatch, solution, files, results, feedback, help, goToLine } = workspace;
+  const { exercise, state, dispatch, solution, results, feedback, help, goToLine } = workspace;
   const { canRun, canSimulate, isRunnerUnavailable } = workspace;
   const { verdict, tests, isChecking, isChecked } = results;
   const { text, code } = solution;
@@ -53,15 +53,7 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
         run={runFeedback}
         foldsRun={showsRun && !isHunt && faultScenario === undefined && !runFeedback?.isPrimary}
         hasPassingRun={exercise.hasSystem}
-        reward={
-          feedback.status === 'solved' && (
-            <Reward
-              {...{ exercise, verdict, files, text, code, isHunt }}
-              onGoTo={goToLine}
-              onShowSolution={help.show}
-            />
-          )
-        }
+        reward={feedback.status === 'solved' && <Reward workspace={workspace} />}
         isStale={results.isStale && !isRunnerUnavailable}
         summary={isChecking ? 'Checking…' : verdict && verdictSentence(verdict, exercise.tests)}
         notice={state.notice ?? (isChecking || isRunnerUnavailable ? undefined : explainStatus(workspace))}

@@ -2,17 +2,18 @@ import { useEffect, useRef } from 'react';
 import type { LazyExerciseData, SolutionListing } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
-import { BugExplanation, type BugExplanationProps } from './BugExplanation.tsx';
+import { BugExplanation } from './BugExplanation.tsx';
+import type { Workspace } from './useWorkspace.ts';
 import styles from './ExerciseWorkspace.module.css';
 
 interface SolutionPanelProps {
   readonly files: LazyExerciseData;
-  readonly hunt: Pick<BugExplanationProps, 'code' | 'onGoTo'>;
+  readonly workspace: Workspace;
   readonly onClose: () => void;
 }
 
 /** The reference solution or, for a bug hunt, the bug. */
-export function SolutionPanel({ files: { solution, bug }, hunt, onClose }: SolutionPanelProps) {
+export function SolutionPanel({ files: { solution, bug }, workspace, onClose }: SolutionPanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
@@ -24,7 +25,7 @@ export function SolutionPanel({ files: { solution, bug }, hunt, onClose }: Solut
         <Button onClick={onClose}>Close</Button>
       </header>
       {bug ? (
-        <BugExplanation {...{ solution, bug }} {...hunt} />
+        <BugExplanation {...{ solution, bug, workspace }} />
       ) : (
         <>
           <p>The marked lines differ from the starter code.</p>

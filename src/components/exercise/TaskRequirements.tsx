@@ -1,7 +1,6 @@
 import { useEffect, useId, useMemo, useRef, useState, type RefObject } from 'react';
 import { formatPassCount } from '../../grading/verdict/format-pass-count.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
-import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import {
   markRequirements,
   splitTaskAtRequirements,
@@ -10,26 +9,24 @@ import {
 import { formatCount } from '../../lib/text/format-count.ts';
 import { VisuallyHidden } from '../ui/VisuallyHidden.tsx';
 import { ScenarioCommands } from './ScenarioCommands.tsx';
+import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
+import type { Workspace } from './useWorkspace.ts';
 import styles from './TaskRequirements.module.css';
 
-interface TaskRequirementsProps {
-  readonly exercise: ExercisePageData;
-  /** The latest known results. Empty before the first run. */
-  readonly results: readonly TestVerdict[];
-  /** The names of all tests, once they are loaded. */
-  readonly names: readonly string[];
-  /** The name of the test whose failure the feedback panel shows. */
-  readonly shownTest: string | undefined;
-  readonly isHunt: boolean;
-}
-
 /** The task's requirements, each with a circle for every test that covers it. */
-export function TaskRequirements({ exercise, names, shownTest, isHunt, results }: TaskRequirementsProps) {
+export function TaskRequirements({ workspace }: { readonly workspace: Workspace }) {
+  const { exercise, files, results, feedback } = workspace;
+  const isHunt = isScenarioExercise(exercise.id);
+  const names = Object.keys(files?.hints ?? {});
+  const shownTest = results.isStale ? undefined : feedback.test;
   const { task, rules, tests: total } = exercise;
   const { before, points, after } = useMemo(() => splitTaskAtRequirements(task), [task]);
+  // While the headline is about the file as a whole, no requirement gets the cross of an earlier run.
+  const isFileFailure = feedback.failure !== undefined && feedback.test === undefined;
+  const known = isFileFailure ? results.tests.map(({ name, state }) => ({ name, state })) : results.tests;
   const tests =
-    results.length === total
-      ? results
+    known.length === total
+      ? known
       : Array.from({ length: total }, (_, index) => notRun(names[index] ?? `Test ${index + 1}`));
   const marks = markRequirements(tests, rules, points.length);
   const others = marks.at(-1)!;
@@ -145,7 +142,9 @@ const Legend = () => (
 
 const notRun = (name: string): TestVerdict => ({ name, state: 'todo' });
 
-interface RequirementProps extends Pick<TaskRequirementsProps, 'shownTest'> {
+interface RequirementProps {
+  /** The name of the test whose failure the feedback panel shows. */
+  readonly shownTest: string | undefined;
   readonly html: string;
   readonly tests: readonly TestMark[];
 }
