@@ -22,13 +22,8 @@ export type LabPresetOrLink =
 
 export interface LabLoaderProps {
   readonly source: LabPresetOrLink;
-  readonly onOpen: (about: LinkedRunOrigin) => void;
-}
-
-/** What the page needs in order to introduce a run from a link. */
-export interface LinkedRunOrigin {
-  /** The bug hunt that the cluster belongs to, if any. */
-  readonly hunt?: ExerciseId;
+  /** Receives the bug hunt that the cluster belongs to, if any. */
+  readonly onOpen: (hunt: ExerciseId | undefined) => void;
 }
 
 interface Opened {
@@ -49,7 +44,7 @@ export default function LabLoader({ source, onOpen }: LabLoaderProps) {
       if (isCanceled) return;
       setOpened(found);
       const activeHunt = findEnabledHunt(shownScenarioOf(found.opening()));
-      onOpen(activeHunt ? { hunt: huntExerciseId(activeHunt.hunt) } : {});
+      onOpen(activeHunt ? huntExerciseId(activeHunt.hunt) : undefined);
       setVersion((version) => version + 1);
     });
     return () => void (isCanceled = true);

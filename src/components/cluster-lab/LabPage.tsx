@@ -8,7 +8,6 @@ import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { exercisePath } from '../../features/course/catalogue-types-and-paths.ts';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { useExerciseTitle } from '../progress/useCourseOverview.ts';
-import type { LinkedRunOrigin } from './LabLoader.tsx';
 import { LabLoadError, LabPlaceholder } from './LabPlaceholder.tsx';
 import styles from './ClusterLab.module.css';
 
@@ -21,7 +20,7 @@ const LabLoader = lazyComponent(
 export function LabPage() {
   const { hash } = useLocation();
   const [source, setSource] = useState<LabPresetOrLink>({ kind: 'preset', id: presets[0]!.id });
-  const [run, setRun] = useState<LinkedRunOrigin>({});
+  const [hunt, setHunt] = useState<ExerciseId>();
   const watch = useRef<HTMLParagraphElement>(null);
   const [isMounted, setIsMounted] = useState(false);
   useEffect(() => setIsMounted(true), []);
@@ -49,13 +48,13 @@ export function LabPage() {
           ))}
         </nav>
         <p ref={watch} className={styles.watch}>
-          {about?.watch ?? (run.hunt ? <AboutHunt id={run.hunt} /> : aboutLink)}
+          {about?.watch ?? (hunt ? <AboutHunt id={hunt} /> : aboutLink)}
         </p>
       </header>
       <div className={styles.room}>
         {isMounted ? (
           <Suspense fallback={<LabPlaceholder />}>
-            <LabLoader source={source} onOpen={setRun} />
+            <LabLoader source={source} onOpen={setHunt} />
           </Suspense>
         ) : (
           <LabPlaceholder />

@@ -2,8 +2,6 @@ import { useEffect, useRef } from 'react';
 
 /** The parts of a failure's explanation. */
 const texts = '[data-fit]';
-/** The call playground's table. A sequence diagram is meant to scroll. */
-const figures = 'table';
 
 /**
  * Sets `--result-needed` on the exercise page's grid to the height at which the result pane needn't scroll. The value
@@ -25,12 +23,11 @@ export function useFitPaneToContent(resetKey: unknown, isChecked: boolean) {
     let frame = 0;
     const measure = () => {
       if (pane.offsetWidth !== width) [needed.current, width] = [0, pane.offsetWidth];
-      // In one column, the pane takes its room from the editor, so it changes neither during typing nor for a figure.
+      // In one column, the pane takes its room from the editor, so it doesn't change during typing.
       const isOneColumn = matchMedia('(max-width: 1023px)').matches;
       if (isOneColumn && !isChecked && document.activeElement?.closest('[role="textbox"]')) return;
-      const parts = isOneColumn ? texts : `${texts}, ${figures}`;
       const { top } = wrapper.getBoundingClientRect();
-      for (const part of wrapper.querySelectorAll(parts)) {
+      for (const part of wrapper.querySelectorAll(texts)) {
         const { bottom, height } = part.getBoundingClientRect();
         if (height > 0)
           needed.current = Math.max(

@@ -12,11 +12,10 @@ export interface TabPanel {
 export function Tabs({ panels, label }: { readonly panels: readonly TabPanel[]; readonly label: string }) {
   const [open, setOpen] = useState(0);
   const id = useId();
-  const at = panels[open] ? open : 0;
-  const shown = panels[at]!;
+  const shown = panels[open]!;
   return (
     <>
-      <TabList id={id} label={label} names={panels.map(({ name }) => name)} open={at} onOpen={setOpen} />
+      <TabList id={id} label={label} names={panels.map(({ name }) => name)} open={open} onOpen={setOpen} />
       {/* The panel scrolls by itself, so the keyboard must be able to reach it. */}
       <div
         id={id}

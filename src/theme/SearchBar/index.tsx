@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useId, useRef, useState } from 'react';
 import { normalizeShortcutKey } from '../../features/shortcuts/normalize-shortcut-key.ts';
-import type { SearchResultsProps, SearchPopupState } from '../../components/ui/Search/SearchResults.tsx';
+import type { SearchResultsProps } from '../../components/ui/Search/SearchResults.tsx';
 import { lazyComponent } from '../../components/ui/lazyComponent.ts';
 import styles from './styles.module.css';
 
@@ -20,7 +20,7 @@ export default function SearchBar() {
   const [query, setQuery] = useState('');
   const [entered, setEntered] = useState(false);
   const [open, setOpen] = useState(false);
-  const [popup, setPopup] = useState<SearchPopupState>();
+  const [activeOption, setActiveOption] = useState<string>();
   const list = useId();
 
   useEffect(() => {
@@ -70,9 +70,9 @@ export default function SearchBar() {
         role="combobox"
         aria-label="Search"
         aria-autocomplete="list"
-        aria-expanded={open && popup !== undefined}
-        aria-controls={open && popup ? list : undefined}
-        aria-activedescendant={open ? popup?.active : undefined}
+        aria-expanded={open && activeOption !== undefined}
+        aria-controls={open && activeOption ? list : undefined}
+        aria-activedescendant={open ? activeOption : undefined}
         aria-keyshortcuts="/ Control+K Meta+K"
         placeholder="Search"
         autoComplete="off"
@@ -98,7 +98,7 @@ export default function SearchBar() {
             open={open}
             list={list}
             keysRef={keysRef}
-            onPopup={setPopup}
+            onActive={setActiveOption}
             onLeave={leave}
           />
         </Suspense>

@@ -118,7 +118,7 @@ export function LanesDiagram({
         </g>
       </svg>
       {footnotes.length > 0 && (
-        <p className={styles.legend} data-footnotes>
+        <p className={styles.legend}>
           {footnotes.map(({ laneName, at, text }) => (
             <span key={text}>
               {laneName}, {timeOf(at)}: <b>{text}</b>

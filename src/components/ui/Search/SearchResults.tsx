@@ -6,11 +6,6 @@ import type { SearchResult, SearchHit } from '../../../features/search/search.ts
 import { loadSearch } from './loadSearch.ts';
 import styles from './SearchResults.module.css';
 
-/** The state of the open result list. `active` is the ID of the option that Enter would open. */
-export interface SearchPopupState {
-  readonly active: string;
-}
-
 export interface SearchResultsProps {
   readonly query: string;
   /** Enter was pressed, perhaps before the results arrived: the active result opens as soon as there is one. */
@@ -20,7 +15,8 @@ export interface SearchResultsProps {
   readonly list: string;
   /** Receives the function that handles the other keys pressed in the search box. */
   readonly keysRef: RefObject<((event: React.KeyboardEvent) => void) | undefined>;
-  readonly onPopup: (popup: SearchPopupState | undefined) => void;
+  /** Receives the ID of the option that Enter would open, or undefined if there are no results. */
+  readonly onActive: (option: string | undefined) => void;
   /** Called when the reader opens a result. */
   readonly onLeave: () => void;
 }
@@ -38,7 +34,7 @@ export default function SearchResults({
   open,
   list,
   keysRef,
-  onPopup,
+  onActive,
   onLeave,
 }: SearchResultsProps) {
   const { baseUrl } = useDocusaurusContext().siteConfig;
@@ -77,9 +73,9 @@ export default function SearchResults({
 
   const active = hits.length > 0 ? option(activeIndex) : undefined;
   useEffect(() => {
-    onPopup(active === undefined ? undefined : { active });
+    onActive(active);
     if (active !== undefined) document.getElementById(active)?.scrollIntoView({ block: 'nearest' });
-  }, [active, onPopup]);
+  }, [active, onActive]);
 
   useEffect(() => {
     keysRef.current = (event) => {
