@@ -1,11 +1,8 @@
 import { useCallback, useEffect, useState } from 'react';
-import {
-  dependencySourcesByPath,
-  type DependencySources,
-} from '../../grading/verdict/exercise-dependencies.ts';
+import { dependencySourcesByPath } from '../../grading/verdict/exercise-dependencies.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
 import type { SourceFiles } from '../../grading/sandbox/runner-types.ts';
-import { loadExercise } from '../../features/exercise/load-exercise.ts';
+import { loadExercise, type LazyExerciseData } from '../../features/exercise/load-exercise.ts';
 import { savedDependencies } from '../../features/exercise/saved-solutions.ts';
 import { useSavedSolutions } from './useSavedSolutions.ts';
 
@@ -20,19 +17,16 @@ export function useImportableFiles(
   isEnabled: boolean,
   fallbacks: readonly ReferenceFallback[] = none,
 ): () => SourceFiles {
-  const [{ stubs, references }, setCourseFiles] = useState<CourseFiles>({ stubs: {}, references: {} });
+  const [{ stubs, references }, setCourseFiles] = useState<CourseFiles>({ stubs: {} });
   useEffect(() => {
     if (!isEnabled) return;
     // If this fails, the check loads it again and reports the problem.
-    loadExercise(id).then(
-      ({ stubs, references = {} }) => setCourseFiles({ stubs, references }),
-      () => {},
-    );
+    loadExercise(id).then(setCourseFiles, () => {});
   }, [id, isEnabled]);
   const saved = useSavedSolutions(useCallback(() => savedDependencies(stubs), [stubs]));
   return useCallback(() => {
     const fromReference = fallbacks.flatMap(({ exercise: dependency }) =>
-      references[dependency] === undefined ? [] : [[dependency, references[dependency]]],
+      references?.[dependency] === undefined ? [] : [[dependency, references[dependency]]],
     );
     return dependencySourcesByPath({ ...stubs, ...saved, ...Object.fromEntries(fromReference) });
   }, [stubs, saved, references, fallbacks]);
@@ -40,7 +34,4 @@ export function useImportableFiles(
 
 const none: readonly ReferenceFallback[] = [];
 
-interface CourseFiles {
-  readonly stubs: DependencySources;
-  readonly references: DependencySources;
-}
+type CourseFiles = Pick<LazyExerciseData, 'stubs' | 'references'>;

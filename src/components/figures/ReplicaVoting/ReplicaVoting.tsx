@@ -117,19 +117,13 @@ interface SliderProps {
   readonly onChange: (value: number) => void;
 }
 
-function Slider({ name, value, min, max, onChange }: SliderProps) {
+function Slider({ name, onChange, ...range }: SliderProps) {
   return (
     <label className={styles.setting}>
       <span className={styles.name}>
-        {name} <b aria-hidden>{value}</b>
+        {name} <b aria-hidden>{range.value}</b>
       </span>
-      <input
-        type="range"
-        min={min}
-        max={max}
-        value={value}
-        onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
-      />
+      <input type="range" {...range} onChange={(event) => onChange(event.currentTarget.valueAsNumber)} />
     </label>
   );
 }

@@ -63,11 +63,8 @@ export default function SelectionDetails({
   return <EventDetails key={shown} {...{ indexedTrace, description, onEvent }} selected={shown} />;
 }
 
-interface EventDetailsProps {
-  readonly indexedTrace: IndexedTrace;
-  readonly description: SystemDescription;
+interface EventDetailsProps extends Omit<SelectionDetailsProps, 'playhead' | 'selected'> {
   readonly selected: number;
-  readonly onEvent: (event: number) => void;
 }
 
 /** An event's description, the node's state before and after it, its message and its effects. */

@@ -10,7 +10,6 @@ import {
   type SiteName,
   type ServerPlacement,
 } from './placement.ts';
-import { OutcomeCaption } from '../OutcomeCaption.tsx';
 import styles from './ReplicaPlacement.module.css';
 
 /** Two data centers and a small third site. The reader places servers in them, and clicks a site to make it fail. */
@@ -22,7 +21,12 @@ export function ReplicaPlacement() {
   const outcome = describeSiteFailureOutcome(servers, failedSite);
   return (
     <div role="group" className={styles.places} aria-label="Place servers in sites, and make one fail">
-      <OutcomeCaption outcome={outcome} />
+      <div className={styles.words}>
+        <p className={styles.headline}>{outcome.headline}</p>
+        <p>
+          {outcome.description} <b>{outcome.next}</b>
+        </p>
+      </div>
       <Announcer message={isRevealed ? `${outcome.headline} ${outcome.description}` : ''} />
       <div className={`ls-figure-frame ${styles.map}`}>
         <div className={styles.sites}>

@@ -31,17 +31,8 @@ async function load() {
 }
 
 /** A scenario that runs in the page, as a sequence diagram. The reader can change it and run it. */
-export function ScenarioFigure({
-  alt,
-  caption,
-  source,
-  title,
-  from,
-  until,
-  hide,
-  show,
-}: ScenarioFigureProps) {
-  const excerpt = { title, from, until, hide, show };
+export function ScenarioFigure({ alt, caption, source, ...excerpt }: ScenarioFigureProps) {
+  const { title } = excerpt;
   const figure = useRef<HTMLElement>(null);
   useFocusRecovery(figure);
   const modules = useLazyLoad(figure, load);

@@ -1,15 +1,10 @@
 import { useRef, useState } from 'react';
-import {
-  initialHandleValues,
-  type SceneHandle,
-  type SceneDiagram,
-  type Scene,
-} from '../../../figures/scenes/scene.ts';
+import { initialHandleValues, type SceneDiagram, type Scene } from '../../../figures/scenes/scene.ts';
 import { handlePositions, sceneScales } from '../../../figures/scenes/layout.ts';
 import { useElementWidth } from '../../ui/useElementWidth.ts';
 import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { SceneDrawing } from './SceneDrawing.tsx';
-import { TimeSliders } from './TimeSliders.tsx';
+import { TimeSliders, type TimeSlidersProps } from './TimeSliders.tsx';
 import styles from './Scene.module.css';
 
 interface SceneProps {
@@ -83,13 +78,7 @@ function Results({ diagram, width }: RowProps) {
   );
 }
 
-interface ChoicesProps {
-  readonly handles: Readonly<Record<string, SceneHandle>>;
-  readonly values: Readonly<Record<string, number>>;
-  readonly onMove: (name: string, value: number) => void;
-}
-
-const Choices = ({ handles, values, onMove }: ChoicesProps) =>
+const Choices = ({ handles, values, onMove }: Omit<TimeSlidersProps, keyof RowProps>) =>
   Object.entries(handles).map(
     ([name, handle]) =>
       'options' in handle && (

@@ -4,7 +4,7 @@ import { sceneScales } from '../../../figures/scenes/layout.ts';
 import { isDragging, timeAfterKey } from '../../ui/slider-input.ts';
 import styles from './Scene.module.css';
 
-interface TimeSlidersProps {
+export interface TimeSlidersProps {
   readonly diagram: SceneDiagram;
   readonly width: number;
   readonly handles: Readonly<Record<string, SceneHandle>>;

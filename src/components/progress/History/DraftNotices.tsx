@@ -7,9 +7,12 @@ import { StorageActions } from './StorageActions.tsx';
 import { Button } from '../../ui/Button.tsx';
 import styles from './History.module.css';
 
-interface DraftNoticesProps {
+interface NoticeProps {
   readonly subject: 'exercise' | 'example';
   readonly draft: Draft;
+}
+
+interface DraftNoticesProps extends NoticeProps {
   readonly state: DraftState;
   /** Whether this editor shows the storage warning, which appears only once per page. */
   readonly showsStorageWarning: boolean;
@@ -44,15 +47,7 @@ export function StorageWarning({ saved }: { saved: SaveStatus }) {
   );
 }
 
-function ChangeNotice({
-  notice,
-  subject,
-  draft,
-}: {
-  notice: DraftNotice;
-  subject: DraftNoticesProps['subject'];
-  draft: Draft;
-}) {
+function ChangeNotice({ notice, subject, draft }: NoticeProps & { notice: DraftNotice }) {
   const { before } = notice;
   return (
     <p className={styles.notice} data-kind={notice.kind === 'no-room' ? 'error' : undefined}>
@@ -105,7 +100,7 @@ function OriginalChangedNotice({
   subject,
   draft,
   oldOriginal,
-}: Omit<DraftNoticesProps, 'state' | 'showsStorageWarning'> & { oldOriginal: Draft['original'] }) {
+}: NoticeProps & { oldOriginal: Draft['original'] }) {
   const [shown, setShown] = useState(false);
   const what = subject === 'exercise' ? 'starter code' : 'example';
   return (
