@@ -1,4 +1,4 @@
-import { Suspense, useRef, useState } from 'react';
+import { Suspense, useState } from 'react';
 import { TextWithCode } from '../ui/TextWithCode.tsx';
 import { cardUrlHash } from '../../features/course/card-link.ts';
 import { guaranteeChoices, type ReviewCard } from '../../features/review/card.ts';
@@ -6,11 +6,10 @@ import { highlightLine } from '../editor/code/prism.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
-import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import {
   MultipleChoice,
   CardFeedback,
-  useButtonShortcuts,
+  useCardKeyboard,
   type ReviewCardProps,
   type CardAnswerResult,
 } from './CardFeedback.tsx';
@@ -32,9 +31,7 @@ export function CodeReviewCard({
   const { violation } = card;
   const [isRejected, setIsRejected] = useState(false);
   const [result, setResult] = useState<CardAnswerResult>();
-  const container = useRef<HTMLDivElement>(null);
-  useFocusRecovery(container);
-  useButtonShortcuts(container);
+  const container = useCardKeyboard();
 
   function grade(isCorrect: boolean, message: string) {
     setResult({ isCorrect, message });

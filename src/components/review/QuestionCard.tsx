@@ -1,12 +1,11 @@
 import { TextWithCode } from '../ui/TextWithCode.tsx';
-import { useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { cardUrlHash } from '../../features/course/card-link.ts';
 import { generateQuestion, type QuestionGenerator } from '../../features/review/generate-question.ts';
-import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import {
   MultipleChoice,
   CardFeedback,
-  useButtonShortcuts,
+  useCardKeyboard,
   type ReviewCardProps,
   type CardAnswerResult,
 } from './CardFeedback.tsx';
@@ -25,9 +24,7 @@ export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardP
     [kind, seed],
   );
   const [result, setResult] = useState<CardAnswerResult>();
-  const container = useRef<HTMLDivElement>(null);
-  useFocusRecovery(container);
-  useButtonShortcuts(container);
+  const container = useCardKeyboard();
   return (
     <div ref={container}>
       <table className={styles.facts}>

@@ -1,8 +1,7 @@
-import { useId, useRef, useState } from 'react';
+import { useId, useState } from 'react';
 import { useDoc, useDocsVersion } from '@docusaurus/plugin-content-docs/client';
 import type { Situation, SituationChoice } from '../../features/review/situations.ts';
-import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
-import { MultipleChoice, CardFeedback, useButtonShortcuts, type ReviewCardProps } from './CardFeedback.tsx';
+import { MultipleChoice, CardFeedback, useCardKeyboard, type ReviewCardProps } from './CardFeedback.tsx';
 import styles from './Review.module.css';
 
 interface SituationCardProps extends Omit<ReviewCardProps, 'deck'> {
@@ -17,10 +16,8 @@ export function SituationCard({ situation, onAnswered, ...props }: SituationCard
   const constraintsId = useId();
   const isInLesson = !props.onNext;
   const [chosen, setChosen] = useState<SituationChoice>();
-  const container = useRef<HTMLDivElement>(null);
-  useFocusRecovery(container);
   // A lesson has several cards, and an editor in which the reader types digits.
-  useButtonShortcuts(container, !isInLesson);
+  const container = useCardKeyboard(!isInLesson);
   const correct = choices.find(({ isCorrect }) => isCorrect)!;
   const { lesson, explanation } = chosen ?? correct;
   const doc = docs[`${lesson}/index`]!;
