@@ -3,7 +3,7 @@ import { findDivergence } from '../../features/cluster-lab/run-divergence.ts';
 import type { ForkedBranches } from '../../features/cluster-lab/lab-state.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { LabController } from './useLabController.ts';
-import { Button, JoinedButtonPair } from '../ui/Button.tsx';
+import { Button, ButtonRow, JoinedButtonPair } from '../ui/Button.tsx';
 import styles from './Lab.module.css';
 
 const branchLabels = { first: 'Original run', second: 'Changed run' };
@@ -26,7 +26,7 @@ export function BranchComparison({ branches, indexedTrace, other, goTo, controll
     return findDivergence(first, second, from.event);
   }, [indexedTrace, other, shown, from.event]);
   return (
-    <div className={styles.futures}>
+    <ButtonRow className={styles.futures}>
       <JoinedButtonPair role="group" aria-label="Compared runs">
         {(['first', 'second'] as const).map((which) => (
           <Button key={which} aria-pressed={shown === which} onClick={() => controller.show(which)}>
@@ -47,6 +47,6 @@ export function BranchComparison({ branches, indexedTrace, other, goTo, controll
           'The two runs are identical so far.'
         )}
       </p>
-    </div>
+    </ButtonRow>
   );
 }

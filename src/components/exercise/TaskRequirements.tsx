@@ -40,7 +40,7 @@ export function TaskRequirements({ workspace }: { readonly workspace: Workspace 
         dangerouslySetInnerHTML={{ __html: before }}
       />
       <Legend />
-      <ul ref={list} className={styles.points}>
+      <ul ref={list} className={`clean-list ${styles.points}`}>
         {points.map((html, index) => (
           <Requirement key={html} html={html} tests={marks[index]!} shownTest={shownTest} />
         ))}
@@ -176,7 +176,7 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
       )}
       <div id={`${id}says`} className={styles.says} dangerouslySetInnerHTML={{ __html: html }} />
       {isOpen && (
-        <ul className={styles.names}>
+        <ul className={`clean-list ${styles.names}`}>
           {tests.map(({ name }, index) => (
             <li key={index}>{name}</li>
           ))}

@@ -20,7 +20,7 @@ export function Term({ word, before, after, children }: TermProps) {
     <>
       <span className={styles.unbroken}>
         {before}
-        <button type="button" className={styles.term} popoverTarget={meaning}>
+        <button type="button" className={`clean-btn ${styles.term}`} popoverTarget={meaning}>
           {word}
         </button>
         {after}

@@ -59,7 +59,7 @@ export function TeamResultsPanel() {
       </div>
       {tables.map(({ title, csvFileName, columns, rows, links, csvRows = [columns, ...rows] }) => (
         <Fragment key={title}>
-          <div className={styles.teamHeading}>
+          <ButtonRow className={styles.teamHeading}>
             <h3>{title}</h3>
             <Button
               aria-label={`Download CSV: ${title}`}
@@ -67,7 +67,7 @@ export function TeamResultsPanel() {
             >
               Download CSV
             </Button>
-          </div>
+          </ButtonRow>
           {/* The table scrolls on a phone, so the keyboard must be able to reach it. */}
           {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
           <table className={styles.team} tabIndex={0} aria-label={title}>

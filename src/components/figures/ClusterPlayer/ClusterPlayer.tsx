@@ -1,6 +1,6 @@
 import { shownRowCount } from '../../../figures/cluster/playback.ts';
 import { playheadAt } from '../../../figures/playhead.ts';
-import { Button } from '../../ui/Button.tsx';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { Announcer } from '../inspector/Announcer.tsx';
 import { ClusterDiagram, type ClusterDiagramProps } from './ClusterDiagram.tsx';
@@ -19,7 +19,7 @@ export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProp
   const time = Math.floor(now.time);
   return (
     <div className={styles.player}>
-      <div className={styles.transport}>
+      <ButtonRow className={styles.transport}>
         <Button variant="primary" data-play onClick={toggle}>
           {isPlaying ? 'Pause' : 'Play'}
         </Button>
@@ -48,7 +48,7 @@ export function ClusterPlayer({ isQuiet = false, ...diagram }: ClusterPlayerProp
           />{' '}
           ms
         </span>
-      </div>
+      </ButtonRow>
       <p className={styles.caption} data-playing={isPlaying || undefined}>
         {row && <span>{row.endsAt} ms </span>}
         {caption}

@@ -16,7 +16,7 @@ import {
   type InjectedFault,
 } from '../../../figures/diagram/fault-injection.ts';
 import { buildDiagramSteps, faultsAfterAction } from '../../../figures/diagram/steps.ts';
-import { Button } from '../../ui/Button.tsx';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { useFocusRecovery } from '../../ui/useFocusRecovery.ts';
 import { useInView } from '../../ui/useInView.ts';
 import { Caption } from './Caption.tsx';
@@ -165,7 +165,7 @@ function DiagramView({
         </div>
         <div className={styles.panel}>
           {/* The buttons are above the caption, so that they stay in place when it grows. */}
-          <div className={styles.controls}>
+          <ButtonRow className={styles.controls}>
             <Button aria-disabled={index === 0} onClick={() => move(-1)}>
               Back
             </Button>
@@ -181,7 +181,7 @@ function DiagramView({
             <Button aria-disabled={index === 0 && faults.length === 0} onClick={restart}>
               Reset
             </Button>
-          </div>
+          </ButtonRow>
           <div className={styles.text}>
             {/* While it plays, a screen reader announces only the step at which it stops. */}
             <div role="status" aria-live={isPlaying ? 'off' : 'polite'}>

@@ -1,7 +1,7 @@
 import type { SolutionSlot } from '../../../figures/diagram/diagram.ts';
 import { exercisePath } from '../../../features/course/catalogue-types-and-paths.ts';
 import { isChapterEnabled } from '../../../features/course/enabled-chapters.ts';
-import { Button } from '../../ui/Button.tsx';
+import { Button, ButtonRow } from '../../ui/Button.tsx';
 import { TextWithCode } from '../../ui/TextWithCode.tsx';
 import type { DiagramHostServices, SolutionRunState } from './useSolutionRun.ts';
 import styles from './DiagramView.module.css';
@@ -18,7 +18,7 @@ export function RunMySolutionToggle({ slot: { exercise }, solution, Link }: RunM
   const { isAvailable, isOn, problem, toggle } = solution;
   const message = messageOf(solution, exercise);
   return (
-    <div className={styles.solution}>
+    <ButtonRow className={styles.solution}>
       <Button aria-disabled={!isAvailable} onClick={toggle}>
         {isOn ? 'Run with the course’s solution' : 'Run with my solution'}
       </Button>
@@ -28,7 +28,7 @@ export function RunMySolutionToggle({ slot: { exercise }, solution, Link }: RunM
           <Link to={exercisePath(exercise)}>Open the exercise</Link>
         )}
       </p>
-    </div>
+    </ButtonRow>
   );
 }
 

@@ -68,7 +68,7 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
     <div className={styles.site}>
       <button
         type="button"
-        className={styles.servers}
+        className={`clean-btn ${styles.servers}`}
         aria-pressed={hasFailed}
         disabled={count === 0}
         onClick={onToggleFailure}

@@ -93,7 +93,7 @@ export default function SearchResults({
         {statusMessage(query, response)}
       </p>
       {hits.length > 0 && (
-        <ul id={list} className={styles.list} role="listbox" aria-label="Search results">
+        <ul id={list} className={`clean-list ${styles.list}`} role="listbox" aria-label="Search results">
           {hits.map((hit, index) => (
             // The focus stays in the search box, which points at the active option.
             // oxlint-disable-next-line jsx-a11y/click-events-have-key-events
