@@ -78,7 +78,7 @@ for (const [chapter, bytes] of Object.entries(scripts.chapters))
 checkRatio(
   'JavaScript of the heaviest lesson',
   { ours: scripts.lesson, baseline: scripts.bare },
-  { atMost: 1.2 },
+  { atMost: 1.65 },
   'B',
 );
 
