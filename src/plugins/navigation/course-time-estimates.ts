@@ -38,7 +38,7 @@ export function corePartMinutes(): number[] {
   const minutes = coreModuleMinutesByItem();
   return coreParts.map(({ lessons }, index) =>
     sum([
-      index === 0 ? minutes[coreModulePath]! : 0,
+      index === 0 ? (minutes[coreModulePath] ?? 0) : 0,
       ...lessons.flatMap(({ id, exercises }) => [`/${id}/`, ...exercises].map((item) => minutes[item]!)),
       index === coreParts.length - 1 ? coreReviewCards.length * minutesPerCard : 0,
     ]),
