@@ -141,6 +141,18 @@ test('a lesson’s situations are answered by keyboard, and the answers are kept
   await expect(main).toContainText(`There are ${total} cards.`);
 });
 
+test('an answered situation doesn’t take the focus back', async ({ page }) => {
+  const lesson = 'total-ordering/choosing-an-ordering-design';
+  await open(page, `${lesson}/`);
+  for (const id of cardsOf([lesson], practiceSituations).toReversed()) {
+    const { constraints, question, choices } = situations[id]!;
+    const card = page.getByText(constraints).locator('..');
+    await button(card, choices[0]!.answer).press('Enter');
+    await expect(card.locator('..')).toContainText('First answer');
+    await expect(card.getByText(question)).toBeFocused();
+  }
+});
+
 test('a learner who finished the review in version 1.1 can answer the situations, and keeps the score', async ({
   page,
 }) => {
