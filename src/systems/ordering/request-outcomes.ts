@@ -1,4 +1,11 @@
-import { toCheckResult, type CheckResult, type NodeId, type Time, type Trace } from '../../sim/index.ts';
+import {
+  historyOf,
+  toCheckResult,
+  type CheckResult,
+  type NodeId,
+  type Time,
+  type Trace,
+} from '../../sim/index.ts';
 
 /** The results of all requests of a run, as its clients and replicas saw them. Commands are identified by their text. */
 export interface ReplicaCheck {
@@ -22,21 +29,22 @@ export interface ReplicaCheck {
  * @param replicas the nodes whose state machines must agree; a node that's down at the end is left out
  */
 export function checkReplicas(trace: Trace, replicas: readonly NodeId[]): ReplicaCheck {
-  const requests = requestsOf(trace);
+  const requests = historyOf(trace);
   const logs = replicas
     .filter((replica) => isUp(trace, replica))
     .map((replica) => appliedCommands(trace, replica));
-  const has = (log: ReadonlyMap<number, string>, command: string) => [...log.values()].includes(command);
-  const sent = requests.map(({ command }) => command);
-  const acked = requests.filter(({ ackedAt }) => ackedAt !== null);
+  const sent = requests.map(({ command }) => commandText(command));
+  const acked = requests.filter(({ response }) => response).map(({ command }) => commandText(command));
+  const latencies = requests.flatMap(({ invocation, response }) =>
+    response ? response.at - invocation.at : [],
+  );
   return {
     sent,
-    acked: acked.map(({ command }) => command),
-    lost: acked.flatMap(({ command }) => (logs.every((log) => has(log, command)) ? [] : [command])),
+    acked,
+    lost: acked.filter((command) => logs.some((log) => countIn(log, command) === 0)),
     duplicated: [...new Set(sent)].filter((command) => logs.some((log) => countIn(log, command) > 1)),
     divergentAt: divergentPositions(logs),
-    maxLatency:
-      acked.length === 0 ? null : Math.max(...acked.map(({ sentAt, ackedAt }) => ackedAt! - sentAt)),
+    maxLatency: latencies.length === 0 ? null : Math.max(...latencies),
   };
 }
 
@@ -76,26 +84,6 @@ const isUp = ({ events }: Trace, node: NodeId): boolean => {
   );
   return last?.kind === 'start';
 };
-
-interface SentRequest {
-  readonly command: string;
-  readonly sentAt: Time;
-  ackedAt: Time | null;
-}
-
-function requestsOf({ events }: Trace): SentRequest[] {
-  const requests = new Map<string, SentRequest>();
-  for (const event of events) {
-    if (event.kind === 'invoke')
-      requests.set(`${event.node}/${event.request}`, {
-        command: commandText(event.command),
-        sentAt: event.at,
-        ackedAt: null,
-      });
-    if (event.kind === 'return') requests.get(`${event.node}/${event.request}`)!.ackedAt = event.at;
-  }
-  return [...requests.values()];
-}
 
 function divergentPositions(logs: readonly ReadonlyMap<number, string>[]): number[] {
   const positions = new Set(logs.flatMap((log) => [...log.keys()]));

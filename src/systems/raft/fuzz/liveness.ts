@@ -1,4 +1,4 @@
-import type { Trace, World } from '../../../sim/index.ts';
+import { historyOf, type Trace, type World } from '../../../sim/index.ts';
 import type { KeyValueCommand, KeyValues } from '../key-value.ts';
 import type { Server } from '../types.ts';
 
@@ -11,31 +11,19 @@ import type { Server } from '../types.ts';
  */
 export function findLivenessViolation(trace: Trace, world: World): string | undefined {
   const servers = world.nodes.map((node) => world.state(node) as Server<KeyValues, KeyValueCommand>);
-  const leader = servers
+  const [leader] = servers
     .filter(({ role }) => role.kind === 'leader')
-    .reduce<Server<KeyValues, KeyValueCommand> | null>(
-      (latest, each) => (latest === null || each.currentTerm > latest.currentTerm ? each : latest),
-      null,
-    );
-  if (leader === null) return `At ${world.now}ms, long after the last fault, there is no leader.`;
+    .sort((one, other) => other.currentTerm - one.currentTerm);
+  if (!leader) return `At ${world.now}ms, long after the last fault, there is no leader.`;
   const lagging = servers.find(
     ({ self, commitIndex }) => leader.members.includes(self) && commitIndex < leader.commitIndex - maxLag,
   );
   if (lagging)
     return `At ${world.now}ms, long after the last fault, ${lagging.self} has commit index ${lagging.commitIndex}, but the leader ${leader.self} has ${leader.commitIndex}.`;
-  return findPendingRequest(trace);
+  const pending = historyOf(trace).find(({ response }) => !response);
+  if (!pending) return undefined;
+  return `The request that ${pending.client} sent at ${pending.invocation.at}ms has no response, long after the last fault.`;
 }
 
 /** The number of entries that can still be in flight when the run ends. */
 const maxLag = 2;
-
-function findPendingRequest({ events }: Trace): string | undefined {
-  const pending = new Map<string, string>();
-  for (const event of events) {
-    if (event.kind === 'invoke')
-      pending.set(`${event.node} ${event.request}`, `that ${event.node} sent at ${event.at}ms`);
-    if (event.kind === 'return') pending.delete(`${event.node} ${event.request}`);
-  }
-  const [first] = pending.values();
-  return first && `The request ${first} has no response, long after the last fault.`;
-}
