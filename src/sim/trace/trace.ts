@@ -30,70 +30,48 @@ export const maxParticipants = 50;
  * states with the run instead of copying them, because they never change.
  */
 export type TraceEvent =
-  | ({ readonly kind: 'start'; readonly disk: Disk; readonly state: unknown } & EventLocation)
-  | ({ readonly kind: 'deliver'; readonly from: NodeId; readonly id: number } & EventLocation & StateChange)
-  | ({ readonly kind: 'timer'; readonly timer: string } & EventLocation & StateChange)
-  | ({ readonly kind: 'synced' } & EventLocation & StateChange)
+  | (NodeEvent & { readonly at: Time; readonly node: NodeId })
+  | { readonly at: Time; readonly kind: 'settings'; readonly change: Intervention };
+
+type NodeEvent =
+  | { readonly kind: 'start'; readonly disk: Disk; readonly state: unknown }
+  | ({ readonly kind: 'deliver'; readonly from: NodeId; readonly id: number } & StateChange)
+  | ({ readonly kind: 'timer'; readonly timer: string } & StateChange)
+  | ({ readonly kind: 'synced' } & StateChange)
   // Effects of a step
-  | ({ readonly kind: 'send' } & SentMessage & EventLocation)
-  | ({ readonly kind: 'write'; readonly key: string; readonly value: unknown } & WriteMode & EventLocation)
-  | ({ readonly kind: 'sync' } & EventLocation)
+  | ({ readonly kind: 'send' } & SentMessage)
+  | ({ readonly kind: 'write'; readonly key: string; readonly value: unknown } & WriteMode)
+  | { readonly kind: 'sync' }
   /** The node waits for its disk, and handles nothing until `synced`. Then the rest of the step follows. */
-  | ({ readonly kind: 'syncing'; readonly until: Time } & EventLocation)
-  | ({ readonly kind: 'apply'; readonly position: number; readonly command: unknown } & EventLocation)
-  | ({ readonly kind: 'set-timer'; readonly timer: string; readonly due: Time } & EventLocation)
-  | ({ readonly kind: 'cancel-timer'; readonly timer: string } & EventLocation)
-  | ({ readonly kind: 'note'; readonly text: string } & EventLocation)
+  | { readonly kind: 'syncing'; readonly until: Time }
+  | { readonly kind: 'apply'; readonly position: number; readonly command: unknown }
+  | { readonly kind: 'set-timer'; readonly timer: string; readonly due: Time }
+  | { readonly kind: 'cancel-timer'; readonly timer: string }
+  | { readonly kind: 'note'; readonly text: string }
   // The network. `node` is the sender; `id` names the message of the `send`.
-  | ({
-      readonly kind: 'lose';
-      readonly to: NodeId;
-      readonly id: number;
-      readonly reason: LossReason;
-    } & EventLocation)
-  | ({
-      readonly kind: 'duplicate';
-      readonly to: NodeId;
-      readonly id: number;
-      readonly after: Time;
-    } & EventLocation)
-  | ({ readonly kind: 'delay'; readonly to: NodeId; readonly id: number; readonly by: Time } & EventLocation)
+  | { readonly kind: 'lose'; readonly to: NodeId; readonly id: number; readonly reason: LossReason }
+  | { readonly kind: 'duplicate'; readonly to: NodeId; readonly id: number; readonly after: Time }
+  | { readonly kind: 'delay'; readonly to: NodeId; readonly id: number; readonly by: Time }
   // Clients. `node` is the client.
-  | ({
-      readonly kind: 'invoke';
-      readonly request: number;
-      readonly to: NodeId;
-      readonly command: unknown;
-    } & EventLocation)
-  | ({
-      readonly kind: 'return';
-      readonly request: number;
-      readonly from: NodeId;
-      readonly reply: unknown;
-    } & EventLocation)
-  | ({ readonly kind: 'retry'; readonly request: number; readonly to: NodeId } & EventLocation)
+  | { readonly kind: 'invoke'; readonly request: number; readonly to: NodeId; readonly command: unknown }
+  | { readonly kind: 'return'; readonly request: number; readonly from: NodeId; readonly reply: unknown }
+  | { readonly kind: 'retry'; readonly request: number; readonly to: NodeId }
   // Interventions
-  | ({
+  | {
       readonly kind: 'crash';
       readonly effects: EffectsDoneBeforeCrash | null;
       readonly lost: readonly string[];
-    } & EventLocation)
-  | ({ readonly kind: 'stop' | 'pause' | 'resume' } & EventLocation)
+    }
+  | { readonly kind: 'stop' | 'pause' | 'resume' }
   /** One direction: no message passes from `node` to `to`, until a `heal` with the same names. */
-  | ({ readonly kind: 'cut' | 'heal'; readonly to: NodeId } & EventLocation)
-  | { readonly at: Time; readonly kind: 'settings'; readonly change: Intervention }
+  | { readonly kind: 'cut' | 'heal'; readonly to: NodeId }
   /** A `WorldError`, with its message. The run ends here. */
-  | ({
+  | {
       readonly kind: 'error';
       readonly message: string;
       /** The run stopped at a function that the learner hasn't implemented yet. */
       readonly isUnfinished?: true;
-    } & EventLocation);
-
-interface EventLocation {
-  readonly at: Time;
-  readonly node: NodeId;
-}
+    };
 
 interface StateChange {
   readonly state?: unknown;
