@@ -2,7 +2,6 @@
  * Test case reduction for failing scenarios: delta debugging on the script, then simpler lines, fewer nodes
  * and an earlier end.
  */
-import type { ScriptLine } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { runScenario, type RunViolation, type ScenarioRun, type System } from '../scenario/run.ts';
 import type { Scenario } from '../scenario/scenario.ts';
@@ -66,36 +65,32 @@ export function* shrinkInSteps<State, Message, Command, Reply>(
     best = { scenario: candidate, failure: run.failure, now: run.world.now };
     return true;
   }
-  const failsWith = (part: Partial<Scenario>) => fails({ ...best.scenario, ...part });
+
+  function* keepFirstFailing(changes: readonly Partial<Scenario>[]): Steps<void> {
+    for (const change of changes) if (yield* fails({ ...best.scenario, ...change })) return;
+  }
 
   yield* fails(pinRandomness(scenario, first.trace, namesOf(system, scenario)));
   const lines = best.scenario.script.length;
   for (let before; before !== best.scenario;) {
     before = best.scenario;
-    yield* ddmin(best.scenario.script, (script) => failsWith({ script }));
-    yield* simplifyLines(
-      () => best.scenario.script,
-      (script) => failsWith({ script }),
-      keepsRequests,
-    );
+    yield* ddmin(best.scenario.script, (script) => fails({ ...best.scenario, script }));
+    for (const [index, { intervention }] of best.scenario.script.entries())
+      if (!keepsRequests || intervention.kind !== 'request')
+        yield* keepFirstFailing(withSimplerLine(best.scenario, index));
     const nodes = namesOf(system, best.scenario);
-    if (nodes.length > minNodes)
-      yield* removeNode(nodes, best.scenario.script, (nodes) => failsWith({ nodes }));
+    if (nodes.length > minNodes) yield* keepFirstFailing(withoutIdleNode(best.scenario, nodes));
     const ends = best.scenario.until ?? best.now;
     const earlier = [best.now, Math.floor(ends / 2), Math.floor((ends * 9) / 10)].filter(
       (until) => until < (best.scenario.until ?? 0),
     );
-    yield* tryUntilSuccess(earlier, (until) => failsWith({ until }));
+    yield* keepFirstFailing(earlier.map((until) => ({ until })));
   }
   return { scenario: best.scenario, failure: best.failure, lines, runs: runCount };
 }
 
 /** Undefined if the run has too many events, or the scenario is invalid, for example because it names a node that was left out. */
-function attempt<State, Message, Command, Reply>(
-  system: System<State, Message, Command, Reply>,
-  scenario: Scenario,
-  budget: number | undefined,
-): ScenarioRun<State, Command> | undefined {
+function attempt(system: System, scenario: Scenario, budget: number | undefined): ScenarioRun | undefined {
   try {
     const run = runScenario(system, scenario, { budget });
     return budget !== undefined && run.world.events > budget ? undefined : run;
@@ -108,34 +103,13 @@ function attempt<State, Message, Command, Reply>(
 const namesOf = (system: { readonly nodes: readonly NodeId[] }, { nodes }: Scenario): readonly NodeId[] =>
   nodes.length > 0 ? nodes : system.nodes;
 
-function* simplifyLines(
-  script: () => readonly ScriptLine[],
-  fails: (script: readonly ScriptLine[]) => Steps<boolean>,
-  keepsRequests: boolean,
-): Steps<void> {
-  for (let index = 0; index < script().length; index++) {
-    if (keepsRequests && script()[index]!.intervention.kind === 'request') continue;
-    const previousTime = script()[index - 1]?.at ?? 0;
-    yield* tryUntilSuccess(simplerScriptLineCandidates(script()[index]!, previousTime), (line) =>
-      fails(script().with(index, line)),
-    );
-  }
+function withSimplerLine({ script }: Scenario, index: number): Partial<Scenario>[] {
+  const lines = simplerScriptLineCandidates(script[index]!, script[index - 1]?.at ?? 0);
+  return lines.map((line) => ({ script: script.with(index, line) }));
 }
 
-function* removeNode(
-  nodes: readonly NodeId[],
-  script: readonly ScriptLine[],
-  fails: (nodes: readonly NodeId[]) => Steps<boolean>,
-): Steps<void> {
+function withoutIdleNode({ script }: Scenario, nodes: readonly NodeId[]): Partial<Scenario>[] {
   const text = JSON.stringify(script);
   const idle = nodes.filter((node) => !text.includes(`"${node}"`));
-  yield* tryUntilSuccess(idle, (node) => fails(nodes.filter((each) => each !== node)));
-}
-
-/** Tries the items in order, and stops at the first one that succeeds. */
-function* tryUntilSuccess<Item>(
-  items: readonly Item[],
-  succeeds: (item: Item) => Steps<boolean>,
-): Steps<void> {
-  for (const item of items) if (yield* succeeds(item)) return;
+  return idle.map((node) => ({ nodes: nodes.filter((each) => each !== node) }));
 }
