@@ -35,21 +35,18 @@ export function createDispatcher(
       return true;
     }
     const host = hosts.get(link.to)!;
-    if (host.status === 'down' || isBusy(host, world.now)) return deliverToStopped(host, envelope);
-    counts.delivered += 1;
-    const clock = host.clock.read(world.now);
-    if (link.role === 'message') runner.feed(host, { kind: 'message', clock, from: link.from, message }, id);
-    else runner.feed(host, { kind: 'request', clock, client: link.from, request, command: message }, id);
-    return true;
-  }
-
-  /** A message waits for a node that is paused or syncs, and is lost if the node is down. */
-  function deliverToStopped(host: Host, envelope: ScheduledMessage): boolean {
     if (isBusy(host, world.now)) {
       host.waiting.push(envelope);
       return false;
     }
-    network.lost(envelope.link, envelope.id, 'down');
+    if (host.status === 'down') {
+      network.lost(link, id, 'down');
+      return true;
+    }
+    counts.delivered += 1;
+    const clock = host.clock.read(world.now);
+    if (link.role === 'message') runner.feed(host, { kind: 'message', clock, from: link.from, message }, id);
+    else runner.feed(host, { kind: 'request', clock, client: link.from, request, command: message }, id);
     return true;
   }
 

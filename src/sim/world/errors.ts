@@ -25,25 +25,16 @@ export class WorldError extends Error {
 }
 
 export function stepThrewError(node: NodeId, input: Input<unknown>, error: unknown): WorldError {
-  if (error instanceof WorldError) return new WorldError(error.message, node, error);
+  const errorWith = (message: string) => new WorldError(message, node, error);
+  if (error instanceof WorldError) return errorWith(error.message);
+  const when = `while handling ${describeInput(input)}`;
   if (error instanceof Error && error.name === 'UnfinishedError')
-    return new WorldError(
-      `${node} reached unfinished code while handling ${describeInput(input)}. ${error.message}`,
-      node,
-      error,
+    return errorWith(`${node} reached unfinished code ${when}. ${error.message}`);
+  if (error instanceof TypeError && isFrozenMutationMessage(error.message))
+    return errorWith(
+      `${node} mutated its input ${when} (${error.message}). A step must return a new state without changing the old state or the message.`,
     );
-  const isMutation = error instanceof TypeError && isFrozenMutationMessage(error.message);
-  return isMutation
-    ? new WorldError(
-        `${node} mutated its input while handling ${describeInput(input)} (${error.message}). A step must return a new state without changing the old state or the message.`,
-        node,
-        error,
-      )
-    : new WorldError(
-        `${node} threw while handling ${describeInput(input)}: ${formatError(error)}`,
-        node,
-        error,
-      );
+  return errorWith(`${node} threw ${when}: ${formatError(error)}`);
 }
 
 export const initThrewError = (node: NodeId, error: unknown): WorldError =>

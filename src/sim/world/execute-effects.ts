@@ -1,11 +1,20 @@
 import type { Effect, NodeId } from '../program.ts';
-import { isDuration, type Duration } from '../time.ts';
+import { isDuration, type Duration, type Time } from '../time.ts';
 import type { ScheduledTimer, SharedWorldState } from './internal-types.ts';
 import { invalidTimerError, unknownClientError, unknownNodeError, unknownEffectError } from './errors.ts';
 import type { Host } from './internal-types.ts';
 import type { Network } from './network.ts';
 
 export type AnyEffect = Effect<unknown, unknown>;
+
+/** Makes a timer fire at `due`, and replaces a running one of the same name. */
+export function scheduleTimer({ queue }: SharedWorldState, host: Host, timer: string, due: Time): void {
+  const running = host.timers.get(timer);
+  if (running) running.isActive = false;
+  const scheduled: ScheduledTimer = { at: 0, sequence: 0, kind: 'timer', host, timer, due, isActive: true };
+  host.timers.set(timer, scheduled);
+  queue.push(scheduled, due);
+}
 
 /** Creates the function that executes one effect of a node. */
 export function createEffectExecutor(
@@ -14,7 +23,7 @@ export function createEffectExecutor(
   nodes: readonly NodeId[],
   isClient: (name: NodeId) => boolean,
 ) {
-  const { queue, recorder } = world;
+  const { recorder } = world;
 
   function setTimer(host: Host, timer: string, after: Duration): void {
     if (!isDuration(after)) throw invalidTimerError(host.id, timer, after);
@@ -23,14 +32,8 @@ export function createEffectExecutor(
     recorder?.push({ at: world.now, kind: 'set-timer', node: host.id, timer, due });
     const running = host.timers.get(timer);
     // A timer that is postponed many times has only one entry in the queue. If the entry comes up too early, it goes back into the queue.
-    if (running && running.at <= due) {
-      running.due = due;
-      return;
-    }
-    if (running) running.isActive = false;
-    const scheduled: ScheduledTimer = { at: 0, sequence: 0, kind: 'timer', host, timer, due, isActive: true };
-    host.timers.set(timer, scheduled);
-    queue.push(scheduled, due);
+    if (running && running.at <= due) running.due = due;
+    else scheduleTimer(world, host, timer, due);
   }
 
   function cancelTimer(host: Host, timer: string): void {

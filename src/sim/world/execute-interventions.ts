@@ -2,8 +2,8 @@ import type { Intervention, Link } from '../intervention.ts';
 import type { NodeId } from '../program.ts';
 import { generateFaults } from '../random-faults.ts';
 import type { createClients } from './clients.ts';
-import { createScheduledTask, type SharedWorldState, type ScheduledEvent } from './internal-types.ts';
-import type { Host } from './internal-types.ts';
+import { scheduleTimer } from './execute-effects.ts';
+import { createScheduledTask, type Host, type SharedWorldState } from './internal-types.ts';
 import type { Network } from './network.ts';
 import type { createNodeRunner } from './node-runner.ts';
 
@@ -29,26 +29,11 @@ export function createInterventionExecutor(
     if (node.status !== 'paused') return;
     node.status = 'up';
     recorder?.push({ at: world.now, kind: 'resume', node: node.id });
-    const waiting: ScheduledEvent[] = node.waiting;
-    node.waiting = [];
-    for (const entry of waiting) queue.push(entry, world.now);
+    for (const entry of node.waiting.splice(0)) queue.push(entry, world.now);
   }
 
   function fire(node: Host, timer: string): void {
-    if (node.status === 'down') return;
-    const running = node.timers.get(timer);
-    if (running) running.isActive = false;
-    const scheduled = {
-      at: 0,
-      sequence: 0,
-      kind: 'timer',
-      host: node,
-      timer,
-      due: world.now,
-      isActive: true,
-    } as const;
-    node.timers.set(timer, scheduled);
-    queue.push(scheduled, world.now);
+    if (node.status !== 'down') scheduleTimer(world, node, timer, world.now);
   }
 
   /** The links between nodes of different groups. */

@@ -22,8 +22,19 @@ export function createNetwork(
   function link(from: NodeId, to: NodeId): LinkState {
     let found = links.get(from)?.get(to);
     if (!found) {
-      const faults = from === to ? loopback : defaultFaults;
-      found = openLink(world.seed, from, to, faults, roleOf(isNode(from), isNode(to)));
+      found = {
+        from,
+        to,
+        role: roleOf(isNode(from), isNode(to)),
+        faults: from === to ? loopback : defaultFaults,
+        cut: false,
+        sent: 0,
+        retained: [],
+        latest: 0,
+        latencies: randomStream(world.seed, `latency ${from} ${to}`),
+        faultRandom: randomStream(world.seed, `fate ${from} ${to}`),
+        scriptedFaults: new Map(),
+      };
       if (!links.has(from)) links.set(from, new Map());
       links.get(from)!.set(to, found);
     }
@@ -70,13 +81,17 @@ export function createNetwork(
     if (faults.duplication > 0 && faultRandom.chance(faults.duplication))
       copy ??= sampleLatency(faults.latency, faultRandom);
     if (copy !== undefined) {
-      recorder?.push({ at: world.now, kind: 'duplicate', node: on.from, to: on.to, id, after: copy });
+      recordDuplicate(on, id, copy);
       queue.push(envelope(on, id, nth, message, request), arrival + copy);
     }
   }
 
   function recordLoss(on: LinkState, id: number, reason: LossReason): void {
     recorder?.push({ at: world.now, kind: 'lose', node: on.from, to: on.to, id, reason });
+  }
+
+  function recordDuplicate(on: LinkState, id: number, after: number): void {
+    recorder?.push({ at: world.now, kind: 'duplicate', node: on.from, to: on.to, id, after });
   }
 
   const linksOf = ({ from, to, directions }: Link): LinkState[] =>
@@ -110,14 +125,7 @@ export function createNetwork(
         nth > on.sent ? [] : messagesInFlight(world).filter((each) => each.link === on && each.nth === nth);
       const old = on.retained[nth - 1];
       if (old && fault.duplicate !== undefined) {
-        recorder?.push({
-          at: world.now,
-          kind: 'duplicate',
-          node: from,
-          to,
-          id: old.id,
-          after: fault.duplicate,
-        });
+        recordDuplicate(on, old.id, fault.duplicate);
         return queue.push({ ...old, link: { ...on, cut: false } }, world.now + fault.duplicate);
       }
       for (const each of copies) {
@@ -126,8 +134,7 @@ export function createNetwork(
         const after = fault.delay ?? fault.duplicate;
         if (after === undefined) continue;
         const copy = envelope(on, each.id, nth, each.message, each.request);
-        if (fault.delay === undefined)
-          recorder?.push({ at: world.now, kind: 'duplicate', node: from, to, id: each.id, after });
+        if (fault.delay === undefined) recordDuplicate(on, each.id, after);
         else recorder?.push({ at: world.now, kind: 'delay', node: from, to, id: each.id, by: after });
         queue.push(copy, each.at + after);
       }
@@ -166,23 +173,3 @@ const loopback: LinkFaults = {
 
 const roleOf = (fromNode: boolean, toNode: boolean): MessageRole =>
   !fromNode ? 'request' : !toNode ? 'reply' : 'message';
-
-const openLink = (
-  seed: number,
-  from: NodeId,
-  to: NodeId,
-  faults: LinkFaults,
-  role: MessageRole,
-): LinkState => ({
-  from,
-  to,
-  role,
-  faults,
-  cut: false,
-  sent: 0,
-  retained: [],
-  latest: 0,
-  latencies: randomStream(seed, `latency ${from} ${to}`),
-  faultRandom: randomStream(seed, `fate ${from} ${to}`),
-  scriptedFaults: new Map(),
-});
