@@ -43,53 +43,34 @@ export const maxServers = 7;
 export const serverIdsForCount = (count: number): readonly NodeId[] =>
   Array.from({ length: count }, (_, index) => `n${index + 1}`);
 
+/** The suffixes of a system name, in order, each with the setting that it stands for. */
+const suffixes = [
+  ['-without-commit-rule', 'commitRule', false],
+  ['-without-pre-vote', 'preVote', false],
+  ['-reads-by-log', 'reads', 'log'],
+  ['-reads-by-leader-alone', 'reads', 'leader-alone'],
+  ['-without-disk', 'disk', false],
+  ['-without-change-rule', 'changeRule', false],
+  ['-one-by-one', 'singleEntry', true],
+] as const;
+
 /** For example, `raft-without-commit-rule-without-pre-vote`. */
-export const systemName = (variant: RaftVariant): string =>
-  ['raft', ...segments.flatMap(({ format }) => format(variant) ?? [])].join('-');
-
-interface NameSegment {
-  readonly format: (variant: RaftVariant) => string | undefined;
-  readonly pattern: RegExp;
-  readonly parse: (capture: string) => Partial<RaftVariant>;
-}
-
-const segments: readonly NameSegment[] = [
-  {
-    format: ({ members }) => (members === null ? undefined : `of-${members}`),
-    pattern: /^-of-(\d)/,
-    parse: (capture) => ({ members: Number(capture) }),
-  },
-  flagSegment('without-commit-rule', ({ commitRule }) => !commitRule, { commitRule: false }),
-  flagSegment('without-pre-vote', ({ preVote }) => !preVote, { preVote: false }),
-  flagSegment('reads-by-log', ({ reads }) => reads === 'log', { reads: 'log' }),
-  flagSegment('reads-by-leader-alone', ({ reads }) => reads === 'leader-alone', { reads: 'leader-alone' }),
-  flagSegment('without-disk', ({ disk }) => !disk, { disk: false }),
-  flagSegment('without-change-rule', ({ changeRule }) => !changeRule, { changeRule: false }),
-  flagSegment('one-by-one', ({ singleEntry }) => singleEntry, { singleEntry: true }),
-];
-
-function flagSegment(
-  flag: string,
-  applies: (variant: RaftVariant) => boolean,
-  change: Partial<RaftVariant>,
-): NameSegment {
-  return {
-    format: (variant) => (applies(variant) ? flag : undefined),
-    pattern: new RegExp(`^-${flag}(?=-|$)`),
-    parse: () => change,
-  };
+export function systemName(variant: RaftVariant): string {
+  let name = variant.members === null ? 'raft' : `raft-of-${variant.members}`;
+  for (const [suffix, setting, value] of suffixes) if (variant[setting] === value) name += suffix;
+  return name;
 }
 
 /** Parses a system name. Returns undefined if it isn't the name of a Raft system. */
 export function parseVariantName(name: string): RaftVariant | undefined {
-  if (!name.startsWith('raft')) return undefined;
-  let variant = standardVariant;
-  let rest = name.slice('raft'.length);
-  for (const { pattern, parse } of segments) {
-    const match = pattern.exec(rest);
-    if (!match) continue;
-    variant = { ...variant, ...parse(match[1] ?? '') };
-    rest = rest.slice(match[0].length);
+  const [prefix, members] = /^raft(?:-of-(\d))?/.exec(name) ?? [];
+  if (!prefix) return undefined;
+  let variant = members ? { ...standardVariant, members: Number(members) } : standardVariant;
+  let rest = name.slice(prefix.length);
+  for (const [suffix, setting, value] of suffixes) {
+    if (!rest.startsWith(suffix)) continue;
+    variant = { ...variant, [setting]: value };
+    rest = rest.slice(suffix.length);
   }
   return rest === '' ? variant : undefined;
 }
