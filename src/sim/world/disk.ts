@@ -8,6 +8,13 @@ export const tornWriteMarker = { torn: true } as const;
 export const isTorn = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && 'torn' in value && value.torn === true;
 
+/** The records that were appended to a key, up to the first one that a crash has torn. */
+export function intactRecords<Item>(disk: Disk, key: string): readonly Item[] {
+  const records = (disk[key] ?? []) as readonly Item[];
+  const tornIndex = records.findIndex(isTorn);
+  return tornIndex < 0 ? records : records.slice(0, tornIndex);
+}
+
 interface Write {
   readonly key: string;
   readonly value: unknown;

@@ -1,4 +1,4 @@
-import { isTorn, persist, type Append, type Disk, type Persist } from '../../sim/index.ts';
+import { append, isTorn, persist, type Append, type Disk, type Persist } from '../../sim/index.ts';
 import { entryAt, extendsLog, lastIndex, positionBeforeFirstEntry } from './log.ts';
 import { membersAt } from './membership.ts';
 import type { Entry, Log, LogIndex, Server, RaftSnapshot } from './types.ts';
@@ -59,7 +59,7 @@ function allRecords<State, Command>({
 function appendRecords(before: Log<unknown>, after: Log<unknown>, effects: Write[]): void {
   const last = lastIndex(after);
   for (let index = firstChange(before, after); index <= last; index++)
-    effects.push(appendEffect(after, index, index === last));
+    effects.push(append('log', recordOf(index, entryAt(after, index)!), { sync: index === last }));
 }
 
 function firstChange(before: Log<unknown>, after: Log<unknown>): LogIndex {
@@ -67,13 +67,6 @@ function firstChange(before: Log<unknown>, after: Log<unknown>): LogIndex {
   while (index <= lastIndex(after) && entryAt(after, index) === entryAt(before, index)) index += 1;
   return index;
 }
-
-const appendEffect = (log: Log<unknown>, index: LogIndex, sync: boolean): Append => ({
-  kind: 'append',
-  key: 'log',
-  record: recordOf(index, entryAt(log, index)!),
-  sync,
-});
 
 const recordOf = <Command>(index: LogIndex, entry: Entry<Command>) =>
   ({ kind: 'entry', index, entry }) as const;

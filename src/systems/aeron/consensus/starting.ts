@@ -1,4 +1,5 @@
-import { isTorn, type Disk, type NodeId } from '../../../sim/index.ts';
+import type { Disk, NodeId } from '../../../sim/index.ts';
+import { intactRecords } from '../../../sim/world/disk.ts';
 import { truncate, type AeronLog, type AeronLogEntry } from '../log.ts';
 import {
   invalidate,
@@ -42,8 +43,8 @@ export const initialState = (self: NodeId, members: readonly NodeId[]): AeronMem
 
 /** Reads the disk, loads the last snapshot, and starts an election. Later entries are replayed when they are known to be committed. */
 export function start(context: MemberStepContext, disk: Disk): void {
-  const recordingLog = readRecordingLog(disk['recording-log']);
-  const log = readLog(disk['log']);
+  const recordingLog = readRecordingLog(disk);
+  const log = readLog(disk);
   const snapshotEntry = latestSnapshot(recordingLog);
   const leadershipTermId = (lastTerm(recordingLog) ?? snapshotEntry)?.leadershipTermId ?? -1;
   const nodeState = disk['node-state'] as { readonly candidateTermId: number } | undefined;
@@ -69,26 +70,19 @@ export function start(context: MemberStepContext, disk: Disk): void {
 }
 
 /** Rebuilds the log from its disk records, stopping at a torn write. A torn record was never acknowledged. */
-function readLog(records: unknown): AeronLog {
+function readLog(disk: Disk): AeronLog {
   let log: AeronLog = [];
-  for (const record of (records ?? []) as readonly (AeronLogEntry | { readonly truncatedTo: number })[]) {
-    if (isTorn(record)) break;
+  for (const record of intactRecords<AeronLogEntry | { truncatedTo: number }>(disk, 'log'))
     log = 'truncatedTo' in record ? truncate(log, record.truncatedTo) : [...log, record];
-  }
   return log;
 }
 
-function readRecordingLog(records: unknown): RecordingLog {
-  let recordingLog: RecordingLog = [];
-  for (const record of (records ?? []) as readonly (
-    | RecordingLogEntry
-    | { readonly termsInvalidAfter: number }
-  )[]) {
-    if (isTorn(record)) break;
-    recordingLog =
-      'termsInvalidAfter' in record
-        ? invalidate(recordingLog, record.termsInvalidAfter)
-        : [...recordingLog, record];
-  }
-  return recordingLog;
+function readRecordingLog(disk: Disk): RecordingLog {
+  let log: RecordingLog = [];
+  for (const record of intactRecords<RecordingLogEntry | { termsInvalidAfter: number }>(
+    disk,
+    'recording-log',
+  ))
+    log = 'termsInvalidAfter' in record ? invalidate(log, record.termsInvalidAfter) : [...log, record];
+  return log;
 }

@@ -1,13 +1,5 @@
-import {
-  isTorn,
-  note,
-  persist,
-  send,
-  setTimer,
-  type Effect,
-  type NodeId,
-  type Program,
-} from '../../../sim/index.ts';
+import { note, persist, send, setTimer, type Effect, type NodeId, type Program } from '../../../sim/index.ts';
+import { intactRecords } from '../../../sim/world/disk.ts';
 import {
   advanceHighWatermark,
   becomeLeader,
@@ -171,7 +163,7 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
         case 'start': {
           const partitions = state.partitions.map((replica) => ({
             ...replica,
-            records: intactRecords(input.disk[partitionDiskKey(replica.partition)]),
+            records: intactRecords<LogRecord>(input.disk, partitionDiskKey(replica.partition)),
           }));
           return {
             state: { ...state, partitions },
@@ -230,11 +222,4 @@ export function broker(topic: TopicConfig): Program<BrokerState, KafkaMessage, u
       }
     },
   };
-}
-
-/** The records on the disk, up to the first one that a crash has torn. */
-function intactRecords(stored: unknown): readonly LogRecord[] {
-  const records = (stored ?? []) as readonly LogRecord[];
-  const tornIndex = records.findIndex(isTorn);
-  return tornIndex < 0 ? records : records.slice(0, tornIndex);
 }

@@ -1,4 +1,4 @@
-import { send, type Effect, type NodeId } from '../../../sim/index.ts';
+import { append, send, type Effect, type NodeId } from '../../../sim/index.ts';
 import type {
   FetchRequest,
   FetchResponse,
@@ -312,11 +312,7 @@ const alterIsr = (
   send(controller, { kind: 'alter-isr', partition, leaderEpoch, partitionEpoch, isr });
 
 /** Writes a record without a sync, because Kafka relies on replicas and not on `fsync`. The operating system writes it to disk later. */
-export const appendRecord = (partition: number, record: LogRecord): Effect<KafkaMessage, never> => ({
-  kind: 'append',
-  key: partitionDiskKey(partition),
-  record,
-  sync: false,
-});
+export const appendRecord = (partition: number, record: LogRecord): Effect<KafkaMessage, never> =>
+  append(partitionDiskKey(partition), record, { sync: false });
 
 export const partitionDiskKey = (partition: number): string => `partition ${partition}`;
