@@ -75,20 +75,11 @@ function checkMember(
     (name) => balanceOf(actual.accounts, name) !== balanceOf(replayed.accounts, name),
   );
   if (name === undefined && actual.trail.length === replayed.trail.length) return undefined;
-  return { property: 'raft', message: describeMismatch(node, lastApplied, actual, replayed, name) };
-}
-
-function describeMismatch(
-  node: string,
-  entries: number,
-  actual: BankSnapshot,
-  replayed: BankSnapshot,
-  name: string | undefined,
-): string {
-  if (name === undefined)
-    return `After ${entries} log entries, the audit trail on ${node} has ${actual.trail.length} entries, but should have ${replayed.trail.length}.`;
-  const [balance, expected] = [actual, replayed].map((bank) => formatMoney(balanceOf(bank.accounts, name)));
-  return `After ${entries} log entries, ${name} has ${balance} on ${node}, but should have ${expected}.`;
+  const mismatch =
+    name === undefined
+      ? `the audit trail on ${node} has ${actual.trail.length} entries, but should have ${replayed.trail.length}`
+      : `${name} has ${formatMoney(balanceOf(actual.accounts, name))} on ${node}, but should have ${formatMoney(balanceOf(replayed.accounts, name))}`;
+  return { property: 'raft', message: `After ${lastApplied} log entries, ${mismatch}.` };
 }
 
 /** Compares the full state of each running member with a replay of the same entries. */

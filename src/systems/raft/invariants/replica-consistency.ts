@@ -1,7 +1,6 @@
 import { deepEqual } from '../../../lib/data/deep-equal.ts';
 import { formatValueCompactly } from '../../../lib/text/describe-value.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import type { LogIndex } from '../types.ts';
 import type { ServerStateChange, Invariant } from './state-change.ts';
 
 /**
@@ -17,22 +16,12 @@ export function replicaConsistency(): Invariant {
     if (machine === undefined || (before?.machine === machine && before.lastApplied === lastApplied))
       return undefined;
     const first = (machines[lastApplied] ??= { machine, node });
-    return first.machine === machine || deepEqual(first.machine, machine)
-      ? undefined
-      : describeDifference(first, node, lastApplied, machine);
+    if (first.machine === machine || deepEqual(first.machine, machine)) return undefined;
+    const formatted = [first.machine, machine].map((state) => formatValueCompactly(state, 60));
+    return first.node === node
+      ? `After applying entries 1 to ${lastApplied}, the state of ${node} was ${formatted[0]} before, but is ${formatted[1]} now.`
+      : `After applying entries 1 to ${lastApplied}, the state of ${first.node} is ${formatted[0]}, but the state of ${node} is ${formatted[1]}.`;
   }
 
   return { name: 'Identical replica states', check };
 }
-
-const describeDifference = (
-  first: { readonly machine: unknown; readonly node: NodeId },
-  node: NodeId,
-  lastApplied: LogIndex,
-  machine: unknown,
-): string => {
-  const formatted = [first.machine, machine].map((state) => formatValueCompactly(state, 60));
-  return first.node === node
-    ? `After applying entries 1 to ${lastApplied}, the state of ${node} was ${formatted[0]} before, but is ${formatted[1]} now.`
-    : `After applying entries 1 to ${lastApplied}, the state of ${first.node} is ${formatted[0]}, but the state of ${node} is ${formatted[1]}.`;
-};

@@ -1,8 +1,8 @@
 import { emptyLog, entryAt, lastIndex } from '../log.ts';
-import { formatEntry, type RaftServerView } from '../server-view.ts';
+import { formatEntry } from '../server-view.ts';
 import type { Entry, LogIndex } from '../types.ts';
 import { sameEntry, type ServerStateChange, type Invariant } from './state-change.ts';
-import type { CommitRecord, CommitHistory } from './commit-history.ts';
+import type { CommitHistory } from './commit-history.ts';
 import type { EntryHistory } from './entry-history.ts';
 
 /**
@@ -43,7 +43,9 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
       committed.add(index, { entry, commitTerm: after.currentTerm, node, at });
       return undefined;
     }
-    return sameEntry(commit.entry, entry) ? undefined : describeConflict(index, commit, node, after, entry);
+    if (sameEntry(commit.entry, entry)) return undefined;
+    const verb = index <= after.lastApplied ? 'applied' : 'is about to apply';
+    return `${node} ${verb} “${formatEntry(entry)}” of term ${entry.term} as entry ${index}, where ${commit.node} committed “${formatEntry(commit.entry)}” of term ${commit.entry.term} at ${commit.at}ms.`;
   }
 
   /** A snapshot contains no entries, only the index and term of its last one. */
@@ -55,15 +57,4 @@ export function stateMachineSafety(committed: CommitHistory, entries: EntryHisto
   }
 
   return { name: 'State Machine Safety', check };
-}
-
-function describeConflict(
-  index: LogIndex,
-  commit: CommitRecord,
-  node: string,
-  { lastApplied }: RaftServerView,
-  entry: Entry<unknown>,
-): string {
-  const verb = index <= lastApplied ? 'applied' : 'is about to apply';
-  return `${node} ${verb} “${formatEntry(entry)}” of term ${entry.term} as entry ${index}, where ${commit.node} committed “${formatEntry(commit.entry)}” of term ${commit.entry.term} at ${commit.at}ms.`;
 }
