@@ -14,29 +14,17 @@ export interface RpcCounts {
 }
 
 export function countRpcs({ events }: Trace): RpcCounts {
-  let messages = 0;
-  let entries = 0;
-  let largestBatch = 0;
-  let rejections = 0;
-  let snapshots = 0;
-  for (const event of events) {
-    if (event.kind !== 'send' || event.role !== 'message') continue;
-    const {
-      kind,
-      entries: sentEntries,
-      success,
-    } = event.message as {
-      readonly kind?: unknown;
-      readonly entries?: unknown;
-      readonly success?: unknown;
-    };
-    if (kind === 'AppendEntriesReply' && success === false) rejections += 1;
-    if (kind === 'InstallSnapshot') snapshots += 1;
-    if (kind !== 'RequestVote' && kind !== 'AppendEntries') continue;
-    messages += 1;
-    if (!Array.isArray(sentEntries)) continue;
-    entries += sentEntries.length;
-    largestBatch = Math.max(largestBatch, sentEntries.length);
-  }
-  return { messages, entries, largestBatch, rejections, snapshots };
+  const sent = events
+    .filter((event) => event.kind === 'send')
+    .filter(({ role }) => role === 'message')
+    .map(({ message }) => message as Readonly<Record<string, unknown>>);
+  const requests = sent.filter(({ kind }) => kind === 'RequestVote' || kind === 'AppendEntries');
+  const batchSizes = requests.map(({ entries }) => (Array.isArray(entries) ? entries.length : 0));
+  return {
+    messages: requests.length,
+    entries: batchSizes.reduce((sum, size) => sum + size, 0),
+    largestBatch: batchSizes.reduce((largest, size) => Math.max(largest, size), 0),
+    rejections: sent.filter(({ kind, success }) => kind === 'AppendEntriesReply' && success === false).length,
+    snapshots: sent.filter(({ kind }) => kind === 'InstallSnapshot').length,
+  };
 }
