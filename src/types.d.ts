@@ -75,12 +75,6 @@ declare module '@generated/lockstep-language/default/service.json' {
   export default service;
 }
 
-declare module 'lockstep:library' {
-  import type { DeclarationLibrary } from './grading/typecheck/language-service.ts';
-  const library: DeclarationLibrary;
-  export default library;
-}
-
 declare module '@generated/lockstep-code-languages/default/load' {
   export function loadLanguages(): void;
 }

@@ -1,11 +1,12 @@
-import library from 'lockstep:library';
-import { createInMemoryLanguageService } from './language-service.ts';
+import { createInMemoryLanguageService, type DeclarationLibrary } from './language-service.ts';
 import { handleLanguageRequest, type LanguageRequest, type LanguageWorkerMessage } from './protocol.ts';
+
+declare const TYPE_LIBRARY: DeclarationLibrary;
 
 /** The page's language worker, shared by all editors. Built by src/plugins/editor/typecheck-worker.ts. */
 const send = (message: LanguageWorkerMessage) => postMessage(message);
 
-const checker = createInMemoryLanguageService(library);
+const checker = createInMemoryLanguageService(TYPE_LIBRARY);
 // Parse and bind the libraries before the first request.
 checker.diagnose({ '/nothing.ts': '' }, '/nothing.ts');
 send({ type: 'ready' });
