@@ -72,19 +72,19 @@ export function createInMemoryLanguageService(
   library: DeclarationLibrary,
   jsDocParsingMode?: ts.JSDocParsingMode,
 ): InMemoryLanguageService {
-  const files = virtualFiles(library);
-  const service = ts.createLanguageService({ ...languageHost(library, files), jsDocParsingMode });
+  const { setFiles, ...host } = createLanguageHost(library);
+  const service = ts.createLanguageService({ ...host, jsDocParsingMode });
 
   return {
     diagnose(current, path) {
-      files.replace(current);
+      setFiles(current);
       return diagnosticsOf(service, path)
         .map((diagnostic) => toTypeProblem(diagnostic, current[path]!))
         .sort((a, b) => a.line - b.line || a.column - b.column);
     },
 
     hover(current, path, offset) {
-      files.replace(current);
+      setFiles(current);
       const info = service.getQuickInfoAtPosition(path, offset);
       if (!info) return undefined;
       const { start, length } = info.textSpan;
@@ -92,7 +92,7 @@ export function createInMemoryLanguageService(
     },
 
     complete(current, path, offset, typed) {
-      files.replace(current);
+      setFiles(current);
       const triggerCharacter = triggers.find((character) => character === typed);
       const found = service.getCompletionsAtPosition(path, offset, { triggerCharacter });
       if (!found) return undefined;
@@ -109,7 +109,7 @@ export function createInMemoryLanguageService(
     },
 
     describe(current, path, offset, label) {
-      files.replace(current);
+      setFiles(current);
       const details = service.getCompletionEntryDetails(
         path,
         offset,
@@ -123,7 +123,7 @@ export function createInMemoryLanguageService(
     },
 
     definition(current, path, offset) {
-      files.replace(current);
+      setFiles(current);
       const found = service.getDefinitionAtPosition(path, offset) ?? [];
       const own = found.find(({ fileName }) => Object.hasOwn(current, fileName));
       if (!own) return found.length > 0 ? { kind: 'library' } : undefined;
@@ -161,81 +161,59 @@ type DiagnosticAt = Pick<ts.Diagnostic, 'code' | 'messageText'> &
 
 const triggers = ['.', "'", '"', '`'] as const;
 
-interface VirtualFiles {
-  /** Replaces the files; a file whose text has changed gets a new version. */
-  replace(current: SourceFiles): void;
-  paths(): string[];
-  isOwn(path: string): boolean;
-  read(path: string): string | undefined;
-  version(path: string): string;
+interface LanguageHost extends ts.LanguageServiceHost {
+  /** Replaces the learner's files; a file whose text has changed gets a new version. */
+  setFiles(current: SourceFiles): void;
 }
 
-function virtualFiles(library: DeclarationLibrary): VirtualFiles {
+function createLanguageHost(library: DeclarationLibrary): LanguageHost {
   let own: SourceFiles = {};
   const known = new Map<string, { text: string; version: number }>();
+  const isOwn = (path: string) => Object.hasOwn(own, path);
+  const readFile = (path: string) => own[path] ?? library.files[path];
+  const fileExists = (path: string) => readFile(path) !== undefined;
+
+  /** Resolves imports like the runner, so that the checked files are those that run. */
+  function resolveOwn(specifier: string, importer: string) {
+    if (/^[./]/.test(specifier)) return resolveRelative(specifier, importer, isOwn);
+    const part = parseDependencySpecifier(specifier);
+    if (part !== undefined) return [dependencySourcePath(part)].find(isOwn);
+    const importable = specifier.startsWith('#course/') || specifier === 'vitest';
+    return importable ? library.modules[specifier] : undefined;
+  }
+
+  function resolveInLibrary(specifier: string, importer: string) {
+    if (!specifier.startsWith('.')) return library.modules[specifier];
+    return resolveRelative(specifier.replace(/(\.d)?\.[jt]s$/, '.d.ts'), importer, fileExists);
+  }
+
   return {
-    replace(current) {
+    setFiles(current) {
       own = current;
       for (const [path, text] of Object.entries(current)) {
         const before = known.get(path);
         if (before?.text !== text) known.set(path, { text, version: (before?.version ?? 0) + 1 });
       }
     },
-    paths: () => [`${LIBRARY_ROOT}globals.d.ts`, ...Object.keys(own)],
-    isOwn: (path) => Object.hasOwn(own, path),
-    read: (path) => own[path] ?? library.files[path],
-    version: (path) => String(known.get(path)?.version ?? 0),
-  };
-}
-
-function languageHost(library: DeclarationLibrary, files: VirtualFiles): ts.LanguageServiceHost {
-  const exists = (path: string) => files.read(path) !== undefined;
-  return {
     getCompilationSettings: () => learnerCompilerOptions,
     getCurrentDirectory: () => '/',
     getDefaultLibFileName: () => `${LIBRARY_ROOT}lib.es2023.d.ts`,
-    getScriptFileNames: files.paths,
-    getScriptVersion: files.version,
+    getScriptFileNames: () => [`${LIBRARY_ROOT}globals.d.ts`, ...Object.keys(own)],
+    getScriptVersion: (path) => String(known.get(path)?.version ?? 0),
     getScriptSnapshot(path) {
-      const text = files.read(path);
+      const text = readFile(path);
       return text === undefined ? undefined : ts.ScriptSnapshot.fromString(text);
     },
-    fileExists: exists,
-    readFile: files.read,
+    fileExists,
+    readFile,
     resolveModuleNameLiterals: (literals, importer) =>
       literals.map(({ text }) => {
-        const path = files.isOwn(importer)
-          ? resolveOwn(text, importer, files.isOwn, library)
-          : resolveInLibrary(text, importer, exists, library);
+        const path = isOwn(importer) ? resolveOwn(text, importer) : resolveInLibrary(text, importer);
         if (path === undefined) return { resolvedModule: undefined };
         const extension = path.endsWith('.d.ts') ? ts.Extension.Dts : ts.Extension.Ts;
         return { resolvedModule: { resolvedFileName: path, extension, isExternalLibraryImport: false } };
       }),
   };
-}
-
-/** Resolves imports like the runner, so that the checked files are those that run. */
-function resolveOwn(
-  specifier: string,
-  importer: string,
-  has: (path: string) => boolean,
-  library: DeclarationLibrary,
-) {
-  if (/^[./]/.test(specifier)) return resolveRelative(specifier, importer, has);
-  const part = parseDependencySpecifier(specifier);
-  if (part !== undefined) return [dependencySourcePath(part)].find(has);
-  const importable = specifier.startsWith('#course/') || specifier === 'vitest';
-  return importable ? library.modules[specifier] : undefined;
-}
-
-function resolveInLibrary(
-  specifier: string,
-  importer: string,
-  has: (path: string) => boolean,
-  library: DeclarationLibrary,
-) {
-  if (!specifier.startsWith('.')) return library.modules[specifier];
-  return resolveRelative(specifier.replace(/(\.d)?\.[jt]s$/, '.d.ts'), importer, has);
 }
 
 function toTypeProblem(
