@@ -17,7 +17,6 @@ import {
   chooseDependencySources,
   unsolvedReason,
   withReferenceFallbacks,
-  type DependencyCandidates,
   type ResolvedDependencies,
 } from '../verdict/reference-fallback.ts';
 import { dependencySourcesByPath, type DependencySources } from '../verdict/exercise-dependencies.ts';
@@ -26,7 +25,7 @@ import { verdictFromTests, type ExerciseId, type Failure, type Verdict } from '.
 import { compileSuite } from '../sandbox/compile-job.ts';
 import type { CompiledSuite } from '../sandbox/runner-types.ts';
 import { readSuite } from './read-suite.ts';
-import { createVerdictStore, type GradingInputs } from './verdict-cache.ts';
+import { cacheVerdict, readCachedVerdict, verdictCacheKey, type GradingInputs } from './verdict-cache.ts';
 import { openWorkerPool, type WorkerPool } from '../sandbox/process/worker-pool.ts';
 
 /** A solution to grade, given as a file or as source code. */
@@ -77,7 +76,6 @@ export async function gradeSubmissions(
   { fresh = 'LOCKSTEP_FRESH' in process.env, reuse = false, onStart }: GradeOptions = {},
 ): Promise<GradedSubmission[]> {
   checkVitestVersion();
-  const store = createVerdictStore();
   const suites = new Map<ExerciseId, CompiledSuite>();
   /** By cache key, because a solution can also be a dependency of others. */
   const running = new Map<string, Promise<Verdict>>();
@@ -85,13 +83,12 @@ export async function gradeSubmissions(
     submission: Submission,
     onStart?: (submission: Submission) => void,
   ): Promise<Verdict> => {
-    if ('path' in submission && !existsSync(submission.path))
-      return verdictFromTests(submission.exercise, [], missingFile(submission.exercise));
-    if ('path' in submission && isUtf16File(submission.path))
-      return verdictFromTests(submission.exercise, [], wrongEncoding);
+    const message = 'path' in submission && fileProblem(submission.exercise, submission.path);
+    if (message)
+      return verdictFromTests(submission.exercise, [], { kind: 'does-not-compile', name: 'Error', message });
     const { request, fallbacks } = await requestFor(submission, course, grade);
-    const key = store.keyOf(request);
-    const cached = fresh || running.has(key) ? undefined : store.read(key);
+    const key = verdictCacheKey(request);
+    const cached = fresh || running.has(key) ? undefined : readCachedVerdict(key);
     if (cached) return withReferenceFallbacks(cached, fallbacks);
     onStart?.(submission);
     const run = running.get(key) ?? gradeUncached(request, key);
@@ -103,7 +100,7 @@ export async function gradeSubmissions(
     const suite = suites.get(exercise) ?? compileSuite(exercise, suiteFiles, imports);
     suites.set(exercise, suite);
     const verdict = await gradeInSandbox(request, suite, await workersFor(reuse));
-    store.write(key, verdict);
+    cacheVerdict(key, verdict);
     return verdict;
   };
   const graded: GradedSubmission[] = [];
@@ -135,10 +132,17 @@ async function requestFor(
 ): Promise<{ readonly request: GradingInputs; readonly fallbacks: ResolvedDependencies['fallbacks'] }> {
   const { exercise, seed, isFull, checkTypes = true } = submission;
   const text = 'path' in submission ? readOrEmpty(submission.path) : submission.text;
-  const own =
-    ('dependencies' in submission && submission.dependencies) || readDependencies(submission, course);
+  const own = readDependencies(submission, course);
   const { dependencies, fallbacks } = readExerciseMetadata(exercise, course).fallsBackToReference
-    ? await chooseDependencySources(text, candidatesFor(exercise, own, course, grade))
+    ? await chooseDependencySources(text, {
+        own,
+        stubs: readDependencySources(exercise, course, readStub),
+        references: readDependencySources(exercise, course),
+        async findProblem(dependency, text) {
+          const dependencies = readDependencySources(dependency, course, (each) => own[each] ?? '');
+          return unsolvedReason(await grade({ exercise: dependency, text, dependencies }));
+        },
+      })
     : { dependencies: own, fallbacks: [] };
   const request: GradingInputs = {
     exercise,
@@ -153,43 +157,18 @@ async function requestFor(
   return { request, fallbacks };
 }
 
-function candidatesFor(
-  exercise: ExerciseId,
-  own: DependencySources,
-  course: string,
-  grade: (submission: Submission) => Promise<Verdict>,
-): DependencyCandidates {
-  return {
-    own,
-    stubs: readDependencySources(exercise, course, readStub),
-    references: readDependencySources(exercise, course),
-    findProblem: async (dependency, text) =>
-      unsolvedReason(
-        await grade({
-          exercise: dependency,
-          text,
-          dependencies: readDependencySources(dependency, course, (each) => own[each] ?? ''),
-        }),
-      ),
-  };
-}
-
 function readDependencies(submission: Submission, course: string): DependencySources {
+  if ('dependencies' in submission && submission.dependencies) return submission.dependencies;
   const folder = ('dependenciesIn' in submission && submission.dependenciesIn) || `${course}/exercises`;
   return readDependencySources(submission.exercise, course, (id) => readOrEmpty(`${folder}/${id}.ts`));
 }
 
-const missingFile = (exercise: ExerciseId): Failure => ({
-  kind: 'does-not-compile',
-  name: 'Error',
-  message: `This file does not exist. To restore the starter code, run npm run reset -- ${exercise}`,
-});
-
-const wrongEncoding: Failure = {
-  kind: 'does-not-compile',
-  name: 'Error',
-  message: notUtf8Message('This file'),
-};
+/** Why a solution's file can't be graded at all. */
+function fileProblem(exercise: ExerciseId, path: string): string | undefined {
+  if (!existsSync(path))
+    return `This file does not exist. To restore the starter code, run npm run reset -- ${exercise}`;
+  return isUtf16File(path) ? notUtf8Message('This file') : undefined;
+}
 
 /** A missing dependency counts as an empty file. */
 const readOrEmpty = (path: string): string => (existsSync(path) ? readText(path) : '');

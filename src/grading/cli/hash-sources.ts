@@ -14,9 +14,10 @@ import { readText } from '../../lib/node/read-text.ts';
 export function hashSources(sources: readonly string[]): string {
   const hash = createHash('sha256');
   const add = (text: string) => hash.update(String(text.length)).update('\0').update(text);
-  for (const path of [
-    ...withTransitiveImports(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source))),
-  ].sort()) {
+  const paths = new Set(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source)));
+  // The loop also visits what it adds: all transitive imports, except packages and the learner's solutions.
+  for (const path of paths) for (const imported of analyzeFile(path).imports) paths.add(imported);
+  for (const path of [...paths].sort()) {
     add(path);
     add(digestOf(path));
   }
@@ -31,18 +32,6 @@ const filesIn = (path: string): readonly string[] =>
         .filter((file) => statSync(`${repoRoot}/${file}`).isFile())
     : [path];
 
-/** These files and their transitive imports, except packages and the learner's solutions. */
-function withTransitiveImports(paths: readonly string[]): Set<string> {
-  const found = new Set<string>();
-  const open = [...paths];
-  for (let path = open.pop(); path !== undefined; path = open.pop()) {
-    if (found.has(path)) continue;
-    found.add(path);
-    open.push(...importsIn(path));
-  }
-  return found;
-}
-
 const fileCache = new Map<string, { readonly digest: string; readonly imports: readonly string[] }>();
 
 function analyzeFile(path: string) {
@@ -56,7 +45,6 @@ function analyzeFile(path: string) {
 }
 
 const digestOf = (path: string) => analyzeFile(path).digest;
-const importsIn = (path: string) => analyzeFile(path).imports;
 
 const importPattern =
   /^(?:import|export)\s(?:[^;'"]*?\sfrom\s)?\s*['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]/gm;

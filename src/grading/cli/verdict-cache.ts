@@ -28,37 +28,26 @@ const folder = `${repoRoot}/.lockstep/verdicts`;
 /** Several times the number of the course's own solutions, variants and buggy solutions. */
 const maxEntries = 5_000;
 
-export interface VerdictStore {
-  keyOf(request: GradingInputs): string;
-  read(key: string): Verdict | undefined;
-  write(key: string, verdict: Verdict): void;
-}
-
 const grader = ['src/grading/cli/grade.ts', 'src/grading/sandbox/worker/sandbox.entry.ts'];
 
-export function createVerdictStore(): VerdictStore {
-  const fingerprints = new Map<string, string>();
-  const codeOf = (modules: readonly string[]) => {
-    const key = modules.join();
-    return fingerprints.get(key) ?? fingerprints.set(key, hashSources([...grader, ...modules])).get(key)!;
-  };
-  return {
-    keyOf(request) {
-      const texts = [request.suite.suite, request.solution, ...Object.values(request.dependencies)];
-      return createHash('sha256')
-        .update(codeOf(courseModulesIn(texts.join('\n'))))
-        .update(JSON.stringify(request))
-        .digest('hex')
-        .slice(0, 32);
-    },
-    read(key) {
-      const text = readCached(`${folder}/${key}.json`);
-      return text === undefined ? undefined : (JSON.parse(text) as Verdict);
-    },
-    write(key, verdict) {
-      if (isVerdictReproducible(verdict)) writeCached(`${folder}/${key}.json`, JSON.stringify(verdict));
-    },
-  };
+/** Hashes of the grader, by the course modules that they include. */
+const codeHashes = new Map<string, string>();
+
+export function verdictCacheKey(request: GradingInputs): string {
+  const texts = [request.suite.suite, request.solution, ...Object.values(request.dependencies)];
+  const modules = courseModulesIn(texts.join('\n'));
+  const codeHash = codeHashes.get(modules.join()) ?? hashSources([...grader, ...modules]);
+  codeHashes.set(modules.join(), codeHash);
+  return createHash('sha256').update(codeHash).update(JSON.stringify(request)).digest('hex').slice(0, 32);
+}
+
+export function readCachedVerdict(key: string): Verdict | undefined {
+  const text = readCached(`${folder}/${key}.json`);
+  return text === undefined ? undefined : (JSON.parse(text) as Verdict);
+}
+
+export function cacheVerdict(key: string, verdict: Verdict): void {
+  if (isVerdictReproducible(verdict)) writeCached(`${folder}/${key}.json`, JSON.stringify(verdict));
 }
 
 /** Deletes the oldest cached verdicts if there are too many. */
