@@ -1,9 +1,11 @@
 import { dirname, relative } from 'node:path';
-import type { Code, Parent } from 'mdast';
+import type { Code } from 'mdast';
+import type { Parent } from 'unist';
 import { visit } from 'unist-util-visit';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { slugify } from '../../lib/text/slugify.ts';
 import { hashMermaidSource, parseMermaidTitleAndAlt, readRenderedSvg } from './mermaid-diagrams.ts';
+import { jsxElement } from '../markdown/jsx-nodes.ts';
 
 /**
  * Puts a Mermaid code block that has a title or alt text in a `<Figure>`. If it's one of ours with a current SVG, that
@@ -19,16 +21,8 @@ export default function remarkMermaid() {
         `${relative(repoRoot, dirname(file.path))}/figures/${slugify(title)}.svg`,
         hashMermaidSource(node.value),
       );
-      parent.children[index] = {
-        type: 'mdxJsxFlowElement',
-        name: 'Figure',
-        attributes: Object.entries({ title, alt, ...(svg && { svg }) }).map(([name, value]) => ({
-          type: 'mdxJsxAttribute',
-          name,
-          value,
-        })),
-        children: svg ? [] : [node],
-      } as unknown as Code;
+      const props = { title, alt, ...(svg && { svg }) };
+      parent.children[index] = jsxElement('Flow', 'Figure', props, svg ? [] : [node]);
     });
   };
 }

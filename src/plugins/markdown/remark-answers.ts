@@ -1,19 +1,11 @@
 import { parse, type AnyNode } from 'acorn';
 import { transform } from 'sucrase';
-import type { Node, Parent } from 'unist';
+import type { Parent } from 'unist';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
 import { figureFile } from '../figures/figure-files.ts';
 import { ownComponents } from './own-components.ts';
-
-interface Element extends Parent {
-  readonly name?: string | null;
-  readonly attributes?: { readonly type?: string; readonly name?: string; readonly value?: unknown }[];
-}
-
-interface MdxFile {
-  fail(message: string, node: Node): never;
-}
+import { addAttribute, attributeValue, jsxElement, type JsxElement, type MdxFile } from './jsx-nodes.ts';
 
 const figureTags: readonly unknown[] = ['ScenarioFigure', 'Figure', 'LiveExample', 'LogGrid'];
 
@@ -28,23 +20,23 @@ export default function remarkAnswers() {
   return (tree: Parent, file: MdxFile) => {
     let predictionId: unknown;
     const own = ownComponents(tree);
-    for (const [index, node] of (tree.children as Element[]).entries()) {
+    for (const [index, node] of (tree.children as JsxElement[]).entries()) {
       if (own.includes(node.name)) continue;
-      if (node.name === 'Predict') predictionId = attribute(node, 'id');
+      if (node.name === 'Predict') predictionId = attributeValue(node, 'id');
       if (node.name === 'Demo') {
-        const path = figureFile('demo', String(attribute(node, 'name')));
+        const path = figureFile('demo', String(attributeValue(node, 'name')));
         predictionId = predictionIdOf(readText(`${repoRoot}/${path}`), path);
       }
-      if (node.name === 'Answer' && attribute(node, 'answers') === undefined) {
+      if (node.name === 'Answer' && attributeValue(node, 'answers') === undefined) {
         if (predictionId === undefined)
           file.fail(
             '<Answer> needs a <Predict>, or a <Demo> that asks a question, before it. Remove the tag, or add the question.',
             node,
           );
-        node.attributes!.push({ type: 'mdxJsxAttribute', name: 'answers', value: predictionId });
+        addAttribute(node, 'answers', predictionId);
       }
       if (node.name !== 'Predict') continue;
-      const after = tree.children.slice(index + 1) as Element[];
+      const after = tree.children.slice(index + 1) as JsxElement[];
       const end = after.findIndex(({ type, name }) => type === 'heading' || taskTags.includes(name));
       const text = end < 0 ? after : after.slice(0, end);
       const answer =
@@ -60,9 +52,6 @@ export default function remarkAnswers() {
     }
   };
 }
-
-const attribute = ({ attributes }: Element, name: string) =>
-  attributes?.find((each) => each.name === name)?.value;
 
 /** The ID under which a demo stores the reader's choice. Read from its source, because Docusaurus can't load a demo. */
 export function predictionIdOf(source: string, path: string): string | undefined {
@@ -86,15 +75,8 @@ export function predictionIdOf(source: string, path: string): string | undefined
   return id?.type === 'Literal' ? String(id.value) : property(demo, 'choice') && 'fork';
 }
 
-function hideUntilAnswered(tree: Parent, answer: Element, id: unknown): void {
-  const answers = { type: 'mdxJsxAttribute', name: 'answers', value: id };
+function hideUntilAnswered(tree: Parent, answer: JsxElement, id: unknown): void {
   // A live example hides only its output.
-  if (answer.name === 'LiveExample') answer.attributes!.push(answers);
-  else
-    tree.children[tree.children.indexOf(answer)] = {
-      type: 'mdxJsxFlowElement',
-      name: 'Answer',
-      attributes: [answers],
-      children: [answer],
-    } as Element;
+  if (answer.name === 'LiveExample') addAttribute(answer, 'answers', id);
+  else tree.children[tree.children.indexOf(answer)] = jsxElement('Flow', 'Answer', { answers: id }, [answer]);
 }

@@ -23,16 +23,7 @@ import { readClusterLabPreset } from '../figures/cluster-lab-presets.ts';
 import { describedSystems } from '../../systems/described-systems.ts';
 import { formatConsoleOutput } from '../../grading/sandbox/format-console-output.ts';
 import { ownComponents } from './own-components.ts';
-
-interface Element extends Parent {
-  name: string | null;
-  attributes: { type: string; name: string; value: unknown }[];
-}
-
-interface MdxFile {
-  readonly path: string;
-  fail(message: string, node: Node): never;
-}
+import { addAttribute, attributeValue, jsxElement, type JsxElement, type MdxFile } from './jsx-nodes.ts';
 
 /**
  * Inlines the files that a lesson refers to, so that they're in the static HTML: the sources and expected
@@ -50,19 +41,16 @@ export default function remarkLessonFiles() {
     let { task } = pageFields(page, repoRoot);
     const own = ownComponents(tree as Parent);
     function inline(node: Node): void {
-      const element = node as Element;
+      const element = node as JsxElement;
       if (own.includes(element.name)) return;
-      const valueOf = (name: string) =>
-        element.attributes.find((attribute) => attribute.name === name)?.value;
+      const valueOf = (name: string) => attributeValue(element, name);
       const read = (name: string) => {
         const value = valueOf(name);
         return typeof value === 'string' && value !== ''
           ? value
           : file.fail(`<${element.name}> needs ${name}="…".`, node);
       };
-      const setAttribute = (name: string, value: string) =>
-        void element.attributes.push({ type: 'mdxJsxAttribute', name, value });
-      const setSource = (source: object) => setAttribute('source', JSON.stringify(source));
+      const setSource = (source: object) => addAttribute(element, 'source', JSON.stringify(source));
       const fail = (message: string) => file.fail(message, node);
       if (element.name === 'LiveExample') {
         const title = read('title');
@@ -104,7 +92,7 @@ export default function remarkLessonFiles() {
         titles.add(title);
         if (typeof valueOf('from') === 'string' && Number.isNaN(Number(read('from'))))
           fail(`from="${read('from')}" isn't a time. Write a number of milliseconds, such as from="400".`);
-        setAttribute('source', readScenarioText(read('scenario'), fail));
+        addAttribute(element, 'source', readScenarioText(read('scenario'), fail));
       }
       for (const [tag, kind] of Object.entries(figureKindByTag)) {
         if (element.name !== tag) continue;
@@ -116,7 +104,7 @@ export default function remarkLessonFiles() {
         }
       }
       if (element.name === 'ClusterLab')
-        setAttribute('about', JSON.stringify(describePreset(read('preset'), fail)));
+        addAttribute(element, 'about', JSON.stringify(describePreset(read('preset'), fail)));
       if (element.name === 'Exercise') {
         const card = readCheckedCard(read('id'), fail);
         exercises.push({ id: read('id'), ...card });
@@ -203,12 +191,6 @@ type TimedExercise = { id: string; minutes: number; duration?: string };
 
 /** The line at the top of a lesson, with its number and estimated times. CSS shows the active path's version. */
 function lessonByline(page: string, exercises: readonly TimedExercise[]): Node {
-  const element = (name: string, attribute: string, children: readonly object[]) => ({
-    type: name === 'p' ? 'mdxJsxFlowElement' : 'mdxJsxTextElement',
-    name,
-    attributes: [{ type: 'mdxJsxAttribute', name: attribute, value: '' }],
-    children,
-  });
   const text = (value: string) => ({ type: 'text', value });
   const timeFor = (counted: typeof exercises, noun: string) =>
     counted.length === 0
@@ -218,12 +200,12 @@ function lessonByline(page: string, exercises: readonly TimedExercise[]): Node {
   const inCore = isOptionalPage(pageUrl(page, repoRoot))
     ? `${timeFor(exercises, 'exercise')} · Optional`
     : timeFor(required, required.length < exercises.length ? 'required exercise' : 'exercise');
-  return element('p', 'data-about', [
+  return jsxElement('Flow', 'p', { 'data-about': '' }, [
     text(`${`Lesson ${sectionNumberOf(page)}`.trim()} · About ${minutesOfLesson(page)} minutes`),
-    element('span', 'data-not-core', [
+    jsxElement('Text', 'span', { 'data-not-core': '' }, [
       text(pageFields(page, repoRoot).optional ? inCore : timeFor(exercises, 'exercise')),
     ]),
-    element('span', 'data-core-only', [text(inCore)]),
+    jsxElement('Text', 'span', { 'data-core-only': '' }, [text(inCore)]),
   ]);
 }
 

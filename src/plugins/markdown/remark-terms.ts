@@ -11,6 +11,7 @@ import {
   type TermOccurrence,
 } from './glossary.ts';
 import { ownComponents } from './own-components.ts';
+import { jsxElement } from './jsx-nodes.ts';
 
 interface Options {
   readonly terms: readonly Term[];
@@ -85,21 +86,10 @@ function mark({ text, parent, word, index, term }: TermLocation, lesson: string)
   const before = /[([“]*$/.exec(head)![0];
   const after = /^(?:['’]s\b)?[.,:;?!)\]”]*/.exec(tail)![0];
   const rest: Text = { type: 'text', value: tail.slice(after.length) };
-  const marked = {
-    type: 'mdxJsxTextElement',
-    name: 'Term',
-    attributes: Object.entries({ before, word, after }).map(([name, value]) => ({
-      type: 'mdxJsxAttribute',
-      name,
-      value,
-    })),
-    children: [
-      ...withCode(`${term.meaning} `),
-      { type: 'link', url: `/${term.lesson}/`, children: [{ type: 'text', value: lesson }] },
-    ],
-  };
+  const link = { type: 'link', url: `/${term.lesson}/`, children: [{ type: 'text', value: lesson }] };
+  const marked = jsxElement('Text', 'Term', { before, word, after }, [...withCode(`${term.meaning} `), link]);
   text.value = head.slice(0, index - before.length);
-  parent.children.splice(parent.children.indexOf(text) + 1, 0, marked as Node, rest);
+  parent.children.splice(parent.children.indexOf(text) + 1, 0, marked, rest);
 }
 
 const withCode = (markdown: string): PhrasingContent[] =>

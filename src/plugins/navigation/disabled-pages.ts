@@ -13,6 +13,7 @@ import { readText } from '../../lib/node/read-text.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { scanTags } from '../../lib/text/scan-tags.ts';
 import { labPath } from '../../systems/raft/lab-link.ts';
+import type { JsxElement } from '../markdown/jsx-nodes.ts';
 
 const hasFinalReview = coreReviewCards.length > 0;
 
@@ -68,11 +69,6 @@ export const omitDisabledLines = (mdx: string, isMissing = isDisabledPart): stri
       /^(.*) \{\/\* needs: ([\w:/-]+) \*\/\}(.*\n?)/gm,
       (_, before: string, needed: string, after: string) => (isMissing(needed) ? '' : before + after),
     );
-
-interface JsxElement extends Parent {
-  readonly name: string | null;
-  readonly attributes: readonly { readonly name?: string; readonly value: unknown }[];
-}
 
 /**
  * Replaces each link to a disabled page with its text. Only a page that exists counts as disabled, so a broken link
