@@ -1,5 +1,8 @@
 import type { CatalogueExercise } from '../../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../../grading/verdict/verdict.ts';
+import { describeFsError } from '../../../lib/node/fs-error.ts';
+import { isExerciseFileEdited, resetExercise } from '../reset-exercise.ts';
+import { loadRevealedHints } from '../revealed-hints.ts';
 import {
   exercisesMatchingFilter,
   nextUnsolvedExercise,
@@ -8,53 +11,44 @@ import {
   type WatchState,
 } from './watch-state.ts';
 
-/** The operations that need the disk or the process. */
-export interface WatchActions {
-  open(exercise: CatalogueExercise): void;
-  revealHint(): void;
-  isEdited(id: ExerciseId): boolean;
-  reset(id: ExerciseId): void;
-  quit(): void;
-}
-
 /** Applies one key press to the state. */
-export function handleKey(state: WatchState, key: string, actions: WatchActions): void {
+export function handleKey(state: WatchState, key: string): void {
   const { list, pendingReset } = state;
   state.notice = undefined;
-  if (pendingReset) handleResetKey(state, pendingReset, key, actions);
-  else if (list) handleListKey(state, list, key, actions);
-  else handleExerciseKey(state, key, actions);
+  if (pendingReset) handleResetKey(state, pendingReset, key);
+  else if (list) handleListKey(state, list, key);
+  else handleExerciseKey(state, key);
 }
 
 /** Pasted text is never a command. It can only go into the search. */
-export function handlePaste(state: WatchState, text: string, actions: WatchActions): void {
-  if (state.list?.isTyping) for (const character of text) handleKey(state, character, actions);
+export function handlePaste(state: WatchState, text: string): void {
+  if (state.list?.isTyping) for (const character of text) handleKey(state, character);
 }
 
 /**
  * Learners type into this window by mistake, so ordinary text must not confirm a reset. With `y` and Enter, a line
  * that ends in “every” would. That's also why the reply isn't trimmed or lowercased: “or yes”, `answerYes`.
  */
-function handleResetKey(state: WatchState, pending: PendingReset, key: string, actions: WatchActions): void {
+function handleResetKey(state: WatchState, pending: PendingReset, key: string): void {
   if (key.length === 1) pending.reply += key;
   else if (key === 'backspace') pending.reply = pending.reply.slice(0, -1);
   else {
     state.pendingReset = undefined;
-    if (isEnter(key) && pending.reply === 'yes') actions.reset(pending.exercise);
+    if (isEnter(key) && pending.reply === 'yes') reset(state, pending.exercise);
     else state.notice = 'Nothing was changed.';
   }
 }
 
 const isEnter = (key: string) => key === 'return' || key === 'enter';
 
-function handleExerciseKey(state: WatchState, key: string, actions: WatchActions): void {
+function handleExerciseKey(state: WatchState, key: string): void {
   state.scroll += distanceOf(key, state.pageSize);
   switch (key.toLowerCase()) {
     case 'h':
-      return actions.revealHint();
+      return revealHint(state);
     case 'n': {
       const next = nextUnsolvedExercise(state, state.current);
-      if (next) return actions.open(next);
+      if (next) return openExercise(state, next);
       state.notice = state.solved.has(state.current.id)
         ? 'There are no unsolved exercises left.'
         : 'This is the only unsolved exercise left.';
@@ -69,15 +63,15 @@ function handleExerciseKey(state: WatchState, key: string, actions: WatchActions
       };
       return;
     case 'r':
-      return requestReset(state, state.current.id, actions);
+      return requestReset(state, state.current.id);
     case 'q':
-      return actions.quit();
+      return process.exit(0);
   }
 }
 
 const nextFilter = { all: 'unsolved', unsolved: 'solved', solved: 'all' } as const;
 
-function handleListKey(state: WatchState, list: ExerciseListState, key: string, actions: WatchActions): void {
+function handleListKey(state: WatchState, list: ExerciseListState, key: string): void {
   const selected = exercisesMatchingFilter(state, list)[list.cursor];
   /** Changes which exercises are listed, and keeps the cursor on the same one if it's still there. */
   const narrow = (change: Partial<ExerciseListState>) => {
@@ -88,7 +82,7 @@ function handleListKey(state: WatchState, list: ExerciseListState, key: string, 
   if (isEnter(key)) {
     if (!selected) return;
     state.list = undefined;
-    return actions.open(selected);
+    return openExercise(state, selected);
   }
   if (list.isTyping) {
     if (key === 'escape') return narrow({ search: '', isTyping: false });
@@ -102,7 +96,7 @@ function handleListKey(state: WatchState, list: ExerciseListState, key: string, 
     case 'f':
       return narrow({ filter: nextFilter[list.filter] });
     case 'r':
-      return selected && requestReset(state, selected.id, actions);
+      return selected && requestReset(state, selected.id);
     case 'escape':
     case 'l':
     case 'q':
@@ -110,10 +104,43 @@ function handleListKey(state: WatchState, list: ExerciseListState, key: string, 
   }
 }
 
-function requestReset(state: WatchState, id: ExerciseId, actions: WatchActions): void {
-  if (actions.isEdited(id)) state.pendingReset = { exercise: id, reply: '' };
+function requestReset(state: WatchState, id: ExerciseId): void {
+  if (isExerciseFileEdited(id, state.root)) state.pendingReset = { exercise: id, reply: '' };
   // There's no code to lose: the file is the starter code already, or it's missing.
-  else actions.reset(id);
+  else reset(state, id);
+}
+
+function reset(state: WatchState, id: ExerciseId): void {
+  try {
+    // The file watcher notices the change and regrades the exercise.
+    const result = resetExercise(id, state.root);
+    if (result.kind === 'replaced') {
+      state.backups.push(result.backup);
+      if (result.wasSolved) state.notice = `${id} is no longer solved.`;
+    } else state.notice = `${id} ${result.kind === 'created' ? 'now' : 'already'} contains the starter code.`;
+  } catch (error) {
+    const problem = describeFsError(error);
+    if (problem === undefined) throw error;
+    state.notice = `${problem} Your code wasn’t changed.`;
+  }
+}
+
+export function openExercise(state: WatchState, exercise: CatalogueExercise): void {
+  state.current = exercise;
+  state.help = loadRevealedHints(state.root, state.verdicts.get(exercise.id)!, exercise.hints);
+  state.scroll = 0;
+}
+
+function revealHint(state: WatchState): void {
+  const verdict = state.verdicts.get(state.current.id)!;
+  if (verdict.outcome === 'solved' && verdict.passed === verdict.total && !verdict.interruption) {
+    state.notice = 'All tests pass, so there’s no hint to show.';
+    return;
+  }
+  state.help = loadRevealedHints(state.root, verdict, state.current.hints, true);
+  state.notice = state.help.unavailableReason;
+  // Hints are at the end of the details.
+  if (state.help.hints?.length) state.scroll = Infinity;
 }
 
 /** How many lines a key moves down. Negative for up, and 0 for a key that doesn't move. */

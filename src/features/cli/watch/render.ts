@@ -22,7 +22,6 @@ import {
 } from './watch-state.ts';
 
 export interface WatchRenderOptions {
-  readonly root: string;
   readonly paint: TerminalStyle;
   /** The commands that a scenario file can contain, listed for exercises that are scenarios. */
   readonly scenarioCommands: readonly (readonly [example: string, meaning: string])[];
@@ -101,18 +100,18 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
   };
   const isSolved = verdict.outcome === 'solved' && !verdict.interruption;
   const sections = [
-    isSolved ? solvedMessage(state, options.root) : [],
+    isSolved ? solvedMessage(state) : [],
     verdict.outcome !== 'solved' && state.solved.has(current.id)
       ? [colors.dim('It stays solved unless it fails in npm test.')]
       : [],
-    isSolved ? formatReward(verdict, options.root) : [],
+    isSolved ? formatReward(verdict, state.root) : [],
     verdict.outcome === 'not-started'
       ? [current.summary, '', 'Open the file in your editor. It’s graded each time you save.']
       : [],
     formatFirstProblem(verdict, paint, columns),
     current.lesson && !isSolved
       ? [
-          ...(state.path === 'core' ? formatLessonsToReadFirst(current.id, options.root) : []),
+          ...(state.path === 'core' ? formatLessonsToReadFirst(current.id, state.root) : []),
           `Lesson: ${current.lesson}`,
         ].map(colors.dim)
       : [],
@@ -133,7 +132,7 @@ function exerciseDetails(state: WatchState, columns: number, options: WatchRende
     .flatMap((lines, index) => (index ? ['', ...lines] : lines));
 }
 
-function solvedMessage(state: WatchState, root: string): string[] {
+function solvedMessage(state: WatchState): string[] {
   const next = nextUnsolvedExercise(state, state.current);
   if (next)
     return [
@@ -147,7 +146,8 @@ function solvedMessage(state: WatchState, root: string): string[] {
       : state.path === 'core'
         ? `That’s every core exercise. ${finalReviewStep()}`
         : 'Course complete. Well done!';
-  const lessons = state.path === 'core' && solved === total ? formatLessonsToReadFirst(undefined, root) : [];
+  const lessons =
+    state.path === 'core' && solved === total ? formatLessonsToReadFirst(undefined, state.root) : [];
   return [`${colors.green('Solved!')} ${rest}`, ...lessons];
 }
 

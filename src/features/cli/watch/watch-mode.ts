@@ -6,19 +6,16 @@ import {
   type CatalogueExercise,
 } from '../../../catalogue/catalogue.ts';
 import type { ExerciseId, Verdict } from '../../../grading/verdict/verdict.ts';
-import { describeFsError } from '../../../lib/node/fs-error.ts';
-import { loadRevealedHints } from '../revealed-hints.ts';
-import { isExerciseFileEdited, resetExercise } from '../reset-exercise.ts';
+import { isExerciseFileEdited } from '../reset-exercise.ts';
 import { openFullScreen } from './full-screen.ts';
-import { handleKey, handlePaste, type WatchActions } from './handle-key.ts';
+import { handleKey, handlePaste, openExercise } from './handle-key.ts';
 import { backupNotice, renderWatchScreen, type WatchRenderOptions } from './render.ts';
 import { nextUnsolvedExercise, type WatchState } from './watch-state.ts';
 
 export interface WatchModeOptions
-  extends WatchRenderOptions, Pick<WatchState, 'exercises' | 'path' | 'solved'> {
+  extends WatchRenderOptions, Pick<WatchState, 'root' | 'exercises' | 'path' | 'counted' | 'solved'> {
   /** Exercises outside the path, which are shown only when the learner saves one. */
   readonly optional: readonly CatalogueExercise[];
-  readonly counted: WatchState['counted'];
   /** The initial verdict of every exercise in the course. */
   readonly verdicts: readonly Verdict[];
   grade(
@@ -33,6 +30,7 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
   const { root, exercises, optional, path, counted, solved } = options;
   const verdicts = new Map(options.verdicts.map((verdict) => [verdict.exercise, verdict]));
   const state: WatchState = {
+    root,
     exercises,
     verdicts,
     solved,
@@ -45,12 +43,11 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
     pageSize: 1,
     isGrading: false,
   };
-  const actions = createActions(state, root);
-  actions.open(state.current);
+  openExercise(state, state.current);
   const draw = openFullScreen({
     render: (size) => renderWatchScreen(state, size, options),
-    onKey: (key) => handleKey(state, key, actions),
-    onPaste: (text) => handlePaste(state, text, actions),
+    onKey: (key) => handleKey(state, key),
+    onPaste: (text) => handlePaste(state, text),
     onWarning: () => (state.notice = 'There’s a warning. Quit to read it.'),
   });
   // The screen disappears on exit, and its notice with it.
@@ -75,7 +72,7 @@ export async function runWatchMode(options: WatchModeOptions): Promise<never> {
     const followed = [...exercises, ...optional].find(
       ({ id }) => saved.includes(id) && isExerciseFileEdited(id, root),
     );
-    actions.open(stays ? state.current : (followed ?? before));
+    openExercise(state, stays ? state.current : (followed ?? before));
     draw();
   }
 }
@@ -87,44 +84,4 @@ function startingExercise(state: Pick<WatchState, 'exercises' | 'solved'>, root:
     .filter(({ id }) => isExerciseFileEdited(id, root))
     .toSorted((a, b) => modifiedAt(b) - modifiedAt(a));
   return state.solved.has(latest.id) ? (nextUnsolvedExercise(state, latest) ?? latest) : latest;
-}
-
-function createActions(state: WatchState, root: string): WatchActions {
-  const currentHints = (revealNext: boolean) =>
-    loadRevealedHints(root, state.verdicts.get(state.current.id)!, state.current.hints, revealNext);
-  return {
-    open(exercise) {
-      state.current = exercise;
-      state.help = currentHints(false);
-      state.scroll = 0;
-    },
-    revealHint() {
-      const { outcome, passed, total, interruption } = state.verdicts.get(state.current.id)!;
-      if (outcome === 'solved' && passed === total && !interruption) {
-        state.notice = 'All tests pass, so there’s no hint to show.';
-        return;
-      }
-      state.help = currentHints(true);
-      state.notice = state.help.unavailableReason;
-      // Hints are at the end of the details.
-      if (state.help.hints?.length) state.scroll = Infinity;
-    },
-    isEdited: (id) => isExerciseFileEdited(id, root),
-    reset(id) {
-      try {
-        // The file watcher notices the change and regrades the exercise.
-        const result = resetExercise(id, root);
-        if (result.kind === 'replaced') {
-          state.backups.push(result.backup);
-          if (result.wasSolved) state.notice = `${id} is no longer solved.`;
-        } else
-          state.notice = `${id} ${result.kind === 'created' ? 'now' : 'already'} contains the starter code.`;
-      } catch (error) {
-        const problem = describeFsError(error);
-        if (problem === undefined) throw error;
-        state.notice = `${problem} Your code wasn’t changed.`;
-      }
-    },
-    quit: () => process.exit(0),
-  };
 }

@@ -5,6 +5,7 @@ import { nextUnsolved, type PathName } from '../../course/course-path.ts';
 
 /** Everything that watch mode shows. It's updated in place, and the screen is redrawn after each change. */
 export interface WatchState {
+  readonly root: string;
   /** The exercises that the learner can open, in course order. */
   readonly exercises: readonly CatalogueExercise[];
   /** The latest verdict of every exercise in the course. */
