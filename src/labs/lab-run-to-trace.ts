@@ -10,11 +10,8 @@ const commandsPerSample = 4;
 const client = 'client';
 const nameOf = (server: number) => `n${server}`;
 
-/** One input to a node, and its immediate effects. */
-interface EventGroup {
-  readonly at: number;
-  readonly events: readonly TraceEvent[];
-}
+/** One input to a node, and its immediate effects, which have the same time. */
+type EventGroup = readonly TraceEvent[];
 
 /** An acknowledged command, and what the replicas did with it. */
 interface Command extends AcknowledgedCommand {
@@ -63,7 +60,7 @@ export function labRunToTrace({ acknowledged, serverEvents, histories }: LabRunH
     nodes: [...serverNumbers.map(nameOf), ...replicas],
     clients: [client],
     script: [],
-    events: groups.toSorted((one, other) => one.at - other.at).flatMap(({ events }) => events),
+    events: groups.toSorted((one, other) => one[0]!.at - other[0]!.at).flat(),
     omitted: 0,
   };
 
@@ -95,28 +92,13 @@ export function labRunToTrace({ acknowledged, serverEvents, histories }: LabRunH
         request: 0,
       });
       const apply: TraceEvent = { kind: 'apply', node, at: arrivedAt, position: step.position, command };
-      return [{ ...copy, scene: { at: arrivedAt, events: [copy.deliver, apply] } }];
+      return [{ ...copy, apply }];
     });
     return [
-      {
-        at: sentAt,
-        events: [
-          { kind: 'invoke', node: client, to: leader, at: sentAt, request, command },
-          requestMessage.send,
-        ],
-      },
-      {
-        at: storedAt,
-        events: [requestMessage.deliver, replyMessage.send, ...copies.map(({ send }) => send)],
-      },
-      {
-        at: repliedAt,
-        events: [
-          replyMessage.deliver,
-          { kind: 'return', node: client, from: leader, at: repliedAt, request, reply },
-        ],
-      },
-      ...copies.map(({ scene }) => scene),
+      [{ kind: 'invoke', node: client, to: leader, at: sentAt, request, command }, requestMessage.send],
+      [requestMessage.deliver, replyMessage.send, ...copies.map(({ send }) => send)],
+      [replyMessage.deliver, { kind: 'return', node: client, from: leader, at: repliedAt, request, reply }],
+      ...copies.map(({ deliver, apply }) => [deliver, apply]),
     ];
   }
 
@@ -135,26 +117,24 @@ export function labRunToTrace({ acknowledged, serverEvents, histories }: LabRunH
   }
 }
 
-const start = (node: string, at: number, role?: 'leader' | 'follower'): EventGroup => ({
-  at,
-  events: [{ kind: 'start', node, at, disk: {}, state: role ? { role } : {} }],
-});
+const start = (node: string, at: number, role?: 'leader' | 'follower'): EventGroup => [
+  { kind: 'start', node, at, disk: {}, state: role ? { role } : {} },
+];
 
-const elected = (node: string, at: number): EventGroup => ({
-  at,
-  events: [{ kind: 'timer', timer: 'election', node, at, state: { role: 'leader' } }],
-});
+const elected = (node: string, at: number): EventGroup => [
+  { kind: 'timer', timer: 'election', node, at, state: { role: 'leader' } },
+];
 
 function eventGroupsOf(event: ServerEvent, at: number): readonly EventGroup[] {
   if (event.kind === 'lead') return [];
   return event.servers.map(nameOf).map((node) => {
     switch (event.kind) {
       case 'kill':
-        return { at, events: [{ kind: 'crash', node, at, effects: null, lost: [] }] };
+        return [{ kind: 'crash', node, at, effects: null, lost: [] }];
       case 'start':
         return start(node, at, 'follower');
       case 'caught-up':
-        return { at, events: [{ kind: 'note', node, at, text: 'has rejoined' }] };
+        return [{ kind: 'note', node, at, text: 'has rejoined' }];
     }
   });
 }

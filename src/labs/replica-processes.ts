@@ -37,15 +37,13 @@ export async function startReplicas(
     return child;
   });
   await Promise.all(children.map((child) => waitForMessage(child, 'subscribed')));
-  return {
-    upTo: (id) =>
-      Promise.all(
-        children.map(async (child): Promise<ReplicaHistory> => {
-          child.send({ upTo: id });
-          return (await waitForMessage(child, 'history')).history;
-        }),
-      ),
-  };
+  return (id) =>
+    Promise.all(
+      children.map(async (child): Promise<ReplicaHistory> => {
+        child.send({ upTo: id });
+        return (await waitForMessage(child, 'history')).history;
+      }),
+    );
 }
 
 type MessageOf<Kind> = Extract<ReplicaMessage, { readonly kind: Kind }>;

@@ -19,7 +19,7 @@ async function runInMemory(plan: Partial<FaultPlan>, droppedAcks = 0) {
   const printed: string[] = [];
   const finished = await runWithFaults(
     engine,
-    { upTo: (id) => Promise.all(replicas.map((replica) => replica.upTo(id))) },
+    (id) => Promise.all(replicas.map((replica) => replica.upTo(id))),
     accountCommandOf,
     { commands: 400, kill: 'leader', times: 1, ...plan },
     (line) => printed.push(line),

@@ -12,11 +12,8 @@ export interface FaultPlan {
   readonly times: number;
 }
 
-/** The replicas of a run, in this process or in others. */
-export interface ReplicaHistoryReader {
-  /** Waits until every replica has applied the command with this ID, and returns their histories up to it. */
-  upTo(id: number): Promise<readonly ReplicaHistory[]>;
-}
+/** Waits until every replica has applied the command with this ID, and returns their histories up to it. */
+export type ReplicaHistoryReader = (id: number) => Promise<readonly ReplicaHistory[]>;
 
 /**
  * A kill, a restart (`start`), a finished catch-up or a new leader. `at` is in fractional Unix
@@ -42,7 +39,7 @@ export interface LabRunHistory {
  */
 export async function runWithFaults(
   engine: LogEngine,
-  replicas: ReplicaHistoryReader,
+  historiesUpTo: ReplicaHistoryReader,
   commandOf: (id: number) => unknown,
   { commands, kill, times }: FaultPlan,
   print: (line: string) => void,
@@ -58,7 +55,7 @@ export async function runWithFaults(
   await client.send(0, 1);
   await Promise.all([client.send(1, commands - 1), injectFaults()]);
   await client.send(commands - 1, commands);
-  return { acknowledged: client.acknowledged, histories: await replicas.upTo(commands - 1), serverEvents };
+  return { acknowledged: client.acknowledged, histories: await historiesUpTo(commands - 1), serverEvents };
 
   /** The number of commands before this round's kill. A single kill comes halfway through. */
   function commandsBeforeKill(round: number): number {

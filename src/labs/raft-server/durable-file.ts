@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { open, type FileHandle } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { DurableFile } from './storage.ts';
 import { renameWithRetries } from '../../lib/node/busy-file.ts';
@@ -8,8 +8,11 @@ import { renameWithRetries } from '../../lib/node/busy-file.ts';
 export async function openDurableFile(
   path: string,
 ): Promise<{ readonly text: string; readonly file: DurableFile }> {
-  const text = existsSync(path) ? readFileSync(path, 'utf8') : '';
-  let handle = await openToAppend(path);
+  const isNew = !existsSync(path);
+  const text = isNew ? '' : readFileSync(path, 'utf8');
+  let handle = await open(path, 'a');
+  // A new file survives a power failure only if its directory is synced too.
+  if (isNew) await syncFolder(dirname(path));
   return {
     text,
     file: {
@@ -31,14 +34,6 @@ export async function openDurableFile(
       },
     },
   };
-}
-
-/** A new file survives a power failure only if its directory is synced too. */
-async function openToAppend(path: string): Promise<FileHandle> {
-  const isNew = !existsSync(path);
-  const handle = await open(path, 'a');
-  if (isNew) await syncFolder(dirname(path));
-  return handle;
 }
 
 async function syncFolder(path: string): Promise<void> {

@@ -48,7 +48,7 @@ function start(reactions: Readonly<Record<string, Effects>>, startEffects: Effec
       },
       randomInteger: (_from, to) => to,
     },
-    { onState: (state) => seen.push(`state ${state.join()}`) },
+    (state) => seen.push(`state ${state.join()}`),
   );
   seen.length = 0;
   return {

@@ -18,11 +18,6 @@ export interface HostEnvironment<Message, Reply> {
   readonly randomInteger: (from: number, to: number) => number;
 }
 
-export interface HostOptions<State> {
-  /** Called with the state after each step, once everything that the state depends on is durable. */
-  readonly onState?: (state: State) => void;
-}
-
 export interface ProgramHost<Message, Command> {
   /** Delivers a message from another server. */
   receive(from: NodeId, message: Message): void;
@@ -37,13 +32,15 @@ export interface ProgramHost<Message, Command> {
  * The program keeps running while the disk syncs, but its messages and replies are held back until all
  * earlier writes are durable. Timers aren't held back, because no other node can observe them and a crash
  * erases them.
+ *
+ * @param onState is called with the state after each step, once everything that the state depends on is durable
  */
 export function startProgramHost<State, Message, Command, Reply>(
   program: Program<State, Message, Command, Reply>,
   self: NodeId,
   nodes: readonly NodeId[],
   { storage, network, clock, randomInteger }: HostEnvironment<Message, Reply>,
-  { onState }: HostOptions<State> = {},
+  onState: (state: State) => void,
 ): ProgramHost<Message, Command> {
   let state = program.init(self, nodes);
   const timers = new Map<string, () => void>();
@@ -56,7 +53,7 @@ export function startProgramHost<State, Message, Command, Reply>(
     const step = program.step(state, input);
     state = step.state;
     for (const effect of step.effects) perform(effect);
-    if (onState) afterPendingSyncs(() => onState(step.state));
+    afterPendingSyncs(() => onState(step.state));
   }
 
   function perform(effect: Effect<Message, Reply>): void {

@@ -103,7 +103,7 @@ export function createSimulatedHosts<State, Message, Command, Reply>({
         },
         randomInteger: (from, to) => from + random.integer(to - from + 1),
       },
-      { onState: (state) => void states.set(self, state) },
+      (state) => void states.set(self, state),
     );
     const crash = () => {
       isUp = false;
