@@ -115,11 +115,8 @@ export function isOptionalExercise(exercise: ExerciseId, root: string): boolean 
 export function readCatalogue(root: string, broken?: ReadonlyMap<ExerciseId, string>): CatalogueChapter[] {
   const ids = exerciseIds(root).filter((id) => !broken?.has(id));
   const order = lessonsOfExercises(root);
-  const sorted = [...ids].sort((a, b) => rank(a) - rank(b) || a.localeCompare(b));
-  function rank(id: ExerciseId) {
-    const at = [...order.keys()].indexOf(id);
-    return at < 0 ? Infinity : at;
-  }
+  const inLessons = [...order.keys()].filter((id) => ids.includes(id));
+  const sorted = [...inLessons, ...ids.filter((id) => !order.has(id)).sort((a, b) => a.localeCompare(b))];
   const chapters = [...new Set(sorted.map((id) => id.split('/')[0]!))];
   return chapters.map((chapter) => ({
     id: chapter,
@@ -250,7 +247,7 @@ export function readStarterBug(exercise: ExerciseId, root: string): PatchedSolut
   const { start } = readExerciseMetadata(exercise, root);
   if (start === undefined) return undefined;
   const solution = readReferenceSolution(exercise, root);
-  const mistakes = readPatchedSolutions(exercise, root, 'mistakes.diff', 'caught by', solution);
+  const mistakes = readPatchedSolutions(exercise, root, 'mistakes.diff', solution);
   const found = mistakes.find(({ name }) => name === start);
   if (found) return found;
   throw new ContentError(
@@ -304,22 +301,15 @@ export const exerciseIds = (root: string): ExerciseId[] =>
  */
 export function generateExerciseRegistry(root: string): { readonly path: string; readonly text: string } {
   const entriesFor = (file: 'system' | 'modelCheck', exportName: string, suffix: string) => {
-    const entries = exerciseIds(root)
-      .map((id) => ({
-        id,
-        path: exerciseFilePaths(id, root)[file],
-        alias: `${id.replace(/[/-](\w)/g, (_, letter: string) => letter.toUpperCase())}${suffix}`,
-      }))
-      .filter(({ path }) => existsSync(path));
-    return {
-      imports: entries
-        .map(
-          ({ path, alias }) =>
-            `import { ${exportName} as ${alias} } from '../../..${path.slice(root.length)}';\n`,
-        )
-        .join(''),
-      items: entries.map(({ id, alias }) => `  { exercise: '${id}', ...${alias} },\n`).join(''),
-    };
+    const lines = { imports: '', items: '' };
+    for (const id of exerciseIds(root)) {
+      const path = exerciseFilePaths(id, root)[file];
+      if (!existsSync(path)) continue;
+      const alias = `${id.replace(/[/-](\w)/g, (_, letter: string) => letter.toUpperCase())}${suffix}`;
+      lines.imports += `import { ${exportName} as ${alias} } from '../../..${path.slice(root.length)}';\n`;
+      lines.items += `  { exercise: '${id}', ...${alias} },\n`;
+    }
+    return lines;
   };
   const systems = entriesFor('system', 'system', 'System');
   const specs = entriesFor('modelCheck', 'modelCheckSpec', 'Spec');

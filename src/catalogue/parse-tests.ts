@@ -183,15 +183,11 @@ function literalValue(node: AnyNode | null | undefined): unknown {
 /** The names and values of an object literal. Undefined for any other expression, or if a name isn't known. */
 function propertiesOf(node: AnyNode): readonly (readonly [string, AnyNode])[] | undefined {
   if (node.type !== 'ObjectExpression') return undefined;
-  const properties = node.properties.flatMap((each) =>
-    each.type === 'Property' && !each.computed
-      ? [
-          [
-            each.key.type === 'Identifier' ? each.key.name : String(literalValue(each.key)),
-            each.value,
-          ] as const,
-        ]
-      : [],
-  );
-  return properties.length === node.properties.length ? properties : undefined;
+  const properties: [string, AnyNode][] = [];
+  for (const each of node.properties) {
+    if (each.type !== 'Property' || each.computed) return undefined;
+    const { key, value } = each;
+    properties.push([key.type === 'Identifier' ? key.name : String(literalValue(key)), value]);
+  }
+  return properties;
 }

@@ -14,6 +14,8 @@ export interface PatchedSolution {
   readonly text: string;
 }
 
+const noteLabels = { 'mistakes.diff': 'caught by', 'variants.diff': 'right because' };
+
 /**
  * Reads a patch file. Each entry is a `## name` line, a `label: note` line and a patch. Returns an empty list
  * if there's no file.
@@ -23,10 +25,10 @@ export interface PatchedSolution {
 export function readPatchedSolutions(
   exercise: ExerciseId,
   root: string,
-  file: string,
-  label: string,
+  file: keyof typeof noteLabels,
   solution: string,
 ): (PatchedSolution & { readonly note: string })[] {
+  const label = noteLabels[file];
   const path = `test/exercises/${exercise}/${file}`;
   if (!existsSync(`${root}/${path}`)) return [];
   return readText(`${root}/${path}`)

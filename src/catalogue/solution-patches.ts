@@ -14,22 +14,14 @@ export interface SolutionVariant extends PatchedSolution {
 }
 
 export const readBuggySolutions = (exercise: ExerciseId, root: string): BuggySolution[] =>
-  readPatchedSolutions(
-    exercise,
-    root,
-    'mistakes.diff',
-    'caught by',
-    readReferenceSolution(exercise, root),
-  ).map(({ note, ...mistake }) => ({ ...mistake, caughtBy: note }));
+  readPatchedSolutions(exercise, root, 'mistakes.diff', readReferenceSolution(exercise, root)).map(
+    ({ note, ...mistake }) => ({ ...mistake, caughtBy: note }),
+  );
 
 export const readVariants = (exercise: ExerciseId, root: string): SolutionVariant[] =>
-  readPatchedSolutions(
-    exercise,
-    root,
-    'variants.diff',
-    'right because',
-    readReferenceSolution(exercise, root),
-  ).map(({ note, ...variant }) => ({ ...variant, reason: note }));
+  readPatchedSolutions(exercise, root, 'variants.diff', readReferenceSolution(exercise, root)).map(
+    ({ note, ...variant }) => ({ ...variant, reason: note }),
+  );
 
 /**
  * Whether a variant only exercises a freedom that the task allows, and so isn't worth showing as another
