@@ -33,11 +33,7 @@ import {
   lessonPath,
 } from '../../features/course/catalogue-types-and-paths.ts';
 import type { HuntBug, BugLineOption, LazyExerciseData } from '../../features/exercise/load-exercise.ts';
-import type {
-  ExerciseCardData,
-  ExercisePageData,
-  PageLink,
-} from '../../features/exercise/page-data-types.ts';
+import type { ExerciseCardData, ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { testsByRequirement } from '../../features/exercise/task-requirements.ts';
 import { coreModulePath } from '../../features/course/core-module-constants.ts';
 import { corePages, nextStep, type PathStep } from '../../features/course/course-path.ts';
@@ -94,10 +90,6 @@ const pageStep = (file: string): PathStep => ({
 export function readExercisePageData(): readonly ExercisePageData[] {
   const steps = readCourseSteps();
   const exercises = readEnabledCatalogue(repoRoot).flatMap((chapter) => chapter.exercises);
-  const linkTo = (lesson: string): PageLink => ({
-    title: readPageTitle(`${repoRoot}/${lesson}`),
-    to: pageUrl(lesson, repoRoot),
-  });
   return exercises.flatMap(({ id, lesson, isOptional }) => {
     if (lesson === undefined) return [];
     const siblings = exercises.filter((each) => each.lesson === lesson);
@@ -125,7 +117,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       diagram,
       lab,
       dependencies,
-      lesson: linkTo(lesson),
+      lesson: { title: readPageTitle(`${repoRoot}/${lesson}`), to: pageUrl(lesson, repoRoot) },
       isOptional,
       place: [at + 1, siblings.length] as const,
       lessonContinues: continuesAfter(readText(`${repoRoot}/${lesson}`), id),
