@@ -1,3 +1,4 @@
+import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import type { LaneCell, Lane, Lanes, LaneMessage } from '../../../src/figures/lanes/lanes.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
@@ -140,15 +141,8 @@ function lanesOf(
   isFixed: boolean,
 ): Lanes {
   const laneOf = (index: number): Lane => {
-    const changes = [{ at: startAt, balance: 0, isRejected: false, isWaiting: false }, ...states[index]!]
-      .map((state) => ({ from: state.at, ...cellOf(state, states[index]!) }))
-      .filter(({ words }, i, all) => words !== all[i - 1]?.words);
-    return {
-      name: replicas[index]!,
-      bands: changes
-        .map((band, i) => ({ ...band, to: changes[i + 1]?.from ?? end }))
-        .filter(({ from, to }) => from < to),
-    };
+    const changes = states[index]!.map((state): LaneChange => [state.at, cellOf(state, states[index]!)]);
+    return { name: replicas[index]!, bands: bandsFrom([startAt, end], [[startAt, '€0'], ...changes]) };
   };
   const commands = sent[0]!
     .filter(({ euros }) => euros !== 0)

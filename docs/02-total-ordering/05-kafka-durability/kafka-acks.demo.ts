@@ -4,7 +4,8 @@ import { displayName } from '../../../src/figures/sequence/columns.ts';
 import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
 import type { Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
 import { subjectOf } from '../../../src/lib/text/subject.ts';
-import { parseScenario, startScenario, type Trace } from '../../../src/sim/index.ts';
+import type { Trace } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { kafkaSystem, type Acks, type BrokerState } from '../../../src/systems/ordering/index.ts';
 import type { KafkaMessage } from '../../../src/systems/ordering/kafka/messages.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -76,23 +77,17 @@ export default {
       replicas: ['bank'],
     });
     const brokerLatency = seed === 0 ? '50ms' : '20ms to 150ms';
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency 10ms
-        latency 50ms on b1 <-> b2
-        latency 50ms on b1 <-> b3
-        at 990ms latency ${brokerLatency} on b1 <-> b2
-        latency ${brokerLatency} on b1 <-> b3
-        at 1000ms client payroll sends ana: +100 to producer
-        at 1040ms client atm sends ana: ${withdrawal} to producer
-        at ${at}ms crash b1
-        at ${restartAt}ms restart b1`,
-        system,
-      ),
-      { checks: false },
-    );
+    const script = `seed ${seed + 1}
+      latency 10ms
+      latency 50ms on b1 <-> b2
+      latency 50ms on b1 <-> b3
+      at 990ms latency ${brokerLatency} on b1 <-> b2
+      latency ${brokerLatency} on b1 <-> b3
+      at 1000ms client payroll sends ana: +100 to producer
+      at 1040ms client atm sends ana: ${withdrawal} to producer
+      at ${at}ms crash b1
+      at ${restartAt}ms restart b1`;
+    const world = startRun(system, script);
     world.run({ until: 2_500 });
     const trace = world.trace();
     const isPaid = trace.events.some((event) => event.kind === 'return' && event.node === 'atm');

@@ -1,5 +1,5 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { quorumSolution, quorumSystem, type QuorumMemberState } from '../../../src/systems/ordering/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { quorumDescription } from '../../../src/systems/ordering/quorum/description.ts';
@@ -44,48 +44,35 @@ export default {
       return copies > 0;
     }
     // END DISPLAYED CODE
-    const withCommitIndex = (leader: Leader): Leader => {
+    const withCommitIndex = (leader: Leader, previous: number): Leader => {
       const { self, members, end, acknowledged } = leader;
       const copiesOf = (entry: number) =>
         members.filter((member) => (member === self ? end : (acknowledged[member] ?? 0)) >= entry).length;
       let commit = end;
-      while (commit > leader.commit && !isCommitted(copiesOf(commit))) commit--;
+      while (commit > previous && !isCommitted(copiesOf(commit))) commit--;
       return { ...leader, commit };
     };
     const { newLeader, append, acknowledge } = quorumSolution;
     const system = quorumSystem(replicas, {
       solution: {
         newLeader,
-        append: (leader, entries) =>
-          withCommitIndex({
-            ...append(leader, entries),
-            commit: leader.commit,
-          }),
+        append: (leader, entries) => withCommitIndex(append(leader, entries), leader.commit),
         acknowledge: (leader, from, position) =>
-          withCommitIndex({
-            ...acknowledge(leader, from, position),
-            commit: leader.commit,
-          }),
+          withCommitIndex(acknowledge(leader, from, position), leader.commit),
       },
     });
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency 10ms
-        at 10ms client payroll sends +100 to n1
-        at 80ms crash n3
-        latency ${seed === 0 ? '30ms' : '5ms to 100ms'} on n1 -> n2
-        at ${arrivesAt - 10}ms client atm sends ${withdrawal} to n1
-        at ${at}ms crash n1
-        cut n1 -> n2
-        cut n1 -> n3
-        restart n3
-        after 5ms fire election of n3`,
-        system,
-      ),
-      { checks: false },
-    );
+    const script = `seed ${seed + 1}
+      latency 10ms
+      at 10ms client payroll sends +100 to n1
+      at 80ms crash n3
+      latency ${seed === 0 ? '30ms' : '5ms to 100ms'} on n1 -> n2
+      at ${arrivesAt - 10}ms client atm sends ${withdrawal} to n1
+      at ${at}ms crash n1
+      cut n1 -> n2
+      cut n1 -> n3
+      restart n3
+      after 5ms fire election of n3`;
+    const world = startRun(system, script);
     world.run({ until: end });
     const trace = world.trace();
     const isPaid = trace.events.some((event) => event.kind === 'return' && event.node === 'atm');

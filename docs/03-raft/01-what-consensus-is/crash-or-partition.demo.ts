@@ -1,13 +1,7 @@
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  send,
-  sendAll,
-  setTimer,
-  startScenario,
-  type Program,
-} from '../../../src/sim/index.ts';
+import { send, sendAll, setTimer, type Program } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './crash-or-partition.demo.json' with { type: 'json' };
@@ -54,9 +48,7 @@ export default {
         at 2500ms ${fault}
         at 4500ms client mia sends "Mia" to A
         at ${decideAt}ms client tom sends "Tom" to B`;
-      const world = startScenario(system, parseScenario(script, system), {
-        checks: false,
-      });
+      const world = startRun(system, script);
       world.run({ until: time[1] });
       const owners = ['A', 'B'].flatMap((node) => world.state(node).soldTo ?? []);
       const outcome = [

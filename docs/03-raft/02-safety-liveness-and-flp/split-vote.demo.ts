@@ -1,7 +1,7 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import type { LaneCell, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
-import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
+import { raftSystem, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './split-vote.demo.json' with { type: 'json' };
 
@@ -40,11 +40,7 @@ export default {
     // END DISPLAYED CODE
     const { min, max } = electionTimeoutRange();
     const system = raftSystem({ preVote: false, electionTimeout: [min, max] });
-    const world = startScenario(
-      system,
-      parseScenario(`seed ${seed + 1}\nlatency ${delay}ms\nat ${at}ms fire election of n2`, system),
-      { checks: false },
-    );
+    const world = startRun(system, `seed ${seed + 1}\nlatency ${delay}ms\nat ${at}ms fire election of n2`);
     const servers = () => system.nodes.map((name) => world.state(name) as Server<unknown, unknown>);
     const leader = () => servers().find(({ role }) => role.kind === 'leader');
     world.run({ until: time[1] });
@@ -65,16 +61,13 @@ export default {
           time,
           cellsOfState: (state) => cellsOf(state as Server<unknown, unknown>),
           // Only n2's first election is drawn in full.
-          labelMessage(message, { from, to }) {
-            const { kind, term, voteGranted } = message as {
-              kind: string;
-              term: number;
-              voteGranted?: boolean;
-            };
-            if (kind === 'RequestVote') return from === 'n2' && term === 1 ? 'request' : undefined;
-            if (kind !== 'RequestVoteReply' || !(voteGranted || (to === 'n2' && term === 1)))
-              return undefined;
-            return { words: voteGranted ? 'yes' : 'no', isReply: true };
+          labelMessage(sent, { from, to }) {
+            const message = sent as Message<unknown, unknown>;
+            if (message.kind === 'RequestVote')
+              return from === 'n2' && message.term === 1 ? 'request' : undefined;
+            if (message.kind !== 'RequestVoteReply') return undefined;
+            if (message.voteGranted) return { words: 'yes', isReply: true };
+            return to === 'n2' && message.term === 1 ? { words: 'no', isReply: true } : undefined;
           },
         });
         // A winner is a candidate too briefly for the word to fit.

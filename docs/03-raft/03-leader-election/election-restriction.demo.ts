@@ -2,7 +2,8 @@ import { buildSequence } from '../../../src/figures/sequence/build-sequence.ts';
 import { omitRows } from '../../../src/figures/sequence/omit-rows.ts';
 import type { Sequence, SequenceRow } from '../../../src/figures/sequence/types.ts';
 import { subjectOf } from '../../../src/lib/text/subject.ts';
-import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
+import type { Time, Trace } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { isUpToDate } from '../../../src/systems/raft/election.ts';
 import { raftSystem, type VoteRequest, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -67,7 +68,7 @@ export default {
         },
       },
     });
-    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(at, seed));
     world.run({ until: 1_500 });
     const trace = world.trace();
     const firstTimeout = trace.events.find(

@@ -1,5 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import {
   standardRules,
   lastIndex,
@@ -60,7 +61,7 @@ export default {
         },
       },
     });
-    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(at, seed));
     const logOf = (name: string) => (world.state(name) as Member).log.entries;
     world.run({ until: healAt });
     const [followerEntry, leaderEntry] = [nameOf(logOf('n1')[2]), nameOf(logOf('n4')[2])];

@@ -1,5 +1,6 @@
 import { buildSequence } from '../../../src/figures/sequence/build-sequence.ts';
-import { parseScenario, startScenario, type Time, type Trace } from '../../../src/sim/index.ts';
+import type { Time, Trace } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { raftSystem, termAt, type Message, type Server } from '../../../src/systems/raft/index.ts';
 import type { MessageFlight } from '../../../src/figures/cluster-state.ts';
@@ -59,7 +60,7 @@ export default {
         },
       },
     });
-    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(at, seed));
     const n1 = () => world.state('n1') as Server<unknown, unknown>;
     world.run({ until: at });
     const isCommitted = n1().commitIndex >= booking;
@@ -67,11 +68,8 @@ export default {
     const { events } = world.trace();
     const votes = events.flatMap((event) => {
       if (event.kind !== 'send' || event.to !== 'n5' || event.at < at) return [];
-      const { kind, voteGranted } = event.message as {
-        kind: string;
-        voteGranted?: boolean;
-      };
-      return kind === 'RequestVoteReply' && voteGranted ? [event.node] : [];
+      const message = messageOf(event);
+      return message.kind === 'RequestVoteReply' && message.voteGranted ? [event.node] : [];
     });
     const leader = servers.find((name) => {
       const { role, currentTerm } = world.state(name) as Server<unknown, unknown>;

@@ -1,10 +1,9 @@
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem, type KeyValues, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
-import { raftDescription } from '../../../src/systems/raft/description/index.ts';
 import precomputed from './log-compaction.demo.json' with { type: 'json' };
 
 const customers = ['Ana', 'Ben', 'Mia', 'Tom'];
@@ -35,9 +34,7 @@ export default {
   precomputed,
   play({ at, isFixed, seed }) {
     const system = raftSystem({ preVote: false });
-    const world = startScenario(system, parseScenario(scriptOf(seed), system), {
-      checks: false,
-    });
+    const world = startRun(system, scriptOf(seed));
     world.run({ until: at });
     const { log, lastApplied, machine } = world.state('n1') as Server<KeyValues, unknown>;
     const { entries } = log;
@@ -64,10 +61,7 @@ export default {
         const until = [time[0], at] as const;
         const [stored] = lanesFromTrace(trace, {
           names: { n1: 'n1’s log' },
-          cellsOfState: (state) =>
-            raftDescription
-              .state(state)
-              .cells!.map(({ label, isCommitted }) => ({ words: label, isPending: !isCommitted })),
+          cellsOfState: (state) => salesIn(state as Server<KeyValues, unknown>),
           time: until,
         }).lanes;
         const [count] = lanesFromTrace(trace, {
@@ -75,9 +69,9 @@ export default {
           time: until,
           cellsOfState: (state) => formatSold((state as Server<KeyValues, unknown>).machine.seat),
         }).lanes;
+        const logged = stored!.bands.map((band) => ({ ...band, layer: rowOf(band.layer?.nth) }));
         const pendingBands = waiting.map((name, index): LaneStateBand => {
-          const layer = { nth: sold + index, of: customers.length };
-          const after = { from: at, to: time[1], layer };
+          const after = { from: at, to: time[1], layer: rowOf(sold + index) };
           return isBroken
             ? {
                 ...after,
@@ -95,10 +89,7 @@ export default {
         return {
           messages: [],
           lanes: [
-            {
-              ...stored!,
-              bands: [...stored!.bands.flatMap(withName), ...pendingBands],
-            },
+            { ...stored!, bands: [...logged, ...pendingBands] },
             { ...count!, bands: [...count!.bands, saved] },
           ],
         };
@@ -112,19 +103,12 @@ const formatSold = (sold: number | undefined): string => (sold === undefined ? '
 const nameOf = (entry: Server<KeyValues, unknown>['log']['entries'][number]): string =>
   entry.kind === 'command' ? entry.client : '';
 
-/** Entry 1 is the leader's no-op, so it has no customer. */
-const withName = ({ layer, words, ...band }: LaneStateBand): readonly LaneStateBand[] => {
-  const index = (layer?.nth ?? 0) - 1;
-  return index < 0
-    ? []
-    : [
-        {
-          ...band,
-          words: customers[index] ?? words,
-          layer: { nth: index, of: customers.length },
-        },
-      ];
-};
+/** One cell for each sale in the log. Entry 1 is the leader's no-op. */
+const salesIn = ({ log, commitIndex }: Server<KeyValues, unknown>) =>
+  log.entries.slice(1).map((entry, nth) => ({ words: nameOf(entry), isPending: nth + 2 > commitIndex }));
+
+/** Every customer has a row, even one who hasn't arrived yet. */
+const rowOf = (nth = 0) => ({ nth, of: customers.length });
 
 function scriptOf(seed: number): string {
   const random = seededRandom(seed);

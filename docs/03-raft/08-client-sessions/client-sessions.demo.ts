@@ -1,7 +1,7 @@
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import type { Lane, LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { raftSystem, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './client-sessions.demo.json' with { type: 'json' };
@@ -86,9 +86,7 @@ export default {
         at ${sendAt}ms client ana sends add ana 10 to n1
         at ${crash}ms crash n1
         at 100ms fire election of n2`;
-      const world = startScenario(system, parseScenario(script, system), {
-        checks: false,
-      });
+      const world = startRun(system, script);
       world.run({ until: time[1] });
       const paid = paidIn(world.state('n2'));
       return {

@@ -1,5 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem, type KeyValues, type Reply, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -47,9 +48,7 @@ export default {
       },
     });
     const partitionDuration = seed === 0 ? 150 : 100 + seededRandom(seed).integer(151);
-    const world = startScenario(system, parseScenario(scriptOf(at, partitionDuration), system), {
-      checks: false,
-    });
+    const world = startRun(system, scriptOf(at, partitionDuration));
     world.run({ until: at + 10 });
     const hasSteppedDown = (world.state('n1') as Server<KeyValues, unknown>).role.kind !== 'leader';
     world.run({ until: at + 400 });

@@ -1,5 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, reply, startScenario, type Request } from '../../../src/sim/index.ts';
+import { reply, setTimer, type Request } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { raftSystem, type Cluster } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import { raftDescription } from '../../../src/systems/raft/description/index.ts';
@@ -43,20 +44,14 @@ export default {
       ...raft,
       program: (node) => withFollowerReads(raft.program(node), readBalance),
     };
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency 10ms
-        latency 40ms on n1 <-> n3
-        fire election of n1
-        at 200ms client ana sends set ana 100 to n1
-        ${seed === 0 ? '' : 'at 390ms latency 10ms to 90ms on n1 <-> n3'}
-        at 400ms client ana sends set ana 70 to n1`,
-        system,
-      ),
-      { checks: false },
-    );
+    const script = `seed ${seed + 1}
+      latency 10ms
+      latency 40ms on n1 <-> n3
+      fire election of n1
+      at 200ms client ana sends set ana 100 to n1
+      ${seed === 0 ? '' : 'at 390ms latency 10ms to 90ms on n1 <-> n3'}
+      at 400ms client ana sends set ana 70 to n1`;
+    const world = startRun(system, script);
     world.run({ until: at });
     minIndex = (world.state('n1') as State).lastApplied;
     world.do({ kind: 'request', client: 'ana', to: 'n3', command: 'get ana' });
@@ -104,18 +99,8 @@ const withFollowerReads = (
     const request = readRequestIn(input);
     if (!request) return server.step(state, input);
     const output = read(state);
-    return {
-      state,
-      effects: [
-        output === wait
-          ? {
-              kind: 'setTimer',
-              timer: `${readTimerPrefix}${JSON.stringify(request)}`,
-              after: 1,
-            }
-          : reply(request, { kind: 'done', output }),
-      ],
-    };
+    const checkAgain = setTimer(`${readTimerPrefix}${JSON.stringify(request)}`, 1);
+    return { state, effects: [output === wait ? checkAgain : reply(request, { kind: 'done', output })] };
   },
 });
 

@@ -1,5 +1,7 @@
+import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { LaneStateBand, Lane } from '../../../src/figures/lanes/lanes.ts';
-import { parseScenario, startScenario, type NodeId, type Time } from '../../../src/sim/index.ts';
+import type { NodeId, Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { keyValueStore, raftServer, raftSystem, type Reply } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './membership-change.demo.json' with { type: 'json' };
@@ -46,20 +48,11 @@ export default {
     const [mia, tom] = [seats.get('Mia'), seats.get('Tom')];
     const isSoldTwice = mia !== undefined && mia === tom;
     const bands = (name: NodeId): readonly LaneStateBand[] => {
-      const restartAt = restarts[name]!;
-      const old = {
-        from: time[0],
-        to: restartAt,
-        words: `old: ${oldMembers.join(', ')}`,
-      };
-      const next = {
-        from: restartAt,
-        to: time[1],
-        words: `new: ${newMembers().toSorted().join(', ')}`,
-        tone: 'filled' as const,
-      };
-      if (name === 'n4') return [next];
-      return name === 'n3' && !isFixed ? [old] : [old, next];
+      const next = { words: `new: ${newMembers().toSorted().join(', ')}`, tone: 'filled' } as const;
+      return bandsFrom(time, [
+        [time[0], name === 'n4' ? undefined : `old: ${oldMembers.join(', ')}`],
+        [restarts[name]!, name === 'n3' && !isFixed ? undefined : next],
+      ]);
     };
     const customer = (name: string): Lane => {
       const seat = seats.get(name);
@@ -120,9 +113,7 @@ function sell(listOf: (name: NodeId) => readonly NodeId[], at: Time): ReadonlyMa
     fire election of n2
     at 400ms client Mia sends add seat 1 to n1
     at 400ms client Tom sends add seat 1 to n2`;
-  const world = startScenario(system, parseScenario(script, system), {
-    checks: false,
-  });
+  const world = startRun(system, script);
   world.run({ until: 1_500 });
   return new Map(
     world.trace().events.flatMap((event) => {

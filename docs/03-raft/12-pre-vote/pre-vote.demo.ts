@@ -1,6 +1,7 @@
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import {
   standardRules,
@@ -67,7 +68,7 @@ export default {
         },
       }),
     };
-    const world = startScenario(cluster, parseScenario(scriptOf(at, seed), cluster), { checks: false });
+    const world = startRun(cluster, scriptOf(at, seed));
     world.run({ until: at + 1_000 });
     const trace = world.trace();
     const response = trace.events.find((event) => event.kind === 'return' && event.node === 'tom');

@@ -1,6 +1,7 @@
 import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time, type TraceEvent } from '../../../src/sim/index.ts';
+import type { Time, TraceEvent } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { bufferOf, bytesOf, byteLengthOf, type Bytes } from '../../../src/systems/aeron/buffer.ts';
 import { auction } from '../../../src/systems/aeron/services/auction.ts';
 import {
@@ -81,7 +82,7 @@ export default {
       },
     };
     const system = clusterSystem(application, { retries: true, timings });
-    const world = startScenario(system, parseScenario(scriptOf(at), system), { checks: false });
+    const world = startRun(system, scriptOf(at));
     world.run({ until: 2_000 });
     const trace = world.trace();
     const replies = trace.events.flatMap((event) => (event.kind === 'return' ? [String(event.reply)] : []));

@@ -1,6 +1,7 @@
 import { bandsFrom, eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { clusterSystem, type Application, type ClusterMessage } from '../../../src/systems/aeron/index.ts';
 import { isMember, type AeronNodeState } from '../../../src/systems/aeron/cluster.ts';
@@ -62,7 +63,7 @@ export default {
       },
     };
     const system = clusterSystem(application);
-    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(at, seed));
     world.run({ until: 1_200 });
     const winners = new Set(['m0', 'm1', 'm2'].map((name) => bestIn(world.state(name))));
     const [first, last] = [Math.min(...applyTimes), Math.max(...applyTimes)];

@@ -2,7 +2,8 @@ import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { BoxOfficeService } from '#solution/aeron-cluster/service-snapshot';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import { clusterSystem, defaultTimings, type Application } from '../../../src/systems/aeron/index.ts';
@@ -48,7 +49,7 @@ export default {
       protocol,
     };
     const system = clusterSystem(application, { retries: true, timings });
-    const world = startScenario(system, parseScenario(scriptOf(at, reservedAt), system), { checks: false });
+    const world = startRun(system, scriptOf(at, reservedAt));
     world.run({ until: time[1] });
     const trace = world.trace();
     const isBroken = trace.events.some((event) => event.kind === 'return' && event.reply === soldOut);

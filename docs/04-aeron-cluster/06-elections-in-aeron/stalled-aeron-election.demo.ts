@@ -1,7 +1,8 @@
 import { eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
-import { parseScenario, startScenario, type Time } from '../../../src/sim/index.ts';
+import type { Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { clusterSystem } from '../../../src/systems/aeron/cluster.ts';
 import type { AeronMemberState } from '../../../src/systems/aeron/consensus/state.ts';
 import type { ConsensusMessage } from '../../../src/systems/aeron/messages.ts';
@@ -82,7 +83,7 @@ export default {
         latency 1ms to 5ms
         at ${crashAt}ms stop m2
         at ${crashAt}ms ${fault}`;
-      const world = startScenario(system, parseScenario(script, system), { checks: false });
+      const world = startRun(system, script);
       const checkStatus = (at: Time) => {
         world.run({ until: at });
         const { electionState, candidateTermId } = world.state('m1') as AeronMemberState;

@@ -83,7 +83,6 @@ export default {
           names: { orders, shipping },
           time,
           via: 'bus',
-          cellsOfState: () => '',
           labelMessage(message, { sentAt }) {
             const { kind, event } = message as ShopMessage;
             if (kind === 'row-query') return 'query';

@@ -1,14 +1,7 @@
 import { stackScenarios } from '../../../src/figures/lanes/stack-scenarios.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  persist,
-  send,
-  setTimer,
-  startScenario,
-  type Program,
-  type System,
-} from '../../../src/sim/index.ts';
+import { persist, send, setTimer, type Program, type System } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import {
   emptyJournal,
@@ -61,7 +54,7 @@ export default {
         at 500ms client bob sends 100 to shop
         at 1500ms ${crash}
         at ${restartAt}ms restart shop`;
-      const world = startScenario(system, parseScenario(script, system), { checks: false });
+      const world = startRun(system, script);
       world.run({ until: time[1] });
       const { paid } = world.state('bank') as Bank;
       return {

@@ -1,7 +1,7 @@
 import { bandsFrom } from '../../../src/figures/lanes/bands.ts';
-import type { Lane } from '../../../src/figures/lanes/lanes.ts';
+import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { cqrsSystem as shop } from '../../../src/systems/shop/cqrs.ts';
 import type { ShopReply } from '../../../src/systems/shop/protocol.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -13,14 +13,14 @@ import precomputed from './read-model-lag.demo.json' with { type: 'json' };
 const page = 'Browser';
 type Done = ShopReply & { readonly kind: 'done' };
 const savedAt = 120;
-const [startAt, end] = [85, 255];
+const time = [85, 255] as const;
 
 /** A client queries an asynchronously updated read model right after its own write. */
 export default {
   title: 'A query right after a write',
   description:
     'Ana changes her address from Berlin to Bonn. The write model saves it and sends an event to the read model, which serves the page that she loads next.',
-  time: [startAt, end],
+  time,
   prediction: {
     id: 'one-database',
     question:
@@ -60,18 +60,12 @@ export default {
   seedVariation: 'In those runs, the event takes 20 to 115 ms to reach the read model.',
   precomputed,
   play({ at, isFixed, seed }) {
-    const world = startScenario(
-      shop,
-      parseScenario(
-        `seed ${seed + 1}
-        latency 10ms
-        at 50ms client ana sends create ana in Berlin, DE to users
-        at 75ms latency ${seed === 0 ? '60ms' : '20ms to 115ms'} on users -> user-list
-        at 100ms client ana sends move ana to Bonn to users`,
-        shop,
-      ),
-      { checks: false },
-    );
+    const script = `seed ${seed + 1}
+      latency 10ms
+      at 50ms client ana sends create ana in Berlin, DE to users
+      at 75ms latency ${seed === 0 ? '60ms' : '20ms to 115ms'} on users -> user-list
+      at 100ms client ana sends move ana to Bonn to users`;
+    const world = startRun(shop, script);
     const lastResponse = () => {
       const last = world.trace().events.findLast(({ kind }) => kind === 'return');
       return last as { readonly at: number; readonly reply: ShopReply };
@@ -109,28 +103,21 @@ export default {
         };
         const { lanes, messages } = lanesFromTrace(world.trace(), {
           names: { ana: page, users: 'Write model', 'user-list': 'Read model' },
-          time: [startAt, end],
+          time,
           cellsOfState: (state) => storedCity(state as ServiceNodeState<Model>),
           labelMessage: (message) => labels[(message as { readonly kind: string }).kind],
         });
         const shown = { words: `shows ${city}`, tone: city === 'Bonn' ? 'good' : 'wrong' } as const;
-        const models = lanes.slice(1).map((lane): Lane => ({
-          ...lane,
-          bands: lane.bands.map((band) => (band.words === 'Bonn' ? { ...band, tone: 'filled' } : band)),
-        }));
         return {
           lanes: [
             {
               name: page,
-              bands: bandsFrom(
-                [startAt, end],
-                [
-                  [savedAt, 'saved'],
-                  [shownAt, shown],
-                ],
-              ),
+              bands: bandsFrom(time, [
+                [savedAt, 'saved'],
+                [shownAt, shown],
+              ]),
             },
-            ...models,
+            ...lanes.slice(1),
           ],
           messages,
         };
@@ -145,7 +132,8 @@ const cityIn = (reply: unknown): string | undefined =>
 
 type Model = WriteSideState | ReaderState;
 
-function storedCity({ state }: ServiceNodeState<Model>): string {
+function storedCity({ state }: ServiceNodeState<Model>): string | LaneCell {
   const users = 'tables' in state ? state.tables.rows : state.subscription.sources['users']?.view;
-  return users?.['ana']?.address ?? '';
+  const city = users?.['ana']?.address ?? '';
+  return city === 'Bonn' ? { words: city, tone: 'filled' } : city;
 }

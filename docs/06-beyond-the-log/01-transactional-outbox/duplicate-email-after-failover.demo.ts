@@ -1,12 +1,6 @@
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  send,
-  startScenario,
-  type Program,
-  type System,
-  type Time,
-} from '../../../src/sim/index.ts';
+import { send, type Program, type System, type Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { isRead, keyValueStore, retryingClients, raftServer } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -63,7 +57,7 @@ export default {
       program: (node: string) => (node === 'mail' ? mailServer : member),
       clients: retryingClients,
     } as unknown as System;
-    const world = startScenario(system, parseScenario(scriptOf(at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(at, seed));
     world.run({ until: 1_500 });
     const trace = world.trace();
     const count = (world.state('mail') as readonly Email[]).length;

@@ -1,15 +1,7 @@
 import type { LaneCell } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import {
-  parseScenario,
-  persist,
-  send,
-  setTimer,
-  startScenario,
-  type Effect,
-  type Program,
-  type System,
-} from '../../../src/sim/index.ts';
+import { persist, send, setTimer, type Effect, type Program, type System } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './saga-coordinator-crash.demo.json' with { type: 'json' };
 
@@ -91,19 +83,13 @@ export default {
       paris: shardWith('ben'),
     };
     const system = { nodes: Object.keys(programs), program: (node: string) => programs[node] } as System;
-    const world = startScenario(
-      system,
-      parseScenario(
-        `seed ${seed + 1}
-        latency ${seed === 0 ? '15ms' : '5ms to 40ms'}
-        latency 1ms on customer -> program
-        at 0ms client customer sends transfer to program
-        at ${at}ms crash program
-        after ${outage}ms restart program`,
-        system,
-      ),
-      { checks: false },
-    );
+    const script = `seed ${seed + 1}
+      latency ${seed === 0 ? '15ms' : '5ms to 40ms'}
+      latency 1ms on customer -> program
+      at 0ms client customer sends transfer to program
+      at ${at}ms crash program
+      after ${outage}ms restart program`;
+    const world = startRun(system, script);
     world.run({ until: 600 });
     const euros = (city: string, name: string) => (world.state(city) as Shard).balances[name]!;
     const isBroken = euros('berlin', 'ana') + euros('paris', 'ben') !== 200;

@@ -1,9 +1,7 @@
 import { bandsFrom, type LaneChange } from '../../../src/figures/lanes/bands.ts';
 import type { LaneCell, Lanes } from '../../../src/figures/lanes/lanes.ts';
 import {
-  parseScenario,
   setTimer,
-  startScenario,
   sync,
   type Append,
   type Effect,
@@ -12,6 +10,7 @@ import {
   type Time,
   type TraceEvent,
 } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import {
   isRead,
@@ -114,9 +113,7 @@ export default {
       clients: retryingClients,
       readCommand,
     } as unknown as System;
-    const world = startScenario(system, parseScenario(scriptOf(orderAt, at, seed), system), {
-      checks: false,
-    });
+    const world = startRun(system, scriptOf(orderAt, at, seed));
     world.run({ until: at + outage + 100 });
     const { events } = world.trace();
     const isBroken = !servers.some((name) => hasOrder(world.state(name) as Member));

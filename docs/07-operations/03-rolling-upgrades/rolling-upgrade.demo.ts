@@ -1,7 +1,8 @@
 import { bandsFrom, stackRows } from '../../../src/figures/lanes/bands.ts';
 import type { Lane, LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type NodeId, type System } from '../../../src/sim/index.ts';
+import type { NodeId, System } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { retryingClients, raftServer, type Server } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
 import precomputed from './rolling-upgrade.demo.json' with { type: 'json' };
@@ -90,7 +91,7 @@ export default {
       clients: retryingClients,
       readCommand: (words: string) => words,
     } as unknown as System;
-    const world = startScenario(system, parseScenario(script, system), { checks: false });
+    const world = startRun(system, script);
     for (const [node, at] of upgrades) {
       world.run({ until: at });
       installed[node] = 2;

@@ -1,7 +1,8 @@
 import { eventsFrom } from '../../../src/figures/lanes/bands.ts';
 import type { LaneStateBand } from '../../../src/figures/lanes/lanes.ts';
 import { lanesFromTrace } from '../../../src/figures/lanes/from-trace.ts';
-import { parseScenario, startScenario, type System, type Time } from '../../../src/sim/index.ts';
+import type { System, Time } from '../../../src/sim/index.ts';
+import { startRun } from '../../../src/figures/demos/start-run.ts';
 import { seededRandom } from '../../../src/sim/random.ts';
 import { raftSystem } from '../../../src/systems/raft/index.ts';
 import type { Demo } from '../../../src/figures/demos/demo.ts';
@@ -101,7 +102,7 @@ export default {
     };
     const system = { ...raft, program: () => program } as unknown as System;
     const paidAt = seed === 0 ? paymentTime : march(15) + seededRandom(seed).integer(5 * day + 1);
-    const world = startScenario(system, parseScenario(scriptOf(paidAt, at, seed), system), { checks: false });
+    const world = startRun(system, scriptOf(paidAt, at, seed));
     world.run({ until: end });
     const isBroken = balanceIn(world.state('n1') as Member) !== '€70';
     return {
