@@ -1,5 +1,6 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
 import {
+  diskSection,
   routine,
   type DiagramArchitecture,
   type DiagramArrow,
@@ -12,7 +13,7 @@ import { formatEntryRange } from '../../../src/lib/text/format-entry-range.ts';
 import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import { describeGap, replicaName } from '../../../src/figures/diagram/sequencer-diagram-parts.ts';
 import type { ClientSnapshot, SystemSnapshot } from '../../../src/figures/diagram/system-snapshot.ts';
-import { send, type System } from '../../../src/sim/index.ts';
+import { send, type Disk, type System } from '../../../src/sim/index.ts';
 import type { ClientReply } from '../../../src/systems/ordering/request.ts';
 import type { SequencerMessage } from '../../../src/systems/ordering/sequenced/messages.ts';
 import { sequencedReplica, type ReplicaState } from '../../../src/systems/ordering/sequenced/replica.ts';
@@ -83,7 +84,16 @@ const replica = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   }),
 });
 
-const partsWith = (...replicas: readonly DiagramBox[]): Pick<DiagramArchitecture, 'boxes' | 'arrows'> => ({
+const replicaBoxes = [
+  replica('r1', [310, 68, 110, 96], [1, 284, 104, 96]),
+  replica('r2', [310, 170, 110, 96], [108, 284, 104, 96]),
+  replica('r3', [310, 272, 110, 96], [215, 284, 104, 96]),
+];
+
+const journalOn = (disk: Disk) =>
+  ((disk['journal'] ?? []) as Entry[]).map(({ sequence, command }) => `${sequence} ${command}`);
+
+const partsWith = (replicas: readonly DiagramBox[]): Pick<DiagramArchitecture, 'boxes' | 'arrows'> => ({
   boxes: [
     {
       id: 'client',
@@ -104,17 +114,7 @@ const partsWith = (...replicas: readonly DiagramBox[]): Pick<DiagramArchitecture
       kind: 'service',
       wide: [2, 168, 160, 100],
       narrow: [75, 100, 170, 100],
-      show: (_: unknown, disk) => ({
-        sections: [
-          {
-            storage: 'disk',
-            label: 'Entries',
-            rows: ((disk['journal'] ?? []) as Entry[]).map(({ sequence, command }) => ({
-              text: `${sequence} ${command}`,
-            })),
-          },
-        ],
-      }),
+      show: (_: unknown, disk) => ({ sections: [diskSection(journalOn(disk), 'Entries')] }),
     },
     ...replicas,
     {
@@ -177,11 +177,7 @@ const script = [
 const diagram: Diagram = {
   title: 'State machine replication',
   height: { wide: 370, narrow: 594 },
-  ...partsWith(
-    replica('r1', [310, 68, 110, 96], [1, 284, 104, 96]),
-    replica('r2', [310, 170, 110, 96], [108, 284, 104, 96]),
-    replica('r3', [310, 272, 110, 96], [215, 284, 104, 96]),
-  ),
+  ...partsWith(replicaBoxes),
   routes: [
     { between: ['client', 'log'], wide: [[82, 26]] },
     {
@@ -336,10 +332,7 @@ const diagram: Diagram = {
     {
       name: 'Two replicas',
       system: systemOf(account, skipsWithdrawals),
-      architecture: partsWith(
-        replica('r1', [310, 68, 110, 96], [1, 284, 104, 96]),
-        replica('r2', [310, 170, 110, 96], [108, 284, 104, 96]),
-      ),
+      architecture: partsWith(replicaBoxes.slice(0, 2)),
       script,
       steps: [
         {

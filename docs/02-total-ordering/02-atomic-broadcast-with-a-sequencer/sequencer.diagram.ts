@@ -1,5 +1,11 @@
 import type { Entry } from '#solution/total-ordering/sequencer';
-import type { DiagramArrow, DiagramBox, Diagram, Rect } from '../../../src/figures/diagram/diagram.ts';
+import {
+  diskSection,
+  type DiagramArrow,
+  type DiagramBox,
+  type Diagram,
+  type Rect,
+} from '../../../src/figures/diagram/diagram.ts';
 import { formatList } from '../../../src/lib/text/format-list.ts';
 import { describeNodes } from '../../../src/figures/diagram/describe.ts';
 import {
@@ -148,14 +154,7 @@ const diagram: Diagram = {
       kind: 'store',
       wide: [241, 2, 120, 94],
       narrow: [238, 122, 100, 94],
-      show: (_: unknown, disk) => ({
-        sections: [
-          {
-            storage: 'disk',
-            rows: logOn(disk).map((entry) => ({ text: entryText(entry) })),
-          },
-        ],
-      }),
+      show: (_: unknown, disk) => ({ sections: [diskSection(logOn(disk).map(entryText))] }),
       write: (entry: Entry) => ({
         text: entryText(entry),
         reason: `The sequencer gives \`${entry.command}\` the next number, ${entry.sequence}. It logs that before telling anyone, so that a crash can’t make it reuse the number.`,
@@ -197,16 +196,11 @@ const diagram: Diagram = {
         text: 'No replica is running. Restart one to continue.',
       };
     const agree = all.every(({ machine }) => machine === all[0]!.machine);
+    const diverged = { kind: 'failed', text: `The replicas have **diverged**: ${values}.` } as const;
     if (!all[0]!.receiver)
       return agree
-        ? {
-            kind: 'ok',
-            text: `${values}. Nothing guarantees that the replicas agree.`,
-          }
-        : {
-            kind: 'failed',
-            text: `The replicas have **diverged**: ${values}.`,
-          };
+        ? { kind: 'ok', text: `${values}. Nothing guarantees that the replicas agree.` }
+        : diverged;
     if (!end.isUp('sequencer'))
       return {
         kind: 'stalled',
@@ -217,7 +211,7 @@ const diagram: Diagram = {
           kind: 'ok',
           text: `Every running replica has applied the same commands in the same order, and has x = ${all[0]!.machine}.`,
         }
-      : { kind: 'failed', text: `The replicas have **diverged**: ${values}.` };
+      : diverged;
   },
 
   solution: {

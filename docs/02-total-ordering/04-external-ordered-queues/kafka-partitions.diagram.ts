@@ -1,4 +1,5 @@
 import {
+  diskSection,
   routine,
   type DiagramArrow,
   type DiagramBox,
@@ -35,13 +36,10 @@ const partition = (id: string, wide: Rect, narrow: Rect): DiagramBox => ({
   show: ({ records }: PartitionState) => ({
     status: `on Broker ${Number(id.slice(1)) + 1}`,
     sections: [
-      {
-        storage: 'disk',
-        label: 'Records',
-        rows: records.map(({ command }, offset) => ({
-          text: `offset ${offset}: ${command}`,
-        })),
-      },
+      diskSection(
+        records.map(({ command }, offset) => `offset ${offset}: ${command}`),
+        'Records',
+      ),
     ],
   }),
 });
@@ -136,13 +134,10 @@ const diagram: Diagram = {
       show: ({ committed }: CoordinatorState) => ({
         status: 'committed offsets',
         sections: [
-          {
-            storage: 'disk',
-            label: 'Next offset to read',
-            rows: partitionsIn(committed).map((each) => ({
-              text: `partition ${each}: ${committed[each]}`,
-            })),
-          },
+          diskSection(
+            partitionsIn(committed).map((each) => `partition ${each}: ${committed[each]}`),
+            'Next offset to read',
+          ),
         ],
       }),
     },
