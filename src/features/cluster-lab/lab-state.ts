@@ -83,20 +83,14 @@ export function applyPendingSeek(lab: ClusterLabState, recording: Recording): Cl
   switch (pendingSeek.to) {
     case 'time':
       return withPlayhead(lab, playheadAt(recording, pendingSeek.time));
-    case 'event':
-      return withPlayhead(
-        lab,
-        notBefore(playheadAfterEvents(recording, pendingSeek.event), pendingSeek.time),
-      );
+    case 'event': {
+      const { event, time } = playheadAfterEvents(recording, pendingSeek.event);
+      return withPlayhead(lab, { event, time: Math.max(time, pendingSeek.time) });
+    }
     case 'action':
       return withPlayhead(lab, playheadAfterAction(recording, playhead, pendingSeek.intervention));
   }
 }
-
-const notBefore = (playhead: Playhead, time: Time): Playhead => ({
-  ...playhead,
-  time: Math.max(playhead.time, time),
-});
 
 export function hasReachedSeekTarget(
   { trace, until, halted }: Recording,

@@ -1,6 +1,6 @@
 import type { NodeId, Time } from '../../sim/index.ts';
 import { partitionPoint } from '../../lib/data/partition-point.ts';
-import type { PendingRequest, CutLink, MessageFlight, NodeState, RunningTimer } from '../cluster-state.ts';
+import type { PendingRequest, CutLink, MessageFlight, NodeState } from '../cluster-state.ts';
 import type { Playhead } from '../playhead.ts';
 import { clusterStateAfterEvents, type IndexedTrace } from '../trace-index.ts';
 import { positionMessagesInFlight, type FlightFrame } from './message-positions.ts';
@@ -17,15 +17,12 @@ export interface ClusterFrame extends Playhead {
 }
 
 /** One node at one moment. */
-export interface NodeFrame {
+export interface NodeFrame extends Pick<NodeState, 'status' | 'state' | 'timers'> {
   readonly name: NodeId;
-  readonly status: NodeState['status'];
-  readonly state: unknown;
   /** Its Raft state, or the last one while it's down. Null if it isn't a Raft server or has never started. */
   readonly server: RaftServerState | null;
   /** Its role in the cluster; null while it is down. */
   readonly role: RaftServerState['role'] | null;
-  readonly timers: readonly RunningTimer[];
 }
 
 export function clusterFrameAt(

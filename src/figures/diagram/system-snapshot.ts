@@ -32,13 +32,10 @@ export function snapshotAt(
   count = partitionPoint(frames.trace.events, ({ at }) => at <= time),
 ): SystemSnapshot {
   const cluster = clusterStateAfterEvents(frames, count);
-  const eventsOf = (node: NodeId) => {
-    const { events, indexes } = historyOf(frames, node);
-    return events.slice(
-      0,
-      partitionPoint(indexes, (index) => index < count),
-    );
-  };
+  const eventsOf = (node: NodeId) =>
+    historyOf(frames, node)
+      .filter((index) => index < count)
+      .map((index) => frames.trace.events[index]!);
   return {
     frames,
     time,
@@ -51,8 +48,7 @@ export function snapshotAt(
   };
 }
 
-type History = { readonly events: TraceEvent[]; readonly indexes: number[] };
-const histories = new WeakMap<IndexedTrace, Map<NodeId, History>>();
+const histories = new WeakMap<IndexedTrace, Map<NodeId, number[]>>();
 const traffic: readonly TraceEvent['kind'][] = [
   'send',
   'deliver',
@@ -62,16 +58,15 @@ const traffic: readonly TraceEvent['kind'][] = [
   'cancel-timer',
 ];
 
-/** The events of a node without its traffic, which is most of a trace, and their indexes. A run has hundreds of snapshots. */
-function historyOf(frames: IndexedTrace, node: NodeId): History {
+/** The indexes of a node's events without its traffic, which is most of a trace. A run has hundreds of snapshots. */
+function historyOf(frames: IndexedTrace, node: NodeId): readonly number[] {
   if (!histories.has(frames)) histories.set(frames, new Map());
   let history = histories.get(frames)!.get(node);
   if (!history) {
-    const { events } = frames.trace;
-    const indexes = events.flatMap((event, index) =>
+    history = frames.trace.events.flatMap((event, index) =>
       'node' in event && event.node === node && !traffic.includes(event.kind) ? [index] : [],
     );
-    histories.get(frames)!.set(node, (history = { indexes, events: indexes.map((index) => events[index]!) }));
+    histories.get(frames)!.set(node, history);
   }
   return history;
 }

@@ -41,22 +41,18 @@ export function modelCheckCondition(
   own: readonly ModelAction<PaymentMessage>[],
 ): ConditionModelCheckResult {
   const space = createStateSpace(paymentModel(condition, paymentModelBounds));
-  const field = createPathCounter(space).field();
+  const violations = createPathCounter(space).field();
   const ownViolation = space.violation(own.reduce((at, move) => space.after(at, move), space.start));
   if (ownViolation === 'twice')
-    return {
-      violations: field,
-      counterexample: annotate(space, { kind: 'own', actions: own, violation: ownViolation }),
-    };
+    return { violations, counterexample: annotate(space, { kind: 'own', actions: own, violation: 'twice' }) };
   const { counterexample } = findCounterexample(space);
   if (counterexample)
-    return { violations: field, counterexample: annotate(space, { kind: 'shortest', ...counterexample }) };
+    return { violations, counterexample: annotate(space, { kind: 'shortest', ...counterexample }) };
   // With only two payments, a check of the first two IDs is indistinguishable from a check of all of them.
   const larger = createStateSpace(paymentModel(condition, { ...paymentModelBounds, months: 3 }));
   const third = findCounterexample(larger).counterexample;
-  return third
-    ? { violations: field, counterexample: annotate(larger, { kind: 'third payment', ...third }) }
-    : { violations: field };
+  if (!third) return { violations };
+  return { violations, counterexample: annotate(larger, { kind: 'third payment', ...third }) };
 }
 
 type PaymentSpace = StateSpace<PaymentState, ModelAction<PaymentMessage>>;
