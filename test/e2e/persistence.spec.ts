@@ -24,7 +24,15 @@ import {
   waitForIdle,
 } from './support/actions.ts';
 import { expect, recordErrors, rendered, smoke, test } from './support/fixtures.ts';
-import { button, codeEditor, consoleOutput, liveExample, workspace } from './support/locators.ts';
+import {
+  button,
+  checkButton,
+  codeEditor,
+  consoleOutput,
+  liveExample,
+  verdict,
+  workspace,
+} from './support/locators.ts';
 import { lessonPath } from './support/paths.ts';
 import { editorFile, exportWithChecks, storedItem } from './support/saved-work.ts';
 
@@ -100,8 +108,19 @@ test('a crash in the middle of a write keeps the previous version', async ({ pag
 test('the history shows each version’s result, restores one, and manages the focus', async ({ page }) => {
   const editor = await openExercise(page, id);
   const [panel, more] = [historyPanel(page), button(workspace(page), 'More')];
-  await solve(page, solution);
-  await replaceCode(editor, '// broken\n');
+  // `replaceCode` empties the editor first, and a save at that moment would add a version.
+  const pasteOver = async (code: string) => {
+    await editor.press('ControlOrMeta+a');
+    await editor.evaluate((element, code) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', code);
+      element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, code);
+  };
+  await pasteOver(solution);
+  await checkButton(page).click();
+  await expect(verdict(page)).toHaveText(/^Solved/);
+  await pasteOver('// broken\n');
   await clickToolbar(workspace(page), 'Reset');
   await expect(editor).toContainText('unfinished');
   await clickToolbar(workspace(page), 'History');
