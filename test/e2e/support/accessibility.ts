@@ -99,7 +99,8 @@ function pruneDom() {
     element.replaceChildren(...kept);
   };
   // The samples come first, because axe skips what is scrolled out of view. The text preserves the block's width.
-  for (const code of document.querySelectorAll('pre code:has(.line)'))
+  // Editable code stays as it is, because an editor that loads meanwhile would take the samples for typed text.
+  for (const code of document.querySelectorAll('pre code:has(.line):not([contenteditable])'))
     prune(code, ...sampleLines(code), code.textContent);
   for (const image of document.querySelectorAll('svg[role="img"], [role="img"] svg')) prune(image);
   return { restore: () => originals.forEach((children, element) => element.replaceChildren(...children)) };
