@@ -2,8 +2,8 @@ import { failRequirement, longHistory, recordStep, type RecordedStep } from '#su
 import { expect, it } from 'vitest';
 import { onRequest, recover, type ClientRequest, type Entry } from '#exercise/total-ordering/sequencer';
 
-const deposit: ClientRequest = { client: 'Ana', id: 1, command: 'deposit 100' };
-const withdrawal: ClientRequest = { client: 'Ben', id: 0, command: 'withdraw 80' };
+const deposit: ClientRequest = { client: 'Ana', id: 0, command: 'deposit 100' };
+const withdrawal: ClientRequest = { client: 'Ben', id: 1, command: 'withdraw 80' };
 const smallDeposit: ClientRequest = { client: 'Ana', id: 2, command: 'deposit 5' };
 
 const nameOf = ({ client, id, command }: ClientRequest) => `${client}’s request ${id} (${command})`;
@@ -182,7 +182,7 @@ it(
   () => {
     const sequencer = startSequencer();
     sequencer.send(deposit);
-    sequencer.send({ ...withdrawal, id: 1 });
+    sequencer.send({ ...withdrawal, id: 0 });
     sequencer.send({ ...deposit, id: 3 });
     sequencer.send(smallDeposit);
     sequencer.send({ client: 'ATM 1', id: 12, command: 'withdraw 10' });
