@@ -17,7 +17,15 @@ import {
 } from './support/actions.ts';
 import { expect, rendered, smoke } from './support/fixtures.ts';
 import { test, type LocalCourse } from './support/local-course.ts';
-import { consoleOutput, continueReading, liveExample, workspace } from './support/locators.ts';
+import {
+  checkButton,
+  consoleOutput,
+  continueReading,
+  liveExample,
+  testResult,
+  testResultHeading,
+  workspace,
+} from './support/locators.ts';
 import { basePath, buildFolder, exercisePath } from './support/paths.ts';
 
 const id = coreExercises[0]!;
@@ -58,6 +66,36 @@ test('the first lesson and exercise work, and a tab outlives the server', smoke,
   await continueReading(page).click();
   await expect(page.getByRole('region', { name: /^Exercise: / })).toContainText(/solved/i, rendered);
   await expect(page.getByRole('link', { name: 'Open the exercise' })).toBeVisible();
+});
+
+test('while the server is stopped, a check says why it can’t run, and nothing covers the file’s status', async ({
+  page,
+  course,
+}) => {
+  // It has no playground, so its tests load only when they first run.
+  const exercise = 'total-ordering/idempotent-consumer';
+  const code = readReferenceSolution(exercise, repoRoot);
+  await course.start();
+  await open(page, course.url + exercisePath(exercise));
+  const editor = await loadEditor(workspace(page));
+  await expect(workspace(page)).toContainText('Saved to', rendered);
+  await course.stop();
+
+  await replaceCode(editor, code);
+  await checkButton(page).click();
+  await expect(testResultHeading(page)).toHaveText('The tests didn’t load.');
+  await expect(testResult(page)).toContainText('Check that npm start is running', rendered);
+  const status = page.getByText('Is npm start still running?');
+  await expect(status).toBeVisible();
+  await expect(page.getByText('Part of this page failed to load')).toBeVisible();
+  const notice = (await page.locator('[data-reload]').boundingBox())!;
+  expect(notice.y + notice.height).toBeLessThan((await status.boundingBox())!.y);
+
+  await course.start();
+  await checkButton(page).click();
+  await expect(testResultHeading(page)).toHaveText(/^Solved/);
+  await expect(testResult(page)).not.toContainText('didn’t load', rendered);
+  await expect.poll(() => readText(`${course.root}/exercises/${exercise}.ts`)).toBe(code);
 });
 
 test('code from npm run serve is written to an untouched stub, but not after a reset', async ({

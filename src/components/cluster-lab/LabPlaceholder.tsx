@@ -1,3 +1,4 @@
+import { loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 import { Panel } from '../ui/Panel.tsx';
 import styles from './ClusterLab.module.css';
 
@@ -14,7 +15,7 @@ export function LabPlaceholder() {
 export function LabLoadError() {
   return (
     <Panel className={styles.waiting} role="alert">
-      The lab didn’t load. Check your connection and reload the page.
+      The lab didn’t load. {loadErrorAdvice()}
     </Panel>
   );
 }

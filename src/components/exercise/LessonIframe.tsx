@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { useColorMode } from '@docusaurus/theme-common';
 import { readActivePath } from '../../features/course/active-path.ts';
+import { findLocalServer, loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 import { lessonKeyFromPath, progressReader } from '../../features/progress/read-progress.ts';
 import { Notice } from '../ui/Notice.tsx';
 import styles from './ExerciseWorkspace.module.css';
@@ -66,7 +67,9 @@ export function LessonIframe({ url, anchor, hidden }: LessonIframeProps) {
       <div className={styles.blockedFrame} hidden={hidden}>
         <Notice role="status">
           <span>
-            The lesson can’t be shown here, because this site’s host blocks frames or can’t be reached.{' '}
+            {findLocalServer()
+              ? `The lesson didn’t load. ${loadErrorAdvice()}`
+              : 'The lesson can’t be shown here, because this site’s host blocks frames or can’t be reached.'}{' '}
             <a href={`${url}#${anchor}`} target="_blank" rel="noreferrer">
               Open the lesson in a new tab
             </a>

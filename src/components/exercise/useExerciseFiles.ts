@@ -1,9 +1,7 @@
 import { useCallback, useState } from 'react';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { loadExercise, type LazyExerciseData } from '../../features/exercise/load-exercise.ts';
-
-export const testsLoadFailedMessage =
-  'The tests failed to load. Your code is saved. Check your connection and reload the page.';
+import { loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 
 /**
  * Loads an exercise's suite, hints and reference solution on demand. If that fails, `load` sets a notice and
@@ -17,11 +15,13 @@ export function useExerciseFiles(id: ExerciseId, setNotice: (notice: string) => 
       setFiles(files);
       return files;
     } catch {
-      setNotice(testsLoadFailedMessage);
+      setNotice(`Part of this exercise didn’t load. ${loadErrorAdvice()}`);
       return undefined;
     }
   }, [id, setNotice]);
-  return { files, load };
+  /** For a check, which reports a failure itself. */
+  const preload = useCallback(() => void loadExercise(id).then(setFiles, () => {}), [id]);
+  return { files, load, preload };
 }
 
 export type LoadExerciseFiles = ReturnType<typeof useExerciseFiles>['load'];

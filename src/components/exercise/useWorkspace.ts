@@ -3,6 +3,7 @@ import * as client from '../../grading/sandbox/client.ts';
 import type { ExerciseFeedback } from '../../features/exercise/feedback.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
 import { initialWorkspaceState, workspaceReducer } from '../../features/exercise/workspace-state.ts';
+import { loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 import { resumeAutoRun, useIsAutoRunPaused } from '../ui/AutoRunPausedNotice.tsx';
 import { useDebouncedTestFeedback } from './useDebouncedTestFeedback.ts';
 import { useEditableSolution } from './useEditableSolution.ts';
@@ -26,7 +27,7 @@ export function useWorkspace(exercise: ExercisePageData) {
   const solution = useEditableSolution(exercise, isHydrated);
   const results = useSolutionCheck(exercise, solution, canRun, setNotice);
   const { isSolved, isChecking, check } = results;
-  const { files, load } = useExerciseFiles(exercise.id, setNotice);
+  const { files, load, preload } = useExerciseFiles(exercise.id, setNotice);
   // A solved exercise shows its debrief and its alternative solutions.
   useEffect(() => void (isSolved && load()), [isSolved, load]);
 
@@ -34,10 +35,11 @@ export function useWorkspace(exercise: ExercisePageData) {
   const { runFeedback } = state;
   const shown = useDebouncedTestFeedback({ ...results, exercise, text, hasTyped, runFeedback });
   const runnerProblem = useRunnerProblem();
-  const isRunnerUnavailable = runnerProblem !== undefined && !isChecking;
-  const feedback: ExerciseFeedback = isRunnerUnavailable
-    ? { status: 'open', title: 'The code runner couldn’t start.', detail: runnerProblem }
-    : shown.feedback;
+  const problem = runnerProblem
+    ? { title: 'The code runner couldn’t start.', detail: runnerProblem }
+    : results.hasLoadError && { title: 'The tests didn’t load.', detail: loadErrorAdvice() };
+  const isRunnerUnavailable = problem !== false && !isChecking;
+  const feedback: ExerciseFeedback = isRunnerUnavailable ? { status: 'open', ...problem } : shown.feedback;
   const isStub = text === exercise.stub;
   const help = useHintsAndSolution({ ...results, isStub, feedback, files, load }, () =>
     dispatch({ type: 'solutionLoaded' }),
@@ -64,8 +66,8 @@ export function useWorkspace(exercise: ExercisePageData) {
       dispatch({ type: 'checkStarted' });
       resumeAutoRun();
       check();
-      void load();
-    }, [check, load]),
+      preload();
+    }, [check, preload]),
     hint(): void {
       dispatch({ type: 'hintRequested' });
       void help.hint();

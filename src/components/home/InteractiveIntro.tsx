@@ -1,4 +1,5 @@
 import { useCallback, useRef, useState, type ComponentType } from 'react';
+import { loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 import { Notice } from '../ui/Notice.tsx';
 import { useFocusRecovery } from '../ui/useFocusRecovery.ts';
 import { ReplicatedHeadline, type HeadlineText } from './ReplicatedHeadline.tsx';
@@ -9,9 +10,7 @@ const load = (): Promise<ComponentType> =>
     ({ PaymentGame }) => PaymentGame,
     () => LoadError,
   );
-const LoadError = () => (
-  <Notice role="alert">The demo failed to load. Check your connection and reload the page.</Notice>
-);
+const LoadError = () => <Notice role="alert">The demo failed to load. {loadErrorAdvice()}</Notice>;
 
 /**
  * The interactive introduction on the home page: a replicated headline, followed by the payment game, which

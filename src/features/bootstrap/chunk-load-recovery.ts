@@ -1,5 +1,5 @@
 import { workerLoadErrorEvent } from '../../grading/typecheck/worker-load-error.ts';
-import { findLocalServer } from '../progress/local-server-info.ts';
+import { loadErrorAdvice } from '../progress/local-server-info.ts';
 import { offerReload } from './reload-notice.ts';
 import { wasPageReloaded } from './first-interaction.ts';
 
@@ -39,9 +39,7 @@ export function installChunkLoadRecovery(): void {
       });
     // If the host's policy blocks the script, another notice says so, and a reload wouldn't help.
     else if (isScript && !document.querySelector('[data-blocked]'))
-      offerReload(
-        `Part of this page failed to load. Check ${findLocalServer() ? 'that npm start is running' : 'your connection'}, then reload.`,
-      );
+      offerReload(`Part of this page failed to load. ${loadErrorAdvice()}`);
   }
   addEventListener('error', onLoadError, true);
   addEventListener(workerLoadErrorEvent, onLoadError);

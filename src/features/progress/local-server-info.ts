@@ -19,6 +19,10 @@ export function findLocalServer(
   return { token: content, place: dataset?.['place'] ?? '', base: dataset?.['base'] ?? '/' };
 }
 
+/** What a reader can do when a part of the page didn't load. */
+export const loadErrorAdvice = (): string =>
+  `Check ${findLocalServer() ? 'that npm start is running' : 'your connection'}, then reload the page.`;
+
 /** Fetches the data again, because the server may have restarted since the page loaded. */
 export async function refetchLocalServerInfo({
   base,

@@ -1,4 +1,5 @@
 import { Suspense, useEffect, useId, useRef, useState } from 'react';
+import { loadErrorAdvice } from '../../features/progress/local-server-info.ts';
 import { normalizeShortcutKey } from '../../features/shortcuts/normalize-shortcut-key.ts';
 import type { SearchResultsProps } from '../../components/ui/Search/SearchResults.tsx';
 import { lazyComponent } from '../../components/ui/lazyComponent.ts';
@@ -123,7 +124,7 @@ function isShortcut(event: KeyboardEvent): boolean {
 function Unavailable({ query, open }: SearchResultsProps) {
   return open && query ? (
     <p className={styles.unavailable} role="status">
-      Search didn’t load. Check your connection and reload the page.
+      Search didn’t load. {loadErrorAdvice()}
     </p>
   ) : null;
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState, type ComponentType } from 'react';
+import { loadErrorAdvice } from '../../../features/progress/local-server-info.ts';
 import type { DiagramCase, Diagram } from '../../../figures/diagram/diagram.ts';
 import type { InjectedFault } from '../../../figures/diagram/fault-injection.ts';
 import type * as Runner from '../../../features/exercise/run-saved-in-diagram.ts';
@@ -12,7 +13,7 @@ export interface DiagramHostServices {
   loadRunner(): Promise<typeof Runner>;
 }
 
-const notLoaded = 'The code that runs your solution didn’t load. Check your connection and try again.';
+const notLoaded = `The code that runs your solution didn’t load. ${loadErrorAdvice()}`;
 
 /**
  * Runs the current case with the learner's solution while that option is on. An error turns the option off.

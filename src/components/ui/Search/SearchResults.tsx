@@ -1,6 +1,7 @@
 import { useEffect, useState, type RefObject } from 'react';
 import { useHistory } from '@docusaurus/router';
 import useDocusaurusContext from '@docusaurus/useDocusaurusContext';
+import { loadErrorAdvice } from '../../../features/progress/local-server-info.ts';
 import { excerptAroundMatch, highlightMatches } from '../../../features/search/search-excerpt.ts';
 import type { SearchResult, SearchHit } from '../../../features/search/search.ts';
 import { loadSearch } from './loadSearch.ts';
@@ -134,7 +135,7 @@ export default function SearchResults({
 
 function statusMessage(query: string, { found, ...response }: SearchResponse): string {
   if (response.query !== query && !found?.hits.length) return 'Searching…';
-  if (!found) return 'The search index didn’t load. Check your connection and try again.';
+  if (!found) return `The search index didn’t load. ${loadErrorAdvice()}`;
   const count = found.hits.length;
   if (count === 0) return `No results for “${query}”. Try a shorter or different search term.`;
   const countLabel = count === 1 ? '1 result' : `${count} results`;
