@@ -40,7 +40,7 @@ export interface FileRecord {
   readonly clone: string;
   /**
    * Present until the text has reached the file. `replaces` has the fingerprints of the texts that it may overwrite:
-   * the one that the edit started from, and those that were sent since.
+   * the one that the edit started from, and those that any window may have sent since.
    */
   readonly unsent?: { readonly replaces: readonly string[] };
 }

@@ -64,7 +64,9 @@ function receive(
   isStored: boolean,
 ): readonly [DraftText, (CodeVersion & { readonly label: ReplacedLabel })?] {
   const { files, seen, typedAt, isLocal, edition } = text;
-  if (sameFiles(theirs, files)) return [{ ...text, seen: newest }];
+  // A tab that records a test result stores the same text again, which doesn't conflict with typing here.
+  const isRelabeled = typedAt !== undefined && seen !== undefined && sameFiles(newest.files, seen.files);
+  if (isRelabeled || sameFiles(theirs, files)) return [{ ...text, seen: newest }];
   if (typedAt !== undefined && typedAt >= newest.at) {
     const notice: DraftNotice = { kind: 'other-tab', end: 'won', before: theirs };
     return [
@@ -147,10 +149,9 @@ export function createDraft(
     show({ ...text, seen: progress.newest(subject) }, { saved, oldOriginal: oldOriginal() });
 
   /** Stores the text that the editor shows. */
-  function save(mark: VersionMark): void {
-    const { files, typedAt } = text;
+  function save(mark: VersionMark, writtenAt = text.typedAt): void {
     text = { ...text, typedAt: undefined };
-    stored(progress.save(subject, original, files, mark, typedAt));
+    stored(progress.save(subject, original, text.files, mark, writtenAt));
   }
 
   /** Shows what another tab has stored. */
@@ -212,7 +213,9 @@ export function createDraft(
     mark(files: SourceFiles, at: number, mark: VersionMark): void {
       flush();
       if (sameFiles(files, original)) return;
-      if (sameFiles(files, text.files)) save(mark);
+      // A text that arrived from another tab keeps its time, or it could replace an edit that is still on its way.
+      const isReceived = !text.isLocal && text.edition > 0;
+      if (sameFiles(files, text.files)) save(mark, isReceived ? text.seen?.at : undefined);
       else stored(progress.archive(subject, files, Math.min(at, (text.seen?.at ?? at) - 1), mark));
     },
 

@@ -16,8 +16,14 @@ export function contentFingerprint(text: string | undefined): string {
 export const stubFingerprint = 'stub';
 
 /**
+ * How many of its oldest and of its newest fingerprints a record keeps. The file has an old text if writing has stopped,
+ * and a recent one otherwise.
+ */
+const keptAtEachEnd = 64;
+
+/**
  * The record for the version of an exercise that the page stores after `previous`. A changed text is an unsent edit,
- * which may replace only the text that the learner started from.
+ * which may replace only the text that the learner started from, and the edits that led from there to this one.
  *
  * @param clone the clone that serves the page, or undefined on a hosted site
  */
@@ -26,10 +32,16 @@ export function nextFileRecord(
   previous: CodeVersion | undefined,
   files: CodeVersion['files'],
 ): FileRecord | undefined {
+  const replaces = Object.values(previous?.files ?? {}).map(contentFingerprint);
+  if (previous?.file?.unsent && previous.file.clone === clone) {
+    // Another window may have written the previous edit, although this one can't see the record of that yet.
+    const earlier = previous.file.unsent.replaces;
+    const all = [...earlier, ...replaces.filter((each) => each !== earlier.at(-1))];
+    all.splice(keptAtEachEnd, all.length - 2 * keptAtEachEnd);
+    return { clone, unsent: { replaces: all } };
+  }
   if (previous && sameFiles(previous.files, files)) return previous.file;
   if (clone === undefined) return undefined;
-  if (previous?.file?.clone === clone && previous.file.unsent) return previous.file;
-  const replaces = Object.values(previous?.files ?? {}).map(contentFingerprint);
   if (!previous || previous.label === 'original') replaces.push(stubFingerprint);
   return { clone, unsent: { replaces } };
 }

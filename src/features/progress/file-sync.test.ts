@@ -4,15 +4,24 @@ import { typingPauseMs, pullFile, startFileSync, type FileSyncState } from './fi
 import { createDraft } from './editor-draft.ts';
 import { createVersionedStore } from './versioned-store.ts';
 import { createProgressStore } from './progress-store.ts';
-import { memoryStorage } from './storage.ts';
-import { storageWithQuota } from './testing.ts';
+import { memoryStorage, type KeyValueStorage } from './storage.ts';
+import { simulateLaggingStorage, storageWithQuota } from './testing.ts';
 import { FileBusyError } from './file-sync-client.ts';
 import { contentFingerprint } from './file-record.ts';
 
 const stub = { '/b.ts': 'stub' };
 
-/** A page with an editor, and a file, connected by a slow, unreliable network. */
-function setUp({ file = 'stub' as string | undefined, storage = memoryStorage(), modifiedAt = 0 } = {}) {
+/**
+ * A page with an editor, and a file, connected by a slow, unreliable network.
+ *
+ * @param idleStorage that of a second window, which has the lock at first
+ */
+function setUp({
+  file = 'stub' as string | undefined,
+  storage = memoryStorage(),
+  modifiedAt = 0,
+  idleStorage = undefined as KeyValueStorage | undefined,
+} = {}) {
   const listeners = new Set<() => void>();
   const world = {
     file,
@@ -43,16 +52,31 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage(),
       listeners.forEach((listener) => listener());
     },
     wait: (ms: number) => vi.advanceTimersByTimeAsync(ms),
-    close: () => close(),
-    async reload() {
+    close() {
       close();
-      await world.wait(0);
-      ({ draft, close } = open());
+      idle?.takeLock();
     },
+    async reload() {
+      world.close();
+      await world.wait(0);
+      ({ draft, close, takeLock } = open(storage));
+      if (!idle) takeLock();
+    },
+    reloadIdle() {
+      if (!idle) return;
+      idle.close();
+      takeLock();
+      idle = open(idleStorage!);
+    },
+    /** The idle window runs the tests on the text that it shows, and they pass. */
+    passInIdle: () => idle?.draft.mark(idle.draft.files(), Date.now(), { label: 'solved' }),
   };
 
-  function open() {
-    const store = createVersionedStore(storage);
+  function open(storage: KeyValueStorage) {
+    const store = createVersionedStore({
+      ...storage,
+      onExternalChange: (listener) => storage.onExternalChange?.(() => isOpen && listener()),
+    });
     const draft = createDraft(createProgressStore(store, { clone: 'here' }), 'exercise:a/b', stub);
     let inFlight = 0;
     let isOpen = true;
@@ -80,35 +104,45 @@ function setUp({ file = 'stub' as string | undefined, storage = memoryStorage(),
       setTimeout(() => world.save(world.file), 200);
       return true;
     }
-    const leave = startFileSync({
-      id: 'a/b',
-      stub: 'stub',
-      store,
-      clone: 'here',
-      onState: (state) => world.states.push(state),
-      disk: {
-        read: () => travel(() => ({ code: world.file, modifiedAt })),
-        write: (_id, text, before) => travel(() => replace(text, (now) => now === before), 3),
-        writeLast: (_id, text, seen) =>
-          travel(() => replace(text, (now) => seen.includes(contentFingerprint(now))), 1, true),
-        subscribe(_id, listener) {
-          listeners.add(listener);
-          listener();
-          return () => void listeners.delete(listener);
+    let leave: (() => Promise<void>) | undefined;
+    const start = () =>
+      startFileSync({
+        id: 'a/b',
+        stub: 'stub',
+        store,
+        clone: 'here',
+        onState: (state) => world.states.push(state),
+        disk: {
+          read: () => travel(() => ({ code: world.file, modifiedAt })),
+          write: (_id, text, before) => travel(() => replace(text, (now) => now === before), 3),
+          writeLast: (_id, text, seen) =>
+            travel(() => replace(text, (now) => seen.includes(contentFingerprint(now))), 1, true),
+          subscribe(_id, listener) {
+            listeners.add(listener);
+            listener();
+            return () => void listeners.delete(listener);
+          },
         },
-      },
-    });
+      });
     return {
       draft,
+      takeLock: () => void (leave ??= start()),
       close() {
         draft.close();
-        void leave();
+        void leave?.();
         isOpen = false;
       },
     };
   }
-  let { draft, close } = open();
+  let { draft, close, takeLock } = open(storage);
+  let idle = idleStorage && open(idleStorage);
+  (idle?.takeLock ?? takeLock)();
   return Object.assign(world, { flush: () => draft.flush(), storage });
+}
+
+function setUpTwoWindows(lagMs: number) {
+  const [storage, idleStorage] = simulateLaggingStorage(2, lagMs);
+  return setUp({ storage, idleStorage });
 }
 
 beforeEach(() => void vi.useFakeTimers());
@@ -314,14 +348,81 @@ it('sends work that was imported since the last visit', async () => {
   expect([world.page(), world.file]).toEqual(['from the laptop', 'from the laptop']);
 });
 
+describe.each([20, 200, 600])('beside an idle window that sees storage %i ms late', (lagMs) => {
+  /** Types without a pause, and calls `interrupt` after the 22nd key. */
+  async function typeKeys(interrupt: (world: ReturnType<typeof setUp>) => unknown, keys = 40) {
+    const world = setUpTwoWindows(lagMs);
+    world.delay = 5;
+    await world.wait(1_000);
+    for (let key = 1; key <= keys; key++) {
+      world.type(`${world.page()}x`);
+      await world.wait(70);
+      if (key === 22) await interrupt(world);
+    }
+    await world.wait(5_000);
+    return { world, typed: `stub${'x'.repeat(keys)}` };
+  }
+
+  it.each<[string, Parameters<typeof typeKeys>[0]]>([
+    ['nothing else happens', () => {}],
+    ['the idle window closes, and hands over the lock', (world) => world.reloadIdle()],
+    ['the tests pass in the idle window', (world) => world.passInIdle()],
+    ['the typing window reloads', (world) => world.reload()],
+  ])('every key reaches the file if %s', async (_, interrupt) => {
+    const { world, typed } = await typeKeys(interrupt);
+    expect([world.page(), world.file, world.notice()]).toEqual([typed, typed, undefined]);
+    expect(new Set(world.states.map(({ kind }) => kind))).toEqual(new Set(['saving', 'saved']));
+  });
+
+  it('the last write of a window that closes with the lock isn’t taken for another program’s', async () => {
+    const { world } = await typeKeys((world) => world.reloadIdle());
+    for (let key = 0; key < 20; key++) {
+      await world.wait(70);
+      world.type(`${world.page()}y`);
+    }
+    world.close();
+    await world.wait(5_000);
+    expect(world.file).toBe(world.page());
+    expect(new Set(world.states.map(({ kind }) => kind))).toEqual(new Set(['saving', 'saved']));
+  });
+
+  it('a minute of typing without a server reaches the file later', async () => {
+    const { world, typed } = await typeKeys((world) => world.serve(false), 850);
+    world.serve(true);
+    await world.wait(5_000);
+    expect([world.page(), world.file]).toEqual([typed, typed]);
+  });
+
+  it('a save in another editor still wins', async () => {
+    const { world, typed } = await typeKeys((world) => world.save('theirs'));
+    expect([world.page(), world.file]).toEqual(['theirs', 'theirs']);
+    expect(world.history()).toContain(typed);
+  });
+});
+
 describe('any sequence of edits, outages and reloads', () => {
-  const acts = ['type', 'type', 'type', 'save', 'save', 'remove', 'down', 'up', 'reload', 'wait'] as const;
+  const acts = [
+    'type',
+    'type',
+    'type',
+    'save',
+    'save',
+    'remove',
+    'down',
+    'up',
+    'reload',
+    'reloadIdle',
+    'wait',
+  ] as const;
   const script = fc.array(fc.tuple(fc.constantFrom(...acts), fc.nat(900)), { maxLength: 40 });
+
+  /** How late a second window sees storage, if there is one. */
+  const lag = fc.option(fc.nat(400), { freq: 2 });
 
   it('loses no text on either side, and both sides end up the same', async () => {
     await fc.assert(
-      fc.asyncProperty(script, fc.nat(400), async (script, delay) => {
-        const world = setUp();
+      fc.asyncProperty(script, fc.nat(400), lag, async (script, delay, lagMs) => {
+        const world = lagMs === null ? setUp() : setUpTwoWindows(lagMs);
         world.delay = delay;
         const lost: (string | undefined)[] = [];
         world.onReplace = (text) => {
@@ -336,6 +437,7 @@ describe('any sequence of edits, outages and reloads', () => {
           else if (act === 'remove') world.save(undefined);
           else if (act === 'down' || act === 'up') world.serve(act === 'up');
           else if (act === 'reload') await world.reload();
+          else if (act === 'reloadIdle') world.reloadIdle();
           await world.wait(ms);
           if (typed === undefined) continue;
           if (isAlone) expect(world.page()).toBe(typed);
@@ -347,6 +449,7 @@ describe('any sequence of edits, outages and reloads', () => {
         expect(world.mostInFlight, 'concurrent requests').toBeLessThanOrEqual(1);
         if (world.file === undefined) expect(world.state()).toBe('missing');
         else expect(world.page()).toBe(world.file);
+        if (isAlone && world.file !== undefined) expect(world.file, 'the final file').toBe(typed ?? 'stub');
       }),
       { numRuns: 300 },
     );

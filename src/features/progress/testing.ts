@@ -34,6 +34,39 @@ export function simulateSharedTabStorage(count: number, items: KeyValueStorage =
   };
 }
 
+/**
+ * Simulates the copy of localStorage that each of a browser's processes has. A window sees another's write only after
+ * `lagMs`, and the later of two writes to one key wins in all of them.
+ */
+export function simulateLaggingStorage(count: number, lagMs: number): KeyValueStorage[] {
+  const windows = Array.from({ length: count }, () => ({
+    items: memoryStorage(),
+    writtenAt: new Map<string, number>(),
+    listeners: [] as (() => void)[],
+  }));
+  let writes = 0;
+  return windows.map((own) => {
+    function write(key: string, value?: string) {
+      const at = ++writes;
+      function applyIn({ items, writtenAt, listeners }: typeof own) {
+        if (at < (writtenAt.get(key) ?? 0)) return;
+        writtenAt.set(key, at);
+        if (value === undefined) items.removeItem(key);
+        else items.setItem(key, value);
+        if (items !== own.items) listeners.forEach((listener) => listener());
+      }
+      applyIn(own);
+      for (const other of windows) if (other !== own) setTimeout(applyIn, lagMs, other);
+    }
+    return {
+      ...own.items,
+      setItem: write,
+      removeItem: write,
+      onExternalChange: (listener) => void own.listeners.push(listener),
+    };
+  });
+}
+
 /** A storage with a quota, in characters. */
 export function storageWithQuota(
   quota: number,
