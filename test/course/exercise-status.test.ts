@@ -7,6 +7,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { readStub } from '../../src/catalogue/catalogue.ts';
 import {
   exportProgressFromDisk,
+  importProgressToDisk,
   progressStamp,
   readSharedProgress,
   recordSharedProgress,
@@ -22,6 +23,7 @@ import { createProgressSync } from '../../src/features/progress/progress-sync.ts
 import { memoryStorage } from '../../src/features/progress/storage.ts';
 import { exerciseStatus, hashOfText } from '../../src/features/progress/stored-verdict.ts';
 import { createVersionedStore } from '../../src/features/progress/versioned-store.ts';
+import { suiteFingerprint } from '../../src/grading/cli/hash-sources.ts';
 import { verdictFromTests } from '../../src/grading/verdict/verdict.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 
@@ -70,7 +72,8 @@ function createClone() {
   return {
     ...{ root, stub, save, read },
     test: (verdict?: ReturnType<typeof verdictOn>) => grade(true, verdict),
-    watch: () => grade(false),
+    watch: (verdict?: ReturnType<typeof verdictOn>) => grade(false, verdict),
+    changeSuite: () => write(`test/exercises/${id}/suite.test.ts`, '// A stricter version.'),
     reset: () => (tick(), resetExercise(id, root)),
     status: () => statusIn(exportProgressFromDisk(root)),
   };
@@ -108,7 +111,7 @@ function openPage(clone: ReturnType<typeof createClone>, storage = memoryStorage
     writes: () => writes,
     type(code: string) {
       put(code);
-      store.saveVerdict(id, verdictOn(code), { suite: 'current', solution: code });
+      store.saveVerdict(id, verdictOn(code), { suite: suiteFingerprint(id, root), solution: code });
     },
     reset: () => put(stub),
     async statuses() {
@@ -118,16 +121,25 @@ function openPage(clone: ReturnType<typeof createClone>, storage = memoryStorage
   };
 }
 
+const gitActions = ['stash', 'pop', 'switchBranch'] as const;
+
 it('follows the rules, whenever the page and the terminal exchange their results', async () => {
-  const action = fc.constantFrom('type', 'save', 'test', 'watch', 'reset', 'resetInPage', 'sync');
+  const action = fc.constantFrom(
+    ...(['type', 'save', 'test', 'watch', 'reset', 'resetInPage', 'sync'] as const),
+    ...gitActions,
+  );
   await fc.assert(
     fc.asyncProperty(
-      fc.array(fc.tuple(action, fc.boolean()), { size: 'max', maxLength: 14 }),
+      fc.array(fc.tuple(action, fc.boolean()), { size: 'max', maxLength: 20 }),
       async (script) => {
         const clone = createClone();
         const page = openPage(clone);
         let isSolved = false;
         let graded: string | undefined;
+        const passed = new Set<string>();
+        const everGraded = new Set<string>();
+        const stashes: string[] = [];
+        let otherBranch = 'wrong on the other branch';
         for (const [index, [name, isRight]] of script.entries()) {
           const code = `${isRight ? 'right' : 'wrong'} ${index}`;
           const wasStub = clone.read() === clone.stub;
@@ -138,15 +150,37 @@ it('follows the rules, whenever the page and the terminal exchange their results
           if (name === 'test' || name === 'watch' || name === 'reset') clone[name]();
           if (name === 'resetInPage') page.reset();
 
-          if (name.startsWith('reset')) isSolved = false;
+          if (gitActions.some((each) => each === name)) {
+            // Either the page sees what Git does, or it's closed and the terminal grades another exercise.
+            const isPageOpen = isRight;
+            if (!isPageOpen) await page.sync();
+            const before = clone.read();
+            if (name === 'stash') stashes.push(before);
+            clone.save(
+              name === 'stash' ? clone.stub : name === 'pop' ? (stashes.pop() ?? before) : otherBranch,
+            );
+            if (name === 'switchBranch') otherBranch = before;
+            if (isPageOpen) await page.sync();
+            else recordVerdicts(clone.root, []);
+            isSolved ||= passed.has(clone.read());
+          }
+
+          if (name.startsWith('reset') && !wasStub) passed.clear();
+          if (clone.read() === clone.stub) [isSolved, graded] = [false, undefined];
           if (name === 'type' || (!wasStub && (name === 'test' || name === 'watch'))) {
             graded = clone.read();
             isSolved = graded.startsWith('right') || (isSolved && name !== 'test');
+            if (graded.startsWith('right')) passed.add(graded);
+            everGraded.add(graded);
           }
         }
         const code = clone.read();
         const unsolved = code === clone.stub ? 'not started' : code === graded ? failing : 'started';
-        expect(await page.statuses()).toEqual(Array(2).fill(isSolved ? solved : unsolved));
+        const [inPage, inTerminal] = await page.statuses();
+        expect(inPage).toBe(inTerminal);
+        // Failing code that comes back has its count only if one side still has that verdict.
+        const mayHaveCount = everGraded.has(code) && code.startsWith('wrong');
+        expect(isSolved ? [solved] : mayHaveCount ? [unsolved, failing] : [unsolved]).toContain(inPage);
         const writes = page.writes();
         await page.sync();
         expect(page.writes(), 'writes after both sides agree').toBe(writes);
@@ -170,6 +204,95 @@ it('notices a reset by Git, and forgets the hints after any reset', async () => 
     clone.test();
     expect(hints()).toEqual([]);
   }
+});
+
+describe('passing code that Git brings back', () => {
+  async function solveAndStash() {
+    const clone = createClone();
+    const page = openPage(clone);
+    page.type('right');
+    await page.sync();
+    clone.save(clone.stub);
+    clone.test();
+    expect(await page.statuses()).toEqual(['not started', 'not started']);
+    return { clone, page };
+  }
+
+  it('is solved without a run, whatever ran in between', async () => {
+    const { clone, page } = await solveAndStash();
+    clone.save('other');
+    expect(await page.statuses()).toEqual(['started', 'started']);
+    for (const code of ['right, on another branch', 'wrong']) {
+      clone.save(code);
+      clone.test();
+    }
+    clone.save('right');
+    expect([clone.status(), ...(await page.statuses())]).toEqual([solved, solved, solved]);
+  });
+
+  it('isn’t solved after a reset, even one that the page hasn’t seen', async () => {
+    const clone = createClone();
+    const page = openPage(clone);
+    page.type('right');
+    await page.sync();
+    clone.reset();
+    clone.save('right');
+    expect(await page.statuses()).toEqual(['started', 'started']);
+  });
+
+  it('is solved only in its own clone', async () => {
+    const { clone, page } = await solveAndStash();
+    const fresh = createClone();
+    await openPage(fresh, page.storage).sync();
+    fresh.save('right');
+    expect(await openPage(fresh, page.storage).statuses()).toEqual(['started', 'started']);
+    fresh.reset();
+    await openPage(fresh, page.storage).sync();
+    await page.sync();
+    clone.save('right');
+    expect(await page.statuses()).toEqual([solved, solved]);
+  });
+
+  it('stays solved if the suite has become stricter meanwhile', async () => {
+    const { clone } = await solveAndStash();
+    clone.changeSuite();
+    clone.save('right');
+    expect(clone.test(verdictOn('wrong')).solved.get(id)?.solvedBefore).toBe('earlier-suite');
+  });
+});
+
+describe.each(['sync', 'watch', 'import', 'nothing'])(
+  'code that passes only in the page, after %s',
+  (step) => {
+    async function failInTerminal(hasSuiteChanged: boolean) {
+      const clone = createClone();
+      const page = openPage(clone);
+      page.type('right');
+      if (hasSuiteChanged) clone.changeSuite();
+      if (step === 'watch' || step === 'import') clone.watch(verdictOn('wrong'));
+      if (step === 'import') importProgressToDisk(clone.root, JSON.stringify(page.store.exportProgress()));
+      else if (step !== 'nothing') await page.sync();
+      clone.test(verdictOn('wrong'));
+      return [...(await page.statuses()), clone.test(verdictOn('wrong')).solved.get(id)?.solvedBefore];
+    }
+
+    it('is an ordinary failure under the same suite', async () => {
+      expect(await failInTerminal(false)).toEqual([failing, failing, undefined]);
+    });
+
+    it('stays solved under another suite', async () => {
+      expect(await failInTerminal(true)).toEqual([solved, solved, 'earlier-suite']);
+    });
+  },
+);
+
+it('gives a suite the same fingerprint under every version of Node', () => {
+  const { root } = createClone();
+  const here = suiteFingerprint(id, root);
+  vi.stubGlobal('process', { ...process, version: 'v99.0.0' });
+  const elsewhere = suiteFingerprint(id, root);
+  vi.unstubAllGlobals();
+  expect(elsewhere).toBe(here);
 });
 
 it('says which exercises a failure has unsolved', async () => {

@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname } from 'node:path';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -97,6 +97,7 @@ describe('a solution from before its suite got stricter', () => {
   it('stays solved on the command line where it was solved', () => {
     writeAnswer(text);
     npmTest(passed);
+    appendFileSync(`${disk}/test/exercises/${id}/suite.test.ts`, '// A stricter version.\n');
     expect([npmTest(), npmTest()]).toEqual(['earlier-suite', 'earlier-suite']);
   });
 

@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { readCatalogue, readReferenceSolution, readStub } from '../../src/catalogue/catalogue.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { teamResults } from '../../src/features/course/core-results.ts';
+import { suiteFingerprint } from '../../src/grading/cli/hash-sources.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { script } from '../course-copy.ts';
@@ -134,6 +135,24 @@ test('typing beside watch mode leaves an exercise solved, until npm test fails',
   expect(await run(course, 'test')).toContain(`${account} is no longer solved`);
   await expect(testResult(page)).toContainText('no longer solved, because it failed in npm test');
   await expect(rowOnProgressPage(progress, account)).toContainText('tests pass');
+});
+
+test('code that Git takes away and brings back is solved again', async ({ page, course }) => {
+  await course.start();
+  await replaceCode(await openIn(page, course, account), right(account));
+  // The terminal can tell that the page ran the same suite.
+  await expectRecorded(course, account, {
+    verdict: { outcome: 'solved' },
+    suite: suiteFingerprint(account, course.root),
+  });
+  await expect.poll(() => readText(fileOf(course, account))).toBe(right(account));
+  writeFileSync(fileOf(course, account), readStub(account, repoRoot));
+  await expect(testResult(page)).toContainText('If you bring back your passing code');
+  await run(course, 'grade', vote);
+  await open(page, `${course.url}progress/`);
+  await expect(rowOnProgressPage(page, account)).toContainText('not started');
+  writeFileSync(fileOf(course, account), right(account));
+  await expect(rowOnProgressPage(page, account)).toContainText('solved');
 });
 
 test('a save in another editor shows one notice, and a reset hides the hints', async ({ page, course }) => {

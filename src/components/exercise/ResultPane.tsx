@@ -100,7 +100,10 @@ function explainStatus({ exercise, solution, feedback, results }: Workspace): st
       ? 'The exercise stays solved, because your earlier code passed.'
       : undefined;
   if (graded.solvedAt === undefined) return undefined;
-  if (solution.text === exercise.stub) return 'The exercise is no longer solved, because it was reset.';
+  if (solution.text === exercise.stub)
+    return graded.results?.some(({ passed }) => passed)
+      ? 'This is the starter code. If you bring back your passing code, the exercise is solved again.'
+      : 'The exercise is no longer solved, because it was reset.';
   return graded.unsolved?.by === 'test'
     ? 'The exercise is no longer solved, because it failed in npm test.'
     : undefined;

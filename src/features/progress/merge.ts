@@ -4,6 +4,7 @@ import {
   isSolved,
   isStub,
   hashOfText,
+  mergeResults,
   type StoredVerdict,
 } from './stored-verdict.ts';
 import type { ProgressData, ReviewAttempt, SavedWork, UnreadableRecord } from './progress-file.ts';
@@ -55,6 +56,8 @@ function mergeWork(mine: SavedWork, theirs: SavedWork): SavedWork {
       ? withSolvedMark(mine, theirs)
       : withSolvedMark(theirs, mine)
     : newer;
+  if (graded && mine.graded && graded !== mine.graded)
+    return { versions, graded: { ...graded, ...mergeResults(mine.graded, theirs.graded) } };
   return { versions, ...(graded && { graded }) };
 }
 

@@ -224,6 +224,12 @@ const graded = object({
   solvedBefore: maybe(oneOf('other-code', 'earlier-suite')),
   solvedAt: maybe(count),
   unsolved: maybe(object({ at: count, by: oneOf('reset', 'test') })),
+  resetAt: maybe(count),
+  results: maybe(
+    shortListOf(
+      object({ codeHash: text, passed: v.boolean('true or false'), at: count, suite: maybe(text) }),
+    ),
+  ),
 }) satisfies v.GenericSchema<unknown, StoredVerdict>;
 
 const versionFields = {

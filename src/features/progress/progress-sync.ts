@@ -4,7 +4,7 @@ import type { ProgressClient, SharedProgress } from './file-sync-client.ts';
 import { emptyProgress, toProgressFile, type ProgressData, type SavedWork } from './progress-file.ts';
 import type { ProgressStore } from './progress-store.ts';
 import { sameFiles } from './same-files.ts';
-import { isReset, isSameStoredVerdict, isStub, mergeStoredVerdicts } from './stored-verdict.ts';
+import { isReset, isSameStoredVerdict, isSolved, isStub, mergeStoredVerdicts } from './stored-verdict.ts';
 
 interface Options {
   readonly disk: ProgressClient;
@@ -32,17 +32,20 @@ export function createProgressSync({ disk, store, syncFiles }: Options): () => P
     const isInFile = (id: ExerciseId) =>
       isSameCode(store.newest(`exercise:${id}`), theirs.exercises[id]!.versions[0]);
     const ids = Object.keys(theirs.exercises);
+    store.forgetStubsOfOtherClone(ids);
     await syncFiles(ids.filter((id) => !isInFile(id)));
 
     hasChanged = false;
     const exercises: Record<ExerciseId, SavedWork> = {};
     for (const id of ids.filter(isInFile)) {
       const { versions, graded: onDisk } = theirs.exercises[id]!;
-      const graded = mergeStoredVerdicts(store.readGraded(id), onDisk, versions[0]);
+      const own = store.readGraded(id);
+      const graded = mergeStoredVerdicts(own, onDisk, versions[0]);
       if (!graded) continue;
-      if (!isSameStoredVerdict(graded, store.readGraded(id))) store.adoptVerdict(id, graded);
-      if (!isSameStoredVerdict(graded, onDisk) && (!isStub(versions[0]) || isReset(graded)))
-        exercises[id] = { versions: [], graded };
+      if (!isSameStoredVerdict(graded, own)) store.adoptVerdict(id, graded);
+      // What Git has changed is derived from the file, and the terminal's record keeps it only if it's written there.
+      const needsWrite = !isSameStoredVerdict(graded, onDisk) || isSolved(graded) !== isSolved(own);
+      if (needsWrite && (!isStub(versions[0]) || isReset(graded))) exercises[id] = { versions: [], graded };
     }
 
     const mine = answersIn(store.exportProgress());

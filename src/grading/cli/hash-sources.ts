@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import packageJson from '../../../package.json' with { type: 'json' };
-import { filesUnder } from '../../catalogue/catalogue.ts';
+import { exerciseFilePaths, filesUnder } from '../../catalogue/catalogue.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readText } from '../../lib/node/read-text.ts';
+import type { ExerciseId } from '../verdict/verdict.ts';
 
 /**
  * A cache key: a hash of the given sources, the installed packages and Node's version.
@@ -11,7 +12,29 @@ import { readText } from '../../lib/node/read-text.ts';
  * @param sources paths relative to the root, or specifiers such as `#course/raft`. A module includes its
  * transitive imports, and a folder includes every file in it.
  */
-export function hashSources(sources: readonly string[]): string {
+export const hashSources = (sources: readonly string[]): string =>
+  hashWithImports(sources, [process.version, digestOf('package-lock.json')]);
+
+/**
+ * Identifies the version of an exercise's tests: its suite, its reference solution, their imports, the grader and the
+ * release. It doesn't depend on the machine, so a page and a terminal agree even if they use different Node versions.
+ *
+ * @param root the root folder of the course
+ */
+export function suiteFingerprint(id: ExerciseId, root: string): string {
+  const { suite, solution } = exerciseFilePaths(id, '.');
+  const texts = [suite, solution]
+    .map((path) => `${root}/${path}`)
+    .filter(existsSync)
+    .map((path) => readText(path));
+  const sources = [
+    'src/grading/sandbox/worker/grade.ts',
+    ...texts.flatMap((text) => resolveImports(text, suite)),
+  ];
+  return hashWithImports(sources, [packageJson.version, ...texts]).slice(0, 8);
+}
+
+function hashWithImports(sources: readonly string[], texts: readonly string[]): string {
   const hash = createHash('sha256');
   const add = (text: string) => hash.update(String(text.length)).update('\0').update(text);
   const paths = new Set(sources.flatMap((source) => filesIn(pathOfModule(source) ?? source)));
@@ -21,7 +44,7 @@ export function hashSources(sources: readonly string[]): string {
     add(path);
     add(digestOf(path));
   }
-  for (const text of [process.version, digestOf('package-lock.json')]) add(text);
+  texts.forEach(add);
   return hash.digest('hex').slice(0, 24);
 }
 

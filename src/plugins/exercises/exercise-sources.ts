@@ -16,7 +16,7 @@ import {
   readDependencySources,
 } from '../../catalogue/catalogue.ts';
 import { enabledLessonFiles, readEnabledCatalogue } from '../../catalogue/course-settings.ts';
-import { hashSources } from '../../grading/cli/hash-sources.ts';
+import { suiteFingerprint } from '../../grading/cli/hash-sources.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { readSuite } from '../../grading/cli/read-suite.ts';
 import { renderTaskHtml } from '../../catalogue/render-task.ts';
@@ -107,7 +107,7 @@ export function readExercisePageData(): readonly ExercisePageData[] {
       ...readExerciseCard(id),
       id,
       rules: testsByRequirement(readTests(id, repoRoot)),
-      suite: suiteFingerprint(id),
+      suite: suiteFingerprint(id, repoRoot),
       stub,
       blanks: findStubBlanks(readBlankStub(id, repoRoot)),
       hasSystem: existsSync(exerciseFilePaths(id, repoRoot).system),
@@ -131,12 +131,6 @@ export function continuesAfter(page: string, id: ExerciseId): boolean {
   const tag = scanTags(page, 'Exercise').find(({ attributes }) => attributes['id'] === id);
   const after = tag ? page.slice(tag.end).trim() : '';
   return after !== '' && !after.startsWith('<Sources>');
-}
-
-function suiteFingerprint(id: ExerciseId): string {
-  const { suite, solution } = exerciseFilePaths(id, '.');
-  const files = [suite, solution].filter((file) => existsSync(`${repoRoot}/${file}`));
-  return hashSources(['src/grading/sandbox/worker/grade.ts', ...files]).slice(0, 8);
 }
 
 /**
