@@ -8,16 +8,37 @@
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import { settingsFile } from '../src/catalogue/course-settings.ts';
 import { renameWithRetries } from '../src/lib/node/busy-file.ts';
 import { isProcessRunning } from '../src/lib/node/process-running.ts';
 import { repoRoot } from '../src/lib/node/repo-root.ts';
 import { printLine, showStatusLine } from '../src/lib/node/terminal.ts';
-import { ensureWorkFolder } from '../src/lib/node/work-folder.ts';
 
-const workFolder = ensureWorkFolder('start');
+/** Never a temporary folder, because the build's generated files import packages from `node_modules`. */
+const workFolder = `${repoRoot}/.lockstep/start`;
+
+/** The folder whose permissions prevent a build, or the file that is in a folder's place, if there is one. */
+export function findUnwritableFolder(): string | undefined {
+  try {
+    mkdirSync(workFolder, { recursive: true });
+    accessSync(workFolder, constants.W_OK);
+    return undefined;
+  } catch {
+    return resolve([workFolder, dirname(workFolder)].find(existsSync) ?? repoRoot);
+  }
+}
 
 /** Everything that a build depends on. `exercises/` isn't among it. */
 const inputs = [
@@ -94,6 +115,7 @@ export async function ensureBuild(): Promise<LocalBuild> {
 }
 
 function markAsInUse(folder: string): string {
+  mkdirSync(workFolder, { recursive: true });
   writeFileSync(`${folder}.${process.pid}`, '');
   return folder;
 }

@@ -43,6 +43,10 @@ describe.each(['/', '/lockstep/'])('the static server under %s', (base) => {
         .end();
     });
 
+  it('accepts the cookies of other apps on localhost', async () => {
+    expect(await get(base, { cookie: `other=${'x'.repeat(200_000)}` })).toMatchObject({ body: 'home' });
+  });
+
   it('serves pages, assets and the 404 page', async () => {
     expect(await get(base)).toMatchObject({ body: 'home', headers: { 'cache-control': 'no-cache' } });
     expect(await get(`${base}raft/?a=1`)).toMatchObject({ status: 200, body: 'raft' });

@@ -107,6 +107,25 @@ it('tells an early browser to wait, and serves pages with the token and without 
   expect(await (await server.get('sw.js')).text()).toContain('unregister');
 });
 
+it('says which folder to make writable', async () => {
+  // Permissions don't stop root, but a file in the folder's place does.
+  rmSync(pathOf('.lockstep'), { recursive: true, force: true });
+  write('.lockstep');
+  onTestFinished(() => rmSync(pathOf('.lockstep')));
+  expect(await (await start()).finished).toEqual({
+    code: 2,
+    output: expect.stringMatching(/^Make .*\.lockstep a writable folder, and run npm start again\. $/),
+  });
+});
+
+it('asks for a restart if its build is deleted', async () => {
+  const server = await start();
+  await server.version();
+  rmSync(pathOf('.lockstep'), { recursive: true });
+  for (const path of ['', 'progress/'])
+    expect(await (await server.get(path)).text()).toContain('Restart npm start');
+});
+
 describe('an incomplete build', () => {
   it('isn’t served after npm start was killed', async () => {
     write('hold');
