@@ -92,10 +92,60 @@ test('while the server is stopped, a check says why it can’t run, and nothing 
   expect(notice.y + notice.height).toBeLessThan((await status.boundingBox())!.y);
 
   await course.start();
+  await expect(page.locator('[data-reload]')).toBeHidden();
   await checkButton(page).click();
   await expect(testResultHeading(page)).toHaveText(/^Solved/);
   await expect(testResult(page)).not.toContainText('didn’t load', rendered);
   await expect.poll(() => readText(`${course.root}/exercises/${exercise}.ts`)).toBe(code);
+});
+
+test('a visible progress page follows the terminal again after a restart', async ({ page, course }) => {
+  await course.start();
+  const isSync = (request: { url(): string }) => request.url().includes('__lockstep/progress');
+  await Promise.all([page.waitForResponse(isSync), open(page, `${course.url}progress/`)]);
+  await Promise.all([page.waitForEvent('requestfailed', isSync), course.stop()]);
+  await course.start();
+  writeFileSync(`${course.root}/exercises/${id}.ts`, solution);
+  await course.run(script('grade', id)).finished;
+  const row = page.locator('main li', { has: page.locator(`a[href$="${exercisePath(id)}"]`) }).last();
+  await expect(row).toContainText('solved');
+});
+
+for (const hasChanged of [false, true])
+  test(`after a restart, ${hasChanged ? 'a new build is offered' : 'the parts that were missing load'}`, async ({
+    page,
+    course,
+  }) => {
+    await course.start();
+    // These parts load in the background, so they could arrive before the server stops.
+    let release = () => {};
+    const stopped = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/lockstep-(editor|diagram|demo)/, (route) => stopped.then(() => route.continue()));
+    await page.goto(`${course.url}state-machines/replicas-and-voting/`, { waitUntil: 'domcontentloaded' });
+    await hydrate(page);
+    await course.stop();
+    release();
+    const example = liveExample(page);
+    await example.locator('code[contenteditable]').click();
+    const notice = page.locator('[data-reload]');
+    await expect(notice).toContainText('Check that npm start is running');
+
+    if (hasChanged) {
+      await page.route(page.url(), (route) => route.fulfill({ body: 'A page with other bundles.' }));
+      return expect(notice).toContainText('A new version');
+    }
+    await course.start();
+    await expect(notice).toBeHidden();
+    await replaceCode(await loadEditor(example), "console.log('Edited:', 6 * 7);");
+    await expect(consoleOutput(example)).toContainText('Edited: 42');
+  });
+
+test('a runner that doesn’t load names npm start, and not the connection', async ({ page, course }) => {
+  await course.start();
+  await page.route(/lockstep-(core|full)\./, (route) => route.abort());
+  await open(page, course.url + exercisePath(id));
+  await checkButton(page).click();
+  await expect(testResult(page)).toContainText('no code can run. Check that npm start is running');
 });
 
 test('code from npm run serve is written to an untouched stub, but not after a reset', async ({

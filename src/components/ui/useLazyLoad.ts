@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useState, type RefObject } from 'react';
 import { replayEarlyPress } from '../../features/bootstrap/replay-early-press.ts';
+import { whenServerRestarts } from '../../features/bootstrap/server-restart.ts';
 import { useNearViewport } from './useNearViewport.ts';
 
 /**
@@ -18,10 +19,12 @@ export function useLazyLoad<Loaded extends object>(
   useEffect(() => {
     if (!isNear) return;
     let isCanceled = false;
-    load().then(
-      (parts) => !isCanceled && setParts(parts),
-      () => {},
-    );
+    const attempt = (): unknown =>
+      load().then(
+        (parts) => !isCanceled && setParts(parts),
+        () => whenServerRestarts().then(attempt),
+      );
+    attempt();
     return () => void (isCanceled = true);
   }, [isNear, load]);
   useLayoutEffect(() => {

@@ -4,12 +4,16 @@
  * dismissed.
  */
 export function offerReload(message: string, reload = () => location.reload(), label = 'Reload'): void {
-  const notice = document.querySelector<HTMLElement>('[data-reload]')!;
+  const notice = findNotice();
   const [text, reloadButton, dismissButton] = notice.children as unknown as HTMLElement[];
   notice.hidden = false;
   reloadButton!.textContent = label;
   reloadButton!.onclick = reload;
-  dismissButton!.onclick = () => void (notice.hidden = true);
+  dismissButton!.onclick = hideReloadNotice;
   // A live region announces changes, not its first content.
   setTimeout(() => (text!.textContent = message), 100);
 }
+
+export const hideReloadNotice = (): void => void (findNotice().hidden = true);
+
+const findNotice = () => document.querySelector<HTMLElement>('[data-reload]')!;

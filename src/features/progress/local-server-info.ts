@@ -1,3 +1,5 @@
+import { localServerMetaName } from '../../grading/verdict/local-server-url.ts';
+
 /** What a page needs to reach the exercise files under `npm start` or `npm run dev`. That server puts it into the HTML. */
 export interface LocalServerInfo {
   readonly token: string;
@@ -6,8 +8,6 @@ export interface LocalServerInfo {
   /** The site's base path, with a slash at both ends. */
   readonly base: string;
 }
-
-export const localServerMetaName = 'lockstep-disk';
 
 /** Reads the local server's data from the page. Undefined on a hosted site, and while pages are prerendered. */
 export function findLocalServer(

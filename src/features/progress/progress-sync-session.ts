@@ -19,11 +19,9 @@ export function startProgressSync(): void {
   function sync(): void {
     clearTimeout(timer);
     timer = undefined;
-    // After a failure, such as a stopped server, only the learner's next action tries again.
-    syncProgress().then(
-      () => document.hidden || schedule(),
-      () => {},
-    );
+    // Also after a failure, because a stopped server can be restarted.
+    const repeat = () => document.hidden || schedule();
+    syncProgress().then(repeat, repeat);
   }
   progressStore().subscribe((isFromOtherTab) => isFromOtherTab || schedule());
   for (const event of ['focus', 'blur', 'visibilitychange']) addEventListener(event, sync);

@@ -1,4 +1,4 @@
-import { policyAdvice } from '../verdict/runner-problems.ts';
+import { localServerAdvice, policyAdvice } from '../verdict/runner-problems.ts';
 import type {
   LanguageResponses,
   LanguageRequest,
@@ -32,7 +32,7 @@ export interface LanguageClient {
   ): (params: LanguageRequestParams[K]) => Promise<LanguageResponses[K] | undefined>;
 }
 
-export const typeCheckerNotLoadedMessage = `The type checker couldn’t be loaded. Check your connection. If the host blocks it, ${policyAdvice}.`;
+export const typeCheckerNotLoadedMessage = `The type checker couldn’t be loaded. ${localServerAdvice ?? `Check your connection. If the host blocks it, ${policyAdvice}.`}`;
 
 export class LanguageServiceError extends Error {
   override readonly name = 'LanguageError';

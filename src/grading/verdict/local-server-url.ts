@@ -3,3 +3,6 @@
  * origin, whose storage doesn't contain the learner's code.
  */
 export const defaultLocalServerUrl = 'http://localhost:3000';
+
+/** The name of the `<meta>` that `npm start` and `npm run dev` add to each page. */
+export const localServerMetaName = 'lockstep-disk';

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { SourceFiles } from '../../../grading/sandbox/runner-types.ts';
+import { whenServerRestarts } from '../../../features/bootstrap/server-restart.ts';
 import type { Draft, DraftState } from '../../../features/progress/editor-draft.ts';
 import { progressReader, type CodeHistoryKey } from '../../../features/progress/read-progress.ts';
 import { sameFiles } from '../../../features/progress/same-files.ts';
@@ -68,7 +69,10 @@ export function useSavedCode(subject: CodeHistoryKey, original: SourceFiles, nea
     [subject, original],
   );
   useEffect(() => {
-    if (near) void loadDraft().catch(() => undefined);
+    let isCanceled = false;
+    const attempt = (): unknown => isCanceled || loadDraft().catch(() => whenServerRestarts().then(attempt));
+    if (near) attempt();
+    return () => void (isCanceled = true);
   }, [near, loadDraft]);
 
   useEffect(() => {
