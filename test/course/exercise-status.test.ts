@@ -131,7 +131,9 @@ it('follows the rules, whenever the page and the terminal exchange their results
   await fc.assert(
     fc.asyncProperty(
       fc.array(fc.tuple(action, fc.boolean()), { size: 'max', maxLength: 20 }),
-      async (script) => {
+      fc.boolean(),
+      async (script, startsSolved) => {
+        const steps = startsSolved ? [['type', true] as const, ...script] : script;
         const clone = createClone();
         const page = openPage(clone);
         let isSolved = false;
@@ -140,7 +142,7 @@ it('follows the rules, whenever the page and the terminal exchange their results
         const everGraded = new Set<string>();
         const stashes: string[] = [];
         let otherBranch = 'wrong on the other branch';
-        for (const [index, [name, isRight]] of script.entries()) {
+        for (const [index, [name, isRight]] of steps.entries()) {
           const code = `${isRight ? 'right' : 'wrong'} ${index}`;
           const wasStub = clone.read() === clone.stub;
           // The page shows the file before the learner can act on it.
@@ -162,7 +164,8 @@ it('follows the rules, whenever the page and the terminal exchange their results
             if (name === 'switchBranch') otherBranch = before;
             if (isPageOpen) await page.sync();
             else recordVerdicts(clone.root, []);
-            isSolved ||= passed.has(clone.read());
+            isSolved = clone.read() !== clone.stub && (isSolved || passed.has(clone.read()));
+            expect(clone.status() === solved, `solved after ${name}`).toBe(isSolved);
           }
 
           if (name.startsWith('reset') && !wasStub) passed.clear();
