@@ -59,6 +59,16 @@ describe('the failure drills of the lesson on choosing a design', () => {
     },
   );
 
+  it('spare the plain sequencer with a slow operator only if the partition heals first', () => {
+    const lost = (drill: string, operatorDelay: number) =>
+      worstOf(seeds.map((seed) => run(designs['Plain sequencer']!, drill, seed, operatorDelay))).lost;
+    expect(lost(partition, 1500)).toBe(0);
+    expect(lost(crash, 1500)).toBeGreaterThan(0);
+    // The partition lasts 600 ms, so it outlasts this operator.
+    expect(lost(partition, 550)).toBeGreaterThan(0);
+    expect(readText(`${folder}/index.mdx`)).toContain('only because the partition heals');
+  });
+
   it('take as long as the lesson says with every node nearby', () => {
     function slowest(name: string) {
       // This moves the slow link between two replicas that send each other nothing.
