@@ -179,6 +179,39 @@ it(
 );
 
 it(
+  'handles an order that is refunded completely',
+  {
+    meta: {
+      requirement: 2,
+      hint: [
+        'Do you treat an order’s last refund differently from the others? What does it subtract, and what do you delete?',
+        'Every refund subtracts only its own `cents` from its order’s city, even the last one. The city keeps its other revenue, and the user can pay again.',
+      ],
+    },
+  },
+  () => {
+    const shop = createShop();
+    shop.settle('Ana', 'Berlin');
+    shop.pay('Ana', 1, 4000);
+    shop.pay('Ana', 2, 1500);
+    shop.pay('Ana', 3, 900);
+    shop.settle('Ana', 'Bonn');
+    shop.refund(1, 2500);
+    shop.refund(1, 1000);
+    shop.check('After two partial refunds');
+    shop.refund(1, 500);
+    shop.check('After the last part of order 1 is refunded');
+    shop.refund(2, 1500);
+    shop.check('After all of order 2 is refunded');
+    shop.refund(3, 450);
+    shop.refund(3, 450);
+    shop.check('After both halves of order 3 are refunded');
+    shop.pay('Ana', 4, 2000);
+    shop.check('After the refunds and Ana’s next payment', 1);
+  },
+);
+
+it(
   'has the same rows after it has lagged',
   {
     meta: {
