@@ -704,8 +704,8 @@ it(
     meta: {
       requirement: 4,
       hint: [
-        'Only the log is sure to survive. Is it enough to rebuild the balances, the results and the read model? See the lessons “Event sourcing” and “Command sourcing”.',
-        'Log every command or its outcome, with the `id`, even for a rejection. A replay must restore the results too, and must not add to what the store already includes.',
+        'Does a restarted instance catch up with the log before it responds, and before it updates the read model? Only the log is sure to survive, so it must be enough to rebuild every balance and result. See the lessons “Event sourcing” and “Command sourcing”.',
+        'Log every command or its outcome, with the `id`, even for a rejection. Replay the log before `handle` or `updateReadModel` relies on the state. A replay must restore the results too, and must not add to what the store already includes.',
       ],
     },
   },

@@ -182,8 +182,8 @@ it(
     meta: {
       requirement: 1,
       hint: [
-        'How many of all the replicas report this state at this very position?',
-        'A vote needs the same position and `sameState`, and the threshold comes from `reports.length`. If nothing reaches it, return `no-majority`.',
+        'Does your comparison tell different states apart, and different positions? Are the matching reports more than half of all the replicas?',
+        'A vote needs the same position and `sameState`, and the threshold comes from `reports.length`. If nothing reaches it, return `no-majority`. `JSON.stringify` can’t replace `sameState`, because it turns every `Map` into `{}`.',
       ],
     },
   },
