@@ -124,7 +124,7 @@ export const situations: Readonly<Record<string, Situation>> = {
   },
   [`${architecture}#loan-history`]: {
     constraints:
-      'A lender is designing a loan service. For ten years, a regulator can ask what any loan looked like at any moment, and nobody knows which details will matter. Fees come from a vendor’s library that changes monthly, and whose old versions stop working.',
+      'A lender is designing a loan service. For ten years, a regulator can ask what any loan looked like at any moment, and which business event caused each change. Nobody knows which details will matter. Fees come from a vendor’s library that changes monthly, and whose old versions stop working.',
     question: 'What should the service keep?',
     choices: [
       {
