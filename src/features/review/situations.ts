@@ -30,7 +30,7 @@ const architecture = 'events/choosing-an-event-architecture';
 export const situations: Readonly<Record<string, Situation>> = {
   [`${ordering}#card-approvals`]: {
     constraints:
-      'A card issuer approves payments against each company’s shared daily limit, around the clock, with nobody on call at night. If any one server is lost, every approval that a shop has received must survive, and approvals must resume within seconds.',
+      'A card issuer approves payments against each company’s shared daily limit, around the clock, with nobody on call at night. If any one server is lost, every approval that a shop has received must survive, and approvals must resume within seconds. An external queue has proved too slow.',
     question: 'How should it order the approvals?',
     choices: [
       {
@@ -124,7 +124,7 @@ export const situations: Readonly<Record<string, Situation>> = {
   },
   [`${architecture}#loan-history`]: {
     constraints:
-      'A lender is designing a loan service. For ten years, a regulator can ask what any loan looked like at any moment, and which business event caused each change. Nobody knows which details will matter. Fees come from a vendor’s library that changes monthly, and whose old versions stop working.',
+      'A lender is designing a loan service. For ten years, a regulator can ask what any loan looked like at any moment, and nobody knows which details will matter. It must be impossible to change a loan without recording the business event. Fees come from a vendor’s library that changes monthly, and whose old versions stop working.',
     question: 'What should the service keep?',
     choices: [
       {
