@@ -187,7 +187,7 @@ export const situations: Readonly<Record<string, Situation>> = {
   },
   [`${architecture}#payment-search`]: {
     constraints:
-      'A bank’s customers search their payments so often that transfers time out. Searches are too slow even with indexes and a read replica, so they will move to a copy in a search database. A search can miss the last few seconds. A transfer must never overdraw an account, and must work while search is down.',
+      'A bank’s customers search their payments so often that transfers time out. In a test, searches were too slow even with indexes and a read replica, so they will move to a copy in a search database. A search can miss the last few seconds. A transfer must never overdraw an account, and must work while search is down.',
     question: 'How should a transfer use the two databases?',
     choices: [
       {
