@@ -205,3 +205,15 @@ for (const [name, options] of Object.entries({
     await expect(page.locator('body')).toHaveAttribute('data-prompted');
     await expect(exerciseCard(page, about(account).title)).toContainText('solved', rendered);
   });
+
+test('a solution that’s saved to a file doesn’t prompt for persistent storage', async ({ page, course }) => {
+  await course.start();
+  const editor = await openIn(page, course, account);
+  await page.evaluate(() => {
+    navigator.storage.persist = async () => !!(document.body.dataset['prompted'] = 'yes');
+  });
+  await replaceCode(editor, right(account));
+  await continueReading(page).click();
+  await expect(exerciseCard(page, about(account).title)).toBeVisible();
+  await expect(page.locator('body')).not.toHaveAttribute('data-prompted');
+});

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useSyncExternalStore } from 'react';
 import type { Verdict } from '../../grading/verdict/verdict.ts';
 import type { ExercisePageData } from '../../features/exercise/page-data-types.ts';
+import { findLocalServer } from '../../features/progress/local-server-info.ts';
 import { progressReader } from '../../features/progress/read-progress.ts';
 import { subscribeToProgress } from '../../features/progress/subscribe-to-progress.ts';
 import type { EditableSolution } from './useEditableSolution.ts';
@@ -15,7 +16,10 @@ export interface FinishedRun {
 }
 
 /** Firefox prompts for this permission, so it waits until the learner has a solution to lose, and isn't typing. */
-const requestPersistentStorage = () => void navigator.storage?.persist?.().catch(() => {});
+function requestPersistentStorage(): void {
+  // Under `npm start`, solutions are already saved to files.
+  if (!findLocalServer()) void navigator.storage?.persist?.().catch(() => {});
+}
 
 /** The exercise's saved record, and a function that saves a run in it. */
 export function useStoredVerdict(
