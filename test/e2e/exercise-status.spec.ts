@@ -124,7 +124,7 @@ test('typing beside watch mode leaves an exercise solved, until npm test fails',
   await replaceCode(editor, right(account));
   await expect(testResultHeading(page)).toHaveText('Solved.');
   await replaceCode(editor, wrong(account));
-  await expect(testResult(page)).toContainText('stays solved, because your earlier code passed');
+  await expect(testResult(page)).toContainText('stays solved unless it fails in npm test');
   await expectRecorded(course, account, { solvedBefore: 'other-code' });
   await page.keyboard.insertText('// More.\n');
   await watch.printed('stays solved unless it fails in npm test');

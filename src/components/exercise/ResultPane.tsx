@@ -3,6 +3,7 @@ import { verdictSentence } from '../../grading/verdict/format-verdict.ts';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import type { RunFeedback } from '../../features/exercise/feedback.ts';
 import { findFunctionLine, stubPlaceholderLine } from '../../features/exercise/stub-blanks.ts';
+import { findLocalServer } from '../../features/progress/local-server-info.ts';
 import { ErrorBoundary } from '../ui/ErrorBoundary.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
 import { FeedbackPanel } from './FeedbackPanel.tsx';
@@ -95,10 +96,12 @@ function explainStatus({ exercise, solution, feedback, results }: Workspace): st
     return 'This result is from an earlier version of the tests.';
   if (graded.solvedBefore === 'earlier-suite')
     return 'This solution passed an earlier version of the tests, so the exercise stays solved. The failing test is a new requirement.';
-  if (isSolved)
-    return feedback.status === 'failed'
-      ? 'The exercise stays solved, because your earlier code passed.'
-      : undefined;
+  if (isSolved) {
+    if (feedback.status !== 'failed') return undefined;
+    return findLocalServer()
+      ? 'Your earlier code passed, so the exercise stays solved unless it fails in npm test.'
+      : 'The exercise stays solved, because your earlier code passed.';
+  }
   if (graded.solvedAt === undefined) return undefined;
   if (solution.text === exercise.stub)
     return graded.results?.some(({ passed }) => passed)
