@@ -42,7 +42,9 @@ interface FeedbackPanelProps {
   /** Defined only while a check runs. */
   readonly onStop: (() => void) | undefined;
   readonly onGoToBlank: (blank: StubBlank) => void;
-  /** The simulation or the call playground, if the exercise has one. */
+  /** It takes the simulation's place, but is never folded, because it helps most when a test fails. */
+  readonly playground: ReactNode;
+  /** The simulation, if the exercise has one. */
   readonly children: ReactNode;
 }
 
@@ -114,15 +116,17 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           )}
           {explanation && <FailureDetails key={test} explanation={explanation} />}
           {!(isOpen && isFoldable) && props.reward}
-          <Run
-            violation={violation}
-            isFoldable={isFoldable}
-            isOffered={
-              violation ? violation.isOfferedWithFailure || !failure : props.hasPassingRun && isSolved
-            }
-          >
-            {children}
-          </Run>
+          {!props.playground && (
+            <Run
+              violation={violation}
+              isFoldable={isFoldable}
+              isOffered={
+                violation ? violation.isOfferedWithFailure || !failure : props.hasPassingRun && isSolved
+              }
+            >
+              {children}
+            </Run>
+          )}
           {printed.length > 0 && !runFeedback && (
             <figure className={styles.printed}>
               <figcaption>Console output</figcaption>
@@ -131,6 +135,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           )}
           <Hints {...props.hints} {...(runFeedback && { texts: [], isExhausted: false })} />
           {laterFailures > 0 && <p className={styles.whole}>{formatLaterFailures(laterFailures)}.</p>}
+          {props.playground && <div data-fit={failure && 'two-columns'}>{props.playground}</div>}
         </div>
       </div>
       <footer>

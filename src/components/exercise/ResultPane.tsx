@@ -55,6 +55,15 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
         foldsRun={showsRun && !isHunt && faultScenario === undefined && !runFeedback?.isPrimary}
         hasPassingRun={exercise.hasSystem}
         reward={feedback.status === 'solved' && <Reward workspace={workspace} />}
+        playground={
+          canSimulate &&
+          !showsRun &&
+          exercise.example !== undefined && (
+            <Suspense fallback={null}>
+              <CallPlayground exercise={exercise} text={text} />
+            </Suspense>
+          )
+        }
         isStale={results.isStale && !isRunnerUnavailable}
         summary={isChecking ? 'Checking…' : verdict && verdictSentence(verdict, exercise.tests)}
         notice={state.notice ?? (isChecking || isRunnerUnavailable ? undefined : explainStatus(workspace))}
@@ -67,9 +76,6 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
         }
       >
         <Suspense fallback={null}>
-          {canSimulate && !showsRun && exercise.example !== undefined && (
-            <CallPlayground exercise={exercise} text={text} />
-          )}
           {canRun && isHunt && (
             // Selecting a tab closes a run that covers the page.
             <HuntRun key={state.column} id={exercise.id} text={text} onFeedback={onRunFeedback} />

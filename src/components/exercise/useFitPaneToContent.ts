@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 
-/** The parts of a failure's explanation. */
+/** The parts of a failure's explanation. One that isn't worth the editor's room has the value `two-columns`. */
 const texts = '[data-fit]';
 
 /**
@@ -27,7 +27,8 @@ export function useFitPaneToContent(resetKey: unknown, isChecked: boolean) {
       const isOneColumn = matchMedia('(max-width: 1023px)').matches;
       if (isOneColumn && !isChecked && document.activeElement?.closest('[role="textbox"]')) return;
       const { top } = wrapper.getBoundingClientRect();
-      for (const part of wrapper.querySelectorAll(texts)) {
+      for (const part of wrapper.querySelectorAll<HTMLElement>(texts)) {
+        if (isOneColumn && part.dataset['fit'] === 'two-columns') continue;
         const { bottom, height } = part.getBoundingClientRect();
         if (height > 0)
           needed.current = Math.max(
@@ -35,9 +36,13 @@ export function useFitPaneToContent(resetKey: unknown, isChecked: boolean) {
             pane.scrollHeight - scroller.clientHeight + Math.ceil(bottom - top) + 3,
           );
       }
+      const { scrollTop, clientHeight } = scroller;
       if (needed.current > 0)
         pane.closest('main')?.style.setProperty('--result-needed', `${needed.current}px`);
       else pane.closest('main')?.style.removeProperty('--result-needed');
+      // A hint scrolls into view before the pane grows. The new room is for the failure above it.
+      const growth = scroller.clientHeight - clientHeight;
+      if (growth > 0) scroller.scrollTop = scrollTop - growth;
     };
     // Resizing inside the observer's own callback would report a ResizeObserver loop.
     const observer = new ResizeObserver(() => {
