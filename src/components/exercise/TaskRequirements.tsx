@@ -149,15 +149,18 @@ interface RequirementProps {
   readonly tests: readonly TestMark[];
 }
 
-function Requirement({ html, tests, shownTest }: RequirementProps) {
+function Requirement({ html, tests: marks, shownTest }: RequirementProps) {
+  // One circle per test, so that they add up to the count below the result.
+  const tests = marks.filter(({ isCountedElsewhere }) => !isCountedElsewhere);
+  const hasNote = tests.length < marks.length;
   const id = useId();
   const [isOpen, setIsOpen] = useState(false);
-  const isShown = tests.some(({ name, state }) => state === 'first-failure' && name === shownTest);
+  const isShown = marks.some(({ name, state }) => state === 'first-failure' && name === shownTest);
   return (
     <li
       className={styles.point}
       data-explained={isShown || undefined}
-      aria-labelledby={`${id}count ${id}says`}
+      aria-labelledby={`${id}count ${id}says${hasNote ? ` ${id}note` : ''}`}
     >
       {tests.length > 0 && (
         <button
@@ -175,6 +178,11 @@ function Requirement({ html, tests, shownTest }: RequirementProps) {
         </button>
       )}
       <div id={`${id}says`} className={styles.says} dangerouslySetInnerHTML={{ __html: html }} />
+      {hasNote && (
+        <p id={`${id}note`} className={styles.note}>
+          <span aria-hidden="true">✗</span> The first failure is here. Another test found it.
+        </p>
+      )}
       {isOpen && (
         <ul className={`clean-list ${styles.names}`}>
           {tests.map(({ name }, index) => (

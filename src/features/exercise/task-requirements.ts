@@ -51,12 +51,14 @@ export const testsByRequirement = (tests: readonly DeclaredTest[]): readonly (re
 export interface TestMark {
   readonly name: string;
   readonly state: 'passed' | 'not-passed' | 'first-failure';
+  /** Whether the test is counted beside another requirement, or among those that name none. */
+  readonly isCountedElsewhere?: boolean;
 }
 
 /**
  * The marks beside each requirement, and then those of the tests that name none. Only the first failure stands out,
  * because one bug also fails the tests of requirements that the code meets. If that failure names another requirement
- * than its test does, it's added there.
+ * than its test does, it's added there. The test still counts beside its own, which would otherwise look met.
  *
  * @param rules the result of `testsByRequirement`
  * @param count how many requirements the task has
@@ -70,10 +72,12 @@ export function markRequirements(
   const others = tests.filter((test) => !groups.flat().includes(test));
   const first = tests.find(({ failure }) => failure);
   const named = groups[(first?.failure?.requirement ?? 0) - 1];
-  if (first && named && !named.includes(first)) named.push(first);
+  const isCountedElsewhere = !!first && !!named && !named.includes(first);
+  if (isCountedElsewhere) named.push(first);
   return [...groups, others].map((group) =>
     group.map((test) => {
-      if (test === first && (named ?? group) === group) return { name: test.name, state: 'first-failure' };
+      if (test === first && (named ?? group) === group)
+        return { name: test.name, state: 'first-failure', isCountedElsewhere };
       return { name: test.name, state: test.state === 'passed' ? 'passed' : 'not-passed' };
     }),
   );
