@@ -101,3 +101,13 @@ test('an edited scenario is validated, and then runs', async ({ page }) => {
   await button(figure, 'Run').click();
   await expect(stepList(figure)).toContainText('Z sends “Q” to the sequencer');
 });
+
+test('figures tell Firefox not to restore their controls after a reload', async ({ page }) => {
+  for (const path of ['state-machines/replicas-and-voting/', 'operations/placing-nodes/']) {
+    await page.goto(path);
+    // A restored prediction is stored, so its radio button can't disagree with the page.
+    const controls = page.locator('article :is(input:not([type="radio"]), button:disabled)');
+    await expect(controls.first()).toBeAttached();
+    await expect(controls.and(page.locator(':not([autocomplete="off"])'))).toHaveCount(0);
+  }
+});

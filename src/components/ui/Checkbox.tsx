@@ -10,7 +10,13 @@ interface CheckboxProps extends Omit<ComponentProps<'input'>, 'onChange'> {
 
 export const Checkbox = ({ children, description, onChange, className, ...props }: CheckboxProps) => (
   <label className={clsx(styles.checkbox, className)}>
-    <input type="checkbox" {...props} onChange={({ currentTarget }) => onChange(currentTarget.checked)} />{' '}
+    {/* Without `autoComplete`, Firefox restores a control after a reload, but not the state that it shows. */}
+    <input
+      type="checkbox"
+      autoComplete="off"
+      {...props}
+      onChange={({ currentTarget }) => onChange(currentTarget.checked)}
+    />{' '}
     {description === undefined ? (
       children
     ) : (

@@ -123,7 +123,12 @@ function Slider({ name, onChange, ...range }: SliderProps) {
       <span className={styles.name}>
         {name} <b aria-hidden>{range.value}</b>
       </span>
-      <input type="range" {...range} onChange={(event) => onChange(event.currentTarget.valueAsNumber)} />
+      <input
+        type="range"
+        autoComplete="off"
+        {...range}
+        onChange={(event) => onChange(event.currentTarget.valueAsNumber)}
+      />
     </label>
   );
 }

@@ -61,6 +61,9 @@ interface SiteProps {
   readonly onCountChange: (count: number) => void;
 }
 
+/** Otherwise Firefox keeps a button enabled after a reload. React's types lack this attribute for buttons. */
+const notRestored = { autoComplete: 'off' };
+
 function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SiteProps) {
   const isSmall = name === 'C';
   const capacity = isSmall ? 1 : maxServersPerSite;
@@ -71,6 +74,7 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
         className={`clean-btn ${styles.servers}`}
         aria-pressed={hasFailed}
         disabled={count === 0}
+        {...notRestored}
         onClick={onToggleFailure}
       >
         <b>Site {name}</b>{' '}
@@ -86,6 +90,7 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
         <Button
           aria-label={`Remove a server from ${name}`}
           disabled={count === (isSmall ? 0 : 1)}
+          {...notRestored}
           onClick={() => onCountChange(count - 1)}
         >
           −
@@ -93,6 +98,7 @@ function Site({ name, count, hasFailed, onToggleFailure, onCountChange }: SitePr
         <Button
           aria-label={`Add a server to ${name}`}
           disabled={count === capacity}
+          {...notRestored}
           onClick={() => onCountChange(count + 1)}
         >
           +
