@@ -80,6 +80,38 @@ test('the Lesson tab shows the answers only to predictions that the learner has 
   await expect(answer).toBeVisible();
 });
 
+for (const [id, kind] of [
+  ['raft/request-vote', 'diagram'],
+  ['raft/request-vote', 'scenario'],
+  ['raft/append-entries', 'demo'],
+  ['raft/persist-before-reply', 'puzzle'],
+  ['raft/server-elections', 'scene'],
+  ['raft/server-elections', 'cluster-lab'],
+  ['state-machines/majority-vote', 'figure-voting'],
+  ['state-machines/bank-account', 'example'],
+  ['aeron-cluster/first-service', 'listing'],
+] as const)
+  test(`the Lesson tab has a link instead of controls that need scripts: ${kind}`, async ({ page }) => {
+    await open(page, exercisePath(id));
+    await button(page, 'Lesson').click();
+    await expect(page.locator('iframe[title="Lesson"]')).toBeVisible();
+    const lesson = page.frameLocator('iframe[title="Lesson"]').getByRole('article');
+    for (const answer of await lesson.locator('summary', { hasText: 'Show the answer' }).all())
+      await answer.dispatchEvent('click');
+    await expect(lesson).not.toContainText(
+      /Select to crash|Drag the handle up|Deliver to|requires JavaScript/,
+      rendered,
+    );
+    await expect(lesson.locator('[data-interactive] :is(button, input):enabled')).toHaveCount(0);
+    const link = lesson.locator(`a[href*="/#${kind}"]`).first();
+    const [, anchor] = (await link.getAttribute('href'))!.split('#');
+    await link.press('Enter');
+    const target = page.locator(`[id="${decodeURIComponent(anchor!)}"]`);
+    await expect
+      .poll(() => target.evaluate((each) => Math.abs(each.getBoundingClientRect().top)))
+      .toBeLessThan(200);
+  });
+
 test('the full course ends on its closing page, and the sidebar omits the owner’s page', async ({ page }) => {
   await open(page, lessonPath(exercises.at(-1)!.lesson!));
   const next = page.locator('.pagination-nav__link--next');

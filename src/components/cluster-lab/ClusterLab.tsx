@@ -25,7 +25,13 @@ export function ClusterLab({ preset, about }: ClusterLabProps) {
   const figure = useRef<HTMLElement>(null);
   const near = useNearViewport(figure, '400px');
   return (
-    <figure ref={figure} className={styles.figure} data-lab={preset}>
+    <figure
+      ref={figure}
+      id={`cluster-lab-${preset}`}
+      data-interactive
+      className={styles.figure}
+      data-lab={preset}
+    >
       <div className={styles.about}>
         <p className="ls-figure-title">{title}</p>
         <p>{watch}</p>

@@ -20,8 +20,8 @@ interface LessonIframeProps {
 
 /**
  * Shows the lesson next to the editor, in an iframe scrolled to the exercise. Scripts are disabled so that it
- * loads quickly, and live examples become links. The dev server's pages are empty without scripts, so there
- * they're enabled.
+ * loads quickly, and live examples and figures link to their place in the lesson. The dev server's pages are empty
+ * without scripts, so there they're enabled.
  */
 export function LessonIframe({ url, anchor, hidden }: LessonIframeProps) {
   const frame = useRef<HTMLIFrameElement>(null);
@@ -37,11 +37,15 @@ export function LessonIframe({ url, anchor, hidden }: LessonIframeProps) {
     lesson.documentElement.dataset['path'] = readActivePath() ?? 'full';
     for (const fallback of lesson.querySelectorAll('[data-will] noscript')) {
       const link = lesson.createElement('a');
-      link.href = url;
+      link.href = `${url}#${fallback.closest('[data-will]')!.id}`;
       link.textContent = 'Run it in the lesson';
       fallback.replaceWith(link);
     }
-    if (!runsScripts) foldAnswers(lesson);
+    if (!runsScripts) {
+      foldAnswers(lesson);
+      linkFigures(lesson, url);
+      disableControls(lesson);
+    }
     // Only links within the lesson open inside the frame.
     for (const link of lesson.querySelectorAll('a')) {
       if (!link.getAttribute('href')?.startsWith('#')) link.target = '_top';
@@ -91,6 +95,30 @@ export function LessonIframe({ url, anchor, hidden }: LessonIframeProps) {
       })}
     />
   );
+}
+
+/** Each link is above its figure, next to the text that tells the reader what to do with it. */
+function linkFigures(lesson: Document, url: string): void {
+  for (const figure of lesson.querySelectorAll<HTMLElement>('[data-interactive]')) {
+    const link = lesson.createElement('a');
+    link.className = 'ls-figure-link';
+    link.href = `${url}#${encodeURIComponent(figure.id)}`;
+    link.textContent =
+      figure.dataset['interactive'] === 'java'
+        ? 'See the Java version in the lesson'
+        : 'Try this figure in the lesson';
+    figure.before(link);
+  }
+}
+
+/** The style sheets hide most controls that need scripts. The rest show a value or are part of a drawing. */
+function disableControls(lesson: Document): void {
+  for (const control of lesson.querySelectorAll(
+    '[data-interactive] :is(button, input), [data-will] [role="tab"]',
+  ))
+    control.setAttribute('disabled', '');
+  for (const handle of lesson.querySelectorAll<HTMLElement>('[data-interactive] [role="slider"]'))
+    handle.inert = true;
 }
 
 /** A page without scripts shows the answers to all predictions. This folds those that the learner hasn't made yet. */

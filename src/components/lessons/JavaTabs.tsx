@@ -15,7 +15,7 @@ export function JavaTabs({ children }: { readonly children: ReactNode }) {
     if (isLive) replayEarlyPress(container.current!);
   }, [isLive]);
   return (
-    <div ref={container} className="margin-bottom--md">
+    <div ref={container} id={`listing${id}`} data-interactive="java" className="margin-bottom--md">
       <div data-still={isLive ? undefined : ''}>
         <TabList id={id} label="Language" names={names} open={open} onOpen={setOpen} />
       </div>

@@ -53,12 +53,15 @@ export function LiveDiagram({ name }: { readonly name: string }) {
     [loaded],
   );
   return (
-    <div ref={container} id={anchor} className={styles.anchor} data-live-diagram={name}>
-      {loaded ? (
-        <loaded.SideBySideDiagrams diagrams={loaded.diagrams} site={site} />
-      ) : (
-        <ServerRenderedFigure figure={{ diagrams: names }} className={styles.loading} />
-      )}
+    // A link to the inner anchor also runs the learner's solution.
+    <div id={`diagram-${names.join('-')}`} data-interactive>
+      <div ref={container} id={anchor} className={styles.anchor} data-live-diagram={name}>
+        {loaded ? (
+          <loaded.SideBySideDiagrams diagrams={loaded.diagrams} site={site} />
+        ) : (
+          <ServerRenderedFigure figure={{ diagrams: names }} className={styles.loading} />
+        )}
+      </div>
     </div>
   );
 }

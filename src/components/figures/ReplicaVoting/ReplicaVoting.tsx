@@ -38,7 +38,7 @@ export function ReplicaVoting() {
   const { lanes, correctBalances, description, correctnessNote } = buildVotingView(voting);
 
   return (
-    <Panel className={styles.stage} aria-label="Replicas and a voter">
+    <Panel id="figure-voting" data-interactive className={styles.stage} aria-label="Replicas and a voter">
       <Controls voting={voting} onChange={setVoting} />
       <div className={styles.verdict}>
         {/* During playback, a screen reader would announce every step. */}

@@ -23,7 +23,7 @@ export function Demo({ name }: { readonly name: string }) {
   const lesson = lessonKeyFromPath(pathname);
   const loaded = useLazyLoad(container, loadDemo);
   return (
-    <div ref={container} data-scene>
+    <div ref={container} id={`demo-${name}`} data-interactive data-scene>
       {loaded ? (
         // An early click is replayed before the view has measured itself, so pass the width in.
         <loaded.DemoView

@@ -17,7 +17,7 @@ export function Puzzle({ name }: { readonly name: string }) {
   const [loadPuzzle] = useState(() => load(name));
   const loaded = useLazyLoad(container, loadPuzzle);
   return (
-    <div ref={container}>
+    <div ref={container} id={`puzzle-${name}`} data-interactive>
       {loaded ? (
         <loaded.PuzzleView puzzle={loaded.puzzle} />
       ) : (

@@ -42,7 +42,14 @@ export function ScenarioFigure({ alt, caption, source, ...excerpt }: ScenarioFig
   const { run, errors } = useRun(modules, text);
 
   return (
-    <figure ref={figure} className={lesson.figure} aria-label={title} data-run-figure={title}>
+    <figure
+      ref={figure}
+      id={`scenario-${title.toLowerCase().replaceAll(' ', '-')}`}
+      data-interactive
+      className={lesson.figure}
+      aria-label={title}
+      data-run-figure={title}
+    >
       <p className="ls-figure-title">{title}</p>
       <VisuallyHidden>{alt}</VisuallyHidden>
       {!run && errors.length > 0 && <ScenarioErrors sentences={errors} />}

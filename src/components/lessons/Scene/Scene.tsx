@@ -22,7 +22,7 @@ export function Scene({ name }: SceneProps) {
   const [loadScene] = useState(() => load(name));
   const loaded = useLazyLoad(container, loadScene);
   return (
-    <div ref={container} data-scene>
+    <div ref={container} id={`scene-${name}`} data-interactive data-scene>
       {loaded ? (
         <loaded.SceneView scene={loaded.scene} />
       ) : (
