@@ -180,7 +180,7 @@ function Requirement({ html, tests: marks, shownTest }: RequirementProps) {
       <div id={`${id}says`} className={styles.says} dangerouslySetInnerHTML={{ __html: html }} />
       {hasNote && (
         <p id={`${id}note`} className={styles.note}>
-          <span aria-hidden="true">✗</span> The first failure is here. Another test found it.
+          <span aria-hidden="true">✗</span> Not met. The test that found this is in another row.
         </p>
       )}
       {isOpen && (
