@@ -135,7 +135,12 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           )}
           <Hints {...props.hints} {...(runFeedback && { texts: [], isExhausted: false })} />
           {laterFailures > 0 && <p className={styles.whole}>{formatLaterFailures(laterFailures)}.</p>}
-          {props.playground && <div data-fit={failure && 'two-columns'}>{props.playground}</div>}
+          {/* Console output can be long, so the pane doesn't grow to reach a playground below it. */}
+          {props.playground && (
+            <div data-fit={failure && printed.length === 0 ? 'two-columns' : undefined}>
+              {props.playground}
+            </div>
+          )}
         </div>
       </div>
       <footer>
