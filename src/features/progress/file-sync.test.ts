@@ -393,9 +393,9 @@ describe.each([20, 200, 600])('beside an idle window that sees storage %i ms lat
     expect([world.page(), world.file]).toEqual([typed, typed]);
   });
 
-  it('a save in another editor still wins', async () => {
-    const { world, typed } = await typeKeys((world) => world.save('theirs'));
-    expect([world.page(), world.file]).toEqual(['theirs', 'theirs']);
+  it.each(['theirs', 'stub'])('another program still wins if it writes “%s”', async (text) => {
+    const { world, typed } = await typeKeys((world) => world.save(text));
+    expect([world.page(), world.file]).toEqual([text, text]);
     expect(world.history()).toContain(typed);
   });
 });
