@@ -168,7 +168,7 @@ it('follows the rules, whenever the page and the terminal exchange their results
             expect(clone.status() === solved, `solved after ${name}`).toBe(isSolved);
           }
 
-          if (name.startsWith('reset') && !wasStub) passed.clear();
+          if (name === 'reset' || (name === 'resetInPage' && !wasStub)) passed.clear();
           if (clone.read() === clone.stub) [isSolved, graded] = [false, undefined];
           if (name === 'type' || (!wasStub && (name === 'test' || name === 'watch'))) {
             graded = clone.read();
@@ -238,6 +238,22 @@ describe('passing code that Git brings back', () => {
     const page = openPage(clone);
     page.type('right');
     await page.sync();
+    clone.reset();
+    clone.save('right');
+    expect(await page.statuses()).toEqual(['started', 'started']);
+  });
+
+  it('is solved after an edit of the stub that the learner has undone', async () => {
+    const { clone, page } = await solveAndStash();
+    const original = { '/a.ts': clone.stub };
+    page.put(`${clone.stub}x`);
+    page.store.save(subject, original, original, { label: 'edited' }, undefined, { clone: clone.root });
+    clone.save('right');
+    expect(await page.statuses()).toEqual([solved, solved]);
+  });
+
+  it('isn’t solved after a reset of the stub', async () => {
+    const { clone, page } = await solveAndStash();
     clone.reset();
     clone.save('right');
     expect(await page.statuses()).toEqual(['started', 'started']);
