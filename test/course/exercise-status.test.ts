@@ -168,7 +168,7 @@ it('follows the rules, whenever the page and the terminal exchange their results
             expect(clone.status() === solved, `solved after ${name}`).toBe(isSolved);
           }
 
-          if (name === 'reset' || (name === 'resetInPage' && !wasStub)) passed.clear();
+          if (name.startsWith('reset') && !wasStub) passed.clear();
           if (clone.read() === clone.stub) [isSolved, graded] = [false, undefined];
           if (name === 'type' || (!wasStub && (name === 'test' || name === 'watch'))) {
             graded = clone.read();
@@ -250,13 +250,6 @@ describe('passing code that Git brings back', () => {
     page.store.save(subject, original, original, { label: 'edited' }, undefined, { clone: clone.root });
     clone.save('right');
     expect(await page.statuses()).toEqual([solved, solved]);
-  });
-
-  it('isn’t solved after a reset of the stub', async () => {
-    const { clone, page } = await solveAndStash();
-    clone.reset();
-    clone.save('right');
-    expect(await page.statuses()).toEqual(['started', 'started']);
   });
 
   it('is solved only in its own clone', async () => {

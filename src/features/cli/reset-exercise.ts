@@ -3,7 +3,7 @@ import { exerciseFilePaths, readStub } from '../../catalogue/catalogue.ts';
 import type { ExerciseId } from '../../grading/verdict/verdict.ts';
 import { isUtf16File, readText } from '../../lib/node/read-text.ts';
 import { writeExerciseBackup } from './backup.ts';
-import { hasRecordedPass, recordReset } from './disk-progress.ts';
+import { recordReset } from './disk-progress.ts';
 import { forgetRevealedHints } from './revealed-hints.ts';
 import { replaceFilesAtomically } from './replace-files-atomically.ts';
 
@@ -28,8 +28,6 @@ export function resetExercise(id: ExerciseId, root: string): ExerciseResetResult
   const stub = readStub(id, root);
   const previous = existsSync(path) ? readText(path) : undefined;
   forgetRevealedHints(root, id);
-  // Git may have taken the passing code away, and would otherwise bring it back solved.
-  if ((previous ?? stub) === stub && hasRecordedPass(root, id)) recordReset(root, id);
   if (previous === stub && !isUtf16File(path)) return { kind: 'unchanged' };
   const backup = previous === undefined ? undefined : writeExerciseBackup(path).slice(root.length + 1);
   replaceFilesAtomically([{ path, text: stub }]);
