@@ -3,8 +3,8 @@
  * been through a restart. Write `recover`, and then fix what it exposes.
  *
  * ```text
- * placeOrder({ customer: 'Ana', cents: 4760 }), a restart, recover()
- *   → the ledger says 4760 for Ana, and her card was charged once
+ * placeOrder({ id: '9e37', customer: 'Ana', cents: 4760 }), a restart
+ *   → after recover(), the ledger says 4760, and Ana was charged once
  * ```
  *
  * - Rebuild the ledger from the command log. `recover` runs at every start,
@@ -19,9 +19,13 @@
 // Lesson: docs/05-events/06-command-sourcing/index.mdx
 import { unfinished } from '#course/unfinished';
 
-export interface Order {
+export interface Charge {
   customer: string;
   cents: number;
+}
+
+export interface Order extends Charge {
+  id: string; // chosen by the client, and never repeated in the log
 }
 
 export interface Entry extends Order {
@@ -37,7 +41,7 @@ export interface Store {
 
 export interface Bank {
   /** The key is optional. If the bank remembers it, this does nothing. */
-  charge(order: Order, idempotencyKey?: string): Promise<void>;
+  charge(charge: Charge, idempotencyKey?: string): Promise<void>;
 }
 
 export class Checkout {

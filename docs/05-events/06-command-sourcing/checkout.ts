@@ -2,6 +2,8 @@ import type { RuleVersions } from '#course/events';
 import { formatCents } from '#course/shop';
 
 export interface Order {
+  /** Chosen by the client. It stands for a UUID. */
+  readonly id: string;
   readonly customer: string;
   readonly cents: number;
   /** The tax rate in percent, if it was recorded with the command. */
@@ -16,10 +18,10 @@ type Totals = Readonly<Record<string, number>>;
 export const rules: RuleVersions<Totals, Order, Order> = [
   {
     initialState: () => ({}),
-    execute(totals, { customer, cents, rate = tax.rate }) {
+    execute(totals, { id, customer, cents, rate = tax.rate }) {
       const total = cents + Math.round((cents * rate) / 100);
       const state = { ...totals, [customer]: total };
-      return { kind: 'done', state, effects: [{ customer, cents: total }] };
+      return { kind: 'done', state, effects: [{ id, customer, cents: total }] };
     },
   },
 ];

@@ -93,9 +93,9 @@ export default {
   },
 } satisfies Demo;
 
-interface Bill {
-  /** The position of its command in the log. */
-  readonly position: number;
+interface Order {
+  /** Chosen by the client. */
+  readonly id: string;
   readonly euros: number;
 }
 
@@ -105,7 +105,7 @@ interface Charge {
 }
 
 interface Shop {
-  readonly journal: CommandJournal<number>;
+  readonly journal: CommandJournal<Order>;
 }
 
 interface Bank {
@@ -114,10 +114,14 @@ interface Bank {
 }
 
 /** Adds the tax to the price, and charges the customer. */
-const rules: RuleVersions<null, number, number> = [
+const rules: RuleVersions<null, Order, Order> = [
   {
     initialState: () => null,
-    execute: (state, euros) => ({ kind: 'done', state, effects: [(euros * 116) / 100] }),
+    execute: (state, { id, euros }) => ({
+      kind: 'done',
+      state,
+      effects: [{ id, euros: (euros * 116) / 100 }],
+    }),
   },
 ];
 
@@ -127,9 +131,9 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
   step(state, input) {
     const newKey = () => `made at ${input.clock}`;
     // BEGIN DISPLAYED CODE
-    function charge({ position, euros }: Bill) {
+    function charge({ id, euros }: Order) {
       let key = newKey();
-      if (isFixed) key = `charge-${position}`;
+      if (isFixed) key = `charge-${id}`;
       return send('bank', { key, euros });
     }
     // END DISPLAYED CODE
@@ -143,16 +147,15 @@ const shop = (isFixed: boolean, chargesAgain: boolean): Program<Shop, Charge, nu
         };
       }
       case 'request': {
-        const journal = appendCommand(state.journal, input.command, 1);
+        const order = { id: `${input.client}-${input.request}`, euros: input.command };
+        const journal = appendCommand(state.journal, order, 1);
         return { state: { journal }, effects: [persist('journal', journal), setTimer('charge', 1_750)] };
       }
       default:
         return {
           state,
-          effects: replay(rules, state.journal).outcomes.flatMap(({ entry, outcome }) =>
-            outcome.kind === 'done'
-              ? outcome.effects.map((euros) => charge({ position: entry.position, euros }))
-              : [],
+          effects: replay(rules, state.journal).outcomes.flatMap(({ outcome }) =>
+            outcome.kind === 'done' ? outcome.effects.map(charge) : [],
           ),
         };
     }

@@ -31,6 +31,7 @@ const reasons: Readonly<Record<string, readonly string[]>> = {
     'aeron-cluster/retry-after-failover#treats-a-failed-offer-as-a-lost-message',
     'beyond-the-log/publish-with-an-outbox#relays-during-the-request',
     'beyond-the-log/publish-with-an-outbox#relays-one-event-at-a-time',
+    'events/charge-once#derives-the-key-from-the-position',
     'events/projection#removes-empty-rows',
     'raft/raft-node#answers-only-requests-of-its-own-term',
     'raft/read-index#ignores-the-term-of-the-reply',

@@ -10,18 +10,22 @@ import {
   type InjectedFault,
 } from '#suite';
 import { assert, it } from 'vitest';
-import { Checkout, type Entry, type Order } from '#exercise/events/charge-once';
+import { Checkout, type Charge, type Entry, type Order } from '#exercise/events/charge-once';
 
 const euros = (cents: number) => `€${(cents / 100).toFixed(2)}`;
-const lamp: Order = { customer: 'Ana', cents: 4760 };
-const chair: Order = { customer: 'Mia', cents: 8900 };
-const table: Order = { customer: 'Bob', cents: 19_900 };
+const lamp: Charge = { customer: 'Ana', cents: 4760 };
+const chair: Charge = { customer: 'Mia', cents: 8900 };
+const table: Charge = { customer: 'Bob', cents: 19_900 };
+
+/** Like a UUID, it says nothing about the order's position. The odd factor makes the first 65,536 distinct. */
+const orderId = (count: number) => ((count * 0x9e37) % 0x10000).toString(16);
 
 /** A store and a bank, and a checkout process that is replaced at every restart. */
 function createShop() {
   const log: Entry[] = [];
   let checkpoint = 0;
-  const charges: Order[] = [];
+  let orderCount = 0;
+  const charges: Charge[] = [];
   const keys = new Set<string>();
   const checkout = createProcess(
     (connect) =>
@@ -37,7 +41,7 @@ function createShop() {
           writeCheckpoint: (position: number) => void (checkpoint = position),
         }),
         connect('bank', {
-          charge({ customer, cents }: Order, key?: string) {
+          charge({ customer, cents }: Charge, key?: string) {
             nameLastStep(`${customer} ordered`, `${customer} has no order`, `${customer} owed`);
             if (key !== undefined && keys.has(key)) return recordStep('The bank ignores that as a duplicate');
             if (key !== undefined) keys.add(key);
@@ -48,8 +52,8 @@ function createShop() {
     { faultRequirement: 3 },
   );
 
-  const of = (orders: readonly Order[], name: string) => orders.filter(({ customer }) => customer === name);
-  const total = (orders: readonly Order[]) => orders.reduce((sum, { cents }) => sum + cents, 0);
+  const of = (orders: readonly Charge[], name: string) => orders.filter(({ customer }) => customer === name);
+  const total = (orders: readonly Charge[]) => orders.reduce((sum, { cents }) => sum + cents, 0);
   const times = (count: number) => ['never', 'once', 'twice'][count] ?? `${count} times`;
 
   return {
@@ -58,10 +62,10 @@ function createShop() {
       const step = log.length === 0 ? 'The shop starts' : { text: 'The shop restarts', isKey: true };
       return checkout.run(step, (instance) => instance.recover(), fault);
     },
-    order: (order: Order, fault?: InjectedFault) =>
+    order: (order: Charge, fault?: InjectedFault) =>
       checkout.run(
         `${order.customer} places an order`,
-        (instance) => instance.placeOrder({ ...order }),
+        (instance) => instance.placeOrder({ id: orderId(++orderCount), ...order }),
         fault,
       ),
     waitFourMonths() {
@@ -161,8 +165,8 @@ it(
     meta: {
       requirement: 2,
       hint: [
-        'What tells two identical orders apart, and is the same in every replay?',
-        'Derive the key from the entry’s position.',
+        'Ana orders the same lamp twice. What tells her orders apart, and is the same in every replay?',
+        'Derive the key from the order’s `id`.',
       ],
     },
   },
@@ -184,7 +188,7 @@ it(
       hint: [
         'Find CRASH in the list. Can the new process tell whether Bob has been charged?',
         'It can’t, so it has to send the charge again, in a way that the bank recognizes.',
-        'Derive the key from the entry’s position, and move the checkpoint only after the charge.',
+        'Derive the key from the order’s `id`, and move the checkpoint only after the charge.',
       ],
     },
   },
