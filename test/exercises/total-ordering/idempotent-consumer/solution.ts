@@ -57,6 +57,9 @@ export class PaymentConsumer {
    */
   onPartitionAssigned(partition: number): void {
     // BEGIN SOLUTION: resume where the last consumer stopped
+    // This solution shows the lesson's alternative: the offset in the database.
+    // The main recipe calls `commitSync` after the transaction instead, and
+    // needs neither `saveOffset` nor `seek`.
     this.kafka.seek(partition, this.db.getOffset(partition));
     // END SOLUTION
   }
@@ -64,7 +67,7 @@ export class PaymentConsumer {
   onRecord(record: PaymentRecord): void {
     // BEGIN SOLUTION: apply the payment exactly once
     const { partition, offset, account, cents } = record;
-    // One transaction: a crash between two would lose or repeat the payment.
+    // The ID and the balance commit together, so a crash can't separate them.
     this.db.transaction((tx) => {
       // The ID comes first, so that a rejected payment is recorded too.
       const isNew = tx.insertIfAbsent(record.paymentId);
