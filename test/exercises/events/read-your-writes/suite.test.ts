@@ -7,7 +7,6 @@ const maxWaitMs = 2000;
 const toleranceMs = 100;
 /** Not 0, so that a duration can't pass for a time. */
 const clockAtStart = 50_000;
-const firstCheckpoint = 10;
 
 /** The user moved to `city` at `position`, and sends the query at the time `at`. Everyone starts in Berlin. */
 interface Query {
@@ -19,6 +18,7 @@ interface Query {
 
 interface Scenario {
   readonly queries: readonly Query[];
+  readonly firstCheckpoint?: number;
   readonly progress?: readonly (readonly [at: number, checkpoint: number])[];
   /** The read model reaches every position right after the solution's call with this 1-based number. */
   readonly catchUpAfterCall?: number;
@@ -29,7 +29,13 @@ interface Scenario {
 const ana = (position: number, at = 0, city = 'Bonn'): Query => ({ user: 'Ana', position, at, city });
 
 /** Runs the queries in virtual time, which passes only while all of them wait. */
-async function check({ queries, progress = [], catchUpAfterCall, allowsDelay }: Scenario): Promise<void> {
+async function check({
+  queries,
+  firstCheckpoint = 10,
+  progress = [],
+  catchUpAfterCall,
+  allowsDelay,
+}: Scenario): Promise<void> {
   let [now, checkpoint, calls, callsAtThisTime] = [0, firstCheckpoint, 0, 0];
   let waits: { seen: number; until: number; resume: () => void }[] = [];
   const responses = new Map<Query, { result: QueryResult; at: number }>();
@@ -322,4 +328,18 @@ it(
     await check({ queries: [ana(12), ana(12, 500)], progress: [[900, 12]] });
     await check({ queries: [ana(10), ana(11, 500, 'Kiel')], progress: [[900, 11]] });
   },
+);
+
+it(
+  'waits for a read model that has applied nothing yet',
+  {
+    meta: {
+      requirement: 1,
+      hint: [
+        'The checkpoint is 0, and Ana’s write is at position 1. Does your code treat either as a special case?',
+        'Wait whenever the checkpoint is less than `minPosition`, even for the first event.',
+      ],
+    },
+  },
+  () => check({ queries: [ana(1)], firstCheckpoint: 0, progress: [[300, 1]] }),
 );
