@@ -20,6 +20,10 @@ const raft = raftServer<KeyValues, KeyValueCommand>(keyValueStore, { members });
 const isLeader = ({ role }: Pick<Member, 'role'>) => role.kind === 'leader';
 const sendEmail = (email: Email) => send<Email>('provider', email);
 
+/**
+ * Relays as soon as it leads. A real leader first waits until it has applied
+ * an entry of its own term.
+ */
 const member = (sender: Sender): Program<Member, Email> => ({
   init: (self) => ({ ...raft.init(self, members), outbox: [] }),
   step(state, input) {

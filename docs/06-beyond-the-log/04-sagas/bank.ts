@@ -48,9 +48,10 @@ export const coordinator: Program<Saga | null, Message> = {
 function runStep(saga: Saga | undefined) {
   if (!saga) return { state: null, effects: [] };
   const save = persistSteps ? [persist('saga', saga)] : [];
+  const transferId = `${saga.request.client}-${saga.request.request}`;
   const step =
     saga.step === 'debit'
-      ? send('berlin', { id: 'debit', amount: -30 })
-      : send('paris', { id: 'credit', amount: 30 });
+      ? send('berlin', { id: `${transferId}/debit`, amount: -30 })
+      : send('paris', { id: `${transferId}/credit`, amount: 30 });
   return { state: saga, effects: [...save, step] };
 }

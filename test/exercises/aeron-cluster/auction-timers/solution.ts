@@ -61,8 +61,9 @@ export class AuctionHouse implements ClusteredService {
     // BEGIN SOLUTION: accept a higher bid that is in time, and move the deadline
     const { auctionId, bidderId: winnerId, price } = bid;
     const auction = this.auctions.get(auctionId);
+    // Cluster time can go backward, so the deadline alone can reopen a sale.
+    if (auction && auction.isSold) return false;
     // The timer can be late, so an unsold auction can be past its deadline.
-    // Assumes that time never goes back. In production, check `isSold` too.
     if (auction && timestamp >= auction.deadline) return false;
     if (auction && price <= auction.price) return false;
     const deadline = timestamp + EXTENSION_MS;

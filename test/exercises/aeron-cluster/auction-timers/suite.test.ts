@@ -247,7 +247,7 @@ it(
       requirement: 1,
       hint: [
         'During a failover, no timer fires. What does `isSold` say between the deadline and the timer event?',
-        'Compare each bid’s `timestamp` with the deadline. A bid at exactly the deadline is too late.',
+        'Keep the `isSold` check, and also compare each bid’s `timestamp` with the deadline. A bid at exactly the deadline is too late.',
       ],
     },
   },

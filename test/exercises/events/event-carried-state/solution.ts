@@ -39,6 +39,7 @@ export class Shipping {
   private warehouse: Warehouse;
   // BEGIN SOLUTION: add the fields that you need
   // GIVEN
+  // Nothing crashes in this exercise. A real service persists both fields.
   // A tombstone has null as its address.
   private users = new Map<
     string,

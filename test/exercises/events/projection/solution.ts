@@ -41,7 +41,8 @@ export class RevenueByCity {
   apply(event: ShopEvent): void {
     // BEGIN SOLUTION: update the rows
     // A redelivered event would count twice. If you store the rows, save all
-    // three maps and a checkpoint in one transaction.
+    // three maps and a checkpoint in one transaction, and roll it back if
+    // another instance has moved the checkpoint.
     if (event.type === 'OrderPaid') {
       // The write model knows only today's city, which may be another one.
       const city = this.cityOfUser.get(event.user)!;

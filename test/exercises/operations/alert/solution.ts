@@ -60,6 +60,7 @@ export function shouldPage(samples: MetricsSample[]): boolean {
   // BEGIN SOLUTION: decide whether to page someone now
   const isUnhealthy = (sample: MetricsSample) =>
     sample.maxLatencyMs > 200 ||
+    sample.members.some((member) => !member.isUp) ||
     sample.members.some((member) => member.replicationLag > 20) ||
     sample.members.some((member) => member.diskUsedPercent > 70);
   // A restart or a burst of load is over in less than ten seconds.

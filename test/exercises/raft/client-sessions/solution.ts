@@ -56,7 +56,8 @@ export class ClientSessions {
   applyRegistration(index: number): number {
     // BEGIN SOLUTION: open a session
     if (this.sessions.size >= this.maxSessions) this.evict();
-    // No other entry has this index, so no other client ever has this ID.
+    // No other entry in this log has this index. The ID is unique as long as
+    // the cluster isn't restored from a backup.
     const clientId = index;
     const session = { lastSeq: 0, lastResult: REJECTED, lastUsed: index };
     this.sessions.set(clientId, session);

@@ -54,7 +54,8 @@ export function applyPayment(ledger: Ledger, payment: Payment): number {
 export function takeSnapshot(ledger: Ledger): string {
   // JSON turns a `Map` into `{}`, so `[...map]` converts it to a list of pairs.
   // BEGIN SOLUTION: save the ledger
-  // The state is everything that `applyPayment` reads, not only the money.
+  // The state is everything that `applyPayment` reads or changes, not only
+  // the money.
   return JSON.stringify({
     position: ledger.position,
     balances: [...ledger.balances],

@@ -127,7 +127,7 @@ it(
     meta: {
       requirement: 1,
       hint: [
-        'Go through every field that `applyPayment` reads. Does each have its old value after `restore`, even if the log had a retry?',
+        'Go through every field that `applyPayment` reads or changes. Does each have its old value after `restore`, even if the log had a retry?',
         'A retry advances `position`, but not `nextReceipt`. Put `nextReceipt` in the snapshot.',
       ],
     },
