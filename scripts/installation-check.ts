@@ -11,19 +11,21 @@ import { tally } from './tally.ts';
 const record = `${repoRoot}/.lockstep/installation-check`;
 
 /**
- * Says that the course's own tests will run, or what their result was if they've already run in this clone.
+ * Says that the course's own tests will run, or what their result was if they've already passed or been skipped
+ * in this clone. A check that failed runs again.
  *
  * @param repeat whether to run them in any case
  * @returns whether to run them
  */
 export function announceInstallationCheck(print: (line: string) => void, repeat?: boolean): boolean {
   const before = repeat ? undefined : readCached(record);
+  const shouldRun = before === undefined || before === 'failed';
   print(
-    before === undefined
+    shouldRun
       ? 'No exercise is started, so there’s nothing to grade. This run checks the installation with the course’s own tests instead, which takes a minute or two. To skip them, press Ctrl+C.'
       : `No exercise is started. The last check of the installation ${before === 'started' ? 'didn’t finish' : before}. To repeat it: npm test -- --fresh`,
   );
-  return before === undefined;
+  return shouldRun;
 }
 
 /** Runs the course's own unit tests, and returns whether they pass. */
