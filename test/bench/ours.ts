@@ -158,7 +158,6 @@ async function generated(): Promise<Plugin> {
     solution: { code: '', changed: [] },
     reference: '',
     stub: '',
-    others: [],
     stubs: {},
     hints: {},
   };

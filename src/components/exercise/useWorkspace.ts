@@ -28,7 +28,7 @@ export function useWorkspace(exercise: ExercisePageData) {
   const results = useSolutionCheck(exercise, solution, canRun, setNotice);
   const { isSolved, isChecking, check } = results;
   const { files, load, preload } = useExerciseFiles(exercise.id, setNotice);
-  // A solved exercise shows its debrief and its alternative solutions.
+  // A solved exercise shows its debrief.
   useEffect(() => void (isSolved && load()), [isSolved, load]);
 
   const { text, hasTyped } = solution;

@@ -10,7 +10,6 @@ const filesOf = (stubs: LazyExerciseData['stubs']): LazyExerciseData => ({
   solution: { code: '', changed: [] },
   reference: '',
   stub: '',
-  others: [],
   hints: {},
   stubs,
   references: stubs,

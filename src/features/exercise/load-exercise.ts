@@ -9,8 +9,6 @@ export interface LazyExerciseData {
   readonly suite: CompiledSuite;
   /** The reference solution. For a bug hunt, it's the shortest known scenario. */
   readonly solution: SolutionListing;
-  /** Correct solutions that differ from the reference. */
-  readonly others: readonly AlternativeSolution[];
   /** The bug in a bug hunt's cluster. */
   readonly bug?: HuntBug;
   /** The stubs of the exercises that this one can import, directly or indirectly, by ID. */
@@ -31,14 +29,6 @@ export interface SolutionListing {
   readonly code: string;
   /** The 1-based lines to mark. */
   readonly changed: readonly number[];
-}
-
-/** Its marked lines are those that aren't in the reference solution. */
-export interface AlternativeSolution extends SolutionListing {
-  /** Completes "It …", for example `counts the ids`. */
-  readonly behavior: string;
-  /** Completes "This is correct because …". More sentences can follow. */
-  readonly reason: string;
 }
 
 export interface HuntBug {

@@ -39,7 +39,7 @@ import { coreModulePath } from '../../features/course/core-module-constants.ts';
 import { corePages, nextStep, type PathStep } from '../../features/course/course-path.ts';
 import { sectionNumberOf } from '../navigation/sidebar.ts';
 import { minutesOfExercise } from '../navigation/reading-time.ts';
-import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
+import { readReferenceListing } from './reference-listing.ts';
 import { extractMarkedLines } from '../figures/extract-marked-lines.ts';
 import { scanTags } from '../../lib/text/scan-tags.ts';
 
@@ -146,7 +146,6 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
     suite: compileSuite(id, readSuite(id, course), allowedImportsOf(id, course)),
     solution: isScenarioExercise(id) ? { code: solution, changed: [] } : readReferenceListing(id, course),
     ...(existsSync(debrief) && { debrief: micromark(readText(debrief)) }),
-    others: readAlternativeSolutions(id, course),
     reference: solution,
     stub: readStub(id, course),
     ...(isScenarioExercise(id) && { bug: readHuntBug(id) }),

@@ -3,7 +3,7 @@ import { ownExercises } from '../../../test/course/house-style.ts';
 import { isScenarioExercise } from '../../grading/verdict/solution-paths.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import type { SolutionListing } from '../../features/exercise/load-exercise.ts';
-import { readAlternativeSolutions, readReferenceListing } from './alternative-solutions.ts';
+import { readReferenceListing } from './reference-listing.ts';
 
 const markedLines = ({ code, changed }: SolutionListing) =>
   changed.map((line) => code.split('\n')[line - 1]!.trim());
@@ -15,22 +15,11 @@ it('marks what the reference solution adds outside the learner’s methods too',
   expect(markedLines(listing)).not.toContain('order: Order;');
 });
 
-it('marks the lines in which another solution differs from the reference', () => {
-  const other = readAlternativeSolutions('raft/request-vote', repoRoot).find(
-    ({ behavior }) => behavior === 'gives the same vote again without a look at the log',
-  )!;
-  expect(markedLines(other)).toEqual([expect.stringContaining('votedFor === from ||')]);
-});
-
 it.each(ownExercises.filter((id) => !isScenarioExercise(id)))(
   '%s shows a solution without its task or markers',
   (id) => {
-    for (const { code, changed } of [
-      readReferenceListing(id, repoRoot),
-      ...readAlternativeSolutions(id, repoRoot),
-    ]) {
-      expect(code).not.toMatch(/```|(BEGIN|END) SOLUTION/);
-      expect(changed).not.toEqual([]);
-    }
+    const { code, changed } = readReferenceListing(id, repoRoot);
+    expect(code).not.toMatch(/```|(BEGIN|END) SOLUTION/);
+    expect(changed).not.toEqual([]);
   },
 );
