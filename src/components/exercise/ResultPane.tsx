@@ -77,8 +77,13 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
       >
         <Suspense fallback={null}>
           {canRun && isHunt && (
-            // Selecting a tab closes a run that covers the page.
-            <HuntRun key={state.column} id={exercise.id} text={text} onFeedback={onRunFeedback} />
+            // Selecting a tab or opening a panel closes a run that covers the page.
+            <HuntRun
+              key={state.column + state.panel}
+              id={exercise.id}
+              text={text}
+              onFeedback={onRunFeedback}
+            />
           )}
           {canSimulate && showsRun && !isHunt && (
             <SolutionSimulation

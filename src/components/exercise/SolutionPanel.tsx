@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react';
+import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { LazyExerciseData, SolutionListing } from '../../features/exercise/load-exercise.ts';
 import { StaticCode } from '../editor/code/StaticCode.tsx';
 import { Button } from '../ui/Button.tsx';
@@ -17,9 +17,9 @@ export function SolutionPanel({ files: { solution, bug }, workspace, onClose }: 
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
-    <section className={styles.solution} aria-label="Solution">
+    <section className={bug ? styles.solution : styles.reference} aria-label="Solution">
       <header>
-        <h2 ref={heading} tabIndex={-1}>
+        <h2 ref={heading} tabIndex={-1} data-column-start={!bug || undefined}>
           {bug ? 'The bug' : 'Reference solution'}
         </h2>
         <Button onClick={onClose}>Close</Button>
@@ -36,8 +36,21 @@ export function SolutionPanel({ files: { solution, bug }, workspace, onClose }: 
   );
 }
 
+/** The lines in view above the first marked one, which show where it belongs. */
+const leadingLines = 3;
+
 /** Screen readers don't announce the marks, so the label lists the lines. */
-export function MarkedSolution({ code, changed }: SolutionListing) {
+function MarkedSolution({ code, changed }: SolutionListing) {
+  const container = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const listing = container.current!.querySelector('pre')!;
+    const top = listing.querySelectorAll<HTMLElement>('.line')[(changed[0] ?? 1) - 1 - leadingLines];
+    if (top) listing.scrollTop = top.offsetTop - listing.offsetTop;
+  }, [changed]);
   const label = `Solution, which differs on ${changed.length === 1 ? 'line' : 'lines'} ${changed.join(', ')}`;
-  return <StaticCode code={code} label={label} marked={changed} wrapsLines />;
+  return (
+    <div ref={container} className={styles.listing}>
+      <StaticCode code={code} label={label} marked={changed} wrapsLines />
+    </div>
+  );
 }

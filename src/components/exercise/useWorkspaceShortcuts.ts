@@ -8,6 +8,7 @@ import type { WorkspaceColumn } from '../../features/exercise/workspace-state.ts
 interface ShortcutTargets {
   readonly onHistory: () => void;
   readonly onCloseRun: () => void;
+  readonly onClosePanel: () => void;
   readonly onHint: () => void;
   /** A path relative to the site's base URL. */
   readonly lesson: string;
@@ -37,10 +38,14 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
 
   useEffect(() => {
     const go = (to: string | undefined) => to !== undefined && history.push(home + to.slice(1));
+    const uncover = (selector: string) => {
+      flushSync(() => latest.current.onClosePanel());
+      focus('task', selector);
+    };
     return registerShortcutActions({
       editor: () => focus('code', editor),
-      task: () => focus('task', task),
-      results: () => focus('task', results),
+      task: () => uncover(task),
+      results: () => uncover(results),
       hint: () => latest.current.onHint(),
       history: () => latest.current.onHistory(),
       'next-exercise': () => go(latest.current.next),

@@ -21,7 +21,10 @@ export default function HistoryPanel({ subject, draft, onClose }: HistoryPanelPr
   const [chosen, setChosen] = useState<CodeVersion>();
   const heading = useRef<HTMLHeadingElement>(null);
   const title = useId();
-  useEffect(() => heading.current?.focus(), []);
+  useEffect(() => {
+    heading.current!.focus({ preventScroll: true });
+    heading.current!.closest('section')!.scrollIntoView({ block: 'nearest' });
+  }, []);
 
   const older = versions.filter(({ files }) => !sameFiles(files, current));
   const version = older.find(({ at }) => at === chosen?.at) ?? older[0];
