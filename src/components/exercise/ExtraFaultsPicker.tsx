@@ -1,43 +1,48 @@
-import { useState } from 'react';
-import { exerciseSystemOf, scenarioOf } from '../../systems/harness/index.ts';
-import type { ExerciseId } from '../../grading/verdict/verdict.ts';
+import type { SimulationRequest } from '../../features/exercise/simulate.ts';
+import { scenarioOf, type RegisteredSystem } from '../../systems/harness/index.ts';
 import { Button } from '../ui/Button.tsx';
 import { Checkbox } from '../ui/Checkbox.tsx';
 import styles from './SolutionSimulation.module.css';
 
 interface ExtraFaultsPickerProps {
-  readonly exercise: ExerciseId;
-  readonly onChange: (scenario: string) => void;
+  readonly system: RegisteredSystem;
+  readonly request: SimulationRequest;
+  readonly onChange: (request: SimulationRequest) => void;
 }
 
-/** Lets the learner turn on more faults, or change the seed, after solving an exercise. */
-export default function ExtraFaultsPicker({ exercise, onChange }: ExtraFaultsPickerProps) {
-  const system = exerciseSystemOf(exercise);
-  const [on, setEnabled] = useState(() => system.faults.map(({ on }) => on === true));
-  const [seed, setSeed] = useState(0);
-  const change = (on: readonly boolean[], seed: number) => {
-    setEnabled([...on]);
-    setSeed(seed);
-    const scenario = scenarioOf(system, on);
-    // At first, the scenario keeps its own seed.
-    onChange(seed === 0 ? scenario : scenario.replace(/^seed \d+/m, `seed ${seed}`));
+const seedLine = /^seed (\d+)/m;
+
+/** Lets the learner select the simulation's faults, or change its seed, after solving an exercise. */
+export function ExtraFaultsPicker({
+  system,
+  request: { kind, selection },
+  onChange,
+}: ExtraFaultsPickerProps) {
+  const { faults, seed } = selection ?? {
+    faults: system.faults.map(({ on }) => kind === 'checked' && on === true),
+    seed: Number(seedLine.exec(system.scenario)?.[1] ?? 1),
   };
+  const change = (faults: readonly boolean[], seed: number) =>
+    onChange({
+      kind: 'harder',
+      scenario: `seed ${seed}\n${scenarioOf(system, faults).replace(seedLine, '')}`,
+      selection: { faults, seed },
+    });
+  // These runs have faults of their own, which the checkboxes can't describe.
+  const isReplay = kind === 'counterexample' || kind === 'shared';
   return (
-    <details className={styles.harder}>
-      <summary>Inject more faults</summary>
-      <fieldset>
-        <legend>Faults</legend>
-        {system.faults.map(({ name }, index) => (
-          <Checkbox
-            key={name}
-            checked={on[index]!}
-            onChange={(checked) => change(on.with(index, checked), seed)}
-          >
-            {name}
-          </Checkbox>
-        ))}
-      </fieldset>
-      <Button onClick={() => change(on, seed + 1)}>Try another seed</Button>
-    </details>
+    <fieldset className={styles.faults}>
+      <legend>{isReplay ? 'Faults for a new run' : 'Faults in this run'}</legend>
+      {system.faults.map(({ name }, index) => (
+        <Checkbox
+          key={name}
+          checked={faults[index]!}
+          onChange={(checked) => change(faults.with(index, checked), seed)}
+        >
+          {name}
+        </Checkbox>
+      ))}
+      <Button onClick={() => change(faults, seed + 1)}>Try another seed</Button>
+    </fieldset>
   );
 }

@@ -73,7 +73,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   useLayoutEffect(() => {
     // The diagram of a violation scrolls to its ✗ instead.
     if (!showsViolation) content.current!.parentElement!.scrollTo(0, 0);
-  }, [content, test, isSolved, showsViolation]);
+  }, [content, test, isSolved, isOpen, showsViolation]);
   return (
     <section
       id={props.id}
@@ -120,6 +120,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
             <Run
               violation={violation}
               isFoldable={isFoldable}
+              hasFaults={props.hasPassingRun && isSolved}
               isOffered={
                 violation ? violation.isOfferedWithFailure || !failure : props.hasPassingRun && isSolved
               }
@@ -161,6 +162,8 @@ interface RunProps {
   readonly isFoldable: boolean;
   /** Whether a folded run has a link that opens it. */
   readonly isOffered: boolean;
+  /** Whether the learner can select the run's faults. */
+  readonly hasFaults: boolean;
   readonly children: ReactNode;
 }
 
@@ -168,7 +171,7 @@ interface RunProps {
  * The simulation has other names than a failed test, and can show another bug,
  * so below a failure it's always folded. An open run stays open while the learner edits.
  */
-function Run({ violation, isFoldable, isOffered, children }: RunProps) {
+function Run({ violation, isFoldable, isOffered, hasFaults, children }: RunProps) {
   const { isOpen, toggle } = useFoldedRun('simulation');
   const isFolded = isFoldable && !isOpen;
   return (
@@ -178,6 +181,7 @@ function Run({ violation, isFoldable, isOffered, children }: RunProps) {
           <Button variant="link" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? 'Hide the simulation' : 'Show a separate simulation of your code'}
           </Button>
+          {hasFaults && !isOpen && ' and select its faults.'}
         </p>
       )}
       {/* Hidden rather than unmounted, so that the counterexample search continues. */}

@@ -35,8 +35,9 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
   const { canRun, canSimulate, isRunnerUnavailable } = workspace;
   const { verdict, tests, isChecking, isChecked } = results;
   const { text, code } = solution;
-  const { faultScenario, runFeedback } = state;
+  const { runFeedback } = state;
   const isHunt = isScenarioExercise(exercise.id);
+  const offersFaults = exercise.hasSystem && results.isSolved;
   const onRunFeedback = useCallback(
     (feedback?: RunFeedback) => dispatch({ type: 'runFeedbackChanged', feedback }),
     [dispatch],
@@ -52,7 +53,7 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
         {...{ id, feedback, isChecked }}
         violation={workspace.violation}
         run={runFeedback}
-        foldsRun={showsRun && !isHunt && faultScenario === undefined && !runFeedback?.isPrimary}
+        foldsRun={(showsRun || offersFaults) && !isHunt && !runFeedback?.isPrimary}
         hasPassingRun={exercise.hasSystem}
         reward={feedback.status === 'solved' && <Reward workspace={workspace} />}
         playground={
@@ -87,7 +88,7 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
           )}
           {canSimulate && showsRun && !isHunt && (
             <SolutionSimulation
-              {...{ exercise, text, faultScenario, sharedCodeSlot }}
+              {...{ exercise, text, offersFaults, sharedCodeSlot }}
               verdict={isChecked ? verdict : undefined}
               onAdopt={(text) => solution.adopt(text, 'link')}
               onFeedback={onRunFeedback}

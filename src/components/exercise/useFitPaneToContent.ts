@@ -23,6 +23,8 @@ export function useFitPaneToContent(resetKey: unknown, isChecked: boolean) {
     let frame = 0;
     const measure = () => {
       if (pane.offsetWidth !== width) [needed.current, width] = [0, pane.offsetWidth];
+      // An open run has the whole column, and closing it must restore the pane's height.
+      if (wrapper.querySelector('[data-run-open]')) return;
       // In one column, the pane takes its room from the editor, so it doesn't change during typing.
       const isOneColumn = matchMedia('(max-width: 1023px)').matches;
       if (isOneColumn && !isChecked && document.activeElement?.closest('[role="textbox"]')) return;

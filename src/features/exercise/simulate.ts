@@ -17,6 +17,8 @@ export interface SimulationRequest {
   readonly kind: 'fault-free' | 'checked' | 'counterexample' | 'shared' | 'harder';
   /** Absent for a model checker run. */
   readonly scenario?: string | undefined;
+  /** For `harder`: whether each of the system's faults is on, and the seed. */
+  readonly selection?: { readonly faults: readonly boolean[]; readonly seed: number };
   /** The interleaving that the code failed earlier. */
   readonly counterexamplePath?: CounterexamplePath;
   /** How many interleavings there are, and how many of them fail. */

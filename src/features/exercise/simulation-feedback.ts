@@ -1,4 +1,5 @@
 import { showsCause } from '../../figures/sequence/excerpt.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
 import { formatList } from '../../lib/text/format-list.ts';
 import { describeSourceOwners, type SourceOwners } from '../../grading/verdict/sources-as-written.ts';
 import type { ExerciseId, ReferenceFallback } from '../../grading/verdict/verdict.ts';
@@ -22,7 +23,7 @@ export function simulationFeedback(
     readonly description: SystemDescription;
   },
 ): RunFeedback | undefined {
-  const { kind, run, solutions } = shown;
+  const { kind, run, solutions, selection } = shown;
   const { exercise, code, isShared, description } = current;
   if (shown.code !== code) return undefined;
   if (run.checkResult.kind === 'ok') {
@@ -31,12 +32,13 @@ export function simulationFeedback(
         isPrimary: true,
         headline: { status: 'open', title: 'This code meets every guarantee in this run.' },
       };
-    if (kind !== 'harder') return undefined;
+    if (!selection) return undefined;
+    const faults = formatCount(selection.faults.filter(Boolean).length, 'fault');
     return {
-      headline: {
+      diagramHeadline: {
         status: 'open',
-        title: 'Your code tolerates these faults.',
-        detail: 'Try more faults, or another seed.',
+        title: 'Your code meets every guarantee in this run.',
+        detail: `It ran with ${faults} selected and seed ${selection.seed}.`,
       },
     };
   }
@@ -59,7 +61,9 @@ export function simulationFeedback(
   const isOfferedWithFailure = isRequested || showsCause(run.trace, description);
   return {
     ...(run.checkResult.kind === 'violated' && { violation: { cause, isOfferedWithFailure } }),
-    ...(isRequested && { headline: { status: 'failed', title: message } }),
+    ...(kind === 'shared' && { headline: { status: 'failed', title: message } }),
+    ...(kind === 'harder' &&
+      run.checkResult.kind !== 'violated' && { diagramHeadline: { status: 'open', title: message } }),
   };
 }
 
