@@ -9,6 +9,7 @@ import { Button, ButtonRow } from '../ui/Button.tsx';
 import {
   MultipleChoice,
   CardFeedback,
+  reveal,
   useCardKeyboard,
   type ReviewCardProps,
   type CardAnswerResult,
@@ -61,7 +62,9 @@ export function CodeReviewCard({
             onClick={() =>
               grade(
                 !violation,
-                violation ? 'This change violates a guarantee.' : 'This change keeps every guarantee.',
+                violation
+                  ? 'You approved this change, but it violates a guarantee.'
+                  : 'This change keeps every guarantee.',
               )
             }
           >
@@ -70,7 +73,9 @@ export function CodeReviewCard({
           <Button
             data-key="r"
             onClick={() =>
-              violation ? setIsRejected(true) : grade(false, 'This change keeps every guarantee.')
+              violation
+                ? setIsRejected(true)
+                : grade(false, 'You requested changes, but this change keeps every guarantee.')
             }
           >
             Request changes <kbd>R</kbd>
@@ -78,18 +83,22 @@ export function CodeReviewCard({
         </ButtonRow>
       )}
       {!result && isRejected && (
-        <MultipleChoice
-          question="Which guarantee does it violate?"
-          answers={guaranteeChoices(card).map(asSentence)}
-          onAnswer={(answer) =>
-            grade(answer === asSentence(violation!.guarantee), 'This change violates a guarantee.')
-          }
-        />
+        <div ref={reveal} className={styles.revealed}>
+          <MultipleChoice
+            question="Which guarantee does it violate?"
+            answers={guaranteeChoices(card).map(asSentence)}
+            onAnswer={(answer) =>
+              answer === asSentence(violation!.guarantee)
+                ? grade(true, 'This change violates a guarantee.')
+                : grade(false, `You were right to request changes, but you chose “${answer}”`)
+            }
+          />
+        </div>
       )}
       <CardFeedback result={result} hash={cardUrlHash(card.id)} {...props}>
         {violation && (
           <p>
-            With the change, this is no longer true:{' '}
+            {isRejected && !result?.isCorrect ? 'The answer:' : 'With the change, this is no longer true:'}{' '}
             <q className={styles.promise}>{asSentence(violation.guarantee)}</q>
           </p>
         )}

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import Link from '@docusaurus/Link';
 import { useLocation } from '@docusaurus/router';
 import data from '@generated/lockstep-review/default/decks.lazy.json';
@@ -81,6 +81,8 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
   useFocusRecovery(container);
 
   const { cards, seed, results, index } = round;
+  // After a long card, the next one or the score would be above the screen.
+  useLayoutEffect(() => void scrollTo(0, 0), [cards, index]);
   const id = cards[index];
   const deck = decks.find(({ exercise }) => id !== undefined && exercise === exerciseIdOfCard(id));
   if (id === undefined || !deck)
