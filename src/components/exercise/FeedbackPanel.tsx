@@ -118,7 +118,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
           {!(isOpen && isFoldable) && props.reward}
           {!props.playground && (
             <Run
-              violation={violation}
+              cause={run?.diagramHeadline ? undefined : violation?.cause}
               isFoldable={isFoldable}
               hasFaults={props.hasPassingRun && isSolved}
               isOffered={
@@ -158,7 +158,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
 }
 
 interface RunProps {
-  readonly violation: RunViolation | undefined;
+  readonly cause: RunViolation['cause'];
   readonly isFoldable: boolean;
   /** Whether a folded run has a link that opens it. */
   readonly isOffered: boolean;
@@ -171,7 +171,7 @@ interface RunProps {
  * The simulation has other names than a failed test, and can show another bug,
  * so below a failure it's always folded. An open run stays open while the learner edits.
  */
-function Run({ violation, isFoldable, isOffered, hasFaults, children }: RunProps) {
+function Run({ cause, isFoldable, isOffered, hasFaults, children }: RunProps) {
   const { isOpen, toggle } = useFoldedRun('simulation');
   const isFolded = isFoldable && !isOpen;
   return (
@@ -186,7 +186,7 @@ function Run({ violation, isFoldable, isOffered, hasFaults, children }: RunProps
       )}
       {/* Hidden rather than unmounted, so that the counterexample search continues. */}
       <div hidden={isFolded}>
-        {violation?.cause !== undefined && <p className={styles.whole}>{violation.cause}</p>}
+        {cause !== undefined && <p className={styles.whole}>{cause}</p>}
         {children}
       </div>
     </div>

@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useMemo, useState } from 'react';
+import { Suspense, useCallback, useMemo, useState, type ReactNode } from 'react';
 import type { Sequence, SequenceRow } from '../../../figures/sequence/types.ts';
 import { playheadAfterEvents } from '../../../figures/playhead.ts';
 import { indexTrace } from '../../../figures/trace-index.ts';
@@ -18,8 +18,8 @@ export interface TraceDiagramProps extends Omit<ExcerptOptions, 'showsAll'> {
   readonly trace: Trace;
   readonly title: string;
   readonly description: SystemDescription;
-  /** The reference solution's run of the same scenario, which the reader can switch to. */
-  readonly referenceTrace?: Trace | undefined;
+  /** More controls, after “All messages”. */
+  readonly toolbar?: ReactNode;
 }
 
 /**
@@ -30,20 +30,16 @@ export default function TraceDiagram({
   trace,
   title,
   violation,
-  referenceTrace,
+  toolbar,
   description,
   marksWrongValues,
   from,
 }: TraceDiagramProps) {
   const [showsAll, setShowsAll] = useState(false);
-  const [prefersReference, setPrefersReference] = useState(false);
-  const shown = (prefersReference && referenceTrace) || trace;
-  const indexedTrace = useMemo(() => indexTrace(shown), [shown]);
-  const shownViolation = shown === trace ? violation : undefined;
+  const indexedTrace = useMemo(() => indexTrace(trace), [trace]);
   const { sequence, initialRow, pageSize } = useMemo(
-    () =>
-      excerptOf(indexedTrace, description, { violation: shownViolation, marksWrongValues, from, showsAll }),
-    [indexedTrace, description, shownViolation, marksWrongValues, from, showsAll],
+    () => excerptOf(indexedTrace, description, { violation, marksWrongValues, from, showsAll }),
+    [indexedTrace, description, violation, marksWrongValues, from, showsAll],
   );
   // A selection belongs to one run, so it ends when the learner's next edit replaces the run.
   const [selection, setSelection] = useState<{ sequence: Sequence; row: number; event: number }>();
@@ -59,17 +55,13 @@ export default function TraceDiagram({
       showsTerms
       currentRow={selected?.row}
       onClose={() => setSelection(undefined)}
-      violation={shownViolation}
+      violation={violation}
       toolbar={
         <>
           <Checkbox checked={showsAll} onChange={setShowsAll}>
             All messages
           </Checkbox>
-          {referenceTrace && (
-            <Checkbox checked={prefersReference} onChange={setPrefersReference}>
-              Show the correct run
-            </Checkbox>
-          )}
+          {toolbar}
         </>
       }
     >
