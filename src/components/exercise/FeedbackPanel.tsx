@@ -68,7 +68,7 @@ export function FeedbackPanel(props: FeedbackPanelProps) {
   } = runFeedback ?? feedback;
   const isStale = runFeedback ? run?.drawn?.isStale : props.isStale;
   const isSolved = feedback.status === 'solved';
-  const content = useFitPaneToContent(isSolved, props.isChecked);
+  const content = useFitPaneToContent([isSolved, run?.isPrimary].join(), props.isChecked);
   const showsViolation = showsRun && run?.drawn?.violation !== undefined;
   useLayoutEffect(() => {
     // The diagram of a violation scrolls to its ✗ instead.

@@ -112,6 +112,8 @@ function useScrollToFailure(test: string | undefined, position: number) {
     if (!requirement || !pane) return;
     // This runs once now, and again if the result pane grows to fit the failure.
     const observer = new ResizeObserver(() => {
+      // A notice about a shared link stays in view.
+      if (pane.querySelector('[data-link-notices] > *')) return;
       const [inner, outer] = [requirement.getBoundingClientRect(), pane.getBoundingClientRect()];
       pane.scrollTop += Math.min(
         inner.top - outer.top,

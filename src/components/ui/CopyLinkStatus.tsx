@@ -1,4 +1,4 @@
-import { useId } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { Field } from './Field.tsx';
 
 /** The result of copying a link. */
@@ -47,13 +47,18 @@ export function CopyLinkStatus({
   readonly className?: string;
 }) {
   const field = useId();
+  const status = useRef<HTMLParagraphElement>(null);
+  const fallback = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (copied) (fallback.current ?? status.current)!.scrollIntoView({ block: 'nearest' });
+  }, [copied]);
   return (
     <>
-      <p role="status" className={className}>
+      <p ref={status} role="status" className={className}>
         {copied?.message}
       </p>
       {copied?.link !== undefined && (
-        <p className={className}>
+        <p ref={fallback} className={className}>
           <label htmlFor={field}>{label}</label>
           <Field id={field} readOnly value={copied.link} onFocus={({ target }) => target.select()} />
         </p>
