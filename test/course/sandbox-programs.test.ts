@@ -86,6 +86,18 @@ describe('a call that the reader typed', () => {
   });
 
   it('is rejected if the exercise has no such function', async () => {
-    expect(await evaluate(reference, 'length([])')).toContain('length isn’t an exported function.');
+    expect(await evaluate(reference, 'length([])')).toMatch(/^`length` isn’t an exported function\. Enter/);
+  });
+
+  it('is rejected if its arguments have an error', async () => {
+    expect(await evaluate(reference, 'size(list)')).toBe(
+      'The arguments of this call have an error: `list is not defined`.',
+    );
+  });
+
+  it('can call a function that only the learner exports', async () => {
+    expect(await evaluate('export const half = (n: number) => n / 2;', 'half(8)')).toBe(
+      'Your code returns `4`.',
+    );
   });
 });

@@ -49,7 +49,7 @@ export function evaluateCall(
   // The arguments can use the solution's other exports.
   const exported = right.match(/(?<=^export (?:function|class|const) )[\w$]+/gm) ?? [];
   const onValue = (comparison: UnvalidatedSandboxOutput) =>
-    onResult(compareResults(comparison as unknown as CallComparison));
+    onResult(compareResults(name, comparison as unknown as CallComparison));
   return runInSandbox(
     { ...solutions, [reference]: right },
     entrySource(exercise, name, args, exported),
@@ -62,9 +62,16 @@ export function evaluateCall(
 }
 
 /** The reference solution is one correct design, so a different result isn't reported as a mistake. */
-function compareResults({ actual, expected }: CallComparison): string {
+function compareResults(name: string, { actual, expected }: CallComparison): string {
+  if (!actual)
+    return `\`${name}\` isn’t an exported function. Enter a call to a function that your code exports.`;
+  // An argument can call the learner's code, so the input is at fault only if the reference can't evaluate it either.
+  const attempt = expected ?? actual;
+  if ('threw' in attempt && attempt.isInArguments)
+    return `The arguments of this call have an error: \`${attempt.threw}\`.`;
   const describe = (result: CallResult) =>
     'threw' in result ? `throws \`${result.threw}\`` : `returns \`${inspectInFull(result.returned)}\``;
+  if (!expected) return `Your code ${describe(actual)}.`;
   const referenceNote = `The reference solution ${describe(expected)}.`;
   if ('threw' in actual && actual.threw.startsWith('To do')) return referenceNote;
   return differencesBetween(expected, actual).differences.length > 0

@@ -4,11 +4,14 @@
  */
 import type { LearnerExports } from './exercise-system.ts';
 
-export type CallResult = { readonly returned: unknown } | { readonly threw: string };
+export type CallResult =
+  | { readonly returned: unknown }
+  | { readonly threw: string; readonly isInArguments: boolean };
 
+/** A result is null if that solution doesn't export the function. */
 export interface CallComparison {
-  readonly actual: CallResult;
-  readonly expected: CallResult;
+  readonly actual: CallResult | null;
+  readonly expected: CallResult | null;
 }
 
 /**
@@ -22,13 +25,15 @@ export function compareCall(
   name: string,
   createArgs: (exports: LearnerExports) => unknown[],
 ): CallComparison {
-  const call = (exports: LearnerExports): CallResult => {
+  const call = (exports: LearnerExports): CallResult | null => {
     const exported = exports[name];
-    if (typeof exported !== 'function') return { threw: `${name} isn’t an exported function.` };
+    if (typeof exported !== 'function') return null;
+    let args: unknown[] | undefined;
     try {
-      return { returned: exported(...createArgs(exports)) };
+      args = createArgs(exports);
+      return { returned: exported(...args) };
     } catch (error) {
-      return { threw: String((error as Error | undefined)?.message ?? error) };
+      return { threw: String((error as Error | undefined)?.message ?? error), isInArguments: !args };
     }
   };
   return { actual: call(solution), expected: call(reference) };
