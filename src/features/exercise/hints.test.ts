@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { correctClusterTest } from '../../grading/verdict/test-meta.ts';
 import { revealedHintsForTest, testNameForNextHint } from './hints.ts';
 
 const hints = { a: 'A.', b: 'B.', c: 'C.' };
@@ -34,4 +35,13 @@ it('gives all hints for a test, one after another, before those for the next', (
   expect(revealedHintsForTest(staged, 'a', ['a'])).toEqual(['A.']);
   expect(testNameForNextHint(staged, [], ['a', 'a'])).toBe('b');
   expect(revealedHintsForTest(staged, 'a', ['a', 'a', 'b'])).toEqual(['A.', 'More about A.']);
+});
+
+it('offers the hint about a hunt’s correct cluster only if that test fails', () => {
+  const { name } = correctClusterTest;
+  const hunt = { buggy: 'Crash a server.', [name]: 'Use fewer clients.' };
+  expect(testNameForNextHint(hunt, [], ['buggy'])).toBeUndefined();
+  expect(testNameForNextHint(hunt, [{ name, state: 'todo' }], ['buggy'])).toBeUndefined();
+  expect(testNameForNextHint(hunt, [{ name, state: 'failed' }], ['buggy'])).toBe(name);
+  expect(testNameForNextHint(hunt, [], [], name)).toBe(name);
 });

@@ -1,4 +1,5 @@
 import { hintLevelsOf, type Hint } from '../../grading/verdict/hint.ts';
+import { correctClusterTest } from '../../grading/verdict/test-meta.ts';
 import type { TestVerdict } from '../../grading/verdict/verdict.ts';
 
 /**
@@ -15,10 +16,13 @@ export function testNameForNextHint(
   only?: string,
 ): string | undefined {
   const passed = new Set(tests.filter(({ state }) => state === 'passed').map(({ name }) => name));
+  const failed = only ?? tests.find(({ state }) => state === 'failed')?.name;
   return Object.keys(hints).find(
     (name) =>
       (only ?? name) === name &&
       !passed.has(name) &&
+      // This hint explains a failure, and doesn't help to find a hunt's bug.
+      (name !== correctClusterTest.name || name === failed) &&
       revealedHintsForTest(hints, name, shown).length < hintLevelsOf(hints[name]!).length,
   );
 }
