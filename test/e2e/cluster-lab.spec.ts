@@ -437,7 +437,7 @@ test('a bug hunt is solved in the lab, and the run becomes the solution', smoke,
     .first()
     .check();
   await results(page).getByRole('button', { name: 'Submit' }).click();
-  await expect(results(page).getByText(/^(Correct\. The line|That line isn’t the bug\.)/)).toBeVisible();
+  await expect(results(page).getByText(/^(Correct\.$|That line isn’t the bug\.)/)).toBeVisible();
   await results(page).getByRole('button', { name: 'See the bug' }).click();
   await expect(page.getByRole('region', { name: 'Solution' })).toContainText(
     'Each of these servers acknowledges a write before it’s committed',

@@ -14,10 +14,13 @@ export interface BugExplanationProps {
 /** Shows a bug hunt's bug and the shortest known scenario that exposes it. */
 export function BugExplanation({ solution, bug, workspace }: BugExplanationProps) {
   const learnerCommands = countScenarioCommands(workspace.solution.code());
+  const line = bug.decisions.find(({ because }) => because === undefined)!;
   return (
     <>
-      <p>Each of these servers {bug.behavior}. The bug is in these lines:</p>
-      <StaticCode code={bug.code} label="The buggy lines" wrapsLines />
+      <p>Each of these servers {bug.behavior}. The bug is in this line:</p>
+      <StaticCode code={line.code} label="The buggy line" wrapsLines />
+      <p>It should be:</p>
+      <StaticCode code={line.correct!} label="The corrected line" wrapsLines />
       <h2>The shortest known scenario</h2>
       <p>
         It has {formatCount(countScenarioCommands(solution.code), 'command')}.{' '}

@@ -1,4 +1,4 @@
-import { useId, useState, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import type { BugLineOption } from '../../features/exercise/load-exercise.ts';
 import { Button, ButtonRow } from '../ui/Button.tsx';
 import { BugExplanation, type BugExplanationProps } from './BugExplanation.tsx';
@@ -15,6 +15,10 @@ export function BugLineQuiz({ children, ...hunt }: BugExplanationProps & { reado
   // Arrow keys change a radio selection, so a choice counts only when it's submitted.
   const [answered, setAnswered] = useState<BugLineOption>();
   const isFound = answered !== undefined && answered.because === undefined;
+  const status = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (answered) status.current!.scrollIntoView({ block: isFound ? 'start' : 'nearest' });
+  }, [answered, isFound]);
   return (
     <form
       className={styles.question}
@@ -42,14 +46,8 @@ export function BugLineQuiz({ children, ...hunt }: BugExplanationProps & { reado
         <Button type="submit">Submit</Button>
         {children}
       </ButtonRow>
-      <p role="status">
-        {isFound ? (
-          <>
-            Correct. The line should be: <code>{answered.correct}</code>
-          </>
-        ) : (
-          answered && `That line isn’t the bug. ${answered.because}`
-        )}
+      <p ref={status} role="status">
+        {isFound ? 'Correct.' : answered && `That line isn’t the bug. ${answered.because}`}
       </p>
       {isFound && <BugExplanation {...hunt} />}
     </form>

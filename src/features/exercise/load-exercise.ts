@@ -34,8 +34,6 @@ export interface SolutionListing {
 export interface HuntBug {
   /** Completes "Each of these servers …", for example `wins with half of the votes`. */
   readonly behavior: string;
-  /** The buggy lines. */
-  readonly code: string;
   /** The options of the "Which line contains the bug?" quiz. Exactly one is buggy. */
   readonly decisions: readonly BugLineOption[];
 }

@@ -40,7 +40,6 @@ import { corePages, nextStep, type PathStep } from '../../features/course/course
 import { sectionNumberOf } from '../navigation/sidebar.ts';
 import { minutesOfExercise } from '../navigation/reading-time.ts';
 import { readReferenceListing } from './reference-listing.ts';
-import { extractMarkedLines } from '../figures/extract-marked-lines.ts';
 import { scanTags } from '../../lib/text/scan-tags.ts';
 
 /** Reads the data for an exercise's card in a lesson. */
@@ -155,12 +154,11 @@ export function readExerciseGradingData(id: ExerciseId, course: string): LazyExe
   };
 }
 
-/** Reads a bug hunt's faulty lines, and the candidate lines from which the learner picks the bug. */
+/** Reads a bug hunt's faulty behavior, and the candidate lines from which the learner picks the bug. */
 export function readHuntBug(id: ExerciseId): HuntBug {
-  const { name, bug } = huntNamed(id.split('/')[1]!);
+  const { bug } = huntNamed(id.split('/')[1]!);
   return {
     behavior: bug.name,
-    code: extractMarkedLines(readText(`${repoRoot}/src/systems/raft/hunts/${name}.ts`), 'bug')!,
     decisions: JSON.parse(
       readText(`${repoRoot}/test/exercises/${id}/decisions.json`),
     ) as readonly BugLineOption[],

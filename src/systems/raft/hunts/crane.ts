@@ -9,7 +9,6 @@ export const crane: Hunt = {
   bug: {
     name: 'commits up to the end of its log, past the last entry that’s known to match the leader’s',
     rules: () => {
-      // BEGIN SWITCH: bug
       let end: LogIndex = 0;
       return {
         progressAfter: restartFromMatchIndex,
@@ -20,7 +19,6 @@ export const crane: Hunt = {
         },
         followerCommit: (commitIndex, leaderCommit) => Math.max(commitIndex, Math.min(leaderCommit, end)),
       };
-      // END SWITCH
     },
   },
 };

@@ -9,7 +9,6 @@ export const customs: Hunt = {
     // This bug was found in an open-source library, which never compared the index.
     name: 'votes for a candidate with the same last term, even if its log is shorter',
     rules: {
-      // BEGIN SWITCH: bug
       grantVote: (voter, candidate, request) => {
         const last = lastIndex(voter.log);
         const isSameTerm = request.lastLogTerm === termAt(voter.log, last);
@@ -19,7 +18,6 @@ export const customs: Hunt = {
           isSameTerm ? { ...request, lastLogIndex: last } : request,
         );
       },
-      // END SWITCH
     },
   },
 };

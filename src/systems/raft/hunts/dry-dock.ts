@@ -8,10 +8,8 @@ export const dryDock: Hunt = {
   bug: {
     name: 'starts a second membership change before the first is committed',
     rules: {
-      // BEGIN SWITCH: bug
       validateChange: (log, commitIndex, currentTerm) =>
         termAt(log, commitIndex) === currentTerm ? null : 'Not yet.',
-      // END SWITCH
     },
   },
 };

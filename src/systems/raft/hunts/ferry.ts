@@ -8,10 +8,8 @@ export const ferry: Hunt = {
   bug: {
     name: 'counts every response as a vote, even a duplicate from the same voter',
     rules: {
-      // BEGIN SWITCH: bug
       countVote: (votes, voter) => [...votes, voter],
       hasWon: (votes, members) => votes.length >= majorityOf(members.length),
-      // END SWITCH
     },
   },
 };

@@ -8,10 +8,8 @@ export const harbourMaster: Hunt = {
   bug: {
     name: 'commits an entry from an earlier term by counting replicas (Figure 8 of the Raft paper)',
     rules: {
-      // BEGIN SWITCH: bug
       advanceCommit: (_log, commitIndex, _term, matchIndexes) =>
         Math.max(commitIndex, quorumValue(matchIndexes)),
-      // END SWITCH
     },
   },
 };

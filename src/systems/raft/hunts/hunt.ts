@@ -12,6 +12,5 @@ export interface Hunt {
   readonly cluster: RaftClusterOptions;
   /** The guarantee that the bug violates, as one sentence. */
   readonly guarantee: string;
-  /** The bug. Its code is between `BEGIN SWITCH: bug` and `END SWITCH` in the hunt's file. */
   readonly bug: InjectedBug;
 }

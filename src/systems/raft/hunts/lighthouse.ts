@@ -8,10 +8,8 @@ export const lighthouse: Hunt = {
   bug: {
     name: 'doesn’t persist its vote',
     rules: {
-      // BEGIN SWITCH: bug
       persistFirst: (before, after, effects) =>
         standardRules.persistFirst(before, { ...after, votedFor: null }, effects),
-      // END SWITCH
     },
   },
 };

@@ -15,8 +15,6 @@ export const pilotBoat: Hunt = {
   guarantee: 'A request takes effect only once, however often the client retries it.',
   bug: {
     name: 'leaves the client sessions out of a snapshot',
-    // BEGIN SWITCH: bug
     wrap: mapSnapshot((snapshot) => ({ ...snapshot, sessions: [] })),
-    // END SWITCH
   },
 };

@@ -7,9 +7,7 @@ export const sluice: Hunt = {
   bug: {
     name: 'becomes leader with only half of the votes',
     rules: {
-      // BEGIN SWITCH: bug
       hasWon: (votes, members) => 2 * members.filter((each) => votes.includes(each)).length >= members.length,
-      // END SWITCH
     },
   },
 };

@@ -29,8 +29,6 @@ export const ticketOffice: Hunt = {
   guarantee: 'An acknowledged write is never lost.',
   bug: {
     name: 'acknowledges a write before it’s committed',
-    // BEGIN SWITCH: bug
     wrap: respondsImmediately((command, role) => !command.startsWith('get') && role === 'leader'),
-    // END SWITCH
   },
 };

@@ -7,9 +7,7 @@ export const tideTable: Hunt = {
   bug: {
     name: 'serves reads without confirming that it’s still the leader',
     rules: {
-      // BEGIN SWITCH: bug
       isReadReady: (read, _round, lastApplied) => lastApplied >= read.index,
-      // END SWITCH
     },
   },
 };

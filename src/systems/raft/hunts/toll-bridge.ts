@@ -8,12 +8,10 @@ export const tollBridge: Hunt = {
   bug: {
     name: 'applies a request every time it appears in the log',
     rules: {
-      // BEGIN SWITCH: bug
       applyOnce: (machine, before, entry, maxSessions) => ({
         ...standardRules.applyOnce(machine, { ...before, sessions: [] }, entry, maxSessions),
         sessions: before.sessions,
       }),
-      // END SWITCH
     },
   },
 };

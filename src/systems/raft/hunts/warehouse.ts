@@ -9,14 +9,12 @@ export const warehouse: Hunt = {
   bug: {
     name: 'replaces a conflicting entry but keeps the entries after it',
     rules: {
-      // BEGIN SWITCH: bug
       appendEntries: (log, request) => {
         const appended = standardRules.appendEntries(log, request);
         if (!appended.success || appended.log === log) return appended;
         const tail = log.entries.slice(appended.log.entries.length);
         return appendSuccess({ ...appended.log, entries: [...appended.log.entries, ...tail] }, request);
       },
-      // END SWITCH
     },
   },
 };
