@@ -160,3 +160,14 @@ it('the auction house shows a service that ignores its timers', async () => {
     /timers differ after TimerEvent: member \d has no timer/,
   );
 });
+
+it('no client overlaps its requests in a correct run of append-entries', () => {
+  const exercise = 'raft/append-entries';
+  const { trace } = runSolution(exercise, {}, defaultScenarioOf(exerciseSystemOf(exercise)));
+  for (const client of trace.clients) {
+    const calls = trace.events.filter(
+      (event) => (event.kind === 'invoke' || event.kind === 'return') && event.node === client,
+    );
+    expect(calls.map(({ kind }) => kind).join(' '), client).toMatch(/^(invoke return ?)+$/);
+  }
+});

@@ -19,15 +19,16 @@ const reference = { handleAppendEntries };
 export const system: ExerciseSystem = {
   about: 'Three Raft servers whose followers run your AppendEntries handler.',
   description: raftDescription,
+  // A client's requests are far apart. A server rejects one that a later request has overtaken, which looks like a bug.
   scenario: `seed 1
 latency 10ms
 at 0ms fire election of n1
 at 60ms client Ana sends set x 1 to n1
 at 65ms client Bob sends set x 2 to n1
-at 70ms client Ana sends set y 3 to n1
-at 800ms client Bob sends set y 4 to n2
-at 810ms client Ana sends set x 5 to n2
-at 1300ms client Bob sends get x to n3
+at 70ms client Cleo sends set y 3 to n1
+at 2600ms client Bob sends set y 4 to n2
+at 2610ms client Ana sends set x 5 to n2
+at 3000ms client Bob sends get x to n3
 until 4s`,
   faults: [
     {
@@ -42,12 +43,12 @@ until 4s`,
     },
     {
       name: 'Partition the leader while clients still write to it',
-      lines: `at 200ms partition n1 Cleo | n2 n3
-client Cleo sends set z 6 to n1
-client Cleo sends set z 7 to n1
+      lines: `at 900ms partition n1 Ana Bob Cleo | n2 n3
+client Ana sends set z 6 to n1
+client Bob sends set z 7 to n1
 client Cleo sends set z 8 to n1
-at 210ms fire election of n2
-at 700ms heal everything`,
+at 910ms fire election of n2
+at 1400ms heal everything`,
       on: true,
     },
     { name: 'Drop one message in ten', lines: 'at 0ms loss 10%\nat 2s loss 0%' },
