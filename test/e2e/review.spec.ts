@@ -1,10 +1,15 @@
+import type { Locator, Page } from '@playwright/test';
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import { cardUrlHash } from '../../src/features/course/card-link.ts';
+import { coreReviewCards } from '../../src/features/course/core-review.ts';
+import { generateQuestion } from '../../src/features/review/generate-question.ts';
+import { questionGenerators } from '../../src/features/review/question-generators.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
-import { open, storeBeforeLoad, waitForIdle } from './support/actions.ts';
+import { boxOf, open, storeBeforeLoad, waitForIdle } from './support/actions.ts';
 import { expect, phone, test } from './support/fixtures.ts';
+import { button } from './support/locators.ts';
 import { storedItem } from './support/saved-work.ts';
 
 /** A bug that also shows in a simulated run. */
@@ -53,4 +58,97 @@ test('a retired card isn’t counted as due', async ({ page }) => {
     await storeBeforeLoad(page, storedItem(`review:${id}`, missedAt, { right: false }));
   await open(page, '');
   await expect(page.getByRole('link', { name: /review cards? .* due/ })).toHaveText('2 review cards are due');
+});
+
+async function expectBelowNavbar(element: Locator) {
+  await expect(element).toBeInViewport({ ratio: 0.95 });
+  const navbar = await boxOf(element.page().locator('.navbar'));
+  expect((await boxOf(element)).y).toBeGreaterThanOrEqual(navbar.y + navbar.height);
+}
+
+/** Requests changes or takes the first choice on each card, and checks that every step starts in view. */
+async function playRound(page: Page, total: number, input: 'keys' | 'pointer') {
+  const control = (key: string) => page.locator(`[data-key="${key}"]`);
+  const use = (key: string) => (input === 'keys' ? page.keyboard.press(key) : control(key).click());
+  for (let number = 1; number <= total; number++) {
+    await expectBelowNavbar(page.getByText(`Card ${number} of ${total}`));
+    await waitForIdle(page);
+    await use((await control('r').isVisible()) ? 'r' : '1');
+    const followUp = page.getByRole('group', { name: 'Which guarantee does it violate?' });
+    await expect(followUp.or(control('n'))).toBeVisible();
+    if (await followUp.isVisible()) {
+      await expectBelowNavbar(followUp);
+      await use('1');
+    }
+    await expectBelowNavbar(page.getByText(/^(Correct|Not quite)\./));
+    await expectBelowNavbar(control('n'));
+    await use('n');
+  }
+}
+
+const laptop = { viewport: { width: 1280, height: 720 } };
+for (const [device, input] of [
+  [laptop, 'keys'],
+  [laptop, 'pointer'],
+  [phone, 'pointer'],
+] as const)
+  test.describe(`at ${device.viewport.width} px, with the ${input}`, () => {
+    test.use(device);
+
+    test('every step of a round is in view', async ({ page }) => {
+      const longest = readDecks(repoRoot)
+        .flatMap(({ cards }) => cards.slice(0, 1))
+        .toSorted((one, other) => other.lines.length - one.lines.length);
+      for (const { id } of longest.slice(0, 5))
+        await storeBeforeLoad(
+          page,
+          storedItem(`review:${id}`, Date.now() - 5 * 86_400_000, { right: false }),
+        );
+      await open(page, 'review/');
+      await playRound(page, 5, input);
+      await expectBelowNavbar(page.getByText(/^You answered/));
+    });
+
+    test('every step of the final review is in view', async ({ page }) => {
+      await open(page, 'core-module/review/');
+      await button(page, 'Start the review').click();
+      await playRound(page, coreReviewCards.length, input);
+      await expectBelowNavbar(page.getByText(/^Your score is/));
+    });
+  });
+
+test('a situation in a lesson doesn’t move the page', async ({ page }) => {
+  await open(page, 'total-ordering/choosing-an-ordering-design/');
+  const choice = page.locator('[data-key="1"]').first();
+  await choice.evaluate((choice) => choice.scrollIntoView({ block: 'end' }));
+  await waitForIdle(page);
+  const label = page.getByText(/^Situation 1 of/);
+  const { y } = await boxOf(label);
+  await choice.dispatchEvent('click');
+  await expect(page.getByText(/You chose:/)).toBeVisible();
+  expect((await boxOf(label)).y).toBeCloseTo(y, -1);
+});
+
+test('feedback tells the right answer from the learner’s', async ({ page }) => {
+  const feedback = page.getByRole('status').filter({ hasText: 'Not quite.' });
+  const { guarantee } = card.violation!;
+  await page.goto(cardUrl());
+  await button(page, /^Request changes/).click();
+  const choice = page
+    .getByRole('group', { name: 'Which guarantee' })
+    .getByRole('button')
+    .filter({ hasNotText: guarantee })
+    .first();
+  const chosen = (await choice.innerText()).replace(/^\d\s+/, '');
+  await choice.click();
+  await expect(feedback).toContainText(`you chose “${chosen}”`);
+  await expect(feedback).toContainText(`The answer: ${guarantee}`, { ignoreCase: true });
+
+  const kind = questionGenerators.find(({ id }) => id === 'raft/lost-booking#?committed')!;
+  const { answers, right } = generateQuestion(kind, 1);
+  const wrong = answers.findIndex((answer) => answer !== right);
+  await page.goto(`review/${cardUrlHash(kind.id, 1)}`);
+  await page.locator(`[data-key="${wrong + 1}"]`).click();
+  await expect(feedback).toContainText(`You chose: ${answers[wrong]}.`);
+  await expect(feedback).toContainText(`The answer: ${right}.`);
 });
