@@ -29,7 +29,7 @@ export const rules: RuleVersions<Totals, Order, Order> = [
 /** Also external. It ignores duplicate idempotency keys until they expire. */
 const seenKeys = new Set<string>();
 export const bank = {
-  charge(key: string, { customer, cents }: Order): void {
+  charge({ customer, cents }: Order, key: string): void {
     const isDuplicate = seenKeys.has(key);
     seenKeys.add(key);
     const result = isDuplicate ? 'duplicate, ignored' : formatCents(cents);

@@ -187,7 +187,7 @@ it(
       requirement: 3,
       hint: [
         'Find CRASH in the list. Can the new process tell whether Bob has been charged?',
-        'It can’t, so it has to send the charge again, in a way that the bank recognizes.',
+        'It can’t, so it has to send the charge again, with a key that the bank recognizes. The key is the second argument of `charge`.',
         'Derive the key from the order’s `id`, and move the checkpoint only after the charge.',
       ],
     },
