@@ -232,7 +232,10 @@ it(
   {
     meta: {
       requirement: 3,
-      hint: 'Waiting for all three servers is safe, but then one crash stops every sale. Which entries are safe on two?',
+      hint: [
+        'The leader has the booking too, but `matchIndex` lists only the two followers. Do you count the leader?',
+        'Waiting for all three servers is safe, but then one crash stops every sale. Which entries are safe on two?',
+      ],
     },
   },
   () => {
