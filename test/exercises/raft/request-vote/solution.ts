@@ -10,8 +10,8 @@
  * n3 asks in term 2, with both entries  rejected: n2 has the vote
  * ```
  *
- * - Only an up-to-date candidate gets the vote. Its last entry must have a
- *   higher term than the voter's, or the same term and at least the same index.
+ * - Only an up-to-date candidate gets the vote. Its last entry needs a higher
+ *   term than the voter's last entry, or the same term and no lower index.
  * - One candidate per term gets the vote. Record it in `votedFor`. If that
  *   candidate asks again, it gets the vote again.
  * - An older term is rejected. Every reply carries the voter's `currentTerm`.

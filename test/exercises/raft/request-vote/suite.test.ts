@@ -194,6 +194,7 @@ describe('within one term, a server', { meta: { requirement: 2 } }, () => {
       meta: {
         hint: [
           'When the next candidate asks, how will the voter know that it has voted?',
+          'If you rejected this candidate, check what you compare `lastLogTerm` with: it has to be the term of the voter’s last entry, not `currentTerm`.',
           'Grant the vote if `votedFor` is null, and set `votedFor` to the candidate in the voter that you return.',
         ],
       },
