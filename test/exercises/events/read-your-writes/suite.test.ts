@@ -193,7 +193,7 @@ it(
       requirement: 1,
       hint: [
         '`waitForChange` returns at any change. Does that mean that Ana’s write has been applied?',
-        'Wait in a loop, and read the checkpoint again each time, until it’s at least `minPosition`.',
+        'Wait in a loop, and read the checkpoint again each time, until it’s at least `minPosition`. The first argument of `waitForChange` is the checkpoint that you read last, not the position that you’re waiting for.',
       ],
     },
   },
