@@ -147,7 +147,7 @@ it(
       requirement: 3,
       hint: [
         'If the member with the best log has crashed, how long should the others wait for it?',
-        'After the timeout, more than half of all members is enough, and the member counts itself. Unlike in Java, `3 / 2` is 1.5, so test for `> members / 2`.',
+        'After the timeout, a majority (`> members / 2`, counting the member itself) is enough, even if another member reported a better log. That member might have crashed since.',
       ],
     },
   },

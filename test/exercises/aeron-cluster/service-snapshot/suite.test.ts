@@ -276,13 +276,13 @@ it(
 );
 
 it(
-  'writes the whole snapshot under back-pressure',
+  'idles and retries for as long as back-pressure lasts',
   {
     meta: {
       requirement: 2,
       hint: [
         'A response can be dropped after three attempts. Can a part of a snapshot?',
-        'After `BACK_PRESSURED` or `ADMIN_ACTION`, call `this.cluster.idleStrategy.idle()` and offer the same message again, without a limit.',
+        'After `BACK_PRESSURED` or `ADMIN_ACTION`, call `this.cluster.idleStrategy.idle()` and offer the same message again, without a limit. A loop that doesn’t idle takes the CPU from the archive.',
       ],
     },
   },

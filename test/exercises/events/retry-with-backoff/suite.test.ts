@@ -152,13 +152,13 @@ it(
 );
 
 it(
-  'doubles the wait after each failure',
+  'waits 100 ms at first, and then doubles the wait',
   {
     meta: {
       requirement: 3,
       hint: [
-        'Compare the `sleep` calls in the list with the example. Where do they first differ?',
-        'Start with 100, sleep after a failure, and only then double the delay. In TypeScript, `^` is XOR, as in Java.',
+        'Compare the `sleep` calls in the list with the example. Where do they first differ? If you compute a power, use `**`: `^` is XOR, as in Java.',
+        'Start with 100, sleep after a failure, and only then double the delay.',
       ],
     },
   },

@@ -88,7 +88,7 @@ it(
       requirement: 2,
       hint: [
         'How long does this burst last, and how long does your alert wait?',
-        'Latency takes a few more seconds to recover. Require a problem to last for about ten.',
+        'A burst of slow disk writes passes by itself, and latency recovers a few seconds later. Page only for a problem that has lasted about ten seconds.',
       ],
     },
   },
@@ -102,7 +102,7 @@ it(
       requirement: 1,
       hint: [
         'Clients notice nothing, because two of three servers are a majority. But one more failure would stop the cluster. Which metric shows that?',
-        'One member’s `replicationLag` grows by ten every second.',
+        'A partitioned member’s `replicationLag` keeps growing while the others’ stays low, so one lagging member must be enough to page.',
       ],
     },
   },

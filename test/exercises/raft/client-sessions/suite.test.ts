@@ -229,7 +229,7 @@ it(
       requirement: 4,
       hint: [
         'Both replicas apply the same entries. What else does your code read?',
-        'Each replica has its own clock and its own random numbers. The entry’s `index` tells you which use came later.',
+        'Each replica has its own clock and its own random numbers. The entry’s `index` is the same on all of them, so use it as a new client’s ID and as the time of a session’s last use.',
       ],
     },
   },

@@ -194,7 +194,7 @@ it(
       requirement: 4,
       hint: [
         'The leader of term 2 left a change on one server. What stops that server from winning the next election?',
-        'Only an entry from this term on a majority does. Storing the no-op isn’t enough: it must be committed.',
+        'A server with an earlier leader’s uncommitted change can still be elected until a majority has an entry from this term. Storing the no-op isn’t enough: it must be committed.',
       ],
     },
   },

@@ -95,13 +95,13 @@ function electionAmong(size: number, term = 1) {
 }
 
 it(
-  'a timeout starts an election in the next term',
+  'a timeout starts an election in the next term, and sets votedFor',
   {
     meta: {
       requirement: 1,
       hint: [
         'Which fields say that the server is a candidate, in which term, and whom it voted for?',
-        'Increment `currentTerm`, and set `role` and `votedFor`. The request has the new term, and the server’s `lastLogIndex` and `lastLogTerm`.',
+        'Increment `currentTerm`, set `role`, and set `votedFor` to the server’s own ID, so that it can’t vote twice in this term. The request has the new term, and the server’s `lastLogIndex` and `lastLogTerm`.',
       ],
     },
   },

@@ -149,7 +149,7 @@ it(
 );
 
 it(
-  'steps down for a newer term, and only for that',
+  'steps down and clears its vote for a newer term, and only for that',
   {
     meta: {
       requirement: 2,
