@@ -61,6 +61,11 @@ function voteQuestion(random: Random): GeneratedQuestion | undefined {
   };
   const isGranted = (voter: Voter, request: RequestVote) =>
     handleRequestVote(voter, 'n1', request).reply.voteGranted;
+  // A candidate starts a new term, so it has no entry from that term.
+  if (request.lastLogTerm >= request.term) return undefined;
+  // The logs explain an earlier vote for n1 only if this is a retry of a request that n3 granted.
+  const isRetry = request.term === voter.currentTerm && isGranted(voter, request);
+  if (voter.votedFor === 'n1' && !isRetry) return undefined;
   // Find each rule that blocks the vote by itself. If two rules do, there is no single correct answer.
   const reasons = [
     isGranted(voter, request) && 'Yes',
@@ -87,13 +92,15 @@ function voteQuestion(random: Random): GeneratedQuestion | undefined {
   };
 }
 
-function commitIndexQuestion(random: Random): GeneratedQuestion {
+function commitIndexQuestion(random: Random): GeneratedQuestion | undefined {
   const terms = randomLogTerms(random, randomBetween(random, 4, 7), 3);
   const [, ...others] = serverNames;
   const matchIndex = Object.fromEntries(others.map((each) => [each, randomBetween(random, 0, terms.length)]));
   const commitIndex = randomBetween(random, 0, 1);
   const reached = [terms.length, ...Object.values(matchIndex)];
   const majority = quorumValue(reached);
+  // A committed entry is always on a majority.
+  if (majority < commitIndex) return undefined;
   const right = advanceCommit(raftLog(terms), commitIndex, 3, reached);
   return {
     facts: [
@@ -108,7 +115,7 @@ function commitIndexQuestion(random: Random): GeneratedQuestion {
         ? right === 0
           ? 'No entry is stored on a majority (three of five servers) yet.'
           : `A majority (three of five servers) has ${entriesUpTo(right)}.`
-        : `A majority (three of five servers) has ${entriesUpTo(majority)}, but ${majority <= commitIndex ? 'the commit index never decreases' : `entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term`}.`,
+        : `A majority (three of five servers) has ${entriesUpTo(majority)}, but entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term.`,
   };
 }
 
@@ -345,9 +352,9 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
   const decision = vote(reports);
   const differ = reports.filter(({ state }) => state.get('Ana') !== 10).map(({ replica }) => replica);
   const behind = reports.filter(({ position }) => position < 70).map(({ replica }) => replica);
-  const none = 'No replica';
+  const none = 'None: a state has a majority, and no replica contradicts it';
   const describe = (replicas: readonly number[]) => (replicas.length === 0 ? none : formatList(replicas));
-  const open = 'Unknown: no state has a majority';
+  const open = 'None: no state has a majority';
   return {
     facts: reports.map(({ replica, position, state }) => [
       `replica ${replica}`,
@@ -357,7 +364,7 @@ function faultyReplicaQuestion(random: Random): GeneratedQuestion {
     right: decision.outcome === 'majority' ? describe(decision.suspects) : open,
     wrong: [open, describe(differ), describe(behind), none],
     explanation:
-      'A majority of all replicas must report the same state at the same position. A replica with a different state at that position is faulty. A replica at another position can’t be compared.',
+      'A majority of all replicas must report the same state at the same position. A replica with a different state at that position is faulty. A replica at another position can’t be compared. Without a majority, the voter suspects nobody.',
   };
 }
 
