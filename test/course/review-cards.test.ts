@@ -8,6 +8,8 @@ import brokenByRun from '../../src/features/review/broken-by-run.json' with { ty
 import chosen from '../../src/features/review/chosen.json' with { type: 'json' };
 import { readSimulatableBuggySolutions } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
+import { questionGenerators } from '../../src/features/review/question-generators.ts';
+import { readReviewPageDecks } from '../../src/plugins/exercises/review-cards-data.ts';
 import { hasCounterexample } from './has-counterexample.ts';
 import { cachedTest } from './cached.ts';
 
@@ -28,6 +30,11 @@ it('lists exactly the review cards whose buggy code has a counterexample', () =>
       expect(found, 'Run npm run maintain -- generate cards').toEqual(brokenByRun);
     },
   ));
+
+it('has a deck for every generated question', () => {
+  const decks = readReviewPageDecks(repoRoot).map(({ exercise }) => exercise);
+  for (const { id } of questionGenerators) expect(decks).toContain(exerciseIdOfCard(id));
+});
 
 // The other cards offer only tests before the first one that fails, which exercises.test.ts checks.
 it.each(Object.entries(reviewedDistractors))(

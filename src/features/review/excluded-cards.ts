@@ -33,12 +33,17 @@ const reasons: Readonly<Record<string, readonly string[]>> = {
     'beyond-the-log/publish-with-an-outbox#relays-one-event-at-a-time',
     'events/charge-once#derives-the-key-from-the-position',
     'events/projection#removes-empty-rows',
+    'raft/membership-change#removes-first',
     'raft/raft-node#answers-only-requests-of-its-own-term',
     'raft/read-index#ignores-the-term-of-the-reply',
     'raft/server-replication#backs-up-one-by-one',
     'state-machines/bank-account#checks-the-balance-before-the-amount',
     'state-machines/remove-nondeterminism#names-the-locale',
     'state-machines/remove-nondeterminism#sorts-by-locale',
+  ],
+  'It’s safe, but a learner who applies the lesson’s rule would reject it.': [
+    'raft/append-entries#deletes-the-conflicting-entry-at-once',
+    'raft/lost-booking#commits-what-every-server-has',
   ],
   'Nobody would propose this change.': [
     'aeron-cluster/retry-after-failover#replaces-the-bid-in-flight',

@@ -1,12 +1,17 @@
 import type { Plugin } from '@docusaurus/types';
 import { codeCards, earlierReviewCards } from '../../features/course/core-review.ts';
+import chosen from '../../features/review/chosen.json' with { type: 'json' };
 import { questionGenerators } from '../../features/review/question-generators.ts';
 import { readDecks, readSimulatableBuggySolutions } from '../../features/review/read-cards.ts';
 import { repoRoot } from '../../lib/node/repo-root.ts';
 import { lazyJsonPluginHooks, lazyDataPlaceholder } from '../bundler/lazy-assets.ts';
 
+/** A generated question needs its exercise's deck, even if that has no code card. */
+export const readReviewPageDecks = (root: string) =>
+  readDecks(root, [...chosen, ...questionGenerators.map(({ id }) => id)]);
+
 const data = {
-  decks: readDecks,
+  decks: readReviewPageDecks,
   'card-ids': (root: string) =>
     [...readDecks(root).flatMap(({ cards }) => cards), ...questionGenerators].map(({ id }) => id),
   'core-decks': (root: string) => readDecks(root, [...new Set([...codeCards, ...earlierReviewCards])]),
