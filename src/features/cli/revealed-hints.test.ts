@@ -57,3 +57,9 @@ it('reveals no hint while the file has a syntax error', () => {
   });
   expect(loadRevealedHints(root, wrong, hints)).toEqual({ hints: [] });
 });
+
+it('says that a solved exercise is solved', () => {
+  const solved = hunt({ name: 'breaks', state: 'passed' }, { name: 'keeps', state: 'passed' });
+  expect(loadRevealedHints(root, solved, hints, true).unavailableReason).toMatch(/is solved/);
+  expect(loadRevealedHints(root, solved, hints).unavailableReason).toBeUndefined();
+});

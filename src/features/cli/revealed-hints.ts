@@ -29,6 +29,9 @@ export function loadRevealedHints(
 ): RevealedHints {
   if (verdict.interruption && verdict.outcome !== 'failed')
     return revealNext ? { unavailableReason: 'No test has failed, so there’s no hint to show.' } : {};
+  // An exercise that was solved before its suite got stricter still has hints for the new tests.
+  if (verdict.outcome === 'solved' && verdict.passed === verdict.total)
+    return revealNext ? { unavailableReason: 'This exercise is solved, so there’s no hint to show.' } : {};
   if (!didSolutionRun(verdict))
     return revealNext ? { unavailableReason: 'No hint yet: fix the error above first.' } : {};
   const revealed = readRevealed(root);

@@ -133,10 +133,6 @@ export function openExercise(state: WatchState, exercise: CatalogueExercise): vo
 
 function revealHint(state: WatchState): void {
   const verdict = state.verdicts.get(state.current.id)!;
-  if (verdict.outcome === 'solved' && verdict.passed === verdict.total && !verdict.interruption) {
-    state.notice = 'All tests pass, so there’s no hint to show.';
-    return;
-  }
   state.help = loadRevealedHints(state.root, verdict, state.current.hints, true);
   state.notice = state.help.unavailableReason;
   // Hints are at the end of the details.
