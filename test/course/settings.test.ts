@@ -1,11 +1,13 @@
 /** docs/course.json, and what follows it. `.ci/adapted` also builds the site with reduced settings. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { compile } from '@mdx-js/mdx';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { chapterFolders, withoutNumber } from '../../src/catalogue/catalogue.ts';
 import { parseSettings, type CourseSettings } from '../../src/catalogue/parse-settings.ts';
+import { emptyProgress } from '../../src/features/progress/progress-file.ts';
 import { readText } from '../../src/lib/node/read-text.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import defaults from './default-settings.json' with { type: 'json' };
@@ -334,5 +336,19 @@ it('Next visits the lessons after the last exercise, until the review is finishe
   expect(after('/raft/log-replication/')).toBe('/raft/safety/');
   expect(after('/raft/safety/')).toBe('/core-module/review/');
   expect(after('/raft/leader-election/', true)).toBe('/core-module/finish/');
-  expect(formatCoreStatus(undefined, repoRoot).join()).toMatch(/log-replication.*safety.*final review/);
+
+  // Not this clone, whose learner might have finished the review.
+  const root = `${folder}/closing`;
+  await cp(`${repoRoot}/docs/03-raft`, `${root}/docs/03-raft`, { recursive: true });
+  mkdirSync(`${root}/test/exercises`, { recursive: true });
+  const { coreReviewCards, coreReviewKey } = await import('../../src/features/course/core-review.ts');
+  const { recordSharedProgress } = await import('../../src/features/cli/disk-progress.ts');
+  for (const card of coreReviewCards) {
+    expect(formatCoreStatus(undefined, root).join()).toMatch(/log-replication.*safety.*final review/);
+    recordSharedProgress(root, {
+      ...emptyProgress,
+      reviews: { [coreReviewKey(card)]: [{ right: false, at: 1 }] },
+    });
+  }
+  expect(formatCoreStatus(undefined, root)[0]).toMatch(/module is complete.*core-module\/finish/);
 });

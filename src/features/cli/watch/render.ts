@@ -144,7 +144,7 @@ function solvedMessage(state: WatchState): string[] {
     solved < total
       ? 'That’s all the exercises you selected.'
       : state.path === 'core'
-        ? `That’s every core exercise. ${finalReviewStep()}`
+        ? `That’s every core exercise. ${finalReviewStep(state.root)}`
         : 'Course complete. Well done!';
   const lessons =
     state.path === 'core' && solved === total ? formatLessonsToReadFirst(undefined, state.root) : [];
