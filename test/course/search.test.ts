@@ -2,7 +2,8 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { glossary } from '../../docs/glossary/terms.ts';
 import { readLessonFiles } from '../../src/plugins/markdown/glossary.ts';
 import { readSearchEntries } from '../../src/plugins/search/search-index.ts';
-import { createSearch } from '../../src/features/search/search.ts';
+import { excerptAroundMatch } from '../../src/features/search/search-excerpt.ts';
+import { createSearch, identifiersIn } from '../../src/features/search/search.ts';
 import { isStockCourse, ownPages } from './house-style.ts';
 import searches from './searches.json' with { type: 'json' };
 
@@ -41,6 +42,29 @@ describe.runIf(isStockCourse)('a search', () => {
       expect([expected].flat()).toContain(first && lessonOf(first.path, first.title));
     },
   );
+
+  it.each([
+    ['commitSync', 'total-ordering/external-ordered-queues'],
+    ['lastLogIndex', 'raft/leader-election'],
+    ['structuredClone', 'raft/log-compaction'],
+    // Only in a file that the lesson quotes.
+    ['getOrDefault', 'total-ordering/external-ordered-queues'],
+  ])('the identifier %s finds %s', (query, lesson) => {
+    expect(
+      find(query)
+        .hits.slice(0, 3)
+        .map(({ path, title }) => lessonOf(path, title)),
+    ).toContain(lesson);
+  });
+
+  it('shows every identifier of the code blocks in one of the first three excerpts', () => {
+    const names = new Set(readSearchEntries().flatMap(({ code = [] }) => code.flatMap(identifiersIn)));
+    expect(names.size).toBeGreaterThan(100);
+    for (const name of names) {
+      const excerpts = find(name).hits.map(({ text, isMatch }) => excerptAroundMatch(text, isMatch));
+      expect(excerpts.slice(0, 3).join('\n')).toContain(name);
+    }
+  });
 
   it.each(['DDD', 'gossip protocol', 'service mesh', 'OAuth', 'css grid', 'pagination'])(
     '“%s” finds nothing, rather than nonsense',

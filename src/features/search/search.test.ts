@@ -15,7 +15,13 @@ const places: readonly SearchEntry[] = [
     lessonTitle: 'Who leads next?',
     text: 'An election ends with a leader.',
   },
-  { path: '/storm/', title: 'The storm', keywords: ['time-out'], text: 'Each client has a retry budget.' },
+  {
+    path: '/storm/',
+    title: 'The storm',
+    keywords: ['time-out'],
+    text: 'Each client has a retry budget.',
+    code: ['kafka.commitSync(offset);', 'retryBudget -= 1;', 'runOut();'],
+  },
   {
     path: '/glossary/#retry-budget',
     title: 'retry budget',
@@ -63,4 +69,14 @@ it.each(['elephants', 'PATI', 'patient elephants', '?', ''])('“%s” finds not
 it('highlights every form of a matching word', () => {
   const [{ isMatch }] = find('elections').hits as [ReturnType<typeof find>['hits'][number]];
   expect(['election', 'Election', 'elect', 'leader'].map(isMatch)).toEqual([true, true, true, false]);
+});
+
+it.each(['commitSync', 'commitsync', 'consumer.commitSync()'])('“%s” finds its line of code', (query) => {
+  expect(find(query)).toMatchObject({ hits: [{ path: '/storm/', text: 'kafka.commitSync(offset);' }] });
+});
+
+it('ranks an identifier after a term, and before its separate words', () => {
+  expect(found('retryBudget')).toEqual(['/glossary/#retry-budget', '/storm/']);
+  expect(found('runOut')).toEqual(['/storm/', '/raft/leader-election/']);
+  expect(found('run out')).toEqual(['/raft/leader-election/']);
 });

@@ -16,6 +16,8 @@ export interface SearchEntry {
   /** Synonyms that engineers search for, but that the course doesn't use. */
   readonly synonyms?: readonly string[];
   readonly text: string;
+  /** Lines of its code. Only their identifiers are searched, so that code doesn't affect a search for words. */
+  readonly code?: readonly string[];
 }
 
 export interface SearchHit extends Omit<SearchEntry, 'synonyms'> {
@@ -44,6 +46,10 @@ const wordsIn = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? [];
 
+/** Names such as `commitSync` and `BACK_PRESSURED`, which can't be mistaken for ordinary words. */
+export const identifiersIn = (text: string): readonly string[] =>
+  text.match(/\w+/g)?.filter((word) => /[a-z][A-Z]|[A-Za-z]_[A-Za-z]/.test(word)) ?? [];
+
 /** The stem matches other forms ("elected" for "election"), and the word itself allows prefix matches. */
 const formsOf = (word: string) => [...new Set([word, stemmer(word)])];
 
@@ -59,6 +65,7 @@ export function createSearch() {
     { readonly words: readonly string[]; readonly weights: Map<string, number> }
   >();
   const known = new Set<string>();
+  const identifiers = new Set<string>();
   const index = new MiniSearch<SearchEntry>({
     idField: 'path',
     fields: ['title', 'names', 'keywords', 'synonyms', 'lessonTitle', 'text'],
@@ -75,7 +82,8 @@ export function createSearch() {
   async function add(all: readonly SearchEntry[]): Promise<void> {
     for (const entry of all) {
       entries.set(entry.path, entry);
-      const { title, names = [], keywords = [], synonyms = [] } = entry;
+      const { title, names = [], keywords = [], synonyms = [], code = [] } = entry;
+      for (const identifier of code.flatMap(identifiersIn)) identifiers.add(identifier);
       // These boosts outweigh any full-text score.
       for (const name of [title, ...keywords, ...synonyms]) addName(entry, name, 1e4);
       for (const name of names) addName(entry, name, 1e8);
@@ -92,6 +100,29 @@ export function createSearch() {
   }
 
   function find(query: string): SearchResult {
+    const result = findInText(query);
+    const textHits = result.correctedQuery ? [] : result.hits;
+    // `consumer.commitSync()` is a search for `commitSync`.
+    const typed = query.trim().replace(/^(\w*\.)+|\(\)?$/g, '');
+    // Case matters if the text has a match, or “timeout” would be a search for `timeOut`.
+    const identifier = identifiers.has(typed)
+      ? typed
+      : textHits.length === 0 && [...identifiers].find((each) => each.toLowerCase() === typed.toLowerCase());
+    if (!identifier) return result;
+
+    const isMatch = (text: string) => text.includes(identifier) && identifiersIn(text).includes(identifier);
+    const exactHits = [...textHits, ...entries.values()].flatMap((entry) => {
+      const text = [entry.text, ...(entry.code ?? [])].find(isMatch);
+      return text === undefined ? [] : [{ ...entry, text, isMatch }];
+    });
+    // A term's own page stays first.
+    const termHits = names.has(keyOf(wordsIn(query))) ? textHits.slice(0, 1) : [];
+    const paths = new Set([...termHits, ...exactHits, ...textHits].map(({ path }) => path));
+    const hits = [...exactHits, ...textHits];
+    return { hits: [...paths].slice(0, maxHits).map((path) => hits.find((hit) => hit.path === path)!) };
+  }
+
+  function findInText(query: string): SearchResult {
     const typed = wordsIn(query);
     const name = names.get(keyOf(typed));
     if (name) {

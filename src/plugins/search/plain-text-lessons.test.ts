@@ -82,3 +82,13 @@ it('follows the site’s Markdown format, and names a page that it can’t parse
   expect(read('a.md', 'mdx')).toThrow(/^a\.md:3: /);
   expect(read('a.mdx', 'detect')).toThrow(/^a\.mdx:3: /);
 });
+
+it('keeps a line of code for each identifier, except from Mermaid and a choice’s explanation', () => {
+  const text = [
+    '# T',
+    '~~~ts\nif (ok) {\n  commitSync(1);\n  commitSync(2);\n  wait(10_000);\n  wait(MAX_WAIT);\n}\n~~~',
+    '~~~mermaid\nsequenceDiagram\n~~~',
+    '<Choice answer="Yes">\n\n~~~ts\ntheAnswer();\n~~~\n\n</Choice>',
+  ].join('\n\n');
+  expect(toPlainLesson(text, about).parts[0]!.code).toEqual(['commitSync(1);', 'wait(MAX_WAIT);']);
+});

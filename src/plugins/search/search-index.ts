@@ -27,6 +27,7 @@ export const readSearchEntries = (siteMarkdownFormat?: string): readonly SearchE
           keywords: keywords.filter(appearsOnPage),
           synonyms: keywords.filter((keyword) => !appearsOnPage(keyword)),
           text: `${description}\n${top!.text}`,
+          code: top!.code,
         },
         ...others.map(({ anchor, ...part }) => ({ path: path + anchor, lessonTitle: title, ...part })),
       ];
