@@ -180,6 +180,8 @@ for (const device of [smallLaptop, phone])
       await button(liveExample(page), 'Reset').click();
       await button(liveExample(page), 'History').click();
       await expectHistory();
+      await button(page, 'Restore').click();
+      await expect(liveExample(page).locator('.cm-editor')).toBeInViewport({ ratio: 0.2 });
     });
 
     test('a hunt’s explanation shows the line that its quiz accepted', async ({ page }) => {

@@ -53,7 +53,9 @@ export function useHistoryToggle({ loadDraft }: Pick<SavedCode, 'loadDraft'>) {
   const button = useRef<HTMLButtonElement>(null);
   const close = useCallback(() => {
     setOpen(false);
-    button.current?.focus();
+    button.current?.focus({ preventScroll: true });
+    // Opening the panel can scroll the editor away, and leave this button behind the navbar.
+    button.current?.scrollIntoView({ block: 'center' });
   }, []);
   const toggle = useCallback(() => {
     void loadDraft().then(
