@@ -191,5 +191,6 @@ for (const device of [smallLaptop, phone])
       await button(page, 'Submit').click();
       await expect(page.getByRole('group', { name: 'The buggy line' })).toHaveText(line);
       await expect(page.getByRole('group', { name: 'The buggy line' })).toBeInViewport(whole);
+      await expect(testResultHeading(page)).toBeInViewport(whole);
     });
   });

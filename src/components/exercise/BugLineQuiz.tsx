@@ -17,8 +17,11 @@ export function BugLineQuiz({ children, ...hunt }: BugExplanationProps & { reado
   const isFound = answered !== undefined && answered.because === undefined;
   const status = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if (answered) status.current!.scrollIntoView({ block: isFound ? 'start' : 'nearest' });
-  }, [answered, isFound]);
+    if (!answered) return;
+    // After a correct answer, the first listing is the buggy line, and the second is its correction.
+    status.current!.parentElement!.querySelectorAll('pre')[1]?.scrollIntoView({ block: 'nearest' });
+    status.current!.scrollIntoView({ block: 'nearest' });
+  }, [answered]);
   return (
     <form
       className={styles.question}
