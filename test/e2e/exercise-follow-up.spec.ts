@@ -121,6 +121,7 @@ for (const device of [smallLaptop, phone])
       await waitForIdle(page);
       const before = await boxOf(taskPane(page));
       await showSimulation(page).click();
+      await expect(testResultHeading(page)).toHaveText('Your code meets every guarantee in this run.');
       await expect(page.getByText(/^Steps 1–/)).toBeInViewport();
       await expect(button(page, 'Try another seed')).toBeInViewport(whole);
       await page.getByRole('checkbox', { name: /^Crash each/ }).check();

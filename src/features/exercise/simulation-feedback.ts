@@ -10,7 +10,7 @@ import type { ShownSimulation, ModelCheckCoverage, SimulationRequest, Simulation
 
 /**
  * Feedback for a simulated run, or undefined if there's nothing to say. A passing run proves nothing, so it's reported
- * only if the learner asked for it.
+ * only above its diagram.
  *
  * @param current the code that the page shows, whether it came from a shared link, and how its runs are drawn
  */
@@ -32,13 +32,15 @@ export function simulationFeedback(
         isPrimary: true,
         headline: { status: 'open', title: 'This code meets every guarantee in this run.' },
       };
-    if (!selection) return undefined;
-    const faults = formatCount(selection.faults.filter(Boolean).length, 'fault');
+    if (kind !== 'harder' && kind !== 'checked') return undefined;
+    const faults = selection
+      ? `${formatCount(selection.faults.filter(Boolean).length, 'fault')} selected and seed ${selection.seed}`
+      : 'the default settings';
     return {
       diagramHeadline: {
         status: 'open',
         title: 'Your code meets every guarantee in this run.',
-        detail: `It ran with ${faults} selected and seed ${selection.seed}.`,
+        detail: `It ran with ${faults}.`,
       },
     };
   }
