@@ -11,6 +11,7 @@ import {
   loadEditor,
   open,
   openExercise,
+  pressKeys,
   replaceCode,
   solve,
   submit,
@@ -85,6 +86,18 @@ test('the reference solution fits 80 columns, and keeps its indentation where it
   const [first, second] = await rowStarts();
   expect(second).toBeCloseTo(first!, 0);
   await expectAccessibleLayout(page, 'main', 'the reference solution');
+});
+
+test('F6 returns to an open panel, and the hint key keeps the focus in the page', async ({ page }) => {
+  await openExercise(page, id);
+  await clickToolbar(workspace(page), 'History');
+  const heading = page.getByRole('heading', { name: 'History' });
+  await expect(heading).toBeFocused();
+  await pressKeys(page, 'F6', 'F6');
+  await expect(heading).toBeFocused();
+  await pressKeys(page, 'h');
+  await expect(page.getByText('Hint.', { exact: true })).toBeInViewport(whole);
+  await expect(testResult(page)).toBeFocused();
 });
 
 test('the project’s simulation opens on request, with its faults', async ({ page }) => {

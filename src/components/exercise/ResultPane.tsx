@@ -78,9 +78,9 @@ export function ResultPane({ id, workspace, showsRun, sharedCodeSlot }: ResultPa
       >
         <Suspense fallback={null}>
           {canRun && isHunt && (
-            // Selecting a tab or opening a panel closes a run that covers the page.
+            // Selecting a tab or opening the history closes a run that covers the page.
             <HuntRun
-              key={state.column + state.panel}
+              key={[state.column, state.panel === 'history'].join()}
               id={exercise.id}
               text={text}
               onFeedback={onRunFeedback}

@@ -46,7 +46,12 @@ export function useWorkspaceShortcuts(show: (column: WorkspaceColumn) => void, t
       editor: () => focus('code', editor),
       task: () => uncover(task),
       results: () => uncover(results),
-      hint: () => latest.current.onHint(),
+      hint() {
+        const focused = document.activeElement;
+        flushSync(() => latest.current.onHint());
+        // A hint closes the open panel, which might have had the focus.
+        if (!focused?.isConnected) focus('task', results);
+      },
       history: () => latest.current.onHistory(),
       'next-exercise': () => go(latest.current.next),
       lesson: () => go(latest.current.lesson),

@@ -46,7 +46,7 @@ export default function HistoryPanel({ subject, draft, onClose }: HistoryPanelPr
       }}
     >
       <header className={styles.header}>
-        <h4 ref={heading} id={title} tabIndex={-1}>
+        <h4 ref={heading} id={title} tabIndex={-1} data-column-start>
           History
         </h4>
         <Button onClick={onClose}>Close</Button>
