@@ -43,6 +43,7 @@ const expectStep = (lab: Locator, text: RegExp | string) =>
   expect(timeSlider(lab)).toHaveAttribute('aria-valuetext', text);
 const expectTime = (lab: Locator, time: number) => expect(timeSlider(lab)).toHaveValue(String(time));
 const comparedRuns = (lab: Locator) => lab.getByRole('group', { name: 'Compared runs' });
+const lastAction = (lab: Locator) => lab.getByText(/^Last action:/);
 const selectedRun = (lab: Locator) => comparedRuns(lab).getByRole('button', { pressed: true });
 
 test('a preset opens its own run at its opening time, and the seed can be retyped', async ({ page }) => {
@@ -172,7 +173,7 @@ test('a fault at an earlier time forks the run, and every panel is accessible', 
   const lab = await openLab(page);
   await seek(lab, 900);
   await seek(lab, 700);
-  await expect(lab.getByText('Acting at this earlier time starts a second run.')).toBeVisible();
+  await expect(lab.getByText('Acting at this earlier time starts a second run')).toBeVisible();
   await page.keyboard.press('5');
   await button(lab, 'Crash').click();
   await expect(selectedRun(lab)).toHaveText('Changed run');
@@ -196,6 +197,35 @@ test('a fault at an earlier time forks the run, and every panel is accessible', 
 
   await lab.getByRole('button', { name: 'Keep only this run' }).click();
   await expect(comparedRuns(lab)).toHaveCount(0);
+});
+
+test('the last action is reported once, and only for the run that has it', async ({ page }) => {
+  const lab = await openLab(page);
+  await serverButton(lab, 'n2').click();
+  await button(lab, 'Crash').click();
+  await expect(lastAction(lab)).toContainText('n2 crashes. It loses its memory');
+  await button(lab, 'Restart').click();
+  await button(lab, 'Undo').click();
+  await expect(lastAction(lab)).toContainText('n2 crashes.');
+  await button(lab, 'Undo').click();
+  await expect(lastAction(lab)).toHaveCount(0);
+
+  await button(lab, 'Time out').click();
+  await expect(lastAction(lab)).toHaveText('Last action: n2’s election timer fires.');
+  await button(lab, 'More').click();
+  await lab.getByRole('spinbutton', { name: 'Seed' }).fill('2');
+  await expect(lastAction(lab)).toHaveCount(0);
+});
+
+test('a fork says how many lines of the script it leaves out', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await openLab(page);
+  await seek(lab, 460);
+  await pressKeys(page, 'm', 'l');
+  await expect(lastAction(lab)).toContainText('is lost. This run leaves out 3 later script lines.');
+  await expect(lastAction(lab)).toBeInViewport({ ratio: 1 });
+  await button(lab, 'Original run').click();
+  await expect(lastAction(lab)).toHaveCount(0);
 });
 
 test('the URL restores a forked run at the same moment', async ({ page, newSession }) => {

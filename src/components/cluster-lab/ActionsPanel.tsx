@@ -29,7 +29,8 @@ interface ActionsProps {
 
 /** The most common actions, for the selected server or message. They stay close to the diagram. */
 export function SelectionActions({ controller, view }: ActionsProps) {
-  const { server, message, messages, playback, select, act, done } = view;
+  const { server, message, messages, playback, select, act } = view;
+  const { lastAction } = controller.lab;
   const [delay, setDelay] = useState(String(injectedDelayMs));
   const delayMs = Math.max(1, Math.round(Number(delay)));
   const actions = message
@@ -75,11 +76,11 @@ export function SelectionActions({ controller, view }: ActionsProps) {
       </Select>
       <p className={styles.last}>
         {wouldActionForkRun(controller.lab) ? (
-          'Acting at this earlier time starts a second run. You can compare it with the original.'
-        ) : done === '' ? (
+          'Acting at this earlier time starts a second run, without the script’s later lines.'
+        ) : lastAction?.scenario !== controller.scenario ? (
           'Select a server or a message in the diagram. Actions take effect at the current time.'
         ) : (
-          <span role="status">Last action: {done}</span>
+          <span role="status">Last action: {lastAction.report}</span>
         )}{' '}
         {controller.canUndo && (
           <Button variant="link" onClick={controller.undo}>
@@ -155,12 +156,12 @@ const ActionButtons = ({
   actions,
   act,
 }: { readonly actions: readonly LabAction[] } & Pick<LabViewState, 'act'>) =>
-  actions.map(({ label, key, description, interventions }, index) => (
+  actions.map(({ label, key, description, tooltip = description, interventions }, index) => (
     // The key is the position, so that Restart replaces Crash and keeps its focus.
     <Button
       key={index}
       aria-keyshortcuts={key}
-      title={description}
+      title={tooltip}
       onClick={() => act(interventions, description)}
     >
       {label}

@@ -76,9 +76,9 @@ export function useLabController(opening: () => ClusterLabState, initialCode: So
 
   const actions = useMemo(
     () => ({
-      act(interventions: readonly Intervention[]) {
+      act(interventions: readonly Intervention[], description?: string) {
         const now = recording.current;
-        if (now) change((lab) => labs.applyAction(lab, now, interventions));
+        if (now) change((lab) => labs.applyAction(lab, now, interventions, description));
       },
       rewrite: (scenario: Scenario) => change((lab) => labs.replaceScenario(lab, scenario)),
       retry: (to: Partial<Omit<Scenario, 'script'>>) =>

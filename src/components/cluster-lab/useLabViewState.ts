@@ -2,14 +2,14 @@ import { useCallback, useMemo, useRef, useState } from 'react';
 import { clusterFrameAt } from '../../figures/cluster/frame.ts';
 import { playheadAfterEvents } from '../../figures/playhead.ts';
 import type { IndexedTrace } from '../../figures/trace-index.ts';
-import { describeIntervention, type Intervention, type NodeId } from '../../sim/index.ts';
+import type { Intervention, NodeId } from '../../sim/index.ts';
 import { useClusterPlayback } from '../figures/ClusterPlayer/useClusterPlayback.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
 import { resolveServer } from './selection.ts';
 import type { LabController } from './useLabController.ts';
 
 /**
- * The reader’s position in a run, their selection, and their last action. One server is always selected. A message can
+ * The reader’s position in a run, and their selection. One server is always selected. A message can
  * be selected too, for as long as it's in flight, and then the actions apply to it.
  */
 export function useLabViewState(controller: LabController, indexedTrace: IndexedTrace) {
@@ -20,7 +20,6 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
   const frame = useMemo(() => clusterFrameAt(indexedTrace, now), [indexedTrace, now]);
   const [serverName, setServerName] = useState<NodeId>();
   const [messageNumber, setMessageNumber] = useState<number>();
-  const [done, setDone] = useState('');
 
   const server = resolveServer(frame, serverName);
   const messages = frame.flights.filter(({ status }) => status !== 'lost');
@@ -38,14 +37,12 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
     },
     [seek],
   );
-  /** @param description what the action means, as a sentence */
-  function act(interventions: readonly Intervention[], description = '') {
-    setDone(`${interventions.map(describeIntervention).join('; ')}. ${description}`);
+  function act(interventions: readonly Intervention[], description?: string) {
     setMessageNumber(undefined);
-    controller.act(interventions);
+    controller.act(interventions, description);
   }
   const goTo = (event: number) => seek(playheadAfterEvents(indexedTrace, event));
-  return { element, playback, frame, server, messages, message, selected, select, done, goTo, act };
+  return { element, playback, frame, server, messages, message, selected, select, goTo, act };
 }
 
 export type LabViewState = ReturnType<typeof useLabViewState>;

@@ -5,8 +5,10 @@ import type { Intervention, NodeId } from '../../sim/index.ts';
 export interface LabAction {
   readonly label: string;
   readonly key: string;
-  /** A tooltip, for actions that are easily confused. */
+  /** What the action implies, if it's easily confused. It follows the report of the action, so it mustn't repeat it. */
   readonly description?: string;
+  /** By default, the description. */
+  readonly tooltip?: string;
   /** One intervention, or several of the same kind. */
   readonly interventions: readonly Intervention[];
 }
@@ -51,13 +53,14 @@ export function serverFaultActions({ node, nodes, status, isCutOff, timer }: Sel
     ? {
         label: 'Reconnect',
         key: 'x',
-        description: 'Restores all of its links.',
+        tooltip: 'Restores all of its links.',
         interventions: others.map((other) => ({ kind: 'heal', from: node, to: other, directions: 'both' })),
       }
     : {
         label: 'Isolate',
         key: 'x',
-        description: 'It keeps running, but is partitioned from all other servers.',
+        description: 'It keeps running.',
+        tooltip: 'It keeps running, but is partitioned from all other servers.',
         interventions: [{ kind: 'partition', groups: [[node], others] }],
       };
   if (status === 'down')
@@ -99,7 +102,7 @@ export function serverFaultActions({ node, nodes, status, isCutOff, timer }: Sel
     {
       label: 'Time out',
       key: 't',
-      description: 'Its election timer fires now.',
+      tooltip: 'Its election timer fires now.',
       interventions: [{ kind: 'fire', node, timer }],
     },
     cut,
@@ -142,19 +145,19 @@ export const messageFaultActions = (
   {
     label: 'Drop',
     key: 'l',
-    description: 'It never arrives.',
+    tooltip: 'It never arrives.',
     interventions: [{ kind: 'lose', from, to, nth }],
   },
   {
     label: 'Duplicate',
     key: 'u',
-    description: `A copy arrives ${injectedDelayMs / 2} ms after it.`,
+    tooltip: `A copy arrives ${injectedDelayMs / 2} ms after it.`,
     interventions: [{ kind: 'duplicate', from, to, nth, after: injectedDelayMs / 2 }],
   },
   {
     label: 'Delay',
     key: 'd',
-    description: `It arrives ${delayMs} ms later.`,
+    tooltip: `It arrives ${delayMs} ms later.`,
     interventions: [{ kind: 'delay', from, to, nth, by: delayMs }],
   },
 ];

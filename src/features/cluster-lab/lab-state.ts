@@ -1,5 +1,12 @@
 import { startOfRun, playheadAfterEvents, playheadAt, type Playhead } from '../../figures/playhead.ts';
-import type { Intervention, Recording, Scenario, Time } from '../../sim/index.ts';
+import { formatCount } from '../../lib/text/format-count.ts';
+import {
+  describeIntervention,
+  type Intervention,
+  type Recording,
+  type Scenario,
+  type Time,
+} from '../../sim/index.ts';
 import { playheadAfterAction, roundUpToStep } from './step-boundaries.ts';
 import {
   insertInterventions,
@@ -20,6 +27,8 @@ export interface ClusterLabState {
   readonly pendingSeek: SeekTarget | null;
   /** The failure in the link that opened the lab. It applies only to that link's scenario. */
   readonly testFailure?: { readonly scenario: Scenario; readonly message: string };
+  /** What the learner last did. It applies only to the scenario that it produced. */
+  readonly lastAction?: { readonly scenario: Scenario; readonly report: string };
 }
 
 export type LabBranches = SingleBranch | ForkedBranches;
@@ -111,19 +120,27 @@ export function hasReachedSeekTarget(
 /** Whether an action now would fork the run. */
 export const wouldActionForkRun = ({ playhead, seen }: ClusterLabState): boolean => playhead.event < seen;
 
-/** Changes the shown run at the shown moment, with one intervention or several of the same kind. */
+/**
+ * Changes the shown run at the shown moment, with one intervention or several of the same kind.
+ *
+ * @param description what the action implies, as a sentence
+ */
 export function applyAction(
   lab: ClusterLabState,
   recording: Recording,
   interventions: readonly Intervention[],
+  description?: string,
 ): ClusterLabState {
   const playhead = roundUpToStep(recording, lab.playhead);
   const point = { scenario: shownScenarioOf(lab), recording, playhead };
-  const branches = wouldActionForkRun(lab)
-    ? fork(lab.branches, forkScenarioWithInterventions(point, interventions), playhead)
-    : replaceShown(lab.branches, insertInterventions(point, interventions));
+  const forks = wouldActionForkRun(lab);
+  const scenario = (forks ? forkScenarioWithInterventions : insertInterventions)(point, interventions);
+  const leftOut = point.scenario.script.length + interventions.length - scenario.script.length;
+  const note =
+    leftOut > 0 ? `This run leaves out ${formatCount(leftOut, 'later script line')}.` : description;
   return {
-    branches,
+    branches: forks ? fork(lab.branches, scenario, playhead) : replaceShown(lab.branches, scenario),
+    lastAction: { scenario, report: `${interventions.map(describeIntervention).join('; ')}. ${note ?? ''}` },
     playhead,
     seen: playhead.event,
     pendingSeek: { to: 'action', intervention: interventions[0]! },
