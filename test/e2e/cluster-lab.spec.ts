@@ -228,6 +228,18 @@ test('a fork says how many lines of the script it leaves out', async ({ page }) 
   await expect(lastAction(lab)).toHaveCount(0);
 });
 
+test('a violation is explained beside the player', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const lab = await openLab(page);
+  await choosePreset(page, 'An isolated leader');
+  const violation = lab.getByText('is violated at 716 ms');
+  await expect(violation).toBeInViewport({ ratio: 1 });
+  await button(lab, 'Go to the violation').click();
+  await expectTime(lab, 716);
+  for (const part of [violation, playButton(lab), clusterHistory(lab).locator('[aria-current="step"]')])
+    await expect(part).toBeInViewport({ ratio: 0.99 });
+});
+
 test('the URL restores a forked run at the same moment', async ({ page, newSession }) => {
   const lab = await openLab(page);
   await seek(lab, 500);

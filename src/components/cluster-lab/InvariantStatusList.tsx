@@ -10,9 +10,6 @@ import styles from './Lab.module.css';
 interface InvariantStatusListProps {
   readonly statuses: readonly InvariantStatus[];
   readonly trace: Trace;
-  readonly goTo: (event: number) => void;
-  /** Shown beside the first violation. */
-  readonly violationAction: ReactNode;
   readonly run: EngineRunProgress | undefined;
   /** Why the test that linked to this run failed, if it wasn't for an invariant. */
   readonly testFailure: string | undefined;
@@ -25,14 +22,7 @@ const marks: Readonly<Record<InvariantStatus['kind'], { readonly label: string; 
 };
 
 /** The cluster's invariants, and whether each holds in this run. */
-export function InvariantStatusList({
-  statuses,
-  trace,
-  goTo,
-  violationAction,
-  run,
-  testFailure,
-}: InvariantStatusListProps) {
+export function InvariantStatusList({ statuses, trace, run, testFailure }: InvariantStatusListProps) {
   const reasons = new Set(statuses.flatMap((each) => (each.kind === 'unknown' ? [each.message] : [])));
   return (
     <div className={styles.invariants}>
@@ -48,11 +38,6 @@ export function InvariantStatusList({
         ))}
       </ul>
       <div role="status" className={styles.verdict}>
-        {testFailure !== undefined && (
-          <p>
-            <b>The test that linked to this run failed.</b> {testFailure}
-          </p>
-        )}
         {testFailure === undefined && statuses.every(({ kind }) => kind === 'ok') && (
           <p>
             {run?.running === false
@@ -60,15 +45,6 @@ export function InvariantStatusList({
               : 'Invariants are checked after every event.'}
           </p>
         )}
-        {violationsIn(statuses).map(({ invariant, message, after }, index) => (
-          <p key={invariant}>
-            <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {message}{' '}
-            <Button variant="link" onClick={() => goTo(after)}>
-              Go to the violation
-            </Button>{' '}
-            {index === 0 && violationAction}
-          </p>
-        ))}
         {[...reasons].map((reason) => (
           <p key={reason}>
             Couldn’t check{' '}
@@ -87,6 +63,38 @@ export function InvariantStatusList({
     </div>
   );
 }
+
+interface ViolationListProps extends Omit<InvariantStatusListProps, 'run'> {
+  readonly goTo: (event: number) => void;
+  /** Shown beside the first violation. */
+  readonly violationAction: ReactNode;
+}
+
+/** What went wrong in this run, if anything. */
+export const ViolationList = ({
+  statuses,
+  trace,
+  goTo,
+  violationAction,
+  testFailure,
+}: ViolationListProps) => (
+  <div role="status" className={styles.violations}>
+    {testFailure !== undefined && (
+      <p>
+        <b>The test that linked to this run failed.</b> {testFailure}
+      </p>
+    )}
+    {violationsIn(statuses).map(({ invariant, message, after }, index) => (
+      <p key={invariant}>
+        <b>{invariant}</b> is violated at {trace.events[after - 1]?.at} ms. {message}{' '}
+        <Button variant="link" onClick={() => goTo(after)}>
+          Go to the violation
+        </Button>{' '}
+        {index === 0 && violationAction}
+      </p>
+    ))}
+  </div>
+);
 
 /** Whether the run stopped at the limit on events, rather than at a violation. */
 const reachedEventLimit = (run: EngineRunProgress | undefined): boolean =>

@@ -9,7 +9,7 @@ import { LogTable } from '../lessons/LogGrid/LogGrid.tsx';
 import { OtherActions, SelectionActions } from './ActionsPanel.tsx';
 import { BranchComparison } from './BranchComparison.tsx';
 import { InspectorTabs } from './InspectorTabs.tsx';
-import { InvariantStatusList } from './InvariantStatusList.tsx';
+import { InvariantStatusList, ViolationList } from './InvariantStatusList.tsx';
 import { HuntPanel, SubmitRunButton } from './HuntPanel.tsx';
 import { ClusterSettingsPanel } from './ClusterSettingsPanel.tsx';
 import { ServerCodeNote } from './ServerCodeSwitcher.tsx';
@@ -44,6 +44,8 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
   const first = violations[0];
   const violatedAt = first && indexedTrace.trace.events[first.after - 1]?.at;
   const activeHunt = useMemo(() => findActiveHunt(scenario), [scenario]);
+  const testFailure =
+    controller.own && lab.testFailure?.scenario === scenario ? lab.testFailure.message : undefined;
   const [hasMore, setMore] = useState(false);
   // Renders everything except the diagram in a second pass. A single pass would block input on a phone for
   // too long.
@@ -72,6 +74,16 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
             <BranchComparison {...{ branches, controller, indexedTrace, other, goTo }} />
           )}
         </div>
+        {controller.problem === undefined && (
+          <ViolationList
+            {...{ statuses, goTo, testFailure }}
+            violationAction={
+              activeHunt &&
+              findEnabledHunt(scenario) && <SubmitRunButton {...{ activeHunt, scenario, violatedAt }} />
+            }
+            trace={indexedTrace.trace}
+          />
+        )}
         <div className={styles.history}>
           {isSecondPass && (
             <Tabs
@@ -95,18 +107,9 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
           <>
             {controller.problem === undefined && (
               <InvariantStatusList
-                {...{ statuses, goTo }}
-                violationAction={
-                  activeHunt &&
-                  findEnabledHunt(scenario) && <SubmitRunButton {...{ activeHunt, scenario, violatedAt }} />
-                }
+                {...{ statuses, testFailure }}
                 trace={indexedTrace.trace}
                 run={controller.isCurrent ? run : undefined}
-                testFailure={
-                  controller.own && lab.testFailure?.scenario === scenario
-                    ? lab.testFailure.message
-                    : undefined
-                }
               />
             )}
             <OtherActions {...{ controller, view }} />
