@@ -240,6 +240,29 @@ test('a violation is explained beside the player', async ({ page }) => {
     await expect(part).toBeInViewport({ ratio: 0.99 });
 });
 
+for (const url of ['lab/', 'raft/a-complete-raft-server/#cluster-lab-leader-crash'])
+  test(`a new script or setting shows the player, and marks the description, in ${url}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1280, height: 720 });
+    await open(page, url);
+    const lab = clusterLab(page);
+    const mark = page.getByText('Before your changes:');
+    await button(lab, 'More').click();
+    await lab.getByRole('tab', { name: 'Script' }).click();
+    const script = lab.getByRole('tabpanel').getByRole('textbox');
+    await script.fill((await script.inputValue()).replace(/\d+ms crash/, '576ms crash'));
+    await button(lab, 'Run').click();
+    await expect(serverButton(lab, 'n1')).toHaveAccessibleName('n1 leader');
+    for (const part of [playButton(lab), clusterDiagram(lab)])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+    await expect(mark).toBeVisible();
+    await button(lab, 'Undo').click();
+    await expect(mark).toBeHidden();
+
+    await lab.getByRole('switch', { name: /^Pre-vote/ }).click();
+    await expect(mark).toBeVisible();
+    await expect(playButton(lab)).toBeInViewport({ ratio: 0.99 });
+  });
+
 test('the URL restores a forked run at the same moment', async ({ page, newSession }) => {
   const lab = await openLab(page);
   await seek(lab, 500);
@@ -329,6 +352,7 @@ test.describe('the learner’s own server', () => {
     await button(lab, 'More').click();
     await lab.getByRole('tab', { name: 'My server' }).click();
     await button(lab, label).click();
+    await expect(playButton(lab)).toBeInViewport();
   }
 
   test('violates Election Safety if it grants every vote', async ({ page }) => {

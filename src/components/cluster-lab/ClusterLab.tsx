@@ -34,7 +34,10 @@ export function ClusterLab({ preset, about }: ClusterLabProps) {
     >
       <div className={styles.about}>
         <p className="ls-figure-title">{title}</p>
-        <p>{watch}</p>
+        <p>
+          <b className={styles.changed}>Before your changes: </b>
+          {watch}
+        </p>
       </div>
       <div className={styles.room}>
         {near ? (

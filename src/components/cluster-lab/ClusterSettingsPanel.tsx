@@ -19,6 +19,8 @@ import styles from './Lab.module.css';
 interface ClusterSettingsPanelProps {
   readonly scenario: Scenario;
   readonly retry: LabController['retry'];
+  /** Not called for the seed, whose field must stay in view while the reader types. */
+  readonly onRun: () => void;
   /** Whether the servers run the learner's code, to which the protocol options don't apply. */
   readonly runsLearnerCode: boolean;
 }
@@ -43,7 +45,7 @@ const reads: readonly (readonly [ReadMode, string])[] = [
 const counts = Array.from({ length: maxServers - minServers + 1 }, (_, index) => minServers + index);
 
 /** The seed, the number of servers and the protocol options. Each change reruns the same script. */
-export function ClusterSettingsPanel({ scenario, retry, runsLearnerCode }: ClusterSettingsPanelProps) {
+export function ClusterSettingsPanel({ scenario, retry, onRun, runsLearnerCode }: ClusterSettingsPanelProps) {
   const setup = parseVariantName(scenario.system) ?? standardVariant;
   const servers = scenario.nodes.length || minServers;
   const [size, members, read] = [useId(), useId(), useId()];
@@ -51,6 +53,7 @@ export function ClusterSettingsPanel({ scenario, retry, runsLearnerCode }: Clust
     const next = { ...setup, ...to };
     const some = next.members !== null && next.members < count ? next.members : null;
     retry(scenarioFieldsForVariant({ ...next, members: some }, count));
+    onRun();
   };
   return (
     <Panel className={styles.controls} role="group" aria-label="Cluster">

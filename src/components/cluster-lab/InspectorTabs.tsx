@@ -47,8 +47,14 @@ export function InspectorTabs({ controller, view, indexedTrace, page }: Inspecto
           },
           { name: 'Latest event', show: () => detailsOf(null) },
           { name: 'Selection', show: () => detailsOf(view.selected) },
-          { name: 'Script', show: () => <ScriptPanel controller={controller} page={page} /> },
-          { name: 'My server', show: () => <ServerCodeSwitcher controller={controller} /> },
+          {
+            name: 'Script',
+            show: () => <ScriptPanel controller={controller} page={page} onRun={view.showPlayer} />,
+          },
+          {
+            name: 'My server',
+            show: () => <ServerCodeSwitcher controller={controller} onRun={view.showPlayer} />,
+          },
           { name: 'Shortcuts', show: () => <ShortcutsPanel /> },
         ]}
       />

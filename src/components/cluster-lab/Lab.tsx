@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import type { Recording } from '../../sim/index.ts';
+import { printScenario, type Recording } from '../../sim/index.ts';
 import type { ClusterLabState } from '../../features/cluster-lab/lab-state.ts';
 import type { SourcesAsWritten } from '../../grading/verdict/sources-as-written.ts';
 import { indexTrace, type IndexedTrace } from '../../figures/trace-index.ts';
@@ -33,8 +33,10 @@ export function Lab({ opening, learnerCode, page = false, focused = false }: Lab
   const [problem, setProblem] = useState<string>();
   useEffect(() => setProblem(controller.problem), [controller.problem]);
   const runnerProblem = useRunnerProblem();
+  const script = useMemo(() => printScenario(controller.scenario), [controller.scenario]);
+  const [openingScript] = useState(script);
   return (
-    <div className={styles.lab}>
+    <div className={styles.lab} data-run-changed={script !== openingScript || undefined}>
       {controller.isPaused && (
         <Notice role="status">
           <span>

@@ -48,6 +48,7 @@ export function LabPage() {
           ))}
         </nav>
         <p ref={watch} className={styles.watch}>
+          {about && <b className={styles.changed}>Before your changes: </b>}
           {about?.watch ?? (hunt ? <AboutHunt id={hunt} /> : aboutLink)}
         </p>
       </header>

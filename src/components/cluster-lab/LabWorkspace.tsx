@@ -133,6 +133,7 @@ export function LabWorkspace({ controller, indexedTrace, other, page, focused }:
               <ClusterSettingsPanel
                 scenario={scenario}
                 retry={controller.retry}
+                onRun={view.showPlayer}
                 runsLearnerCode={controller.own !== null}
               />
             )}

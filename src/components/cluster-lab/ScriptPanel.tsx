@@ -15,9 +15,11 @@ import styles from './Lab.module.css';
 export function ScriptPanel({
   controller,
   page,
+  onRun,
 }: {
   readonly controller: LabController;
   readonly page: boolean;
+  readonly onRun: () => void;
 }) {
   const text = printScenario(controller.scenario);
   const [typed, setTyped] = useState(text);
@@ -34,6 +36,7 @@ export function ScriptPanel({
     try {
       controller.rewrite(parseLabScenario(typed));
       setProblems([]);
+      onRun();
     } catch (error) {
       setProblems(messagesOf(error));
     }

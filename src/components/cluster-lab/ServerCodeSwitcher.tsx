@@ -30,7 +30,13 @@ export function ServerCodeNote({ controller }: { readonly controller: LabControl
 }
 
 /** Lets the reader choose whether the servers run the course’s program or their own. */
-export function ServerCodeSwitcher({ controller }: { readonly controller: LabController }) {
+export function ServerCodeSwitcher({
+  controller,
+  onRun,
+}: {
+  readonly controller: LabController;
+  readonly onRun: () => void;
+}) {
   const stored = useSavedSolutions(readSources);
   const { own, runLearnerCode, runCourseCode } = controller;
   if (stored === undefined && own === null)
@@ -45,10 +51,16 @@ export function ServerCodeSwitcher({ controller }: { readonly controller: LabCon
     <div className={styles.own}>
       <p>Your code runs as you wrote it, even if it fails its tests. A sandbox stops it if it hangs.</p>
       <ButtonRow>
-        <Button aria-pressed={own !== null} onClick={runLearnerCode}>
+        <Button aria-pressed={own !== null} onClick={() => runLearnerCode().then(onRun)}>
           {own === null ? 'Run with my code' : 'Run my code again'}
         </Button>
-        <Button aria-pressed={own === null} onClick={runCourseCode}>
+        <Button
+          aria-pressed={own === null}
+          onClick={() => {
+            runCourseCode();
+            onRun();
+          }}
+        >
           Run with the course’s code
         </Button>
       </ButtonRow>

@@ -5,6 +5,7 @@ import type { IndexedTrace } from '../../figures/trace-index.ts';
 import type { Intervention, NodeId } from '../../sim/index.ts';
 import { useClusterPlayback } from '../figures/ClusterPlayer/useClusterPlayback.ts';
 import type { InspectorSelection } from '../figures/inspector/SelectionDetails.tsx';
+import { scrollBackTo } from '../ui/useScrollReset.ts';
 import { resolveServer } from './selection.ts';
 import type { LabController } from './useLabController.ts';
 
@@ -41,8 +42,13 @@ export function useLabViewState(controller: LabController, indexedTrace: Indexed
     setMessageNumber(undefined);
     controller.act(interventions, description);
   }
-  const goTo = (event: number) => seek(playheadAfterEvents(indexedTrace, event));
-  return { element, playback, frame, server, messages, message, selected, select, goTo, act };
+  /** For a control that can be a screen or more below the player, which shows its result. */
+  const showPlayer = () => scrollBackTo(element.current!);
+  function goTo(event: number) {
+    seek(playheadAfterEvents(indexedTrace, event));
+    showPlayer();
+  }
+  return { element, playback, frame, server, messages, message, selected, select, goTo, act, showPlayer };
 }
 
 export type LabViewState = ReturnType<typeof useLabViewState>;

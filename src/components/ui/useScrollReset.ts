@@ -6,8 +6,12 @@ export function useScrollReset(container: RefObject<HTMLElement | null>, content
   useEffect(() => {
     if (previousKey.current === contentKey) return;
     previousKey.current = contentKey;
-    const { top } = container.current!.getBoundingClientRect();
-    if (top < parseFloat(getComputedStyle(container.current!).scrollMarginTop))
-      container.current!.scrollIntoView({ block: 'start' });
+    scrollBackTo(container.current!);
   }, [container, contentKey]);
+}
+
+/** Scrolls to the top of an element, if the reader has scrolled past it. */
+export function scrollBackTo(element: HTMLElement): void {
+  const { top } = element.getBoundingClientRect();
+  if (top < parseFloat(getComputedStyle(element).scrollMarginTop)) element.scrollIntoView({ block: 'start' });
 }
