@@ -35,15 +35,14 @@ export function ExhaustiveCheck({ game, puzzle, heading: Heading, children }: Ex
     return [...new Set(played)];
   }, [game]);
   const paths = hasRule ? game.paths : pathsWithoutRule!;
+  const conclusion = hasRule ? 'It really can’t be done.' : 'Without the rule, it can be done.';
   const description =
     picked === undefined
       ? undefined
       : describeMoves(puzzle, game.space.start, paths.nth(picked).actions).join(', ');
   return (
     <>
-      <Heading className={styles.goal}>
-        {shown.isDone ? 'It really can’t be done.' : 'Checking every possible run…'}
-      </Heading>
+      <Heading className={styles.goal}>{shown.isDone ? conclusion : 'Checking every possible run…'}</Heading>
       <p className={styles.lead}>
         There are <b className={styles.number}>{formatWithThousandsSeparators(shown.games)}</b> possible runs{' '}
         {within}. Each square is one run.
