@@ -24,7 +24,8 @@ export function CoreProgress() {
     <section className={styles.core} aria-label="Your progress in the core module">
       <ContinueLink step={step} onClick={() => choosePath('core')} />
       <p>
-        <b>The core module takes {hours.core}.</b> It has {formatCount(coreLessons.length, 'lesson')}
+        <b>The core module takes an estimated {hours.core}.</b> It has{' '}
+        {formatCount(coreLessons.length, 'lesson')}
         {coreReviewCards.length > 0
           ? `, ${formatCount(coreExercises.length, 'exercise')} and a final review`
           : ` and ${formatCount(coreExercises.length, 'exercise')}`}
