@@ -222,7 +222,7 @@ test('a fork says how many lines of the script it leaves out', async ({ page }) 
   const lab = await openLab(page);
   await seek(lab, 460);
   await pressKeys(page, 'm', 'l');
-  await expect(lastAction(lab)).toContainText('is lost. This run leaves out 3 later script lines.');
+  await expect(lastAction(lab)).toContainText('is lost. This run leaves out 4 later script lines.');
   await expect(lastAction(lab)).toBeInViewport({ ratio: 1 });
   await button(lab, 'Original run').click();
   await expect(lastAction(lab)).toHaveCount(0);
@@ -249,7 +249,7 @@ for (const url of ['lab/', 'raft/a-complete-raft-server/#cluster-lab-leader-cras
     await button(lab, 'More').click();
     await lab.getByRole('tab', { name: 'Script' }).click();
     const script = lab.getByRole('tabpanel').getByRole('textbox');
-    await script.fill((await script.inputValue()).replace(/\d+ms crash/, '576ms crash'));
+    await script.fill((await script.inputValue()).replace('560ms crash n1 before send', '576ms crash n1'));
     await button(lab, 'Run').click();
     await expect(serverButton(lab, 'n1')).toHaveAccessibleName('n1 leader');
     for (const part of [playButton(lab), clusterDiagram(lab)])

@@ -180,3 +180,8 @@ test('optional work is marked, leads back to the path, and is ordinary in the fu
     String(coreExercises.length),
   );
 });
+
+test('the core module’s duration is given as an estimate', async ({ page }) => {
+  await open(page, 'core-module/');
+  await expect(page.getByText(/^The core module takes an estimated \d+ to \d+ hours/)).toBeVisible();
+});
