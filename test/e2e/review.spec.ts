@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import { cardUrlHash } from '../../src/features/course/card-link.ts';
 import { coreReviewCards } from '../../src/features/course/core-review.ts';
@@ -7,7 +8,15 @@ import { questionGenerators } from '../../src/features/review/question-generator
 import { readDecks } from '../../src/features/review/read-cards.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { axeViolations, horizontalOverflow } from './support/accessibility.ts';
-import { boxOf, open, storeBeforeLoad, waitForIdle } from './support/actions.ts';
+import {
+  boxOf,
+  flushTimers,
+  open,
+  openExercise,
+  solve,
+  storeBeforeLoad,
+  waitForIdle,
+} from './support/actions.ts';
 import { expect, phone, test } from './support/fixtures.ts';
 import { button } from './support/locators.ts';
 import { storedItem } from './support/saved-work.ts';
@@ -151,4 +160,28 @@ test('feedback tells the right answer from the learner’s', async ({ page }) =>
   await page.locator(`[data-key="${wrong + 1}"]`).click();
   await expect(feedback).toContainText(`You chose: ${answers[wrong]}.`);
   await expect(feedback).toContainText(`The answer: ${right}.`);
+});
+
+test('a round keeps its place while the learner rereads a lesson and solves an exercise', async ({
+  page,
+}) => {
+  await storeBeforeLoad(page, storedItem(`review:${card.id}`, Date.now() - 5 * 86_400_000, { right: false }));
+  await page.clock.install();
+  await open(page, 'review/');
+  await button(page, /^Approve/).click();
+  const [lesson] = await Promise.all([
+    page.context().waitForEvent('page'),
+    page.getByRole('link', { name: /^Reread:/ }).click(),
+  ]);
+  await expect(lesson.locator('#recap')).toBeAttached();
+  // Solving it makes more cards available.
+  const exercise = 'state-machines/bank-account';
+  await openExercise(lesson, exercise);
+  await solve(lesson, readReferenceSolution(exercise, repoRoot));
+  await lesson.close();
+  await flushTimers(page);
+  await expect(page.getByText(/^Not quite\./)).toBeInViewport();
+  await button(page, /^Finish/).click();
+  await expect(page.getByText('You answered 0 of 1 correctly.')).toBeInViewport();
+  await expect(button(page, /more cards/)).toBeInViewport();
 });

@@ -67,9 +67,16 @@ export default function ReviewSession({ solved, visited }: ReviewSessionProps) {
     [availableIds],
   );
   const [round, setRound] = useState<Round>(() => startRound([]));
+  const previousHash = useRef(hash);
   useEffect(() => {
+    const isSameHash = previousHash.current === hash;
+    previousHash.current = hash;
     const linked = parseCardHash(hash, allCardIds);
-    if (!linked) return setRound(startRound(choose()));
+    if (!linked) {
+      const next = startRound(choose());
+      // Work in another tab changes `choose`, which must not restart a round that has answers.
+      return setRound((round) => (isSameHash && round.results.length > 0 ? round : next));
+    }
     // Answering a linked card changes `choose`, which must not restart its round and discard the result.
     setRound((round) =>
       round.cards.join() === linked.card && (linked.seed ?? round.seed) === round.seed
