@@ -151,6 +151,15 @@ for (const device of [smallLaptop, phone])
       expect(await boxOf(taskPane(page))).toEqual(before);
     });
 
+    test('Try shows its result below the debrief', async ({ page }) => {
+      await openSolved(page, 'state-machines/bank-account');
+      const field = page.getByRole('textbox', { name: 'Function call to try' });
+      await field.evaluate((field) => field.scrollIntoView({ block: 'end' }));
+      await field.fill("apply({ status: 'open', balance: 4000 }, { kind: 'deposit', cents: 321 })");
+      await expect(testResult(page).locator('p', { hasText: '4321' })).toBeInViewport(whole);
+      await expect(field).toBeInViewport(whole);
+    });
+
     test('a failing run, the correct run and a link each show their own state', async ({ page, context }) => {
       await context.grantPermissions(['clipboard-read', 'clipboard-write']);
       await openExercise(page, id);

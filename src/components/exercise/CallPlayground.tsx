@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { runProgram } from '../../grading/sandbox/client.ts';
 import { loadExercise } from '../../features/exercise/load-exercise.ts';
 import { solutionsForSimulation, startWhenReady } from '../../features/exercise/resolve-solutions.ts';
@@ -24,9 +24,16 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
       evaluateCall(id, sources, reference, call, runProgram, setResult),
     );
   }, [id, text, call]);
+  const input = useRef<HTMLParagraphElement>(null);
+  const output = useRef<HTMLParagraphElement>(null);
+  useEffect(() => {
+    if (!input.current!.matches(':focus-within')) return;
+    // The field comes last, so that it stays in view if both don't fit.
+    for (const { current } of [output, input]) current!.scrollIntoView({ block: 'nearest' });
+  }, [result]);
   return (
     <>
-      <p className={styles.try}>
+      <p ref={input} className={styles.try}>
         <span aria-hidden="true">Try</span>
         <Field
           aria-label="Function call to try"
@@ -34,7 +41,9 @@ export default function CallPlayground({ exercise: { id, example = '' }, text }:
           onChange={({ target }) => setCall(target.value)}
         />
       </p>
-      <p className={styles.whole}>{result !== undefined && <TextWithCode text={result} />}</p>
+      <p ref={output} className={styles.whole}>
+        {result !== undefined && <TextWithCode text={result} />}
+      </p>
     </>
   );
 }
