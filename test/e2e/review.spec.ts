@@ -158,8 +158,8 @@ test('feedback tells the right answer from the learner’s', async ({ page }) =>
   const wrong = answers.findIndex((answer) => answer !== right);
   await page.goto(`review/${cardUrlHash(kind.id, 1)}`);
   await page.locator(`[data-key="${wrong + 1}"]`).click();
-  await expect(feedback).toContainText(`You chose: ${answers[wrong]}.`);
-  await expect(feedback).toContainText(`The answer: ${right}.`);
+  await expect(feedback).toContainText(`You chose “${answers[wrong]}”.`);
+  await expect(feedback).toContainText(`The answer is “${right}”.`);
 });
 
 test('a round keeps its place while the learner rereads a lesson and solves an exercise', async ({

@@ -181,7 +181,7 @@ function Run({ cause, isFoldable, isOffered, hasFaults, children }: RunProps) {
           <Button variant="link" aria-expanded={isOpen} onClick={toggle}>
             {isOpen ? 'Hide the simulation' : 'Show a separate simulation of your code'}
           </Button>
-          {hasFaults && !isOpen && ' and select its faults.'}
+          {hasFaults && !isOpen && ' and inject faults.'}
         </p>
       )}
       {/* Hidden rather than unmounted, so that the counterexample search continues. */}

@@ -44,13 +44,13 @@ export function QuestionCard({ kind, seed, onAnswered, ...props }: QuestionCardP
           question={question}
           answers={answers}
           onAnswer={(answer) => {
-            setResult({ isCorrect: answer === right, message: `You chose: ${answer}.` });
+            setResult({ isCorrect: answer === right, message: `You chose “${answer}”.` });
             onAnswered(answer === right);
           }}
         />
       )}
       <CardFeedback result={result} hash={cardUrlHash(kind.id, seed)} {...props}>
-        {!result?.isCorrect && <p className={styles.verdict}>The answer: {right}.</p>}
+        {!result?.isCorrect && <p className={styles.verdict}>The answer is “{right}”.</p>}
         <p>
           <TextWithCode text={explanation} />
         </p>
