@@ -15,7 +15,7 @@ interface SolutionPanelProps {
 /** The reference solution or, for a bug hunt, the bug. */
 export function SolutionPanel({ files: { solution, bug }, workspace, onClose }: SolutionPanelProps) {
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus(), []);
+  useEffect(() => void heading.current?.focus(), []);
   return (
     <section className={bug ? styles.solution : styles.reference} aria-label="Solution">
       <header>

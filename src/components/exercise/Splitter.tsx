@@ -61,7 +61,7 @@ export function Splitter({ label, orientation, pane, variable, setting, classNam
       ),
     [variable],
   );
-  useLayoutEffect(() => apply(progressReader().readPaneSize(setting)), [apply, setting]);
+  useLayoutEffect(() => void apply(progressReader().readPaneSize(setting)), [apply, setting]);
   useEffect(() => {
     const element = document.getElementById(pane);
     if (!element) return;

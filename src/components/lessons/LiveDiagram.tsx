@@ -49,7 +49,7 @@ export function LiveDiagram({ name }: { readonly name: string }) {
   const loaded = useLazyLoad(container, loadParts);
   // The live diagram replaces the server's buttons, and one of them may have had the focus.
   useLayoutEffect(
-    () => buttonsIn(container.current)[focused.current]?.focus({ preventScroll: true }),
+    () => void buttonsIn(container.current)[focused.current]?.focus({ preventScroll: true }),
     [loaded],
   );
   return (

@@ -32,7 +32,7 @@ export default function ShortcutsDialog({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const title = useId();
   const [on, setOn] = useState(areSingleKeyShortcutsEnabled);
-  useEffect(() => dialog.current?.showModal(), []);
+  useEffect(() => void dialog.current?.showModal(), []);
   const close = () => dialog.current?.close();
 
   return createPortal(
