@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import brokenByRun from '../../src/features/review/broken-by-run.json' with { type: 'json' };
 import { cardUrlHash } from '../../src/features/course/card-link.ts';
-import { coreReviewCards } from '../../src/features/course/core-review.ts';
+import { codeCards, coreReviewCards } from '../../src/features/course/core-review.ts';
 import { generateQuestion } from '../../src/features/review/generate-question.ts';
 import { questionGenerators } from '../../src/features/review/question-generators.ts';
 import { readDecks } from '../../src/features/review/read-cards.ts';
@@ -13,6 +13,7 @@ import {
   flushTimers,
   open,
   openExercise,
+  pressKeys,
   solve,
   storeBeforeLoad,
   waitForIdle,
@@ -125,6 +126,98 @@ for (const [device, input] of [
       await expectBelowNavbar(page.getByText(/^Your score is/));
     });
   });
+
+const feedbackOf = (page: Page) => page.getByText(/^(Correct|Not quite)\./);
+
+/** The second click of a double-click, whichever button the layout has put under the pointer. */
+async function clickAsSecond(target: Locator) {
+  await target.hover();
+  await target.page().mouse.down({ clickCount: 2 });
+  await target.page().mouse.up({ clickCount: 2 });
+}
+
+const secondPresses: Record<string, (control: Locator, next: Locator) => Promise<void>> = {
+  async 'a double-click'(control, next) {
+    await control.click();
+    await clickAsSecond(next);
+    await expect(next).not.toBeFocused();
+  },
+  async 'a second Enter'(control, next) {
+    await control.press('Enter');
+    await next.waitFor();
+    await pressKeys(control.page(), 'Enter');
+  },
+  async 'a held Enter'(control, next) {
+    const { keyboard } = control.page();
+    await control.focus();
+    await keyboard.down('Enter');
+    await next.waitFor();
+    for (let repeat = 0; repeat < 3; repeat++) await keyboard.down('Enter');
+    await keyboard.up('Enter');
+  },
+};
+
+for (const [name, pressTwice] of Object.entries(secondPresses))
+  test(`${name} answers no question of the final review`, async ({ page }) => {
+    const control = (key: string) => page.locator(`[data-key="${key}"]`);
+    await open(page, 'core-module/review/');
+    for (const [index, id] of coreReviewCards.entries()) {
+      let answer = control(codeCards.includes(id) ? 'r' : '1');
+      await pressTwice(index === 0 ? button(page, 'Start the review') : control('n'), answer);
+      await expect(page.getByText(`Card ${index + 1} of`)).toBeInViewport();
+      await expect(feedbackOf(page)).toHaveCount(0);
+      if (codeCards.includes(id) && readDecks(repoRoot, [id])[0]!.cards[0]!.violation) {
+        await pressTwice(answer, control('1'));
+        await expect(feedbackOf(page)).toHaveCount(0);
+        answer = control('1');
+      }
+      // After an answer, a new press of Enter is the way to the next card.
+      await (name === 'a second Enter' ? answer.press('Enter') : pressTwice(answer, control('n')));
+      await expect(feedbackOf(page)).toBeInViewport();
+    }
+  });
+
+test('a second click answers neither a generated question nor a lesson’s situation', async ({ page }) => {
+  for (const path of [
+    `review/${cardUrlHash('raft/request-vote#?vote', 1)}`,
+    'total-ordering/choosing-an-ordering-design/',
+  ]) {
+    await open(page, path);
+    await clickAsSecond(page.locator('[data-key="1"]').first());
+    await expect(feedbackOf(page)).toHaveCount(0);
+  }
+});
+
+test('the focus goes to each question, and Tab leads to its answers', async ({ page }) => {
+  await open(page, 'core-module/review/');
+  await button(page, 'Start the review').press('Enter');
+  for (const id of coreReviewCards) {
+    const isCode = codeCards.includes(id);
+    const question = isCode
+      ? page.getByText(/has never run/)
+      : page.getByRole('article').getByRole('heading', { level: 2 });
+    await expect(question).toBeFocused();
+    await waitForIdle(page);
+    if (!isCode) await pressKeys(page, 'Tab', 'Enter');
+    // The diff and its guarantees come before the answers.
+    else if (id === codeCards[0]) await pressKeys(page, 'Tab', 'Tab', 'Tab', 'Enter');
+    else await pressKeys(page, 'a');
+    await expect(page.locator('[data-key="n"]')).toBeFocused();
+    await pressKeys(page, 'Enter');
+  }
+  await expect(page.getByText(/^Your score is/)).toBeInViewport();
+});
+
+test('a card’s diff wraps on a phone', async ({ newSession }) => {
+  const page = await newSession(phone);
+  for (const id of codeCards) {
+    await open(page, `core-module/review/${cardUrlHash(id)}`);
+    await expect(page.getByText(`Card ${coreReviewCards.indexOf(id) + 1} of`)).toBeVisible();
+    const diff = page.getByRole('group', { name: 'Proposed change' });
+    for (const part of [diff, diff.getByRole('table')])
+      expect(await part.evaluate((part) => part.scrollWidth - part.clientWidth), id).toBe(0);
+  }
+});
 
 test('a situation in a lesson doesn’t move the page', async ({ page }) => {
   await open(page, 'total-ordering/choosing-an-ordering-design/');

@@ -5,9 +5,10 @@ import { guaranteeChoices, type ReviewCard } from '../../features/review/card.ts
 import { highlightLine } from '../editor/code/prism.ts';
 import { DiffLines } from '../progress/History/DiffLines.tsx';
 import { lazyComponent } from '../ui/lazyComponent.ts';
-import { Button, ButtonRow } from '../ui/Button.tsx';
+import { ButtonRow } from '../ui/Button.tsx';
 import {
   MultipleChoice,
+  CardButton,
   CardFeedback,
   reveal,
   useCardKeyboard,
@@ -33,6 +34,7 @@ export function CodeReviewCard({
   const [isRejected, setIsRejected] = useState(false);
   const [result, setResult] = useState<CardAnswerResult>();
   const container = useCardKeyboard();
+  const isUndecided = !result && !isRejected;
 
   function grade(isCorrect: boolean, message: string) {
     setResult({ isCorrect, message });
@@ -40,7 +42,11 @@ export function CodeReviewCard({
   }
   return (
     <div ref={container}>
-      <p>A colleague has asked you to review this change. Would you approve it?</p>
+      {/* The key replaces this element after a shortcut, so that the focus moves on to the next step. */}
+      <p key={String(isUndecided)} tabIndex={-1} data-next={isUndecided || undefined}>
+        Does this change keep the guarantees below, including any about old events? If so, approve it. The
+        version that it replaces has never run, so judge the change on its own.
+      </p>
       {/* Wide code scrolls, so the keyboard must be able to reach it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
       <div className={styles.code} tabIndex={0} role="group" aria-label="Proposed change">
@@ -54,10 +60,9 @@ export function CodeReviewCard({
           ))}
         </ul>
       </details>
-      {!result && !isRejected && (
+      {isUndecided && (
         <ButtonRow className={styles.answers}>
-          <Button
-            data-next
+          <CardButton
             data-key="a"
             onClick={() =>
               grade(
@@ -69,8 +74,8 @@ export function CodeReviewCard({
             }
           >
             Approve <kbd>A</kbd>
-          </Button>
-          <Button
+          </CardButton>
+          <CardButton
             data-key="r"
             onClick={() =>
               violation
@@ -79,7 +84,7 @@ export function CodeReviewCard({
             }
           >
             Request changes <kbd>R</kbd>
-          </Button>
+          </CardButton>
         </ButtonRow>
       )}
       {!result && isRejected && (

@@ -1,10 +1,11 @@
+import type { CSSProperties } from 'react';
 import type { DiffLine } from '../../../features/progress/unified-diff.ts';
 import styles from './FilesDiff.module.css';
 
 /** Converts a line of code to HTML, in which the code is escaped. */
 type Highlighter = (line: string) => string;
 
-/** A unified diff, as a table with one row per line. */
+/** A unified diff, as a table with one row per line. A row has its indentation as `--indent`, for a style that wraps it. */
 export const DiffLines = ({
   lines,
   caption,
@@ -44,7 +45,7 @@ function Line({ line, highlight }: { line: DiffLine; highlight: Highlighter | un
       </tr>
     );
   return (
-    <tr data-kind={line.kind}>
+    <tr data-kind={line.kind} style={{ '--indent': `${line.text.search(/\S|$/)}ch` } as CSSProperties}>
       <td>{signs[line.kind]}</td>
       {highlight ? <td dangerouslySetInnerHTML={{ __html: highlight(line.text) }} /> : <td>{line.text}</td>}
     </tr>
