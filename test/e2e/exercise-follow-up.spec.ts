@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { readReferenceSolution } from '../../src/catalogue/catalogue.ts';
 import { readBuggySolutions } from '../../src/catalogue/solution-patches.ts';
 import { coreExercises } from '../../src/features/course/core-module.ts';
+import { readRunHash } from '../../src/features/exercise/run-link.ts';
 import { repoRoot } from '../../src/lib/node/repo-root.ts';
 import { expectAccessibleLayout } from './support/accessibility.ts';
 import {
@@ -98,6 +99,65 @@ test('F6 returns to an open panel, and the hint key keeps the focus in the page'
   await pressKeys(page, 'h');
   await expect(page.getByText('Hint.', { exact: true })).toBeInViewport(whole);
   await expect(testResult(page)).toBeFocused();
+});
+
+test('panels and pages close in a browser whose methods return promises', async ({ page }) => {
+  // Chromium changed `scrollIntoView` in this way, and React calls whatever an effect returns.
+  await page.addInitScript(() => {
+    for (const [prototype, name] of [
+      [HTMLElement.prototype, 'focus'],
+      [HTMLDialogElement.prototype, 'showModal'],
+      [CSSStyleDeclaration.prototype, 'setProperty'],
+    ] as const) {
+      const method = Reflect.get(prototype, name);
+      Reflect.set(prototype, name, function (this: unknown, ...args: unknown[]) {
+        return Promise.resolve(method.apply(this, args));
+      });
+    }
+  });
+  await openSolved(page, id);
+  await compare(page).click();
+  await button(solutionPanel(page), 'Close').click();
+  await compare(page).press('?');
+  await page.getByRole('dialog').press('Escape');
+  await page.getByRole('link', { name: 'Continue reading' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Leader election');
+});
+
+test('a link has the code that’s shown, and is offered only while that code fails', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await openExercise(page, id);
+  const editor = await loadEditor(workspace(page));
+  await submit(page, mistake);
+  await expect(testResult(page)).toContainText('Copy link');
+  await replaceCode(editor, `${mistake}\nconst halfTyped = (`);
+  await expect(testResult(page)).not.toContainText('Copy link');
+
+  await replaceCode(editor, `${mistake}\n// Still wrong.`);
+  await showSimulation(page).click();
+  await button(page, 'Copy link').click();
+  await expect(page.getByText('Link copied.')).toBeInViewport(whole);
+  const { hash } = new URL(await page.evaluate(() => navigator.clipboard.readText()));
+  expect((await readRunHash(hash)).solutions![id]).toContain('// Still wrong.');
+
+  await button(page, 'Hide the simulation').click();
+  await solve(page, readReferenceSolution(id, repoRoot));
+  await expect(testResultHeading(page)).toHaveText('Your code passes in every order of events.');
+  await expect(testResult(page)).not.toContainText(/Copy link|Link copied/);
+});
+
+test('after a replay, a new run has the default faults', async ({ page }) => {
+  await openExercise(page, id);
+  await submit(page, mistake);
+  await expect(testResult(page)).toContainText('Copy link');
+  await solve(page, readReferenceSolution(id, repoRoot));
+  await expect(testResultHeading(page)).toHaveText('Your code passes in every order of events.');
+  await showSimulation(page).click();
+  await button(page, 'Try another seed').click();
+  await expect(page.getByText('It ran with 2 faults selected and seed 2.')).toBeInViewport(whole);
 });
 
 test('the project’s simulation opens on request, with its faults', async ({ page }) => {

@@ -19,7 +19,7 @@ export function ExtraFaultsPicker({
   onChange,
 }: ExtraFaultsPickerProps) {
   const { faults, seed } = selection ?? {
-    faults: system.faults.map(({ on }) => kind === 'checked' && on === true),
+    faults: system.faults.map(({ on }) => kind !== 'fault-free' && on === true),
     seed: Number(seedLine.exec(system.scenario)?.[1] ?? 1),
   };
   const change = (faults: readonly boolean[], seed: number) =>

@@ -23,10 +23,7 @@ export interface SimulationRequest {
   readonly counterexamplePath?: CounterexamplePath;
   /** How many interleavings there are, and how many of them fail. */
   readonly interleavings?: { readonly all: number; readonly violating: number } | undefined;
-  /**
-   * The code that failed. A shared link contains this version, so that it never gives away a correct
-   * solution.
-   */
+  /** The code that the counterexample was found for. */
   readonly solutions?: SolutionSources;
   readonly isModelCheck?: true;
 }
