@@ -104,3 +104,19 @@ it('names the wallet’s limit on `#private` members in the store', async () => 
     .replace('this.euros', 'this.#euros');
   expect((await grade(wallet, text)).report()).toContain('copied without those members');
 });
+
+it.each([
+  [["elect('n3', 'n2')", "elect('n1', 'n2')", "book('Ana')", "replicateTo('n2')", "elect('n3', 'n2')"]],
+  [["elect('n1', 'n2')", "replicateTo('n1')"]],
+  [["elect('n1', 'n2')", 'replicateTo(2)']],
+  [["elect('n1', 'n1')"]],
+  [["book('Ana')"]],
+])('lost-booking lists the rejected call last in %j', async (calls) => {
+  const exercise = 'raft/lost-booking';
+  const text = readReferenceSolution(exercise, repoRoot).replace(
+    /function loseBooking.*/,
+    `$& ${calls.map((call) => `cluster.${call};`).join(' ')}`,
+  );
+  const report = (await grade(exercise, text)).report().replaceAll('`', '');
+  expect(report).toContain(`${calls.length}. ${calls.at(-1)} is REJECTED`);
+});

@@ -29,6 +29,7 @@ interface State {
   readonly violation?: string;
   readonly previous?: State;
   readonly step?: string;
+  readonly isRejected?: boolean;
 }
 
 type CommitRule = (leader: Leader) => number;
@@ -114,6 +115,7 @@ function replicateTo(state: State, follower: Server, rule: CommitRule): State {
 function history(state: State): string[] {
   const { previous, step, leader, term, confirmed } = state;
   if (!previous) return [];
+  if (state.isRejected) return [...history(previous), `\`${step}\` is REJECTED`];
   const added = confirmed.slice(previous.confirmed.length).map(({ passenger }) => passenger);
   if (term > previous.term) return [...history(previous), `\`${step}\`: ${leader} leads term ${term}`];
   return [...history(previous), `\`${step}\`${added.length > 0 ? ` COMMITS ${added.join(' and ')}` : ''}`];
@@ -127,26 +129,36 @@ function fail(state: State, consequence: string, requirement?: number): never {
   return failRequirement(requirement, consequence);
 }
 
+/** A rejected call can have any arguments, because type errors are only warnings. */
+const formatCall = (method: string, ...args: unknown[]) =>
+  `${method}(${args.map((each) => (typeof each === 'string' ? `'${each}'` : String(each))).join(', ')})`;
+
 function run(script: (cluster: Cluster) => void, rule: CommitRule): State {
   let state = start;
-  const requireServer = (server: Server) =>
-    servers.includes(server) || fail(state, `There is no server ${server}.`);
-  const requireLeader = () => state.leader ?? fail(state, 'There is no leader yet. Start with `elect`.');
+  const reject = (call: string, reason: string) =>
+    fail({ ...state, previous: state, step: call, isRejected: true }, reason);
+  const requireServer = (call: string, server: Server) =>
+    servers.includes(server) || reject(call, `There is no server ${server}.`);
+  const requireLeader = (call: string) =>
+    state.leader ?? reject(call, 'There is no leader yet. Start with `elect`.');
   script({
     elect(candidate, voter) {
-      [candidate, voter].forEach(requireServer);
-      if (candidate === voter) fail(state, `${candidate} has its own vote already, and needs a second one.`);
+      const call = formatCall('elect', candidate, voter);
+      for (const server of [candidate, voter]) requireServer(call, server);
+      if (candidate === voter) reject(call, `${candidate} has its own vote already, and needs a second one.`);
       const reason = rejection(state, candidate, voter);
-      if (reason) fail(state, `${voter} won’t vote for ${candidate}: ${reason}.`);
+      if (reason) reject(call, `${voter} won’t vote for ${candidate}: ${reason}.`);
       state = elect(state, candidate, voter);
     },
     book(passenger) {
-      requireLeader();
+      requireLeader(formatCall('book', passenger));
       state = book(state, passenger);
     },
     replicateTo(follower) {
-      requireServer(follower);
-      if (follower === requireLeader()) fail(state, `${follower} is the leader. Replicate to a follower.`);
+      const call = formatCall('replicateTo', follower);
+      requireServer(call, follower);
+      if (follower === requireLeader(call))
+        reject(call, `${follower} is the leader. Replicate to a follower.`);
       state = replicateTo(state, follower, rule);
     },
   });
