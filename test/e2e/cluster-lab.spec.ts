@@ -143,6 +143,22 @@ test('a message that is selected in the diagram can be delayed by any time', asy
   );
 });
 
+test('Reset clears the error of an invalid script', async ({ page }) => {
+  const lab = await openLab(page);
+  await button(lab, 'More').click();
+  await lab.getByRole('tab', { name: 'Script' }).click();
+  const panel = lab.getByRole('tabpanel');
+  const script = panel.getByRole('textbox');
+  const valid = await script.inputValue();
+  await script.fill('explode n1');
+  await button(panel, 'Run').click();
+  await expect(panel).toContainText('Line 1:');
+  await button(panel, 'Reset').click();
+  await expect(script).toHaveValue(valid);
+  await expect(script).toHaveAttribute('aria-invalid', 'false');
+  await expect(panel).not.toContainText('Line 1:');
+});
+
 test('selecting a row of the history seeks, and a selected message can be dropped', async ({ page }) => {
   const lab = await openLab(page);
   const history = clusterHistory(lab);

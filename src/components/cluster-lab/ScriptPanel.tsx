@@ -1,4 +1,4 @@
-import { useEffect, useId, useState } from 'react';
+import { useCallback, useEffect, useId, useState } from 'react';
 import useBaseUrl from '@docusaurus/useBaseUrl';
 import { printScenario, ScenarioError } from '../../sim/index.ts';
 import { encodeLabHash } from '../../features/cluster-lab/lab-hash-codec.ts';
@@ -27,10 +27,11 @@ export function ScriptPanel({
   const [copied, setCopied] = useState<CopyLinkResult>();
   const id = useId();
   const labUrl = useBaseUrl('/lab/');
-  useEffect(() => {
+  const reset = useCallback(() => {
     setTyped(text);
     setProblems([]);
   }, [text]);
+  useEffect(reset, [reset]);
 
   function run() {
     try {
@@ -62,7 +63,7 @@ export function ScriptPanel({
       />
       <ButtonRow>
         <Button onClick={run}>Run</Button>
-        <Button onClick={() => setTyped(text)} aria-disabled={typed === text}>
+        <Button onClick={reset} aria-disabled={typed === text && problems.length === 0}>
           Reset
         </Button>
         <Button onClick={() => void copyLink(link, 'this point in the run').then(setCopied)}>
