@@ -102,15 +102,15 @@ function findUnappliedRequest(
  */
 export const sequencerWorkload = `
 at 10ms client Ana sends deposit 5 to sequencer
-at 15ms client Bob sends deposit 3 to sequencer
+at 15ms client Ben sends deposit 3 to sequencer
 at 20ms client Ana sends deposit 5 to sequencer
-at 100ms client Bob sends withdraw 1 to sequencer
+at 100ms client Ben sends withdraw 1 to sequencer
 at 105ms client Ana sends withdraw 2 to sequencer
-at 110ms client Bob sends deposit 3 to sequencer
+at 110ms client Ben sends deposit 3 to sequencer
 at 220ms client Ana sends deposit 7 to sequencer
-at 230ms client Bob sends withdraw 4 to sequencer
+at 230ms client Ben sends withdraw 4 to sequencer
 at 450ms client Ana sends deposit 1 to sequencer
-at 460ms client Bob sends deposit 6 to sequencer
+at 460ms client Ben sends deposit 6 to sequencer
 at 620ms client Ana sends withdraw 3 to sequencer
-at 630ms client Bob sends withdraw 2 to sequencer
+at 630ms client Ben sends withdraw 2 to sequencer
 until 2s`;

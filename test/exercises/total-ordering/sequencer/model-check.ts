@@ -12,7 +12,7 @@ export const modelCheckSpec: ExerciseModelCheck = {
   bounds: 'two clients, one replica, and either two duplicated messages or one duplicate and a crash',
   models(own, sequencer) {
     const system = learnerSequencedSystem(own, { sequencer }, ['r1']);
-    const asks = { Ana: 2, Bob: 1 };
+    const asks = { Ana: 2, Ben: 1 };
     const one = { Ana: 1 };
     return [
       sequencerModel(system, {
