@@ -11,7 +11,8 @@ const scenario = parseScenario(`
   at 2500ms client ana sends -80 to atm-2
   until 9s
 `);
-const { trace } = runScenario(bank(waitUntilStable), scenario);
+const { trace, error } = runScenario(bank(waitUntilStable), scenario);
+if (error) throw error;
 
 for (const event of trace.events)
   if (event.kind === 'note')

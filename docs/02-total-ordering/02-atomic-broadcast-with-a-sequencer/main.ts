@@ -1,7 +1,7 @@
 import { sequencedSystem } from '#course/ordering';
 import { parseScenario, runScenario } from '#course/sim';
 
-const { trace } = runScenario(
+const { trace, error } = runScenario(
   sequencedSystem({ replicas: ['replica-1', 'replica-2'] }),
   parseScenario(`
     latency 10ms
@@ -12,6 +12,7 @@ const { trace } = runScenario(
     until 100ms
   `),
 );
+if (error) throw error;
 
 const balances: Record<string, number> = { 'replica-1': 0, 'replica-2': 0 };
 for (const event of trace.events) {

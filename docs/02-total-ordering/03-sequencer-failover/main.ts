@@ -19,9 +19,10 @@ const scenario = parseScenario(`
   # An operator promotes the standby.
   at ${failureAt + 25}ms fire promote of standby
   client atm-1 sends +5 to standby
-  until 600ms
+  until ${Math.max(600, failureAt + 350)}ms
 `);
-const { trace } = runScenario(system, scenario);
+const { trace, error } = runScenario(system, scenario);
+if (error) throw error;
 
 const balances: Record<string, number> = { 'replica-1': 0, 'replica-2': 0 };
 for (const event of trace.events) {

@@ -4,6 +4,9 @@ import { parseScenario, runScenario } from '#course/sim';
 const partitions = 2;
 const paymentKey = 'ana'; // then try 'ben'
 
+if (!Number.isInteger(partitions) || partitions < 1)
+  throw new Error('Set partitions to a whole number, 1 or more.');
+
 const replicas = ['replica-1', 'replica-2'];
 const system = kafkaSystem({ topic: { partitions }, replicas });
 
@@ -19,7 +22,8 @@ const scenario = parseScenario(
 `,
   system,
 );
-const { trace } = runScenario(system, scenario);
+const { trace, error } = runScenario(system, scenario);
+if (error) throw error;
 
 for (const key of ['ben', 'ana'])
   console.log(`key ${key} → partition ${partitionFor(key, partitions)}`);

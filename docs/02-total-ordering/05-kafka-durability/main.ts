@@ -23,7 +23,11 @@ const scenario = parseScenario(
 `,
   system,
 );
-const { world, trace } = runScenario(system, scenario);
+if (![0, 1, 'all'].includes(acks))
+  throw new Error("Unknown value. Set acks to 0, 1 or 'all'.");
+
+const { world, trace, error } = runScenario(system, scenario);
+if (error) throw error;
 
 for (const event of trace.events)
   if (event.kind === 'return')

@@ -38,6 +38,10 @@ export function run(
   seed: number,
   operatorDelay = 25,
 ): ReplicaCheck {
+  if (operatorDelay > 3000)
+    throw new Error(
+      'A drill lasts only 4 seconds. Set operatorDelay to 3000 or less.',
+    );
   const commands = Array.from({ length: 15 }, (_, n) => {
     const at = 200 + 40 * n;
     const atm = n % 2 ? 'atm-2' : 'atm-1';
@@ -52,10 +56,9 @@ export function run(
     'until 4s',
   ];
   const scenario = parseScenario(lines.join('\n'), design.system);
-  return checkReplicas(
-    runScenario(design.system, scenario).trace,
-    design.replicas,
-  );
+  const { trace, error } = runScenario(design.system, scenario);
+  if (error) throw error;
+  return checkReplicas(trace, design.replicas);
 }
 
 export function worstOf(reports: readonly ReplicaCheck[]) {

@@ -29,6 +29,9 @@ const script = `
   at 120ms fire election of n2
   until 300ms
 `;
+if (!['always', 'on conflict'].includes(truncate))
+  throw new Error("Unknown value. Set truncate to 'always' or 'on conflict'.");
+
 const { world, trace, failure } = runScenario(
   system,
   parseScenario(script, system),

@@ -21,6 +21,7 @@ const scenario = parseScenario(`
 const world = startScenario(system, scenario);
 
 function range(after: number, { length }: readonly unknown[]) {
+  if (length === 0) return 'no entries';
   if (length === 1) return `entry ${after + 1}`;
   return `entries ${after + 1} to ${after + length}`;
 }

@@ -16,7 +16,8 @@ const scenario = parseScenario(`
   at 130ms client ben sends add ben 5 to n2
   until 300ms
 `);
-const { world, trace } = runScenario(system, scenario);
+const { world, trace, error } = runScenario(system, scenario);
+if (error) throw error;
 
 const n2 = world.state('n2') as Server<unknown, unknown>;
 n2.log.entries.forEach((entry, i) => {

@@ -12,7 +12,8 @@ const scenario = parseScenario(`
   until 5s
 `);
 const system = clusterSystem(boxOffice, { members: 3, retries: true });
-const { world, trace } = runScenario(system, scenario);
+const { world, trace, error } = runScenario(system, scenario);
+if (error) throw error;
 
 for (const event of trace.events) {
   const at = `${Math.round(event.at)} ms:`;

@@ -4,7 +4,7 @@ import { boxOffice } from './box-office.ts';
 
 const leaderOnly = false;
 
-const { trace } = runScenario(
+const { trace, error } = runScenario(
   clusterSystem(boxOffice(leaderOnly), { members: 3, retries: true }),
   parseScenario(`
     seed 15
@@ -15,6 +15,7 @@ const { trace } = runScenario(
     until 2500ms
   `),
 );
+if (error) throw error;
 
 for (const event of trace.events) {
   const at = `${Math.round(event.at)} ms:`;

@@ -5,7 +5,7 @@ import { boxOffice } from './box-office.ts';
 const maxAttempts = 1; // offers per response
 const rejections = 1; // how many offers in a row are back-pressured
 
-const { world, trace } = runScenario(
+const { world, trace, error } = runScenario(
   clusterSystem(boxOffice(maxAttempts), { rejections }),
   parseScenario(`
     seed 15
@@ -15,6 +15,7 @@ const { world, trace } = runScenario(
     until 900ms
   `),
 );
+if (error) throw error;
 
 const m0 = world.state('m0');
 if ('log' in m0)

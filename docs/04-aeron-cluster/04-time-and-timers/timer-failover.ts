@@ -4,7 +4,7 @@ import { auction } from './auction.ts';
 
 const crashAt = 900; // in ms
 
-const { trace } = runScenario(
+const { trace, error } = runScenario(
   clusterSystem(auction({}), { retries: true }),
   parseScenario(`
     seed 15
@@ -12,9 +12,10 @@ const { trace } = runScenario(
     at 500ms client ana sends "open for 500ms" to client
     at 600ms client ana sends "bid 110 by 7" to client
     at ${crashAt}ms stop m0
-    until 2500ms
+    until ${Math.max(2500, crashAt + 1000)}ms
   `),
 );
+if (error) throw error;
 
 for (const event of trace.events) {
   const at = `${Math.round(event.at)} ms:`;

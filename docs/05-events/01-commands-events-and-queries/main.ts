@@ -14,7 +14,8 @@ for (const lamps of [2, 0]) {
     `,
     system,
   );
-  const { world, trace } = runScenario(system, scenario);
+  const { world, trace, error } = runScenario(system, scenario);
+  if (error) throw error;
   const { parcels } = world.state('shipping') as Stock;
   const { invoices } = world.state('invoicing') as { invoices: number };
   console.log(`stock ${lamps}: parcels ${parcels}, invoices ${invoices}`);

@@ -23,8 +23,12 @@ const scenarios = {
 };
 
 function run(name: 'Delayed event' | 'Outage') {
-  const text = `seed 1\nlatency 10ms\n${scenarios[name]}\nuntil 5s`;
-  const { trace } = runScenario(system, parseScenario(text, system));
+  if (restartAt < 165 || restartAt > 600_000)
+    throw new Error('Set restartAt between 165 (the crash) and 600000.');
+  const end = restartAt + 5000;
+  const text = `seed 1\nlatency 10ms\n${scenarios[name]}\nuntil ${end}ms`;
+  const { trace, error } = runScenario(system, parseScenario(text, system));
+  if (error) throw error;
   for (const event of trace.events)
     if (event.kind === 'note')
       console.log(`${name}: ${event.text} at ${event.at} ms`);

@@ -23,8 +23,11 @@ const scenarios = {
 };
 
 function run(name: keyof typeof scenarios) {
-  const text = `seed 1\nlatency 10ms\n${scenarios[name]}\nuntil 5s`;
-  const { trace } = runScenario(system, parseScenario(text, system));
+  if (!['ship', 'wait', 'query'].includes(onStaleCopy))
+    throw new Error("Set onStaleCopy to 'ship', 'wait' or 'query'.");
+  const text = `seed 1\nlatency 10ms\n${scenarios[name]}`;
+  const { trace, error } = runScenario(system, parseScenario(text, system));
+  if (error) throw error;
   for (const event of trace.events)
     if (event.kind === 'note')
       console.log(`${name}: ${event.text} at ${event.at} ms`);

@@ -15,6 +15,8 @@ const log: [recordedOn: string, event: CustomerEvent][] = [
   ],
 ];
 
+if (!/^\d{4}-\d\d-\d\d/.test(asOf))
+  throw new Error("Write asOf as YYYY-MM-DD, such as '2026-03-10'.");
 const known = log.filter(([recordedOn]) => recordedOn <= asOf);
 console.log(`Address on record on ${asOf}:`, replay(known));
 console.log('Address on record today:', replay(log));

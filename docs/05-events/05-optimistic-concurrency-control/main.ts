@@ -6,6 +6,11 @@ import { stock, type StockEvent } from './stock.ts';
 type RetryStrategy = 'append-again' | 'decide-again' | 'deduplicate';
 const retryStrategy: RetryStrategy = 'append-again';
 
+if (!['append-again', 'decide-again', 'deduplicate'].includes(retryStrategy))
+  throw new Error(
+    "Set retryStrategy to 'append-again', 'decide-again' or 'deduplicate'.",
+  );
+
 let store: EventStore<StockEvent> = emptyStore;
 tryAppend({ type: 'LampArrived', data: {} }, 'the supplier', 0);
 

@@ -1,6 +1,9 @@
 type UpdateMode = 'on-query' | 'sync' | 'async';
 const updateMode = 'async' as UpdateMode;
 
+if (!['on-query', 'sync', 'async'].includes(updateMode))
+  throw new Error("Set updateMode to 'on-query', 'sync' or 'async'.");
+
 // One process and one database. The read model counts users per city.
 const users = new Map([
   ['ana', 'Berlin'],

@@ -22,7 +22,8 @@ for (const [name, fault] of Object.entries(faults)) {
     ${fault}
     until 3s
   `);
-  const { world } = runScenario(shop(sender, deduplication), scenario);
+  const { world, error } = runScenario(shop(sender, deduplication), scenario);
+  if (error) throw error;
   const emails = world.state('provider') as readonly { to: string }[];
   const count = (user: string) => emails.filter(({ to }) => to === user).length;
   console.log(`${name}: Ana ${count('Ana')}, Ben ${count('Ben')}`);

@@ -92,11 +92,18 @@ const provider = (
   },
 });
 
-export const shop = (sender: Sender, deduplication: Deduplication): System => ({
-  nodes: [...members, 'provider'],
-  program: (node) =>
-    (node === 'provider' ? provider(deduplication) : member(sender)) as Program<
-      unknown,
-      unknown
-    >,
-});
+export const shop = (sender: Sender, deduplication: Deduplication): System => {
+  if (!['every replica', 'leader', 'outbox'].includes(sender))
+    throw new Error("Set sender to 'every replica', 'leader' or 'outbox'.");
+  if (!['none', 'highest key', 'all keys'].includes(deduplication))
+    throw new Error(
+      "Set deduplication to 'none', 'highest key' or 'all keys'.",
+    );
+  return {
+    nodes: [...members, 'provider'],
+    program: (node) =>
+      (node === 'provider'
+        ? provider(deduplication)
+        : member(sender)) as Program<unknown, unknown>,
+  };
+};

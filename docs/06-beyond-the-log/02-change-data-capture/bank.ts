@@ -88,9 +88,13 @@ const shop: Program<readonly string[], string> = {
   }),
 };
 
-export const bankAndShop = (strategy: Strategy): System => ({
-  nodes: ['bank', 'shop'],
-  program: (node) =>
-    (node === 'bank' ? service(strategy) : shop) as Program<unknown, unknown>,
-  readCommand: (text) => text,
-});
+export const bankAndShop = (strategy: Strategy): System => {
+  if (!['dual-write', 'polling', 'cdc'].includes(strategy))
+    throw new Error("Set strategy to 'dual-write', 'polling' or 'cdc'.");
+  return {
+    nodes: ['bank', 'shop'],
+    program: (node) =>
+      (node === 'bank' ? service(strategy) : shop) as Program<unknown, unknown>,
+    readCommand: (text) => text,
+  };
+};

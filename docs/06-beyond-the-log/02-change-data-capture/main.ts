@@ -34,7 +34,8 @@ for (const [name, { duration, fault }] of Object.entries(cases)) {
   `,
     system,
   );
-  const { world } = runScenario(system, scenario);
+  const { world, error } = runScenario(system, scenario);
+  if (error) throw error;
   const received = world.state('shop') as readonly string[];
   const count = (name: string) =>
     received.filter((each) => each === name).length;

@@ -15,7 +15,8 @@ function transfer(when: string, crash: string) {
     ${crash}
     until 800ms
   `);
-  const { world } = runScenario(system, scenario);
+  const { world, error } = runScenario(system, scenario);
+  if (error) throw error;
   const ana = (world.state('berlin') as Shard).balance;
   const ben = (world.state('paris') as Shard).balance;
   console.log(`${when}: Ana €${ana}, Ben €${ben}, total €${ana + ben}`);

@@ -4,6 +4,13 @@ const policy = 'fsync per order' as Policy;
 const failure = 'power failure' as 'kill -9' | 'power failure';
 const fsyncMs = 4;
 
+if (!['no fsync', 'fsync per order', 'group commit'].includes(policy))
+  throw new Error(
+    "Set policy to 'no fsync', 'fsync per order' or 'group commit'.",
+  );
+if (!['kill -9', 'power failure'].includes(failure))
+  throw new Error("Set failure to 'kill -9' or 'power failure'.");
+
 let written = 0; // orders in the log file, possibly only in the page cache
 let durable = 0; // orders on disk
 let syncingUpTo = 0; // the last order that the running fsync covers

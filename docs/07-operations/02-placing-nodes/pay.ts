@@ -1,4 +1,4 @@
-import { raftSystem } from '#course/raft';
+import { raftSystem, retryingClients } from '#course/raft';
 import { historyOf, parseScenario, startScenario } from '#course/sim';
 
 /** The one-way network delay between two sites, in ms. */
@@ -18,29 +18,39 @@ export function paymentLatency(
     site,
   }));
   const names = servers.map(({ name }) => name);
+  let longestDelay = 1;
   const links = servers.flatMap((one, n) =>
     servers.slice(n + 1).map((other) => {
       const ms = one.site === other.site ? 1 : delay(one.site, other.site);
+      longestDelay = Math.max(longestDelay, ms);
       return `latency ${ms}ms on ${one.name} <-> ${other.name}`;
     }),
   );
+  // Timeouts must outlast a round trip, so all times grow with the distance.
+  const scale = Math.ceil(longestDelay / 30);
+  const cluster = raftSystem({
+    servers: names,
+    heartbeatEvery: 50 * scale,
+    electionTimeout: [150 * scale, 300 * scale],
+  });
+  const clients = { ...retryingClients, retryAfter: 150 * scale };
   const crashes = servers
     .filter(({ site }) => site === failedSite)
-    .map(({ name }) => `at 1s crash ${name}`);
+    .map(({ name }) => `at ${scale}s crash ${name}`);
   const target = servers.find(({ site }) => site !== failedSite)!;
   const world = startScenario(
-    raftSystem({ servers: names }),
+    { ...cluster, clients },
     parseScenario(`
       latency 1ms
       ${links.join('\n')}
       fire election of n1
       ${crashes.join('\n')}
-      at 4s client ana sends add paid 10 to ${target.name}
+      at ${4 * scale}s client ana sends add paid 10 to ${target.name}
     `),
   );
-  world.run({ until: 8_000 });
+  world.run({ until: 8_000 * scale });
   const [payment] = historyOf(world.trace());
   return payment?.response
-    ? `${payment.response.at - 4_000} ms`
+    ? `${payment.response.at - payment.invocation.at} ms`
     : 'unavailable';
 }

@@ -22,6 +22,9 @@ const day =
   'book book book cancel book cancel book book book cancel book close';
 const entries = Array.from({ length: 100 }, () => day.split(' ')).flat();
 
+if (!Number.isInteger(digestInterval) || digestInterval < 1)
+  throw new Error('Set digestInterval to a whole number, 1 or more.');
+
 /** A toy hash function. Use a real one in production. */
 function digestOf(text: string): number {
   let digest = 7;

@@ -18,8 +18,9 @@ function send(now: number, attempt: number) {
   pending.push(request);
 }
 
+const end = Math.max(12_000, blockNewMs + 5_000); // outlasts the block
 let goodput = 0;
-for (let now = 1; now <= 12_000; now++) {
+for (let now = 1; now <= end; now++) {
   // A new customer arrives every 14 ms.
   const isOpen = now <= 3_000 || now > 3_000 + blockNewMs;
   if (now % 14 === 0 && isOpen) send(now, 1);

@@ -4,7 +4,10 @@ import { banks, type Records, type Payment } from './banks.ts';
 const matchBy = 'amount' as 'amount' | 'id'; // Try 'id'
 const filesReceived = 1; // Try 2: the next day's file has arrived too
 
-const { world } = runScenario(
+if (!['amount', 'id'].includes(matchBy))
+  throw new Error("Set matchBy to 'amount' or 'id'.");
+
+const { world, error } = runScenario(
   banks,
   parseScenario(`
     latency 5ms
@@ -16,6 +19,7 @@ const { world } = runScenario(
     until 250ms
   `),
 );
+if (error) throw error;
 const payments = world.state('ledger') as Records['payments'];
 const file = (world.state('acquirer') as Records).files
   .slice(0, filesReceived)

@@ -13,6 +13,8 @@ const system = {
   nodes: ['database'],
   program: () => database(feeRows, mode),
 } as unknown as System;
-const { world } = runScenario(system, parseScenario(`${script} until 100ms`));
+const scenario = parseScenario(`${script} until 100ms`);
+const { world, error } = runScenario(system, scenario);
+if (error) throw error;
 const { done } = world.state('database') as Database;
 console.log(`${done} of 100 payments committed after 100 ms.`);

@@ -96,8 +96,11 @@ const bank = (source: LimitSource): StateMachine<Bank, Entry, null> => ({
   },
 });
 
-export const replay = (entries: readonly Entry[], source: LimitSource): Bank =>
-  run(bank(source), entries).at(-1)!.state;
+export function replay(entries: readonly Entry[], source: LimitSource): Bank {
+  if (!['birth-year', 'log'].includes(source))
+    throw new Error("Set limitSource to 'birth-year' or 'log'.");
+  return run(bank(source), entries).at(-1)!.state;
+}
 
 /** Erases Ana, who is p1. Returns the resulting log. */
 export function erase(
@@ -111,6 +114,10 @@ export function erase(
       entry.kind === 'opened' && entry.account === 'p1'
         ? { ...entry, name: encrypt('p1', 'XXX') }
         : entry,
+    );
+  if (method !== 'delete-key')
+    throw new Error(
+      "Set method to 'delete-entries', 'overwrite-name' or 'delete-key'.",
     );
   keys.delete('p1');
   return entries;
