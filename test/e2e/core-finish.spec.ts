@@ -47,6 +47,7 @@ test('the first answers in the final review reach the summary and a lead’s tab
   await main.getByRole('link', { name: /^Next/ }).click();
   await expect(page).toHaveURL(/core-module\/finish\/$/);
   await expect(main).toContainText('You haven’t finished the module yet.');
+  await expect(main).toContainText(`Final review: ${total - 1} of ${total} correct.`);
   await expect(main.getByRole('listitem').getByRole('link', { name: lesson.title })).toBeVisible();
   for (const [subject, result] of [
     ['Log replication', '0 of 1 correct'],

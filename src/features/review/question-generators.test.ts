@@ -82,3 +82,8 @@ it('accepts that a vote without a majority suspects nobody', () => {
       expect(wrong, seed).toMatch(/^\d|a state has a majority/);
   }
 });
+
+it('the size of a majority can’t be read as the number of servers with an entry', () => {
+  for (const { explanation, seed } of sample('committed'))
+    expect(explanation, seed).toContain('at least three');
+});

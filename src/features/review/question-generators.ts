@@ -113,9 +113,9 @@ function commitIndexQuestion(random: Random): GeneratedQuestion | undefined {
     explanation:
       majority === right
         ? right === 0
-          ? 'No entry is stored on a majority (three of five servers) yet.'
-          : `A majority (three of five servers) has ${entriesUpTo(right)}.`
-        : `A majority (three of five servers) has ${entriesUpTo(majority)}, but entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term.`,
+          ? 'No entry is stored on a majority (at least three of the five servers) yet.'
+          : `A majority (at least three of the five servers) has ${entriesUpTo(right)}.`
+        : `A majority (at least three of the five servers) has ${entriesUpTo(majority)}, but entry ${majority} isn’t from term 3. A leader commits by counting replicas only for entries from its current term.`,
   };
 }
 

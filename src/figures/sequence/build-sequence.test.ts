@@ -211,3 +211,14 @@ describe('rows', () => {
     expect(rows[2]!.after.at(-3)).toEqual({ role: 'leader' });
   });
 });
+
+it('says that several candidates become followers', () => {
+  const script = `latency 10ms
+at 0ms fire election of n2
+at 0ms fire election of n3
+at 1ms fire election of n1
+at 2ms fire election of n1
+until 50ms`;
+  const { rows } = buildSequence(runRaftCluster(3, script), raftDescription);
+  expect(rows.map(({ caption }) => caption).join(' ')).toContain('so they become followers.');
+});

@@ -38,7 +38,8 @@ export function CompletionStatus() {
         <br />
         {describeSolvedCount(exercises)}.
         <br />
-        {coreReviewCards.length > 0 && `Final review: ${describeReviewScore(review)}.`}
+        {coreReviewCards.length > 0 &&
+          `Final review: ${describeReviewScore(review)}${review.unanswered.length === 0 ? ' correct' : ''}.`}
       </p>
       <ButtonLink variant="primary" to={isComplete ? '#share-your-results' : step.path}>
         {isComplete ? 'Share your results' : `Continue: ${step.title}`}

@@ -124,7 +124,8 @@ function checkTermAndVote(step: RaftStep): Caption {
 function explainStepDown({ before, after, input }: RaftStep, { name, it, its, verb }: Subject): Caption {
   if (before.role === 'follower' || after.role !== 'follower' || input.kind !== 'message') return '';
   if (before.role === 'pre-candidate') return '';
-  const action = before.role === 'leader' ? `${verb('steps')} down` : `${verb('becomes')} a follower`;
+  const action =
+    before.role === 'leader' ? `${verb('steps')} down` : verb('becomes a follower', 'become followers');
   if (after.currentTerm > before.currentTerm)
     return `${name} ${verb('sees')} term ${after.currentTerm}, which is higher than ${before.currentTerm}, so ${it} ${action}.`;
   return (
