@@ -5,7 +5,7 @@ import { sequencerDescription } from '#systems/ordering/sequenced/description';
 export const system: ExerciseSystem = {
   about: 'Three replicas run your buffer and apply requests in the sequencer’s order.',
   description: sequencerDescription,
-  scenario: `seed 48${sequencerWorkload}`,
+  scenario: `seed 1${sequencerWorkload}`,
   faults: [
     { name: 'Drop one message in five', lines: 'at 0ms loss 20%\nat 1s loss 0%', on: true },
     {

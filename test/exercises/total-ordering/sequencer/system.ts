@@ -6,7 +6,7 @@ export const system: ExerciseSystem = {
   otherExercises: ['total-ordering/in-order-delivery'],
   about: 'Three replicas apply the requests of two clients in the order that your sequencer gives them.',
   description: sequencerDescription,
-  scenario: `seed 16${sequencerWorkload}`,
+  scenario: `seed 5${sequencerWorkload}`,
   faults: [
     {
       name: 'Drop one message in five',
