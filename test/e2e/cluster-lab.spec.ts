@@ -147,7 +147,7 @@ test('Reset clears the error of an invalid script', async ({ page }) => {
   const lab = await openLab(page);
   await button(lab, 'More').click();
   await lab.getByRole('tab', { name: 'Script' }).click();
-  const panel = lab.getByRole('tabpanel');
+  const panel = lab.getByRole('tabpanel', { name: 'Script' });
   const script = panel.getByRole('textbox');
   const valid = await script.inputValue();
   await script.fill('explode n1');
