@@ -208,6 +208,15 @@ test('the focus goes to each question, and Tab leads to its answers', async ({ p
   await expect(page.getByText(/^Your score is/)).toBeInViewport();
 });
 
+test('the answers to each code card of the final review start in view on a laptop', async ({ page }) => {
+  await page.setViewportSize(laptop.viewport);
+  for (const id of codeCards) {
+    await open(page, `core-module/review/${cardUrlHash(id)}`);
+    await expect(page.getByText(`Card ${coreReviewCards.indexOf(id) + 1} of`)).toBeInViewport();
+    await expect(button(page, /^Approve/)).toBeInViewport({ ratio: 0.5 });
+  }
+});
+
 test('a card’s diff wraps on a phone', async ({ newSession }) => {
   const page = await newSession(phone);
   for (const id of codeCards) {

@@ -43,9 +43,14 @@ export function CodeReviewCard({
   return (
     <div ref={container}>
       {/* The key replaces this element after a shortcut, so that the focus moves on to the next step. */}
-      <p key={String(isUndecided)} tabIndex={-1} data-next={isUndecided || undefined}>
-        Does this change keep the guarantees below, including any about old events? If so, approve it. The
-        version that it replaces has never run, so judge the change on its own.
+      <p
+        key={String(isUndecided)}
+        className={styles.question}
+        tabIndex={-1}
+        data-next={isUndecided || undefined}
+      >
+        Approve this change if it keeps the guarantees below, including any about old events. The version that
+        it replaces has never run, so judge the change on its own.
       </p>
       {/* Wide code scrolls, so the keyboard must be able to reach it. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
