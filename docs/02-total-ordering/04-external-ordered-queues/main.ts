@@ -15,11 +15,7 @@ const scenario = `
 
 const replicas = ['replica-1', 'replica-2'];
 const system = kafkaSystem({ topic: { partitions: 1 }, replicas });
-const parsed = parseScenario(scenario, system);
-const end = Math.max(...parsed.script.map(({ at }) => at)) + 400;
-if (parsed.until && parsed.until < end)
-  throw new Error(`The run ends too early. Set until to ${end}ms or later.`);
-const { trace, error } = runScenario(system, parsed);
+const { trace, error } = runScenario(system, parseScenario(scenario, system));
 if (error) throw error;
 
 for (const event of trace.events) {

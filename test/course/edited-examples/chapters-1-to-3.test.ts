@@ -20,8 +20,6 @@ describe.runIf(isStockCourse)('an edited example in chapters 1 to 3', () => {
   it.each([
     ['07-log-compaction/main.ts', 'restartAt = 640', 'restartAt = 350', /n1 has no entries/],
     [failover, 'failureAt = 202', 'failureAt = 2020', /replica-1 seq 3: \+5 → 25/],
-    [queue, 'at 110ms', 'at 1100ms', /^! .*Set until to 1500ms/],
-    [queue, 'at 110ms', 'at 400ms', /replica-1 applies withdraw-80/],
     [partitions, 'partitions = 2', 'partitions = 0', /^! .*1 or more/],
     [partitions, 'partitions = 2', 'partitions = 1.5', /^! .*a whole number/],
     [kafka, 'Acks = 1', 'Acks = 2', /^! .*0, 1 or 'all'/],
