@@ -145,7 +145,9 @@ test('two tabs show the later edit, and the other can be restored', async ({ pag
   const second = await openExercise(other, id);
   await replaceCode(first, '// from the first tab\n');
   await expect(second).toHaveText('// from the first tab');
-  await replaceCode(second, '// from the second tab\n');
+  // `replaceCode` makes two edits. If they're saved separately, the second one ends the offer to restore.
+  await second.press('ControlOrMeta+a');
+  await other.keyboard.insertText('// from the second tab\n');
   await expect(first).toHaveText('// from the second tab');
   await expect(workspace(page)).toContainText('a newer edit from another tab', rendered);
   await clickToolbar(workspace(other), 'History');
