@@ -10,6 +10,8 @@ if (!['no fsync', 'fsync per order', 'group commit'].includes(policy))
   );
 if (!['kill -9', 'power failure'].includes(failure))
   throw new Error("Set failure to 'kill -9' or 'power failure'.");
+if (!Number.isInteger(fsyncMs) || fsyncMs < 1)
+  throw new Error('Set fsyncMs to a whole number, 1 or more.');
 
 let written = 0; // orders in the log file, possibly only in the page cache
 let durable = 0; // orders on disk

@@ -3,6 +3,8 @@ const blockNewMs = 0; // from 3 s, turn new customers away for this long
 const maxAttempts = 5;
 const dropExpired = false; // skip requests whose deadline has passed
 
+if (maxAttempts < 1) throw new Error('Set maxAttempts to 1 or more.');
+
 interface Request {
   /** When the client times out, in ms. */
   readonly deadline: number;

@@ -8,11 +8,13 @@ describe.runIf(isStockCourse)('an edited example in chapters 7 to 9', () => {
   it.each([
     ['01-durability/main.ts', "= 'fsync per order'", "= 'group-commit'", /^! .*or 'group commit'/],
     ['01-durability/main.ts', "= 'power failure'", "= 'kill'", /^! .*'kill -9' or 'power failure'/],
+    ['01-durability/main.ts', 'fsyncMs = 4', 'fsyncMs = 1.5', /^! .*fsyncMs to a whole number/],
     ['02-placing-nodes/sydney.ts', '? 30', '? 140', /(ABCSS, [ABC] down: 28\d ms\s*){3}/],
     ['02-placing-nodes/three-sites.ts', '= 30', '= 60000', /A down: 12000\d ms/],
     ['03-rolling-upgrades/main.ts', 'After = 3', 'After = 0', /^! .*1, 2 or 3/],
     ['04-replica-divergence/main.ts', '= 12', '= 0.5', /^! .*digestInterval to a whole number/],
     ['06-retry-storms/main.ts', 'Ms = 0', 'Ms = 60000', /second 65: 7\d in time/],
+    ['06-retry-storms/main.ts', 'Attempts = 5', 'Attempts = 0', /^! .*maxAttempts to 1 or more/],
     ['07-quorum-loss/main.ts', '[self]', '[oops]', /^! .*oops/],
     [
       '07-quorum-loss/survivors.ts',
