@@ -1,6 +1,6 @@
 /** Helpers for the exercises' test suites, which import this module as `#suite`. */
 import { getTests } from '@vitest/runner/utils';
-import { expect, inject, it, type TestContext, type TestOptions } from 'vitest';
+import { expect, inject, it, vi, type TestContext, type TestOptions } from 'vitest';
 import type { RecordedStep } from './fold-history.ts';
 import { clearHistory, recordStep } from './test-history.ts';
 import { buggyClusterTest, correctClusterTest } from './test-meta.ts';
@@ -11,6 +11,7 @@ export { assertRequirement, failRequirement, failWithCause } from './fail-test.t
 export { createProcess, forEachFault, type InjectedFault } from './fault-injection.ts';
 export type { RecordedStep };
 export { withServerSettings, type ServerSettings } from './server-settings.ts';
+export { shortSequences } from './short-sequences.ts';
 export { clearHistory, nameLastStep, recordCalls, recordFault, recordStep } from './test-history.ts';
 
 /**
@@ -77,6 +78,22 @@ export function checkTwoInstances(noun: string, scenario: () => void): void {
       error.message = `The same steps worked for one ${noun}, but not for a second. Do they share a \`static\` field or a top-level variable? ${error.message}`;
     throw error;
   }
+}
+
+/**
+ * Lets a solution back off with `setTimeout` without slowing the test: whenever the test waits, the next timer fires.
+ * The suite's fakes must use only microtasks, as those of `createProcess` do.
+ *
+ * @param clocks those that follow the fake time too
+ * @returns a function that restores the real timers, for `beforeEach`
+ */
+export function skipSleeps(...clocks: ('Date' | 'performance')[]): () => void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', ...clocks] });
+  const interval = setInterval(() => vi.advanceTimersToNextTimer(), 1);
+  return () => {
+    clearInterval(interval);
+    vi.useRealTimers();
+  };
 }
 
 /**
