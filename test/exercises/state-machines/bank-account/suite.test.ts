@@ -111,7 +111,7 @@ it(
   () => {
     for (const balance of [250, 3_000_000_000]) {
       checkAccepted(opened(balance), deposit(100), opened(balance + 100));
-      for (const cents of [100, 1, balance])
+      for (const cents of [100, 1, balance, balance - 1])
         checkAccepted(opened(balance), withdraw(cents), opened(balance - cents));
     }
   },
@@ -147,7 +147,7 @@ it(
     },
   },
   () => {
-    for (const cents of [-100, 0, 0.5])
+    for (const cents of [-100, 0, 0.5, -1, 1.5, 100.25])
       for (const command of [withdraw(cents), deposit(cents)])
         checkRejected(opened(250), command, 'invalid-amount');
   },
@@ -202,7 +202,7 @@ it(
   },
   () => {
     for (const before of [unopened, opened(250), opened(0), closed])
-      for (const command of [open, deposit(100), withdraw(100), close]) {
+      for (const command of [open, deposit(100), withdraw(100), close, withdraw(250), withdraw(-100)]) {
         const shared = { ...before };
         apply(shared, command);
         assert(

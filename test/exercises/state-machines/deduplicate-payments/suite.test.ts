@@ -1,38 +1,43 @@
-import { assertRequirement, checkTwoInstances, manyCalls, recordStep } from '#suite';
+import { assertRequirement, checkTwoInstances, manyCalls, recordStep, shortSequences } from '#suite';
 import { it } from 'vitest';
 import { Bank, type Result } from '#exercise/state-machines/deduplicate-payments';
 
 const format = (result: Result | null) =>
   result ? `“${result.outcome}, balance €${result.balance}”` : `\`${String(result)}\``;
 
-/** A bank at which Ana has this much. Each of her payments is €50 to Ben. */
-function createBank(euros: number) {
+/** A bank at which Ana has this much. Each of her payments goes to Ben, and is €50 by default. */
+function createBank(euros: number, amountOf = (_sequenceNumber: number) => 50) {
   const bank = new Bank();
   bank.deposit('Ana', euros);
   recordStep(`Ana has €${euros}`);
   const originals = new Map<string, string>();
+  // Not read from the bank, which would then agree with its own bugs.
+  let balance = euros;
 
   function send(sequenceNumber: number, device: string, from = 'Ana') {
     const name = `${sequenceNumber} from Ana’s ${device}`;
+    const amount = amountOf(sequenceNumber);
     const [ana, ben] = [bank.balanceOf(from), bank.balanceOf('Ben')];
-    const payment = { clientId: `Ana’s ${device}`, sequenceNumber, from, to: 'Ben', euros: 50 };
+    const payment = { clientId: `Ana’s ${device}`, sequenceNumber, from, to: 'Ben', euros: amount };
     const result = bank.receive(payment);
     recordStep(
-      `Payment ${name} arrives${from === 'Ana' ? '' : `, to be paid from ${from}`}: ${format(result)}`,
+      `Payment ${name} arrives${amount === 50 ? '' : `, for €${amount}`}${from === 'Ana' ? '' : `, to be paid from ${from}`}: ${format(result)}`,
     );
-    return { name, result, balanceBefore: ana, moved: bank.balanceOf('Ben') - ben };
+    return { name, result, amount, debited: ana - bank.balanceOf(from), moved: bank.balanceOf('Ben') - ben };
   }
 
   return {
     bank,
     salary() {
       bank.deposit('Ana', 1_000);
+      balance += 1_000;
       recordStep('Ana’s salary of €1000 arrives');
     },
     sendNew(sequenceNumber: number, device = 'phone') {
-      const { name, result, balanceBefore, moved } = send(sequenceNumber, device);
-      const owed = balanceBefore >= 50 ? 50 : 0;
-      const expected = format({ outcome: owed ? 'paid' : 'rejected', balance: balanceBefore - owed });
+      const { name, result, amount, moved } = send(sequenceNumber, device);
+      const owed = balance >= amount ? amount : 0;
+      balance -= owed;
+      const expected = format({ outcome: owed ? 'paid' : 'rejected', balance });
       assertRequirement(
         1,
         moved === owed,
@@ -46,7 +51,7 @@ function createBank(euros: number) {
       originals.set(name, expected);
     },
     retry(sequenceNumber: number, device = 'phone') {
-      const { name, result, moved } = send(sequenceNumber, device);
+      const { name, result, debited, moved } = send(sequenceNumber, device);
       const original = originals.get(name)!;
       assertRequirement(
         2,
@@ -60,9 +65,10 @@ function createBank(euros: number) {
         format(result) === original,
         `Ana has two results for payment ${sequenceNumber}: first ${original}, and then ${format(result)} for its retry.`,
       );
+      assertRequirement(2, debited === 0, `The retry of payment ${name} changed her balance.`);
     },
-    sendDelayed(sequenceNumber: number, from = 'Ana') {
-      const { name, result, moved } = send(sequenceNumber, 'phone', from);
+    sendDelayed(sequenceNumber: number, from = 'Ana', device = 'phone') {
+      const { name, result, debited, moved } = send(sequenceNumber, device, from);
       assertRequirement(
         3,
         moved === 0,
@@ -72,6 +78,11 @@ function createBank(euros: number) {
         3,
         result === null,
         `Nobody is waiting for payment ${name} any more, so it should get \`null\`, but it got ${format(result)}.`,
+      );
+      assertRequirement(
+        3,
+        debited === 0,
+        `Payment ${name} arrived after a later one, and changed her balance.`,
       );
     },
   };
@@ -241,5 +252,42 @@ it(
       bank.receive({ clientId: `till ${client}`, sequenceNumber: 1, from: 'Cleo', to: 'Dev', euros: 1 });
     recordStep(`${manyCalls} other clients each send a payment`);
     retry(1);
+  },
+);
+
+it(
+  'handles two clients’ requests in any order',
+  {
+    meta: {
+      hint: [
+        'Go through these steps by hand. What has your bank stored for this client when the last request arrives?',
+        'Keep one sequence number and result under each `clientId`, and replace both only for a higher number.',
+      ],
+    },
+  },
+  () => {
+    // Joined without a separator, phone 1's payment 11 looks like phone 11's payment 1.
+    const requests = ['phone 1', 'phone 11'].flatMap((device) =>
+      [1, 2, 11].map((number) => ({ device, number })),
+    );
+    for (const steps of shortSequences([...requests, 'salary' as const], {
+      maxLength: 5,
+      maxPerLength: 49,
+    })) {
+      const { sendNew, retry, sendDelayed, salary } = createBank(120, (number) => 10 * number);
+      const highest = new Map<string, number>();
+      for (const step of steps) {
+        if (step === 'salary') {
+          salary();
+          continue;
+        }
+        const { device, number } = step;
+        const latest = highest.get(device) ?? 0;
+        if (number > latest) sendNew(number, device);
+        else if (number === latest) retry(number, device);
+        else sendDelayed(number, 'Ana', device);
+        highest.set(device, Math.max(latest, number));
+      }
+    }
   },
 );

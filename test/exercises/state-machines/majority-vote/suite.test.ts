@@ -128,6 +128,11 @@ const examples = {
     [[[5, 102], [5, 102], [5, 95], [5, 95]]],
     [[[5, 102], [5, 102], [5, 95], [4, 175], [3, 115]]],
     [[[9, 95], [10, 95], [8, 40]]],
+    // These differ, but not in a key without separators, account names or cents.
+    [[[1, 11], [11, 1]]],
+    [[[5, { Ana: 95 }], [5, { Ben: 95 }]]],
+    [[[5, 95], [5, 95.01]]],
+    [[[5, 95], [5, 95], [5, 95], [5, 102], [5, 102], [5, 102], [4, 175]]],
   ],
   twoAccounts: [
     [[[5, { Ana: 95, Ben: 27 }], [5, { Ana: 95, Ben: 20 }], [5, { Ben: 20, Ana: 95 }]]],
@@ -297,7 +302,9 @@ it(
       );
       for (const group of groups) {
         const interleaved = [1, 0].flatMap((parity) => group.filter((_, at) => at % 2 === parity));
-        for (const order of [group.toReversed(), interleaved]) checkVote('lagging', order);
+        checkVote('lagging', group.toReversed());
+        // A replica's number needn't be its place in the list.
+        checkVote('lagging', interleaved, [7, 0, 12, 3, 1].slice(0, size));
       }
     }
   },

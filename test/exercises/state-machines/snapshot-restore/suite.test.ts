@@ -1,4 +1,4 @@
-import { manyCalls } from '#suite';
+import { assertRequirement, manyCalls, recordStep, reloadSolution, shortSequences } from '#suite';
 import { assert, it } from 'vitest';
 import {
   applyPayment,
@@ -27,7 +27,7 @@ const week = [
 const formatPayment = ({ id, account, cents }: Payment, isRetry: boolean) =>
   `Payment ${id}, ${cents < 0 ? '−' : '+'}€${Math.abs(cents) / 100} for ${account}${isRetry ? ' (a retry)' : ''}`;
 
-const formatBalances = ({ balances }: Ledger) =>
+const formatBalances = ({ balances }: Pick<Ledger, 'balances'>) =>
   [...balances]
     .map(([account, cents]) => `${account} €${cents / 100}`)
     .sort()
@@ -199,6 +199,63 @@ it(
       const ledger = recover(snapshot, structuredClone(week));
       const event = `The replica recovers from this log and its snapshot at position ${position}`;
       compare(ledger, week, event, [pay(6, 'Ana', 1), ...week]);
+    }
+  },
+);
+
+it(
+  'stays correct through several snapshots and restarts',
+  {
+    meta: {
+      hint: [
+        'Go through these steps by hand. What’s in the text of each snapshot, and what’s in the ledger after each step?',
+        'Leave `applyPayment` as it was. Write every field exactly into every snapshot, and keep nothing in a top-level variable, because a restart resets it.',
+      ],
+    },
+  },
+  () => {
+    const payments = [pay(10, 'Ana', 100), pay(9, 'Ana', 0.01), pay(2, 'Ben', 2.5)];
+    const choices = ['recover', 'restart', 'snapshot', ...payments] as const;
+    const startProcess = () => reloadSolution({ newLedger, applyPayment, takeSnapshot, restore, recover });
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 })) {
+      let code = startProcess();
+      let ledger = code.newLedger();
+      let snapshot = '';
+      // A payment can expose a bug in the latest restart, so it keeps that step's requirement.
+      let requirement = 2;
+      const log: Payment[] = [];
+      const balances = new Map<string, number>();
+      const neverRestarted = newLedger();
+      const check = (what: string, actual: unknown, expected: unknown) =>
+        assertRequirement(requirement, actual === expected, `${what} should be ${expected}, not ${actual}.`);
+      for (const step of ['snapshot' as const, ...steps, ...payments]) {
+        if (step === 'snapshot') {
+          recordStep('The replica takes a snapshot, and keeps running');
+          snapshot = code.takeSnapshot(ledger);
+        } else if (step === 'restart') {
+          recordStep(restart);
+          snapshot = code.takeSnapshot(ledger);
+          code = startProcess();
+          ledger = code.restore(snapshot);
+          requirement = 1;
+        } else if (step === 'recover') {
+          recordStep('The replica restarts, and recovers from its latest snapshot and the log');
+          code = startProcess();
+          ledger = code.recover(
+            snapshot,
+            log.map((each) => ({ ...each })),
+          );
+          requirement = 3;
+        } else {
+          recordStep(formatPayment(step, log.includes(step)));
+          if (!log.includes(step)) balances.set(step.account, (balances.get(step.account) ?? 0) + step.cents);
+          log.push(step);
+          const receipt = code.applyPayment(ledger, { ...step });
+          check(`${step.account}’s receipt number`, receipt, applyPayment(neverRestarted, { ...step }));
+        }
+        check('The replica’s position in the log', ledger?.position, log.length);
+        check('The balances', `“${formatBalances(ledger)}”`, `“${formatBalances({ balances })}”`);
+      }
     }
   },
 );
