@@ -176,5 +176,8 @@ it(
       hint: 'How far behind can a replica be? Don’t limit how many numbers you request or remember.',
     },
   },
-  () => checkRequests([1, { heartbeat: longHistory }, 'timer']),
+  () => {
+    checkRequests([1, { heartbeat: longHistory }, 'timer']);
+    checkRequests([1, longHistory, 2, 'timer']);
+  },
 );

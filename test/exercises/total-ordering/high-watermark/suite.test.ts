@@ -1,4 +1,4 @@
-import { failRequirement, recordStep } from '#suite';
+import { failRequirement, recordStep, shortSequences } from '#suite';
 import { it } from 'vitest';
 import { PartitionLeader } from '#exercise/total-ordering/high-watermark';
 
@@ -14,7 +14,7 @@ const fetchFrom = (follower: string, offset: number): Input => ({ follower, offs
 const isrOf = (...followers: string[]): Input => ({ isr: ['b1', ...followers] });
 
 /** Gives these inputs to a new leader, and checks each read. */
-function checkReads(inputs: readonly Input[]): void {
+function checkReads(inputs: readonly Input[], defaultRequirement?: number): void {
   const leader = new PartitionLeader();
   const log: string[] = [];
   const ends = new Map<string, number>();
@@ -22,7 +22,7 @@ function checkReads(inputs: readonly Input[]): void {
   let committed = 0;
   // Recorded only after a failure, because a test can check many leaders.
   const steps: string[] = [];
-  function fail(sentence: string, requirement?: number): never {
+  function fail(sentence: string, requirement = defaultRequirement): never {
     for (const step of steps) recordStep(step);
     failRequirement(requirement, sentence);
   }
@@ -187,6 +187,34 @@ it(
         return typeof change === 'string' ? fetchFrom(change, 8 + step) : change;
       });
       checkReads([append(12), ...inputs, 7]);
+    }
+  },
+);
+
+it(
+  'handles appends and reads between fetches and ISR changes',
+  {
+    meta: {
+      hint: 'Follow the list. What is the high watermark after each step? Only a fetch or an ISR change can move it, and only upward.',
+    },
+  },
+  () => {
+    const fetches = ['b2', 'b3'].flatMap((name) => [0, 2].map((lag) => ({ name, lag })));
+    const choices = [append(3), ...fetches, isrOf(), isrOf('b2'), isrOf('b3', 'b2')];
+    for (const steps of shortSequences(choices, { maxLength: 5, maxPerLength: 64 })) {
+      let end = 3;
+      const offsets = new Map<string, number>();
+      const inputs = steps.map((step): Input => {
+        if (typeof step === 'number') return step;
+        if ('append' in step) end += step.append;
+        if (!('lag' in step)) return step;
+        // A follower never loses a record.
+        offsets.set(step.name, Math.max(offsets.get(step.name) ?? 0, end - step.lag));
+        return fetchFrom(step.name, offsets.get(step.name)!);
+      });
+      // A read can hide a bug as well as cause one.
+      checkReads([append(3), ...inputs, 1, 0], 1);
+      checkReads([append(3), ...inputs.flatMap((input) => [input, 0])], 1);
     }
   },
 );

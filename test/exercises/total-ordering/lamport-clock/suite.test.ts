@@ -1,4 +1,4 @@
-import { recordStep } from '#suite';
+import { recordStep, shortSequences } from '#suite';
 import { expect, it } from 'vitest';
 import { compareTimestamps, LamportClock, type Timestamp } from '#exercise/total-ordering/lamport-clock';
 
@@ -103,11 +103,15 @@ it(
       [1, 2],
       [9, 10],
       [3, 5000],
+      [999_999, 1_000_000],
     ] as const)
       for (const [one, other] of [
         ['atm-1', 'atm-2'],
         ['atm-2', 'atm-1'],
         ['atm-1', 'atm-1'],
+        ['atm-12', 'atm-1'],
+        ['atm-1', 'atm-12'],
+        ['atm-1200', 'atm-1'],
       ] as const) {
         const [deposit, withdrawal] = [
           { time: low, process: one },
@@ -162,5 +166,57 @@ it(
     receive('atm-2', concurrent[1]!);
     receive('atm-2', first);
     checkSameOrder([first, ...concurrent, send('atm-1', 'Cleo’s deposit'), send('atm-2', 'Dev’s deposit')]);
+  },
+);
+
+it(
+  'breaks ties consistently among many ATMs',
+  {
+    meta: {
+      requirement: 3,
+      hint: 'Does your tie-breaker put any two names in order, by the same rule? Compare the whole names with `<`.',
+    },
+  },
+  () => {
+    const atms = [1, 2, 3, 10, 11, 12, 21, 112].map((number) => `atm-${number}`);
+    const compare = (a: string, b: string) =>
+      compareTimestamps({ time: 7, process: a }, { time: 7, process: b });
+    for (const a of atms)
+      for (const b of atms.filter((atm) => atm !== a)) {
+        const [forward, backward] = [compare(a, b), compare(b, a)];
+        if (!(forward * backward < 0))
+          expect.fail(
+            `Replicas can sort the commands of ${a} and ${b} differently if both have time 7. Comparing them gives ${forward} in one direction and ${backward} in the other, but one result must be negative and the other positive.`,
+          );
+        for (const c of atms.filter((atm) => atm !== a && atm !== b))
+          if (forward < 0 && compare(b, c) < 0 && compare(c, a) < 0)
+            expect.fail(
+              `Replicas can sort three commands with time 7 differently: ${a} comes before ${b}, and ${b} before ${c}, but ${c} before ${a}.`,
+            );
+      }
+  },
+);
+
+it(
+  'keeps cause before effect in any mix of sent and received commands',
+  {
+    meta: {
+      requirement: 1,
+      hint: 'Follow the list. What is atm-1’s time after each step? Its next command needs a higher time than every one that it has sent or received.',
+    },
+  },
+  () => {
+    // A number is the time of a command that arrives.
+    for (const steps of shortSequences(['send', 1, 2, 3, 10] as const, { maxLength: 4, maxPerLength: 125 })) {
+      const { send, receive } = createBank();
+      for (const [at, step] of steps.entries()) {
+        const name = `deposit ${at + 1}`;
+        // Two commands with the same time come from different ATMs.
+        const process = `atm-${2 + steps.slice(0, at).filter((other) => other === step).length}`;
+        if (step === 'send') send('atm-1', name);
+        else receive('atm-1', { name, timestamp: { time: step, process } });
+      }
+      send('atm-1', 'Ana’s withdrawal');
+    }
   },
 );

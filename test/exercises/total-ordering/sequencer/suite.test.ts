@@ -1,4 +1,4 @@
-import { failRequirement, longHistory, recordStep, type RecordedStep } from '#suite';
+import { failRequirement, longHistory, recordStep, shortSequences, type RecordedStep } from '#suite';
 import { expect, it } from 'vitest';
 import { onRequest, recover, type ClientRequest, type Entry } from '#exercise/total-ordering/sequencer';
 
@@ -9,14 +9,19 @@ const smallDeposit: ClientRequest = { client: 'Ana', id: 2, command: 'deposit 5'
 const nameOf = ({ client, id, command }: ClientRequest) => `${client}’s request ${id} (${command})`;
 const isSame = (one: ClientRequest, other: ClientRequest) => nameOf(one) === nameOf(other);
 
-/** A sequencer with its log, and the replicas' view of what it publishes. */
-function startSequencer(oldEntries: readonly Entry[] = []) {
+/**
+ * A sequencer with its log, and the replicas' view of what it publishes.
+ *
+ * @param isCatchAll whether the test has no requirement of its own, so that every check has to name one
+ */
+function startSequencer(oldEntries: readonly Entry[] = [], isCatchAll = false) {
+  const ifCatchAll = (requirement: number) => (isCatchAll ? requirement : undefined);
   const log = [...oldEntries];
   const published = new Map(log.map((entry) => [entry.sequence, entry]));
   // Recorded only after a failure, because a test can check many runs.
   const steps: (string | RecordedStep)[] =
     log.length > 0 ? [`The log has the entries ${log[0]!.sequence} to ${log.at(-1)!.sequence}`] : [];
-  function fail(sentence: string, requirement?: number): never {
+  function fail(sentence: string, requirement = ifCatchAll(1)): never {
     for (const step of steps) recordStep(step);
     failRequirement(requirement, sentence);
   }
@@ -33,6 +38,7 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
     if (!isSame(other, entry))
       fail(
         `Replicas can diverge: sequence number ${entry.sequence} was published for both ${nameOf(other)} and ${nameOf(entry)}.`,
+        ifCatchAll(2),
       );
     published.set(entry.sequence, entry);
   }
@@ -56,7 +62,10 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
     }
     for (const { entry } of effects) {
       if (!isSame(entry, request))
-        fail(`${name} was answered with a different entry, ${nameOf(entry)}, so its command was lost.`);
+        fail(
+          `${name} was answered with a different entry, ${nameOf(entry)}, so its command was lost.`,
+          ifCatchAll(3),
+        );
       if (entry.sequence !== expected)
         fail(
           original
@@ -81,7 +90,15 @@ function startSequencer(oldEntries: readonly Entry[] = []) {
   return {
     send,
     restart,
+    fail,
     getState: () => state,
+    checkHeartbeats() {
+      const expected = (log.at(-1)?.sequence ?? 0) + 1;
+      if (state.nextSequence !== expected)
+        fail(
+          `\`nextSequence\` is ${state.nextSequence} instead of ${expected}, so heartbeats mislead the replicas about where the log ends.`,
+        );
+    },
     checkRetransmissions() {
       const kept = new Set(state.entries.map(({ sequence }) => sequence));
       const lost = log.find(({ sequence }) => !kept.has(sequence));
@@ -221,7 +238,7 @@ it(
   },
   () => {
     const sequencer = startSequencer(oldEntries(8, 3));
-    for (const request of [deposit, withdrawal, deposit]) sequencer.send(request);
+    for (const request of [deposit, withdrawal]) sequencer.send(request);
   },
 );
 
@@ -250,7 +267,7 @@ it(
   },
   () => {
     const sequencer = startSequencer();
-    for (const request of [deposit, withdrawal, deposit]) {
+    for (const [at, request] of [deposit, withdrawal, deposit].entries()) {
       const state = sequencer.getState();
       const before = JSON.stringify(state);
       const handle = () =>
@@ -268,7 +285,38 @@ it(
         expect.fail(
           `From the same state, ${nameOf(request)} led to “${first}” the first time and to “${second}” the second, so the simulator can’t go back to that state. Do you change a \`Map\`, a \`Set\` or a top-level variable?`,
         );
-      sequencer.send(request);
+      // The third is a retry. Other tests check which number it gets.
+      if (at < 2) sequencer.send(request);
     }
+  },
+);
+
+it(
+  'handles any mix of requests, retries and crashes',
+  {
+    meta: {
+      hint: 'Follow the list. What is in the log after each step, and what is in your state? The log doesn’t always start at 1, and a retry changes neither of them.',
+    },
+  },
+  () => {
+    // If the log has old entries, Cleo's first request is a retry of the oldest.
+    const requests = [withdrawal, ...[8, 20].map((id) => ({ client: 'Cleo', id, command: 'deposit 1' }))];
+    const choices = [undefined, 1].flatMap((crashAfter) =>
+      requests.map((request) => ({ request, crashAfter })),
+    );
+    for (const steps of shortSequences(choices, { maxLength: 4, maxPerLength: 36 }))
+      for (const log of [[], oldEntries(8, 2)]) {
+        const sequencer = startSequencer(log, true);
+        sequencer.checkHeartbeats();
+        for (const { request, crashAfter } of steps) {
+          const state = sequencer.getState();
+          const before = JSON.stringify(state);
+          sequencer.send(request, crashAfter);
+          if (JSON.stringify(state) !== before)
+            sequencer.fail(`Handling ${nameOf(request)} changed the state that was passed in.`, 4);
+          sequencer.checkRetransmissions();
+          sequencer.checkHeartbeats();
+        }
+      }
   },
 );
